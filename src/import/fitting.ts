@@ -21,7 +21,7 @@ const CLEAN = /^[!-~]{1,100}(?: [!-~]{1,100}){0,30}$/
 /** The longest VRF name, title or name of an allocated number (such as a VLAN's). */
 const NAME_MAX = 100
 const FIELD_NAME_MAX = 100
-const FIELD_VALUE_MAX = 1000
+export const FIELD_VALUE_MAX = 1000
 
 type TextFields = {
   readonly vrf?: string | null

@@ -16,6 +16,8 @@ export const SHEETS_MAX = 200
 export const CELL_CHARACTERS_MAX = 32_767
 /** Names that are looked up in the ledger. Further ones count as unknown. */
 export const NAMES_MAX = 100_000
+/** Of a DHCP server's file: the settings of all subnets, pools and hosts, with those that each inherits. */
+export const DHCP_SETTINGS_MAX = 20_000_000
 /** For the process that parses a file. */
 export const READING_CAPS: Caps = { memoryMb: 2048, timeMs: 120_000 }
 

@@ -86,6 +86,7 @@ export {
   DHCP_LIST_MAX,
   leaseTimeText,
   NO_BOOT,
+  OWN_OPTIONS,
   parseSeconds,
 } from './scope-settings/forms.js'
 export type { SettingChecks, SettingShape } from './scope-settings/setting.js'

@@ -3,13 +3,22 @@ import t from 'tap'
 import { noChoices } from '../../src/import/choices.js'
 import { parseImportFile } from './read.js'
 
-function read(file: string) {
-  const { rows, notes } = parseImportFile(Buffer.from(file), { ...noChoices, leases: true })
+function read(file: string, ...oldServer: string[]) {
+  const { rows, dhcp } = parseImportFile(Buffer.from(file), {
+    ...noChoices,
+    leases: true,
+    oldServer,
+  })
   const items = rows.flatMap(row => ('item' in row ? [row.item] : []))
   return {
     fields: items.flatMap(item => (item.type === 'network' ? [item.customFields] : [])),
     holders: items.map(item => ('holders' in item ? item.holders?.[0] : null)),
-    leftOut: notes.find(note => note.startsWith('DHCP settings'))?.replace(/^.*?: /, ''),
+    gateways: items.flatMap(item => (item.type === 'network' ? [item.gateway] : [])),
+    ranges: items.flatMap(item => (item.type === 'range' ? `${item.first}-${item.last}` : [])),
+    losses: dhcp?.losses ?? [],
+    leftOut: dhcp?.losses.map(
+      ({ statement, effect }) => `${statement} > ${effect.code?.replace('row-loss-', '')}`,
+    ),
   }
 }
 const everyFile = (name: string) => ({
@@ -25,7 +34,7 @@ t.test('dhcpd: the innermost setting counts, and the rest is named', async t => 
     class "phones" { match if option vendor-class-identifier = "x"; option domain-name "voip"; }
     shared-network lan { option domain-name "lan.example";
       group { next-server 192.0.2.9;
-        subnet 10.0.0.0 netmask 255.255.255.0 {
+        subnet 10.0.0.0 netmask 255.255.255.0 { option routers 10.0.0.1;
           option domain-search "a.example", "b.example";
           option rfc3442-classless-static-routes 16, 10,8, 10,0,0,2, 0, 10,0,0,1;
           if exists user-class and option user-class = "iPXE" { filename "menu.ipxe"; }
@@ -36,17 +45,33 @@ t.test('dhcpd: the innermost setting counts, and the rest is named', async t => 
     host a { option dhcp-client-identifier "a"; fixed-address 10.0.0.5; }`)
   t.strictSame(fields, [
     {
-      ...{ dhcp_lease_time: 600, dhcp_dns_servers: '192.0.2.1, 192.0.2.2' },
+      ...{
+        dhcp_lease_time: 600,
+        dhcp_option_2: '00000e10',
+        dhcp_dns_servers: '192.0.2.1, 192.0.2.2',
+      },
       ...{ dhcp_domain: 'lan.example', dhcp_search: 'a.example, b.example' },
       ...{ dhcp_routes: '10.8.0.0/16 via 10.0.0.2', dhcp_boot_server: '192.0.2.9' },
       ...{ ...everyFile('undionly.kpxe'), dhcp_boot_uefi: 'ipxe.efi', dhcp_boot_ipxe: 'menu.ipxe' },
     },
-    { dhcp_lease_time: 120, dhcp_domain: 'lan.example', dhcp_ignore_client_id: true },
+    {
+      dhcp_lease_time: 300,
+      dhcp_option_2: '00000e10',
+      dhcp_domain: 'lan.example',
+      dhcp_ignore_client_id: true,
+    },
   ])
-  t.equal(
-    leftOut,
-    'time-offset, a lease time of 30 s, which becomes 120 s, domain-name-servers ns.example, class phones, deny unknown-clients in a pool, option dhcp-client-identifier in a host.',
-  )
+  t.strictSame(leftOut, [
+    'class "phones": option domain-name "voip" > some',
+    'shared-network lan > wire',
+    'else: filename "undionly.kpxe" > some',
+    'else: filename "undionly.kpxe" > pxe-only',
+    'pool 10.0.0.10-10.0.0.20: deny unknown-clients > restriction',
+    'subnet 10.0.1.0 netmask 255.255.255.0 > no-router',
+    'option domain-name-servers ns.example > unknown-name',
+    'host a > no-mac',
+    'option dhcp-client-identifier "a" > client-id',
+  ])
 })
 
 t.test('Kea', async t => {
@@ -69,12 +94,21 @@ t.test('Kea', async t => {
   const { fields, leftOut } = read(JSON.stringify({ Dhcp4 }))
   t.strictSame(fields, [
     {
-      ...{ dhcp_lease_time: 4000, dhcp_dns_servers: '192.0.2.3', dhcp_ignore_client_id: true },
+      ...{
+        dhcp_option_150: '01',
+        dhcp_lease_time: 4000,
+        dhcp_dns_servers: '192.0.2.3',
+        dhcp_ignore_client_id: true,
+      },
       ...{ dhcp_routes: '10.8.0.0/16 via 10.0.0.2', dhcp_boot_server: '192.0.2.9' },
       ...everyFile('pxe.0'),
     },
   ])
-  t.equal(leftOut, 'client-class in a pool, client-classes, option 150.')
+  t.strictSame(leftOut, [
+    'subnet 10.0.0.0/24 > no-router',
+    'boot-file-name pxe.0 > pxe-only',
+    'pool 10.0.0.64/26: client-class phones > restriction',
+  ])
 })
 
 t.test('dnsmasq', async t => {
@@ -85,11 +119,119 @@ dhcp-option=tag:red,6,192.0.2.2
 dhcp-boot=pxe.0,boot,192.0.2.9`)
   t.strictSame(fields, [
     {
-      ...{ dhcp_lease_time: 7200, dhcp_domain: 'lan.example', dhcp_ntp_servers: '192.0.2.1' },
+      ...{
+        dhcp_option_28: '0a0000ff',
+        dhcp_lease_time: 7200,
+        dhcp_domain: 'lan.example',
+        dhcp_ntp_servers: '192.0.2.1',
+      },
       ...{ dhcp_boot_server: '192.0.2.9', ...everyFile('pxe.0') },
     },
   ])
-  t.equal(leftOut, 'dhcp-option=tag:red,6.')
+  t.strictSame(leftOut, [
+    'dnsmasq names itself as router > old-server',
+    'dnsmasq names itself as DNS server > old-server',
+    'dhcp-option=tag:red,6,192.0.2.2 > some',
+    'dhcp-boot=pxe.0,boot,192.0.2.9 > pxe-only',
+    'dhcp-boot=pxe.0,boot,192.0.2.9 > unfit',
+  ])
+})
+
+t.test("a setting for one host or tag does not become everybody's", async t => {
+  const { gateways, fields, leftOut } = read(
+    `dhcp-range=10.0.0.10,10.0.0.20
+dhcp-option=tag:vpn,3,10.0.0.9
+dhcp-option=tag:!known,6,10.0.0.8
+dhcp-host=02:00:00:00:00:01,set:vpn,10.0.0.5`,
+    '10.0.0.1/24',
+  )
+  t.strictSame([gateways, fields[0]?.dhcp_dns_servers], [['10.0.0.1'], '10.0.0.1'])
+  t.strictSame(leftOut, [
+    'dhcp-option=tag:vpn,3,10.0.0.9 > host',
+    'dhcp-option=tag:!known,6,10.0.0.8 > some',
+  ])
+  const grouped = read(`subnet 10.0.0.0 netmask 255.255.255.0 {
+    group { option routers 10.0.0.9; host a { hardware ethernet 2:0:0:0:0:1; fixed-address 10.0.0.5; } } }`)
+  t.strictSame(grouped.gateways, [null])
+})
+
+t.test('each of many hosts with a router of its own is named', async t => {
+  const ips = Array.from({ length: 414 }, (_, n) => `10.0.${1 + (n >> 8)}.${n & 255}`)
+  const hosts = ips.map(
+    (ip, n) =>
+      `host h${n} { hardware ethernet 2:0:0:0:${n >> 8}:${(n & 255).toString(16)}; fixed-address ${ip}; }`,
+  )
+  const { losses } = read(`subnet 10.0.0.0 netmask 255.255.0.0 { option routers 10.0.0.1; }
+    group { option routers 10.0.0.2; ${hosts.join('\n')} }`)
+  t.strictSame(
+    losses.flatMap(loss => loss.hosts.map(({ ip }) => ip)),
+    ips,
+  )
+})
+
+t.test('a range to the broadcast address loses only that address', async t => {
+  for (const file of [
+    'subnet 10.0.0.0 netmask 255.255.255.0 { range 10.0.0.100 10.0.0.255; }',
+    '{"Dhcp4": {"subnet4": [{"subnet": "10.0.0.0/24", "pools": [{"pool": "10.0.0.100-10.0.0.255"}]}]}}',
+    'dhcp-range=10.0.0.100,10.0.0.255,255.255.255.0',
+  ]) {
+    const { ranges, leftOut } = read(file)
+    t.strictSame(ranges, ['10.0.0.100-10.0.0.254'], file)
+    t.ok(leftOut?.includes('range 10.0.0.100-10.0.0.255 > range-end'))
+  }
+})
+
+t.test('no secret is quoted', async t => {
+  for (const file of [
+    'key k { secret "hush"; } zone a. { key k; } subnet 10.0.0.0 netmask 255.0.0.0 { range 10.0.0.5; }',
+    '{"Dhcp4": {"hosts-database": {"password": "hush"}, "subnet4": [{"subnet": "10.0.0.0/24"}]}}',
+  ]) {
+    t.equal(read(file).losses.length, 2)
+    t.notMatch(JSON.stringify(read(file)), 'hush')
+  }
+})
+
+t.test("Windows: the server's and the scope's options arrive in both forms", async t => {
+  const netsh = [
+    'set optionvalue 6 IPADDRESS "192.0.2.1" "192.0.2.2"',
+    'set optionvalue 15 STRING user="Guest users" "guest.example"',
+    'v4 set filter EnforceAllowList=1 EnforceDenyList=0',
+    'add scope 10.0.0.0 255.255.255.0 "a" ""',
+    ...[
+      'state 0',
+      'optionvalue 3 IPADDRESS "10.0.0.1"',
+      'optionvalue 51 DWORD "90000"',
+      'optionvalue 43 BINARY "0101FF"',
+      'optionvalue 66 STRING "192.0.2.9"',
+      'optionvalue 67 STRING "a"',
+    ].map(text => `Scope 10.0.0.0 set ${text}`),
+  ].map(line => `Dhcp Server 10.0.0.5 ${line}`)
+  const option = (code: number, values: string, more = '') =>
+    `<OptionValue><OptionId>${code}</OptionId>${values.replace(/\S+/g, '<Value>$&</Value>')}${more}</OptionValue>`
+  const xml = `<DHCPServer><IPv4><OptionValues>${option(6, '192.0.2.1 192.0.2.2')}
+    ${option(15, 'guest.example', '<UserClass>Guest users</UserClass>')}</OptionValues>
+    <Filters><Allow>true</Allow><Deny>false</Deny></Filters>
+    <Scopes><Scope><ScopeId>10.0.0.0</ScopeId><SubnetMask>255.255.255.0</SubnetMask><State>Inactive</State>
+    <LeaseDuration>1.01:00:00</LeaseDuration><OptionValues>${option(3, '10.0.0.1')}${option(43, '0x01 0x01 0xFF')}
+    ${option(66, '192.0.2.9')}${option(67, 'a')}</OptionValues></Scope></Scopes></IPv4></DHCPServer>`
+  for (const file of [netsh.join('\r\n'), xml]) {
+    const { fields, losses } = read(file)
+    t.strictSame(fields, [
+      {
+        ...{
+          dhcp_lease_time: 90_000,
+          dhcp_dns_servers: '192.0.2.1, 192.0.2.2',
+          dhcp_scope_enabled: false,
+        },
+        ...{ dhcp_option_43: '0101ff', dhcp_option_66: '3139322e302e322e39', dhcp_option_67: '61' },
+        ...{ dhcp_boot_server: '192.0.2.9', ...everyFile('a') },
+      },
+    ])
+    t.strictSame(
+      losses.map(({ kind, parts }) => `${kind} ${parts}`),
+      ['difference option-15', 'restriction address', 'difference boot'],
+    )
+  }
 })
 
 t.test('a client identifier other than the MAC becomes the holder', async t => {

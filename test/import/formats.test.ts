@@ -17,7 +17,7 @@ const examples: readonly Example[] = [
       'dhcp-host=aa:22:33:44:55:66,10.8.0.10,nas',
     ].join('\n'),
     [
-      'network 10.8.0.0/24 customFields=dhcp_lease_time:43200',
+      'network 10.8.0.0/24 customFields=dhcp_lease_time:43200,dhcp_option_28:0a0800ff',
       'range 10.8.0.50-10.8.0.150 description=DHCP tags=status=dhcp',
       'address 10.8.0.60 hostname=fred mac=11:22:33:44:55:66 tags=status=reserved',
       'address 10.8.0.10 hostname=nas mac=aa:22:33:44:55:66 tags=status=reserved',
@@ -42,7 +42,7 @@ const examples: readonly Example[] = [
     ].join('\n'),
     [
       'range 10.0.0.50-10.0.0.99 description=DHCP tags=status=dhcp',
-      'network 10.0.1.0/24 gateway=10.0.1.1',
+      'network 10.0.1.0/24 customFields=dhcp_lease_time:3600,dhcp_option_28:0a0001ff',
       'left-out ::100: its prefix comes from an interface, and is not in the file',
       'network 2001:db8::/64',
       'range 2001:db8::100-2001:db8::1ff description=DHCP tags=status=dhcp',
@@ -79,7 +79,7 @@ const examples: readonly Example[] = [
       '"reservations":[{"hw-address":"1a:1b:1c:1d:1e:1f","ip-address":"10.9.0.20","hostname":"x"}]}]}}',
     ].join('\n'),
     [
-      'network 10.9.0.0/24 gateway=10.9.0.1',
+      'network 10.9.0.0/24 customFields=dhcp_lease_time:7200 gateway=10.9.0.1',
       'address 10.9.0.20 hostname=x mac=1a:1b:1c:1d:1e:1f tags=status=reserved',
       'range 10.9.0.100-10.9.0.200 description=DHCP tags=status=dhcp',
     ],
@@ -388,8 +388,10 @@ t.test('included files are reported', async t => {
 
 t.test('a mistyped router in a Kea subnet is reported', async t => {
   const subnet = { subnet: '10.0.0.0/24', 'option-data': [{ name: 'routers', data: '10.0.0' }] }
-  const { notes } = parseImportFile(Buffer.from(JSON.stringify({ Dhcp4: { subnet4: [subnet] } })))
-  t.same(notes, ["The router of 10.0.0.0/24, '10.0.0', is not an address and is left out."])
+  const { dhcp } = parseImportFile(Buffer.from(JSON.stringify({ Dhcp4: { subnet4: [subnet] } })))
+  t.match(dhcp?.losses, [
+    { kind: 'no-router', statement: 'option routers 10.0.0', networks: ['10.0.0.0/24'] },
+  ])
 })
 
 t.test('damaged YAML is refused with the cause', async t => {

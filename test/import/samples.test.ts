@@ -23,7 +23,11 @@ const small: readonly (readonly [name: string, text: string, expected: Expected]
   [
     'dhcpd.conf',
     'subnet 10.0.0.0 netmask 255.255.255.0 {\n  option routers 10.0.0.1, 10.0.0.2;\n  pool { range 10.0.0.10 10.0.0.20; }\n}\nhost a { hardware ethernet 0:0; fixed-address 10.0.0.15, a.example.org; }',
-    { kind: 'dhcpd-conf', rows: { network: 1, range: 1, address: 1 }, reasons: [/it is a name/] },
+    {
+      kind: 'dhcpd-conf',
+      rows: { network: 1, range: 1, address: 1 },
+      reasons: [/a.example.org is not known here/],
+    },
   ],
   [
     'a reverse zone',

@@ -30,10 +30,10 @@ const cases: readonly Case[] = [
     include "/etc/dhcp/more.conf";
     group { host b { hardware ethernet 0:1:2:3:4:6; fixed-address 10.0.0.5,10.0.1.15; } }`,
     [
-      'network 10.0.0.0/24 gateway=10.0.0.1',
-      'network 10.0.1.0/24 gateway=10.0.1.1',
-      `range 10.0.1.5-10.0.1.9 ${DHCP}`,
+      'network 10.0.0.0/24 customFields=dhcp_lease_time:43200 gateway=10.0.0.1',
       `range 10.0.0.20-10.0.0.250 ${DHCP}`,
+      'network 10.0.1.0/24 customFields=dhcp_lease_time:43200 gateway=10.0.1.1',
+      `range 10.0.1.5-10.0.1.9 ${DHCP}`,
       `address 10.0.0.5 hostname=b mac=00:01:02:03:04:06 ${RESERVED}`,
       `address 10.0.1.15 hostname=b mac=00:01:02:03:04:06 ${RESERVED}`,
     ],
@@ -76,7 +76,10 @@ const cases: readonly Case[] = [
     "Kea: a shared network, with the server's router",
     `{ "Dhcp4": { "option-data": [{ "name": "routers", "data": "10.0.0.1" }],
       "shared-networks": [{ "name": "a", "subnet4": [ ${KEA_SUBNET} ] }] } }`,
-    ['network 10.0.0.0/24 description=a gateway=10.0.0.1', `range 10.0.0.128-10.0.0.254 ${DHCP}`],
+    [
+      'network 10.0.0.0/24 customFields=dhcp_lease_time:7200 description=a gateway=10.0.0.1',
+      `range 10.0.0.128-10.0.0.254 ${DHCP}`,
+    ],
   ],
   [
     "JSON that only has a key in common with Kea's",
@@ -175,7 +178,11 @@ ptrrecord,8.0.0.10.in-addr.arpa,c.example`,
     <StartRange>10.0.0.10</StartRange><EndRange>10.0.0.99</EndRange><Policies><Policy><IPRanges>
     <IPRange><StartRange>10.0.0.20</StartRange><EndRange>10.0.0.29</EndRange></IPRange>
     </IPRanges></Policy></Policies></Scope><Scope><Prefix>2001:db8::</Prefix></Scope></DHCPServer>`,
-    ['network 10.0.0.0/24', `range 10.0.0.10-10.0.0.99 ${DHCP}`, 'network 2001:db8::/64'],
+    [
+      'network 10.0.0.0/24 customFields=dhcp_lease_time:604800',
+      `range 10.0.0.10-10.0.0.99 ${DHCP}`,
+      'network 2001:db8::/64',
+    ],
     [3],
   ],
   [
@@ -183,7 +190,10 @@ ptrrecord,8.0.0.10.in-addr.arpa,c.example`,
     `Dhcp Server 10.9.9.9 add scope 10.0.0.0 255.255.255.0 "" ""
 Dhcp Server 10.9.9.9 Scope 10.0.0.0 Add iprange 10.0.0.1 10.0.0.99
 Dhcp Server 10.9.9.9 Scope 10.0.0.0 add excluderange 10.0.0.1 10.0.0.9`,
-    ['network 10.0.0.0/24', `range 10.0.0.10-10.0.0.99 ${DHCP}`],
+    [
+      'network 10.0.0.0/24 customFields=dhcp_lease_time:604800',
+      `range 10.0.0.10-10.0.0.99 ${DHCP}`,
+    ],
   ],
   [
     'MikroTik: an IPv6 pool',

@@ -1,4 +1,5 @@
 // The English of every clause, by its code. Codes and field names are part of the API; `src/web/errors` translates them.
+import { lossTemplates } from './loss-templates.js'
 import { noteTemplates } from './note-templates.js'
 import { planTemplates } from './plan-templates.js'
 import { readerTemplates } from './reader-templates.js'
@@ -9,4 +10,5 @@ export const templates = {
   ...planTemplates,
   ...takeOverTemplates,
   ...noteTemplates,
+  ...lossTemplates,
 } as const

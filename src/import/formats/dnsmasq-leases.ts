@@ -3,8 +3,8 @@ import { readAddress } from '../address-cell.js'
 import { uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { readMac } from '../mac-cell.js'
-import { heldBy } from './dhcp-settings.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
+import { heldBy } from './lease-holder.js'
 
 /** The expiry is in seconds since 1970; 0 means never. */
 const LEASE = /^(0|\d{9,11}) (\S+) ([0-9a-f.:]{3,45}) (\S+) (\S+)$/i

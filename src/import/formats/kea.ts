@@ -5,8 +5,8 @@ import { normalizeHeader } from '../header-words.js'
 import { readMac } from '../mac-cell.js'
 import { type SheetRow, textOf } from '../sheet.js'
 import { isTotal, normalizeWord } from '../words.js'
-import { heldBy } from './dhcp-settings.js'
 import { findHeaderRow, type TableFormat } from './format.js'
+import { heldBy } from './lease-holder.js'
 import { addDelegatedPrefix } from './scopes.js'
 
 const isHeaderRow = ({ cells }: SheetRow) => {

@@ -34,14 +34,19 @@ export type Scope = {
   readonly ranges: RawRange[]
   readonly exclusions: RawRange[]
   readonly reservations: Reservation[]
-  gateway: string | null
-  /** From `DhcpSettings`. */
+  readonly gateway: string | null
+  /** Its DHCP settings. */
   readonly customFields?: Fields
 }
 
 type ParsedRange = { readonly family: Family; readonly first: bigint; readonly last: bigint }
 
 export const DELEGATION = 'DHCPv6 prefix delegation'
+
+export function emptyScope(row: number, address: string, mask: string): Scope {
+  const lists = { ranges: [], exclusions: [], reservations: [] }
+  return { row, address, mask, name: '', comment: '', gateway: null, ...lists }
+}
 
 export function addScope(scope: Scope, rows: RowEmitter): void {
   const { row, name, comment, gateway, customFields = {} } = scope

@@ -8,7 +8,9 @@ export const DHCP_LEASE_SECONDS = { min: 120, max: 7 * 86_400 }
 
 const UNIT_SECONDS = { d: 86_400, h: 3600, m: 60, s: 1 } as const
 /** The server sets these itself, or from other settings. */
-const OWN_OPTIONS = [1, 3, 6, 15, 42, 50, 51, 52, 53, 54, 55, 57, 58, 59, 61, 81, 82, 119, 121]
+export const OWN_OPTIONS = [
+  1, 3, 6, 15, 42, 50, 51, 52, 53, 54, 55, 57, 58, 59, 61, 81, 82, 119, 121,
+]
 const OPTION_HEX = /^(?:[0-9a-f]{2}){0,1024}$/i
 /** The field `file` has 128 bytes, with a closing zero. */
 const BOOT_FILE = /^[ -~]{1,127}$/

@@ -1,0 +1,300 @@
+// The configuration of ISC dhcpd: its subnets, pools, classes and hosts, and what each of them inherits.
+import { formatCidr, networkRange, parseAddress, parseCidr } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
+import { readAddress } from '../../address-cell.js'
+import { clause, uncoded } from '../../clauses/clause.js'
+import { readMac } from '../../mac-cell.js'
+import type { RowEmitter } from '../../row-emitter.js'
+import type { TextFormat } from '../format.js'
+import {
+  addDynamicRange,
+  addNetwork,
+  DELEGATION,
+  emptyScope,
+  endsOfPool,
+  type RawRange,
+  type Scope,
+} from '../scopes.js'
+import { allOf, anyOf, type Condition, not } from './conditions.js'
+import {
+  DECLARED_NAMES,
+  DhcpdStatements,
+  dhcpdDefaults,
+  UNKNOWN_CLIENTS,
+} from './dhcpd-statements.js'
+import { find, parse, quoted, type Statement, tokensOf } from './dhcpd-syntax.js'
+import { hexOf } from './option-values.js'
+import { harms, lostSetting, type Setting, type Source, setting } from './settings.js'
+import { Site, type Subnet } from './site.js'
+
+/** A block's own settings hold for all that is declared in it, also above them. */
+type Block = { readonly kind: string; readonly source: Source; readonly settings: Setting[] }
+/** The blocks around something, the outermost first. */
+type Path = readonly Block[]
+type DhcpdSubnet = Subnet & { readonly path: Path; readonly poolPaths: Set<Path> }
+type Place = {
+  readonly path: Path
+  readonly subnet: DhcpdSubnet | null
+  readonly when: Condition
+  /** The class or conditions around a statement, to quote before it. */
+  readonly lead: string
+}
+
+const DECLARATION = /^(?:subnet6?|shared-network|group|pool6?|host|(?:sub|vendor-|user-)?class)$/
+const BRANCH = /^(?:if|elsif|else|switch)\b/
+
+export const dhcpdConf: TextFormat = {
+  kind: 'dhcpd-conf',
+  recognizes: text =>
+    /^(?:[^#\n]*[;{}])?[ \t]*(?:subnet6?\s+[\da-f.:/ ]+\s*(?:netmask\s+[\d.]+\s*)?|(?:shared-network|host)\s+(?:"[^"\n]*"|[^\s{]+)\s*)(?:#.*\s*)?\{/im.test(
+      text,
+    ),
+  read: (text, rows) => readDeclarations(parse(text), rows),
+}
+
+export function readDeclarations(statements: readonly Statement[], rows: RowEmitter): void {
+  const file = { kind: 'file', source: { row: null, statement: '' }, settings: [] }
+  const reader = new DhcpdReader(rows)
+  reader.read(statements, { path: [file], subnet: null, when: true, lead: '' })
+  reader.finish()
+}
+
+class DhcpdReader {
+  readonly #site: Site<DhcpdSubnet>
+  readonly #statements: DhcpdStatements
+  readonly #classes: { readonly path: Path; readonly when: Condition }[] = []
+  /** By their names, the conditions of the classes, and what their subclasses are told apart by. */
+  readonly #matches = new Map<string, { tokens: readonly string[]; members: Condition[] }>()
+  /** A pool of a shared network stands outside its subnets. */
+  readonly #looseRanges = new Map<RawRange, Path>()
+  readonly #subnetCounts = new Map<Block, number>()
+  readonly #classSettings = new Map<DhcpdSubnet, Setting[]>()
+
+  constructor(readonly rows: RowEmitter) {
+    this.#site = new Site(rows)
+    this.#statements = new DhcpdStatements(this.#site)
+  }
+
+  read(statements: readonly Statement[], place: Place): void {
+    const block = place.path.at(-1) as Block
+    let earlier: Condition = false
+    for (const statement of statements) {
+      const { row, words, inside } = statement
+      const [word = '', first = ''] = words
+      const source = { row, statement: place.lead + quoted(statement) }
+      if (word === 'include') {
+        this.rows.noteInclude(row, first)
+        this.#site.losses.within(null)(
+          source,
+          /\.key$/.test(first) ? harms.dnsUpdates : harms.include,
+        )
+      } else if (word === 'prefix6') this.#site.later(() => readPrefixes(statement, this.rows))
+      else if (word === 'range' || word === 'range6') this.#readRange(statement, place)
+      else if (DECLARATION.test(word)) this.#declare(statement, source, place)
+      else if (inside !== null && BRANCH.test(word)) {
+        if (!word.startsWith('els')) earlier = false
+        const tokens = tokensOf(statement).filter(
+          (token, at) => at > 1 || !/^(?:if|elsif|else)$/i.test(token),
+        )
+        const test = tokens.length === 0 || this.#statements.conditionOf(tokens)
+        const when = allOf([place.when, not(earlier), test])
+        this.read(inside, { ...place, when, lead: `${source.statement}: ` })
+        earlier = anyOf([earlier, test])
+      } else
+        for (const one of this.#statements.settingsOf(statement, source, block.kind))
+          block.settings.push(place.when === true ? one : { ...one, when: place.when })
+    }
+  }
+
+  finish(): void {
+    for (const [range, path] of this.#looseRanges) {
+      const subnet = this.#site.subnetAt(range.first)
+      subnet?.scope.ranges.push(range)
+      subnet?.poolPaths.add(path)
+      if (subnet === null) this.#site.later(() => addDynamicRange(range, this.rows))
+    }
+    for (const [{ settings, source }, count] of this.#subnetCounts)
+      if (count > 1) settings.push(lostSetting(harms.wire, source))
+    this.#site.finish()
+  }
+
+  #declare(statement: Statement, source: Source, place: Place): void {
+    const [kind = '', name = '', , netmask = ''] = statement.words
+    const inside = statement.inside ?? []
+    const path = [...place.path, { kind, source, settings: [] }]
+    if (kind === 'subnet' || kind === 'subnet6') {
+      // `subnet6 2001:db8::/64`, or `subnet 10.0.0.0 netmask 255.255.255.0`.
+      const [address = '', mask = netmask] = name.split('/')
+      const subnet: DhcpdSubnet = {
+        scope: emptyScope(statement.row, address, mask),
+        ...{ source, path, poolPaths: new Set() },
+        isBare: inside.every(({ words }) => /^(?:not|deny|ignore)$/.test(words[0] ?? '')),
+        settings: () => this.#settingsIn(subnet, []),
+        pools: () => [...subnet.poolPaths].map(pool => this.#settingsIn(subnet, pool)),
+      }
+      this.read(inside, { ...place, path, subnet })
+      this.#site.addSubnet(subnet)
+      for (const wire of path.filter(block => block.kind === 'shared-network'))
+        this.#subnetCounts.set(wire, 1 + (this.#subnetCounts.get(wire) ?? 0))
+      return
+    }
+    const range = kind === 'pool' ? find(statement, 'range') : null
+    const head = range ? `pool ${range.words.slice(1).join('-')}` : source.statement
+    const isClass = kind.endsWith('class')
+    this.read(inside, { ...place, path, lead: isClass || range ? `${head}: ` : place.lead })
+    if (isClass) this.#readClass(statement, path)
+    if (kind === 'host') this.#readHost(statement, source, path)
+  }
+
+  #readRange({ row, words }: Statement, { subnet, path }: Place): void {
+    const ends = words.slice(/^dynamic-bootp$/i.test(words[1] ?? '') ? 2 : 1).map(end => {
+      const found = this.#site.addresses(end)
+      return 'text' in found ? end : found.join()
+    })
+    const range = rangeOf(row, ends, subnet?.scope ?? null)
+    subnet?.scope.ranges.push(range)
+    subnet?.poolPaths.add(path)
+    if (subnet === null) this.#looseRanges.set(range, path)
+  }
+
+  #readClass(statement: Statement, path: Path): void {
+    const [kind, name = ''] = statement.words
+    if (kind === 'subclass') {
+      const { tokens = [], members = [] } = this.#matches.get(name) ?? {}
+      const when = this.#statements.conditionOf([...tokens, '=', ...tokensOf(statement).slice(2)])
+      members.push(when)
+      if (statement.inside !== null) this.#classes.push({ path, when })
+      return
+    }
+    const matches = (statement.inside ?? [])
+      .filter(({ words }) => words[0] === 'match')
+      .map(tokensOf)
+    const [test, key] = [true, false].map(isTest =>
+      matches.find(tokens => (tokens[1] === 'if') === isTest),
+    )
+    const members: Condition[] = []
+    if (key) this.#matches.set(name, { tokens: key.slice(1), members })
+    const own = test ? this.#statements.conditionOf(test.slice(2)) : key ? true : 'few'
+    this.#classes.push({
+      path,
+      // Its subclasses come later.
+      get when() {
+        return allOf([
+          own,
+          key === undefined || members.length === 0 ? !key || 'few' : anyOf(members),
+        ])
+      },
+    })
+  }
+
+  /** A class or host brings the settings of the blocks around it along, even those of another subnet. */
+  #settingsIn(subnet: DhcpdSubnet, pool: Path, host: Path = []): Setting[] {
+    const beyond = (path: Path) =>
+      path.flatMap(block => (subnet.path.includes(block) ? [] : block.settings))
+    const ofClasses =
+      this.#classSettings.get(subnet) ??
+      this.#classes.toReversed().flatMap(({ path, when }) =>
+        beyond(path)
+          .filter(({ lost }) => lost?.effect !== harms.wire.effect)
+          .map(one => ({ ...one, when: allOf([when, one.when]) })),
+      )
+    this.#classSettings.set(subnet, ofClasses)
+    const own = subnet.path.flatMap(({ settings }) => settings)
+    const all = [...dhcpdDefaults, ...own, ...beyond(pool), ...ofClasses, ...beyond(host)]
+    // Without a range, strangers get nothing here either.
+    return subnet.poolPaths.size > 0 ? all : all.filter(({ key }) => key !== UNKNOWN_CLIENTS)
+  }
+
+  #readHost(host: Statement, source: Source, path: Path): void {
+    const [{ row }, { rows }, site] = [host, this, this.#site]
+    // Prefer `option host-name`; the name in the `host` declaration is then only a label.
+    const named = host.inside?.find(({ words }) => words[1] === 'host-name')
+    const name = named?.words.at(-1) ?? host.words[1] ?? null
+    const { mac } = readMac(find(host, 'hardware')?.words[2] ?? '')
+    const valuesOf = (keyword: RegExp) =>
+      (host.inside ?? []).flatMap(({ words: [word = '', ...values] }) =>
+        keyword.test(word) ? values : [],
+      )
+    const [addresses, prefixes] = [valuesOf(/^fixed-address6?$/), valuesOf(/^fixed-prefix6$/)]
+    const settings = (subnet: DhcpdSubnet | null) =>
+      this.#settingsOfHost(subnet, path, String(name))
+    if (addresses.length + prefixes.length === 0) {
+      site.addHost({ name, mac, ip: null, source, settings })
+      site.later(() => rows.leaveOut(row, 'address', name ?? '', clause('row-no-fixed-address')))
+    }
+    const tags = ['status=reserved']
+    for (const prefix of prefixes)
+      site.later(() => addNetwork(row, prefix, { description: name, tags }, rows))
+    for (const text of addresses) {
+      const written = readAddress(text)
+      const found = written === null ? site.addresses(text) : [written]
+      if ('text' in found) {
+        site.losses.within(null)(
+          source,
+          { effect: found, parts: ['address'] },
+          { name, mac, ip: null },
+        )
+        site.later(() => rows.leaveOut(row, 'address', text, found))
+        continue
+      }
+      // An address that was found by its name keeps that name.
+      const hostname = written === null ? null : name
+      for (const ip of found)
+        site.later(
+          site.addHost({ name, mac, ip, source, settings })
+            ? () => rows.address(row, { ip, hostname, mac, tags })
+            : () => rows.leaveOut(row, 'address', ip, clause('row-loss-second-mac')),
+        )
+    }
+  }
+
+  #settingsOfHost(subnet: DhcpdSubnet | null, path: Path, name: string): Setting[] {
+    const isOwn = ({ kind }: Block) =>
+      kind === 'host' || kind === 'group' || this.#classSettings.size === 0
+    const all = subnet
+      ? this.#settingsIn(subnet, [], path)
+      : path.flatMap(block =>
+          block.settings.filter(({ key }) => isOwn(block) || key === DECLARED_NAMES),
+        )
+    const naming = all.findLast(({ key }) => key === DECLARED_NAMES)
+    return naming?.parts.length ? [setting(12, hexOf(name), naming.source), ...all] : all
+  }
+}
+
+/** One address, two in either order, a prefix, or `ADDRESS temporary`, which is a /64. */
+function rangeOf(row: number, [first = '', second]: string[], scope: Scope | null): RawRange {
+  if (first.includes('/') || /^temporary$/i.test(second ?? '')) {
+    const pool = first.includes('/') ? first : `${first}/64`
+    return endsOfPool(row, pool, scope === null ? pool : `${scope.address}/${scope.mask}`)
+  }
+  const last = second || first
+  const isReversed = (parseAddress(first)?.value ?? 0n) > (parseAddress(last)?.value ?? Infinity)
+  return isReversed ? { row, first: last, last: first } : { row, first, last }
+}
+
+/** `prefix6 LOW HIGH/LENGTH` becomes the fewest networks that hold those prefixes. */
+function readPrefixes({ row, words }: Statement, rows: RowEmitter): void {
+  const [low, high] = [parseAddress(words[1] ?? ''), parseCidr(words[2] ?? '')]
+  if (low?.family !== 6 || isFailure(high) || high.first < low.value) {
+    rows.refuse(
+      row,
+      'network',
+      words.slice(1).join('-'),
+      uncoded('its start and end do not form a range'),
+    )
+    return
+  }
+  rows.irrelevant(words.join(' '))
+  const { last } = networkRange(high)
+  for (let first = low.value, size = 1n << 128n, prefixLength = 0; first <= last; ) {
+    if (first % size !== 0n || first + size - 1n > last)
+      [size, prefixLength] = [size / 2n, prefixLength + 1]
+    else {
+      rows.network(row, {
+        cidr: formatCidr({ family: 6, first, prefixLength }),
+        description: DELEGATION,
+      })
+      ;[first, size, prefixLength] = [first + size, 1n << 128n, 0]
+    }
+  }
+}

@@ -1,0 +1,56 @@
+// A scope has one set of settings, but the old server may have others for each pool and host.
+import { clause } from '../../clauses/clause.js'
+import type { LostHost } from '../../loss.js'
+import { isBootKey } from './carry-boot.js'
+import type { Lose } from './losses.js'
+import { isSameChain, isSameValue, type Settings, winnerOf } from './settings.js'
+
+const HOST_NAME = 12
+
+/**
+ * The subnet's settings, with those on which all its pools agree where that takes nothing from other clients.
+ * @param hasOthers the subnet has fixed addresses, which are in no pool
+ */
+export function settingsOfScope(
+  subnet: Settings,
+  pools: readonly Settings[],
+  hasOthers: boolean,
+): Settings {
+  const isForAnybody = pools.some(pool =>
+    [...pool].every(([key, [first]]) => subnet.has(key) || first?.lost?.kind !== 'restriction'),
+  )
+  const agreed = [...(pools[0] ?? [])].filter(
+    ([key, chain]) =>
+      (subnet.has(key) ? isForAnybody && !hasOthers : isForAnybody || !hasOthers) &&
+      pools.every(pool => isSameChain(chain, pool.get(key))),
+  )
+  return new Map([...subnet, ...agreed])
+}
+
+/** Lists where a pool or host gets something else than the scope has. */
+export function loseDifferences(
+  own: Settings,
+  scope: Settings,
+  who: 'some' | LostHost,
+  lose: Lose,
+): void {
+  for (const key of new Set([...own.keys(), ...scope.keys()])) {
+    const [chain = [], common = []] = [own.get(key), scope.get(key)]
+    if (isSameChain(chain, common)) continue
+    const [usual, ours] = [winnerOf(chain), winnerOf(common)]
+    // The scope lists its own conditions, but for those that choose a boot file.
+    const listed = new Set(isBootKey(key) ? [] : common.map(({ source }) => source))
+    const others = chain.filter(one =>
+      one === usual && !isBootKey(key)
+        ? !isSameValue(one, ours) && (one.lost || one.value !== null || ours?.value)
+        : !common.includes(one) && !listed.has(one.source),
+    )
+    const code =
+      who === 'some' ? 'row-loss-some' : key === HOST_NAME ? 'row-loss-host-name' : 'row-loss-host'
+    for (const { source, parts, lost } of others)
+      lose(source, { effect: clause(code), ...lost, parts }, who)
+    const gained = isBootKey(key) ? common.at(-1) : usual === undefined ? ours : undefined
+    if (others.length === 0 && gained?.value)
+      lose(gained.source, { effect: clause('row-loss-all'), parts: gained.parts }, who)
+  }
+}

@@ -1,0 +1,201 @@
+// dnsmasq's configuration, and its dhcp-hostsdir files, which hold the values of dhcp-host options.
+import { isIPv4 } from 'node:net'
+import { parseIpv4 } from '../../../ledger/index.js'
+import { readAddress, readMask } from '../../address-cell.js'
+import { cidrOf, contains } from '../../cidr-cell.js'
+import { clause, uncoded } from '../../clauses/clause.js'
+import { excerptOf } from '../../fitting.js'
+import { readMac } from '../../mac-cell.js'
+import type { RowEmitter } from '../../row-emitter.js'
+import { firstLines, numberedLines, type TextFormat } from '../format.js'
+import { addDynamicRange, addReservation, emptyScope } from '../scopes.js'
+import { addNames, addressOfReverseName, type NameRecord } from '../zone-file.js'
+import { DnsmasqSettings, type Range } from './dnsmasq-settings.js'
+import { isHostAddress, isHostName, type Line, lineOf, MAC, valuesOf } from './dnsmasq-syntax.js'
+import { harms } from './settings.js'
+import { Site, type Subnet } from './site.js'
+
+type DnsmasqSubnet = Subnet & { readonly ranges: Range[] }
+
+const KNOWN_OPTION = /^[ \t]*(?:(?:dhcp-range|dhcp-host|host-record|ptr-record) ?=|address ?= ?\/)/m
+const INCLUDE =
+  /^(?:conf-(?:file|dir|script)|dhcp-(?:hosts|opts)(?:file|dir)|addn-hosts|read-ethers)$/
+const MODE = /^(?:static|proxy|ra-\w+|slaac|off-link)$/
+
+export const dnsmasqConf: TextFormat = {
+  kind: 'dnsmasq',
+  recognizes: text => KNOWN_OPTION.test(text),
+  read: (text, rows) => new DnsmasqReader(linesOf(text, ''), rows).read(),
+}
+
+export const dnsmasqHosts: TextFormat = {
+  kind: 'dnsmasq',
+  recognizes(text) {
+    const lines = firstLines(text).map(valuesOf)
+    return lines.some(values => values.some(isAddress)) && lines.every(isHostLine)
+  },
+  read: (text, rows) => new DnsmasqReader(linesOf(text, 'dhcp-host='), rows).read(),
+}
+
+const isAddress = (value: string) => readAddress(value) !== null
+
+function linesOf(text: string, lead: string): Line[] {
+  return [...numberedLines(text)].flatMap(([row, line]) =>
+    line === '' || line.startsWith('#') ? [] : lineOf(row, lead + line),
+  )
+}
+
+/** Whether the line is a dhcp-host value. A CSV row may start with a MAC too, but has more than one text column. */
+function isHostLine(values: readonly string[]): boolean {
+  const [first = ''] = values
+  const names = values.filter(isHostName)
+  return (
+    (MAC.test(first) || first.startsWith('id:')) && names.length <= 1 && !names[0]?.includes(' ')
+  )
+}
+
+class DnsmasqReader {
+  readonly #site: Site<DnsmasqSubnet>
+  readonly #settings: DnsmasqSettings
+  readonly #subnets = new Map<string, DnsmasqSubnet>()
+  readonly #names: readonly NameRecord[]
+  /** Of `host-record`, which gives a `dhcp-host` with that name its address. */
+  readonly #addressOfName = new Map<string, string>()
+
+  constructor(
+    readonly lines: readonly Line[],
+    readonly rows: RowEmitter,
+  ) {
+    this.#site = new Site(rows)
+    this.#settings = new DnsmasqSettings(lines, this.#site)
+    this.#names = lines.flatMap(namesOf)
+    for (const { name, ip } of lines.filter(line => line.name === 'host-record').flatMap(namesOf))
+      if (isIPv4(ip)) this.#addressOfName.set(name.toLowerCase(), ip)
+  }
+
+  read(): void {
+    const servesDhcp = this.lines.some(({ name }) => name.startsWith('dhcp-'))
+    for (const line of this.lines) {
+      const { row, name, values } = line
+      if (name === 'dhcp-range') this.#readRange(line)
+      else if (name === 'dhcp-host') this.#readHost(line)
+      else if (INCLUDE.test(name)) {
+        this.rows.noteInclude(row, values[0] ?? '/etc/ethers')
+        if (servesDhcp && name !== 'addn-hosts') this.#site.losses.within(null)(line, harms.include)
+      } else if (servesDhcp && namesOf(line).length === 0) this.#settings.account(line)
+    }
+    this.#site.later(() => addNames(this.#names, this.rows))
+    this.#site.finish()
+  }
+
+  /** `[tags,]start[,end or mode][,mask[,broadcast]][,lease time]`. Without a mask, that of the interface counts. */
+  #readRange(line: Line): void {
+    const [{ row, values }, { rows }, site] = [line, this, this.#site]
+    // The tags end at the first value that looks like an IPv4 or IPv6 address.
+    const start = values.findIndex(value =>
+      /^[\d.]{7}|^[0-9a-f]{0,4}:[0-9a-f]{0,4}(?::|$)/i.test(value),
+    )
+    const [first = '', ...others] = values.slice(start)
+    const leaveOut = (why: string) =>
+      site.later(() => rows.leaveOut(row, 'range', first, uncoded(why)))
+    if (values.some(value => value.startsWith('constructor:'))) {
+      leaveOut('its prefix comes from an interface, and is not in the file')
+      return
+    }
+    const [isIpv6, [last = '']] = [first.includes(':'), others]
+    const own = rows.choices.oldServer.find(address => contains(cidrOf(address) ?? '', first))
+    const mask =
+      others.find(
+        value => (isIpv6 ? /^\d+$/ : /^255\./).test(value) && readMask(value, first) !== null,
+      ) ?? (isIpv6 ? '64' : (own?.split('/')[1] ?? ''))
+    const cidr = cidrOf(`${first}/${mask}`)
+    const isReversed = isIPv4(first) && isIPv4(last) && parseIpv4(first) > parseIpv4(last)
+    const ends = isReversed ? { row, first: last, last: first } : { row, first, last }
+    const pool = MODE.test(last) || (isIpv6 && !last.includes(':')) ? null : ends
+    if (cidr !== null && !isIpv6 && last !== 'proxy') {
+      const subnet = this.#subnetOf(cidr, line)
+      const [self, broadcast] = [own?.split('/')[0], others.slice(2).find(value => isIPv4(value))]
+      subnet.ranges.push({ line, cidr, pool, self, broadcast, tags: values.slice(0, start) })
+      if (pool !== null) subnet.scope.ranges.push(pool)
+      return
+    }
+    if (cidr !== null) site.later(() => rows.network(row, { cidr }))
+    if (pool !== null) site.later(() => addDynamicRange(pool, rows))
+    else if (cidr === null) leaveOut('it has neither an end nor a mask')
+    if (isIpv6) return
+    const lose = site.losses.within(isIPv4(first) ? `${first}/32` : null)
+    if (last === 'proxy') lose(line, { ...harms.feature, parts: ['boot'] })
+    else this.#settings.loseAll(line, lose)
+  }
+
+  #subnetOf(cidr: string, line: Line): DnsmasqSubnet {
+    const known = this.#subnets.get(cidr)
+    if (known !== undefined) return known
+    const [address = '', mask = ''] = cidr.split('/')
+    const ranges: Range[] = []
+    const subnet = {
+      ...{
+        scope: emptyScope(line.row, address, mask),
+        source: line,
+        ranges,
+        hostsFollowPools: true,
+      },
+      settings: () => this.#settings.of(ranges),
+      pools: () =>
+        ranges.filter(({ pool }) => pool !== null).map(range => this.#settings.of([range])),
+    }
+    this.#subnets.set(cidr, subnet)
+    this.#site.addSubnet(subnet)
+    return subnet
+  }
+
+  #readHost(line: Line): void {
+    const [{ row, values }, { rows }, site] = [line, this, this.#site]
+    const name = values.find(isHostName) ?? null
+    const [mac = null, ...otherMacs] = values
+      .filter(value => MAC.test(value))
+      .map(text => readMac(text).mac)
+    const written = values.filter(isHostAddress)
+    const addresses = written.length > 0 || name === null ? written : this.#addressesOf(name)
+    const add = (mac: string | null, ip: string | null) =>
+      site.addHost({
+        ...{ name, mac, ip, source: line },
+        settings: subnet => this.#settings.ofHost(line, ip, subnet?.ranges ?? []),
+      })
+    if (addresses.length === 0) {
+      for (const each of [mac, ...otherMacs]) add(each, null)
+      site.later(() =>
+        rows.leaveOut(row, 'address', excerptOf(name ?? mac ?? ''), clause('row-no-fixed-address')),
+      )
+    }
+    for (const ip of addresses) {
+      const [isFirst] = [mac, ...otherMacs].map(each => add(each, readAddress(ip) ?? ip))
+      const whyNot = ip.startsWith('[::')
+        ? uncoded('its prefix is not in the file')
+        : !isFirst && clause('row-loss-second-mac')
+      site.later(() =>
+        whyNot
+          ? rows.leaveOut(row, 'address', excerptOf(ip), whyNot)
+          : addReservation({ row, ip, mac, hostname: name, description: null }, rows),
+      )
+    }
+  }
+
+  #addressesOf(name: string): readonly string[] {
+    const own = this.#addressOfName.get(name.toLowerCase())
+    return own === undefined ? this.rows.addressesOf(name).slice(0, 1) : [own]
+  }
+}
+
+function namesOf({ row, name: option, values: all }: Line): NameRecord[] {
+  if (!/^(?:address|host-record|ptr-record)$/.test(option)) return []
+  const values = option === 'address' ? (all[0]?.split('/') ?? []) : all
+  const addressIn = (value: string) => readAddress(value) ?? addressOfReverseName(value)
+  const names = values.filter(
+    value => value !== '' && addressIn(value) === null && isHostName(value),
+  )
+  return values
+    .flatMap(value => addressIn(value) ?? [])
+    .filter(ip => !/^(?:0\.0\.0\.0$|127\.|::1?$)/.test(ip))
+    .flatMap(ip => names.map(name => ({ row, ip, name })))
+}

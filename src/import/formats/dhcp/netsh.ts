@@ -1,0 +1,131 @@
+// `netsh dhcp server dump`: the script that recreates a Windows DHCP server's configuration.
+import { readMac } from '../../mac-cell.js'
+import type { TextFormat } from '../format.js'
+import { emptyScope } from '../scopes.js'
+import { harms, lostSetting, type Setting, type Source, setting } from './settings.js'
+import { type WindowsScope, WindowsServer } from './windows-server.js'
+
+/** `name` is its verb and noun, in lower case. */
+type Command = Source & {
+  readonly row: number
+  readonly name: string
+  readonly args: readonly string[]
+}
+
+const LINE = /^[ \t]*Dhcp Server (\\\\\S+|[\d.]+)\s+(.*)$/i
+/** Definitions, the server's own affairs, DHCPv6 and multicast. */
+const NO_SETTING =
+  /^(?:(?:add|delete) (?:class|optiondef|mscope|filterexemption)|set (?:database|auditlog|detectconflictretry|nap|delayoffer|bindings|dnscredentials|name|comment)|v6 |mscope )/
+
+export const netsh: TextFormat = {
+  kind: 'netsh',
+  recognizes: text => /^[ \t]*Dhcp Server (?:\\\\|[\d.]+ (?:add|scope) )/im.test(text),
+  read(text, rows) {
+    const server = new WindowsServer(rows)
+    const scopes = new Map<string, WindowsScope>()
+    for (const [at, line] of text.split('\n').entries()) {
+      const [, host, statement = ''] = LINE.exec(line.trimEnd()) ?? []
+      if (host === undefined) continue
+      rows.irrelevant(host)
+      const words = wordsOf(statement.replace(/^v4\s+/i, ''))
+      const [, address] = /^scope$/i.test(words[0] ?? '') ? words.splice(0, 2) : []
+      const name = words.splice(0, 2).join(' ').toLowerCase()
+      const command = { row: at + 1, statement, name, args: words }
+      const scope = scopes.get(address ?? '')
+      if (NO_SETTING.test(name)) server.site.ignored.add(name)
+      else if (scope !== undefined) applyCommand(scope, command, server)
+      else if (address !== undefined) server.site.losses.within(null)(command, harms.unknown)
+      else if (name === 'add scope') scopes.set(words[0] ?? '', scopeOf(command))
+      else server.settings.push(...settingsOf(command, server))
+    }
+    for (const scope of scopes.values()) server.addScope(scope)
+    server.finish()
+  },
+}
+
+function scopeOf({
+  row,
+  args: [address = '', mask = '', name = '', comment = ''],
+}: Command): WindowsScope {
+  return {
+    ...emptyScope(row, address, mask),
+    name,
+    comment,
+    settings: [],
+    hostSettings: new Map(),
+    superscope: '',
+  }
+}
+
+function applyCommand(scope: WindowsScope, command: Command, server: WindowsServer): void {
+  const { row, name, args } = command
+  switch (name) {
+    case 'add iprange': {
+      const [first = '', last = ''] = args
+      scope.ranges.push({ row, first, last })
+      break
+    }
+    case 'add excluderange': {
+      const [first = '', last = ''] = args
+      scope.exclusions.push({ row, first, last })
+      break
+    }
+    case 'add reservedip': {
+      const [ip = '', mac = '', hostname = '', description = ''] = args
+      scope.reservations.push({
+        row,
+        ip,
+        mac: readMac(mac).mac,
+        hostname: hostname || null,
+        description: description || null,
+      })
+      break
+    }
+    case 'set reservedoptionvalue': {
+      const [ip = '', ...rest] = args
+      const own = scope.hostSettings.get(ip) ?? []
+      own.push(...optionOf(rest, command, server))
+      scope.hostSettings.set(ip, own)
+      break
+    }
+    case 'set superscope':
+      scope.superscope = args[0] ?? ''
+      break
+    default:
+      scope.settings.push(...settingsOf(command, server))
+  }
+}
+
+function settingsOf(command: Command, server: WindowsServer): Setting[] {
+  const { name, args } = command
+  const restriction = [lostSetting(harms.restriction, command)]
+  switch (name) {
+    case 'set optionvalue':
+      return optionOf(args, command, server)
+    case 'set state':
+      return [setting('enabled', /^[02]$/.test(args[0] ?? '') ? 'false' : null, command)]
+    case 'set filter':
+      return args.some(flag => flag.endsWith('1')) ? restriction : []
+    case 'add filter':
+      return /^deny$/i.test(args[0] ?? '') ? restriction : []
+    case 'set dnsconfig':
+      return args[0] === '0' ? [] : [lostSetting(harms.dnsUpdates, command)]
+    default:
+      return [lostSetting(harms.unknown, command)]
+  }
+}
+
+/** `CODE TYPE [user=CLASS] [vendor=CLASS] VALUE…` */
+function optionOf(
+  [code = '', type, ...rest]: readonly string[],
+  source: Source,
+  server: WindowsServer,
+): Setting[] {
+  const [user, vendor] = [/^user=./i, /^vendor=./i].map(form => rest.find(word => form.test(word)))
+  const values = rest.filter(word => !/^(?:user|vendor)=/i.test(word))
+  return server.option({ code, type, values, user, vendor }, source)
+}
+
+function wordsOf(text: string): string[] {
+  return [...text.matchAll(/(?:\w{4,6}=)?"[^"]*"|\S+/g)].map(([word]) => word.replaceAll('"', ''))
+}

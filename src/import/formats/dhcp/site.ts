@@ -1,0 +1,215 @@
+// The subnets and hosts of one DHCP server. A reader says what each of them gets; this decides what the scopes will
+// have, and lists every difference. Rows come last, since a later statement may change what a subnet gets.
+import { isIPv4 } from 'node:net'
+import { formatIpv4, parseIpv4 } from '../../../ledger/index.js'
+import { readAddress } from '../../address-cell.js'
+import { cidrOf, contains } from '../../cidr-cell.js'
+import { type Clause, clause } from '../../clauses/clause.js'
+import { excerptOf } from '../../fitting.js'
+import { DHCP_SETTINGS_MAX } from '../../limits.js'
+import type { LostHost } from '../../loss.js'
+import { NameList } from '../../name-list.js'
+import { tooLarge } from '../../refusal.js'
+import type { RowEmitter } from '../../row-emitter.js'
+import { addScope, type RawRange, type Scope } from '../scopes.js'
+import { type Carried, carry } from './carry.js'
+import { loseDifferences, settingsOfScope } from './differences.js'
+import { type Lose, Losses } from './losses.js'
+import { hexOfAddress } from './option-values.js'
+import { type Setting, type Settings, type Source, settingsOf, winnerOf } from './settings.js'
+
+/** Each list of settings is complete, with the weakest first. */
+export type Subnet = {
+  readonly scope: Scope
+  readonly source: Source
+  settings(): readonly Setting[]
+  /** What the clients of each pool get. */
+  pools?(): readonly (readonly Setting[])[]
+  /** Fixed addresses get the settings of a pool too. */
+  readonly hostsFollowPools?: boolean
+  /** It has no statements of its own. Without clients, it only tells the server of a wire. */
+  readonly isBare?: boolean
+}
+export type Host<Of = Subnet> = LostHost & {
+  readonly source: Source
+  /** @param subnet null if it has no address in any: then only what sets it apart */
+  settings(subnet: Of | null): readonly Setting[]
+}
+
+const MASK = 1
+
+export class Site<Of extends Subnet = Subnet> {
+  readonly losses = new Losses()
+  /** The names of the statements that concern no DHCP client. */
+  readonly ignored = new NameList('row-server-statements')
+  readonly #subnets = new Map<string, Of>()
+  readonly #prefixLengths = new Set<number>()
+  readonly #hosts: Host<Of>[] = []
+  readonly #macOfAddress = new Map<string, string>()
+  readonly #carried = new Map<Of, Partial<Scope>>()
+  readonly #waiting: (() => void)[] = []
+  #settingsRead = 0
+
+  constructor(readonly rows: RowEmitter) {}
+
+  /** Keeps other rows in their order among those of the subnets. */
+  later(emit: () => void): void {
+    this.#waiting.push(emit)
+  }
+
+  addSubnet(subnet: Of): void {
+    const { scope, source } = subnet
+    const cidr = cidrOf(`${scope.address}/${scope.mask}`)
+    if (cidr === null || this.#subnets.has(cidr)) {
+      const effect = clause(cidr === null ? 'row-bad-network' : 'row-loss-some')
+      this.losses.within(cidr)(source, { effect, parts: ['any'] }, 'some')
+    } else if (isIPv4(scope.address)) {
+      this.#subnets.set(cidr, subnet)
+      this.#prefixLengths.add(Number(cidr.split('/')[1]))
+    }
+    this.later(() => addScope({ ...scope, ...this.#carried.get(subnet) }, this.rows))
+  }
+
+  /** The smallest that has the address. */
+  subnetAt(ip: string | null): Of | null {
+    if (ip === null || !isIPv4(ip)) return null
+    for (const length of [...this.#prefixLengths].sort((one, other) => other - one)) {
+      const subnet = this.#subnets.get(`${endsOf(`${ip}/${length}`).first}/${length}`)
+      if (subnet !== undefined) return subnet
+    }
+    return null
+  }
+
+  /** @returns false if another MAC has its address, so that it needs no row of its own */
+  addHost(host: Host<Of>): boolean {
+    const { ip, mac } = host
+    if (ip?.includes(':')) return true
+    this.#hosts.push(host)
+    if (ip === null || mac === null) return true
+    if (!this.#macOfAddress.has(ip)) this.#macOfAddress.set(ip, mac)
+    return this.#macOfAddress.get(ip) === mac
+  }
+
+  /** Of an address, or of a name in the ledger. */
+  readonly addresses = (word: string): readonly string[] | Clause => {
+    const ip = readAddress(word)
+    if (ip !== null || !/^[\w.-]+$/.test(word) || !/[a-z]/i.test(word))
+      return ip !== null && isIPv4(ip) ? [ip] : clause('row-bad-address')
+    const found = this.rows.addressesOf(word)
+    return found.length > 0 ? found : clause('row-loss-unknown-name', { name: excerptOf(word) })
+  }
+
+  /** Each subnet, pool and host reads all that it inherits. @throws FileRefused */
+  spend(settingCount: number): void {
+    this.#settingsRead += settingCount
+    if (this.#settingsRead > DHCP_SETTINGS_MAX)
+      throw tooLarge(
+        `gives its subnets, pools and hosts more than ${DHCP_SETTINGS_MAX} settings in all`,
+      )
+  }
+
+  finish(): void {
+    const hostsOf = new Map<Of | null, Host<Of>[]>()
+    for (const host of this.#hosts) {
+      const subnet = this.subnetAt(host.ip)
+      if (!hostsOf.get(subnet)?.push(host)) hostsOf.set(subnet, [host])
+    }
+    for (const [cidr, subnet] of this.#subnets) {
+      const hosts = hostsOf.get(subnet) ?? []
+      const ranges = subnet.scope.ranges.flatMap(range => this.#usablePart(range, cidr))
+      this.#carried.set(subnet, { ranges, ...this.#carry(cidr, subnet, hosts) })
+    }
+    for (const host of hostsOf.get(null) ?? []) {
+      const lose = this.losses.within(host.ip !== null && isIPv4(host.ip) ? `${host.ip}/32` : null)
+      this.#checkAddress(host, new Map(), lose)
+      loseDifferences(this.#read(host.settings(null)), new Map(), host, lose)
+    }
+    for (const emit of this.#waiting) emit()
+    const networks = [...this.#subnets.keys()]
+    this.rows.dhcp = { networks, losses: this.losses.list(networks) }
+    if (this.rows.count > 0) this.rows.notes.push(...this.ignored.notes)
+  }
+
+  #carry(cidr: string, subnet: Of, hosts: readonly Host<Of>[]): Carried {
+    const { source, scope, isBare, hostsFollowPools } = subnet
+    const isIdle = isBare && hosts.length + scope.ranges.length === 0
+    const lose: Lose = isIdle ? () => {} : this.losses.within(cidr)
+    const { mask, unusable } = endsOf(cidr)
+    const pools = subnet.pools?.().map(pool => this.#read(pool, mask)) ?? []
+    const hasOthers = hosts.length > 0 && !hostsFollowPools
+    const settings = settingsOfScope(this.#read(subnet.settings(), mask), pools, hasOthers)
+    const isUsable = (ip: string) => contains(cidr, ip) && !unusable.includes(ip)
+    const carried = carry(settings, { source, lose, isUsable })
+    for (const pool of pools) loseDifferences(pool, settings, 'some', lose)
+    const addressOfMac = new Map<string, string>()
+    for (const host of hosts) {
+      this.#checkAddress(host, addressOfMac, lose)
+      loseDifferences(this.#read(host.settings(subnet), mask), settings, host, lose)
+    }
+    // The addresses in these are kept, though as bytes.
+    for (const [key, chain] of settings)
+      if (`dhcp_option_${key}` in carried.customFields)
+        this.rows.irrelevant(winnerOf(chain)?.source.statement ?? '')
+    return isIdle ? { ...carried, customFields: {} } : carried
+  }
+
+  /** @param mask the subnet's, which every client gets anyway */
+  #read(list: readonly Setting[], mask?: string): Settings {
+    this.spend(list.length)
+    const settings = settingsOf(list)
+    if (settings.get(MASK)?.every(({ value }) => value === mask)) settings.delete(MASK)
+    return settings
+  }
+
+  #checkAddress(host: Host<Of>, addressOfMac: Map<string, string>, lose: Lose): void {
+    const { ip, mac, source } = host
+    if (ip === null) return
+    const flaw =
+      (!isIPv4(ip) && 'row-bad-address') ||
+      (mac === null && 'row-loss-no-mac') ||
+      (this.#macOfAddress.get(ip) !== mac && 'row-loss-second-mac') ||
+      ((addressOfMac.get(String(mac)) ?? ip) !== ip && 'row-loss-second-address')
+    if (flaw) lose(source, { effect: clause(flaw), parts: ['address'] }, host)
+    else addressOfMac.set(String(mac), ip)
+  }
+
+  #usablePart(range: RawRange, cidr: string): RawRange[] {
+    const { first, last } = range
+    const lose = (effect: Clause) =>
+      this.losses.within(cidr)(
+        { row: null, statement: `range ${first}-${last}` },
+        { effect, parts: ['address'] },
+        'some',
+      )
+    if (!isIPv4(first) || !isIPv4(last) || parseIpv4(first) > parseIpv4(last)) {
+      lose(clause('row-loss-value'))
+      return [range]
+    }
+    const { unusable } = endsOf(cidr)
+    for (const ip of unusable.filter(end => end === first || end === last)) {
+      lose(clause('row-loss-range-end', { ip }))
+      this.rows.irrelevant(ip)
+    }
+    const from = parseIpv4(first) + Number(first === unusable[0])
+    const to = parseIpv4(last) - Number(last === unusable[1])
+    return from > to ? [] : [{ ...range, first: formatIpv4(from), last: formatIpv4(to) }]
+  }
+}
+
+type Ends = {
+  readonly first: string
+  readonly last: string
+  /** In hex. */
+  readonly mask: string
+  readonly unusable: readonly string[]
+}
+
+/** @param cidr IPv4; it may have host bits */
+export function endsOf(cidr: string): Ends {
+  const [ip = '', length] = cidr.split('/')
+  const size = 2 ** (32 - Number(length))
+  const start = parseIpv4(ip) - (parseIpv4(ip) % size)
+  const [first, last] = [formatIpv4(start), formatIpv4(start + size - 1)]
+  const mask = hexOfAddress(formatIpv4(2 ** 32 - size))
+  return { first, last, mask, unusable: size > 2 ? [first, last] : [] }
+}
