@@ -7,7 +7,13 @@ import { PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN } from '../../src/auth/password-
 import { WORKBOOK_CAPS } from '../../src/export/workbook.js'
 import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/options.js'
 import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/ipam/reservation-schemas.js'
-import { CELLS_MAX, NAMES_MAX, READING_CAPS, ROWS_MAX } from '../../src/import/limits.js'
+import {
+  CELLS_MAX,
+  DHCP_SETTINGS_MAX,
+  NAMES_MAX,
+  READING_CAPS,
+  ROWS_MAX,
+} from '../../src/import/limits.js'
 import { HOLD_HOURS_MAX } from '../../src/ledger/core/checks.js'
 import * as catalogue from '../../src/ledger/features/catalogue/commands.js'
 import { MEMBERS_MAX, REMOVED_MEMBERS_MAX } from '../../src/ledger/features/cluster/commands.js'
@@ -70,6 +76,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
     includes.INCLUDES_MAX,
     includes.EXPANDED_BYTES_MAX / 2 ** 20,
   ],
+  ['settings in a DHCP', DHCP_SETTINGS_MAX],
   ['names that an import', NAMES_MAX, includes.EXPANDED_BYTES_MAX / 2 ** 20],
   ['cells of an imported', CELLS_MAX],
   ['reading an import', READING_CAPS.memoryMb, READING_CAPS.timeMs / 1000],
