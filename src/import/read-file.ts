@@ -18,6 +18,7 @@ import { readDelimitedText } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
 import { withIncludes } from './uploaded-includes.js'
+import type { WantedNames } from './wanted-names.js'
 import { readWorkbook } from './workbook.js'
 
 const XML = /^\s*(?:<\?xml|<[\w:-]+(?: [^<>]*)?>\s*<\w)/
@@ -42,7 +43,7 @@ export type FileMetadata = {
 export type References = {
   /** The form's field of that name. */
   readonly included?: Buffer
-  readonly addressesOf?: RowEmitter['addressesOf']
+  readonly addressesOf?: WantedNames['addressesOf']
 }
 
 /**
@@ -65,7 +66,6 @@ export function readFile(
   if (unsupported !== undefined)
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
   const rows = new RowEmitter(choices, onRow)
-  if (addressesOf !== undefined) rows.addressesOf = addressesOf
   // What a corrected row said before is not missed.
   for (const { sheet, row } of choices.cells) rows.accounts.settle(sheet, row)
   const workbookKind = workbookKindOf(bytes)
@@ -82,13 +82,21 @@ export function readFile(
   release()
   if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
   noteGuessedEncoding(text, rows)
-  if (included?.length) return readWithIncludes(text, included, rows)
-  return buildMetadata(readText(text.text, rows), text.encoding, rows)
+  const read = (whole: string): FileMetadata => {
+    if (addressesOf !== undefined) rows.addressesOf = name => addressesOf(name, whole)
+    return buildMetadata(readText(whole, rows), text.encoding, rows)
+  }
+  return included?.length ? readWithIncludes(text.text, included, rows, read) : read(text.text)
 }
 
 /** The reader sees one text. Whatever names a line of it then gets its own file and line back. */
-function readWithIncludes(main: Text, included: Buffer, rows: RowEmitter): FileMetadata {
-  const { pieces, guessed } = withIncludes(main.text, included, rows.choices.encoding)
+function readWithIncludes(
+  main: string,
+  included: Buffer,
+  rows: RowEmitter,
+  read: (text: string) => FileMetadata,
+): FileMetadata {
+  const { pieces, guessed } = withIncludes(main, included, rows.choices.encoding)
   if (guessed !== null) noteGuessedEncoding(guessed, rows)
   const joined = new JoinedText(pieces)
   const { take } = rows
@@ -96,7 +104,7 @@ function readWithIncludes(main: Text, included: Buffer, rows: RowEmitter): FileM
   if (!keaConfig.recognizes(joined.text))
     rows.take = row => take({ ...row, ...joined.placeOf(row.row) })
   try {
-    return inOwnFiles(buildMetadata(readText(joined.text, rows), main.encoding, rows), joined)
+    return inOwnFiles(read(joined.text), joined)
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
     throw new FileRefused(error.reason, joined.reword(error.message))

@@ -9,7 +9,7 @@ import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
 import { FileRefused } from './refusal.js'
-import type { FoundNames } from './wanted-names.js'
+import type { FoundNames, NameQuestion } from './wanted-names.js'
 
 const ENTRY = new URL('./read-worker.js', import.meta.url)
 
@@ -24,7 +24,7 @@ type ReadOptions = {
   readonly caps?: Caps
   /** The form's field of that name. */
   readonly included?: Uint8Array | undefined
-  readonly lookUp?: (names: readonly string[]) => Promise<FoundNames>
+  readonly lookUp?: (question: NameQuestion) => Promise<FoundNames>
 }
 
 /** @param bytes are taken over, and may be empty afterwards @throws FileRefused, the signal's reason, or an internal Error */
@@ -55,7 +55,8 @@ export async function readInProcess(
       if (answer.type === 'refused') throw new FileRefused(answer.reason, answer.message)
       if (answer.type === 'done')
         return { ...answer.metadata, rows: new PackedRows(batches), ...(answer.isDhcp && { dhcp }) }
-      if (answer.type === 'names' && lookUp) await reader.ask({ found: await lookUp(answer.names) })
+      if (answer.type === 'names' && lookUp)
+        await reader.ask({ found: await lookUp(answer.question) })
       if (answer.type === 'dhcp') dhcp[answer.list].push(answer.piece)
       if (answer.type === 'rows') batches.push(...answer.batches)
     }

@@ -9,7 +9,7 @@ import { type ListPiece, packList } from './packed-list.js'
 import { type RowBatch, RowPacker } from './packed-rows.js'
 import { type FileMetadata, readFile } from './read-file.js'
 import { type FileFault, FileRefused, tooLarge } from './refusal.js'
-import { type FoundNames, WantedNames } from './wanted-names.js'
+import { type FoundNames, type NameQuestion, WantedNames } from './wanted-names.js'
 
 export type ReadWork = {
   readonly fileBytes: number
@@ -26,7 +26,7 @@ export type ReadQuestion =
   | 'next'
 export type ReadAnswer =
   | { readonly type: 'received' }
-  | { readonly type: 'names'; readonly names: readonly string[] }
+  | { readonly type: 'names'; readonly question: NameQuestion }
   | { readonly type: 'rows'; readonly batches: readonly RowBatch[] }
   | { readonly type: 'dhcp'; readonly list: 'networks' | 'losses'; readonly piece: ListPiece }
   | {
@@ -66,8 +66,9 @@ function readOnce(): Reading | FileRefused {
 function* readWithNames(): Generator<ReadAnswer, Reading> {
   for (let lookups = 0; ; lookups++) {
     const reading = readOnce()
-    const [names, foundBefore] = [wanted.takeNew(), wanted.foundCount]
-    if (isKept && names.length > 0 && lookups < LOOKUPS_MAX) yield { type: 'names', names }
+    const [question, foundBefore] = [wanted.takeNew(), wanted.foundCount]
+    if (isKept && question.names.length > 0 && lookups < LOOKUPS_MAX)
+      yield { type: 'names', question }
     if (wanted.foundCount > foundBefore) continue
     if (reading instanceof FileRefused) throw reading
     return reading

@@ -99,4 +99,16 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     })
     await page.getByRole('alert').getByText('This is a PDF').waitFor()
   })
+
+  await t.test("a dnsmasq file takes the old server's addresses", async t => {
+    const page = await world.openAs(t, 'admin', 'import')
+    const buffer = Buffer.from('dhcp-range=10.92.0.100,10.92.0.199\n')
+    await page
+      .getByLabel('File', { exact: true })
+      .setInputFiles({ name: 'dnsmasq.conf', mimeType: 'text/plain', buffer })
+    const field = page.getByLabel('Addresses of the old server')
+    await field.fill('10.92.0.1/23')
+    await field.press('Enter')
+    await page.getByRole('row').filter({ hasText: '10.92.0.0/23' }).first().waitFor()
+  })
 })

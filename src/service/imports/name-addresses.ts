@@ -1,4 +1,5 @@
 // Looks up the names that a file has in place of addresses: in the ledger as the caller sees it, and never in DNS.
+import type { NameQuestion } from '../../import/index.js'
 import {
   type Allocation,
   dnsNameOf,
@@ -18,14 +19,14 @@ const CNAMES_MAX = 8
 /** As many as a DHCP option holds. */
 const ADDRESSES_MAX = 63
 
-/** @param names as from `dnsNameOf` @returns the IPv4 addresses of those that are known and not ambiguous */
+/** @returns the IPv4 addresses of the names that are known and not ambiguous */
 export async function readNameAddresses(
   access: Access,
   vrf: string,
-  names: readonly string[],
+  question: NameQuestion,
 ): Promise<[name: string, addresses: string[]][]> {
   const vrfId = access.view.reads.vrfNamed(vrf)?.id
-  return vrfId === undefined ? [] : new NameSearch(access, vrfId).find(names)
+  return vrfId === undefined ? [] : new NameSearch(access, vrfId).find(question)
 }
 
 const labelOf = (name: string): string => name.replace(/\..*/, '')
@@ -46,14 +47,18 @@ class NameSearch {
   }
 
   /** No index finds a name by its first label, so records and allocations are each read once for all names. */
-  async find(names: readonly string[]): Promise<[string, string[]][]> {
+  async find({ names, domains }: NameQuestion): Promise<[string, string[]][]> {
     const { access } = this
     const short = new Set(names.filter(name => !name.includes('.')))
+    const allowed = new Set(['', ...domains])
+    const isMeant = (name: string): boolean =>
+      short.has(labelOf(name)) &&
+      (domains.length === 0 || allowed.has(name.slice(labelOf(name).length + 1)))
     await visitInSlices(access, names, name => this.#follow(name, name))
     for (const id of short.size > 0 ? this.#zoneIds : []) {
       const records = allPages(page => access.view.reads.names.recordPage(id, page))
       await visitInSlices(access, records, ({ name }) => {
-        if (short.has(labelOf(name))) this.#follow(labelOf(name), name)
+        if (isMeant(name)) this.#follow(labelOf(name), name)
       })
     }
     const allocations = allPages(page =>
@@ -62,7 +67,7 @@ class NameSearch {
     await visitInSlices(access, allocations, allocation => {
       const name = this.#nameOf(allocation)
       if (name === null) return
-      const byLabel = short.has(labelOf(name)) ? [labelOf(name)] : []
+      const byLabel = isMeant(name) ? [labelOf(name)] : []
       for (const asker of [...byLabel, ...(this.#askers.get(name) ?? [])])
         this.#add(asker, formatAddress(4, allocation.first))
     })
