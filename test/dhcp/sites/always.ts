@@ -49,6 +49,11 @@ const ALWAYS: readonly Rule[] = [
     },
   },
   {
+    reason: "A host's, router's or server's address is leased to nobody else, even inside a range.",
+    fields: ['address'],
+    holds: ({ old, visitor }) => visitor.isWishTaken === true && old.address === visitor.wish,
+  },
+  {
     reason: 'Without a boot file, no boot server is named.',
     fields: ['siaddr'],
     holds: ({ old, ours }) => !old.file && !old['option-67'] && !ours.siaddr,

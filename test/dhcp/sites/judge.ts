@@ -2,7 +2,14 @@
 import { alwaysDiffers } from './always.js'
 import type { NewServer } from './new-server.js'
 import { withOldServer } from './old-server.js'
-import { isIn, readConfiguration, type Server, type Site, type Visitor } from './site.js'
+import {
+  interfacesOf,
+  isIn,
+  readConfiguration,
+  type Server,
+  type Site,
+  type Visitor,
+} from './site.js'
 import { type Fields, release, steps, type Visit, visit } from './visit.js'
 import { visitorsOf } from './visitors.js'
 
@@ -52,7 +59,12 @@ export async function hear(node: NewServer, site: Site): Promise<Hearing> {
         fieldsToCompare(visitor, { old: old.ack, ours: ours.ack }).length > 1,
     )
     .map(({ visitor }) => visitor)
-  return { server, visitors, served, differences: visits.flatMap(one => compare(server, one)) }
+  return {
+    server,
+    visitors,
+    served,
+    differences: visits.flatMap(one => compare(server, site, one)),
+  }
 }
 
 async function visitNode(
@@ -95,11 +107,14 @@ async function visitNetwork(
 }
 
 /** One difference for each field, from the last step that shows it. */
-function compare(server: Server, visits: Visits): Difference[] {
+function compare(server: Server, site: Site, visits: Visits): Difference[] {
   const { visitor } = visits
+  const own = interfacesOf(site).map(({ address }) => address)
+  const oldAddress = own.find(one => isIn(visitor.network, one)) ?? own[0] ?? 'the old server'
   const found = new Map<string, Difference>()
   for (const step of steps) {
-    const [old, ours] = [visits.old[step], visits.ours[step]]
+    const old = withBootServer(visits.old[step], oldAddress)
+    const ours = withBootServer(visits.ours[step], 'the node')
     for (const field of fieldsToCompare(visitor, { old, ours })) {
       if (old[field] === ours[field] || alwaysDiffers(server, { field, old, ours, visitor }))
         continue
@@ -109,6 +124,11 @@ function compare(server: Server, visits: Visits): Difference[] {
     }
   }
   return [...found.values()]
+}
+
+/** Firmware that is told no server fetches its file from the DHCP server, so equal bytes would hide a change. */
+function withBootServer(fields: Fields, sender: string): Fields {
+  return fields.file && !fields.file.includes('://') ? { siaddr: sender, ...fields } : fields
 }
 
 function fieldsToCompare(

@@ -14,6 +14,8 @@ export type Visitor = {
   readonly options?: { readonly [code: number]: string | readonly number[] }
   /** The address that it asks for. */
   readonly wish?: string
+  /** The file names that address elsewhere too, as a host's or a server's. */
+  readonly isWishTaken?: boolean
   /** By default the first address of its network. */
   readonly relay?: string
 }
@@ -39,7 +41,7 @@ export function readConfiguration(file: string): Configuration {
       .replace(/("(?:\\.|[^"\\\n])*")|(?<![^\s;{}])(?:#.*|\/\/.*|\/\*[\s\S]*?\*\/)/g, '$1')
       .replace(INCLUDE, (_, kea, dhcpd, dnsmasq) => read(kea ?? dhcpd ?? dnsmasq))
   const text = read(resolve(file))
-  if (text.includes('"Dhcp4"')) return { server: 'kea', text }
+  if (text.includes('"Dhcp4"')) return { server: 'kea', text: text.replace(/,(?=\s*[\]}])/g, '') }
   return { server: /^\s*dhcp-range\s*=/m.test(text) ? 'dnsmasq' : 'dhcpd', text }
 }
 

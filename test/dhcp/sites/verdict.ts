@@ -44,7 +44,10 @@ function namesClient(
   // A restriction may keep out every client that was sent. Otherwise "some" is untrue if it hits all.
   if (loss.kind === 'restriction' && field === 'address') return true
   const hit = hearing.differences.filter(one => one.field === field).map(one => one.visitor)
-  return hearing.served.some(one => one.network === visitor.network && !hit.includes(one))
+  const spared = hearing.visitors.filter(
+    one => one.network === visitor.network && !hit.includes(one),
+  )
+  return spared.some(one => one.name === 'stranger' || hearing.served.includes(one))
 }
 
 /** A line for each network, field and pair of values, with its clients. It is the same in every run. */

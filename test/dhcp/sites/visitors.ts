@@ -11,7 +11,7 @@ import {
 } from './site.js'
 
 /** `mac` may be only its beginning. */
-type Kind = Pick<Visitor, 'name' | 'options' | 'wish'> & { readonly mac?: string }
+type Kind = Pick<Visitor, 'name' | 'options' | 'wish' | 'isWishTaken'> & { readonly mac?: string }
 
 const ADDRESS = /\b\d+\.\d+\.\d+\.\d+\b/g
 const MAC = /(?<![\w:])(?:[\da-f]{1,2}:){5}[\da-f]{1,2}(?![\w:])/gi
@@ -97,6 +97,7 @@ function networksOf(site: Site, text: string): string[] {
 /** Strangers who ask for each end of each range, and for the address beyond it. */
 function edgesOf(text: string, network: string): Kind[] {
   const bounds = boundsOf(network)
+  const taken = all(text.replace(RANGE, ''), ADDRESS)
   return all(text, RANGE)
     .flatMap(range => {
       const [from = 0, to = from] = all(range, ADDRESS).map(numberOf)
@@ -106,7 +107,7 @@ function edgesOf(text: string, network: string): Kind[] {
     })
     .filter(address => address > bounds.first + 1 && address <= bounds.last)
     .map(textOf)
-    .map(wish => ({ name: `wants-${wish}`, wish }))
+    .map(wish => ({ name: `wants-${wish}`, wish, isWishTaken: taken.includes(wish) }))
 }
 
 function classesOf({ server, text }: Configuration): Kind[] {
@@ -156,7 +157,12 @@ function identitiesOf(host: string): Kind[] {
   const ids = all(host, /(?:client-identifier\s+|"client-id":|\bid:)["']*([^"',;*]+)/g)
   const kinds = [
     ...macs.map(mac => ({ name: mac, mac })),
-    ...ids.map(id => ({ name: `id=${id}`, options: { 61: id.includes(':') ? bytesOf(id) : id } })),
+    ...ids.map(id => ({
+      name: `id=${id}`,
+      options: { 61: id.includes(':') ? bytesOf(id) : id },
+      // Type 1 is followed by the client's own MAC.
+      ...(/^0?1(:\w\w?){6}$/.test(id) && { mac: id.replace(/^0?1:/, '') }),
+    })),
   ]
   if (kinds.length > 0) return kinds
   return all(host, /dhcp-host=([a-z][\w-]*),/gi).map(name => ({ name, options: { 12: name } }))
