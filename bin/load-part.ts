@@ -12,10 +12,11 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { Script } from 'node:vm'
-import { releaseBytes } from '../src/lib/release-bytes.js'
+import { MessageChannel } from 'node:worker_threads'
 
 /** Long enough for a node to have run all of its startup code. */
 const SAVE_AFTER_MS = 2000
+const LARGE_BYTES = 1 << 20
 
 /** @param file a script consisting of one wrapper function @returns its exports */
 export function loadPart(file: URL): unknown {
@@ -23,7 +24,7 @@ export function loadPart(file: URL): unknown {
   const source = readFileSync(file, 'utf8')
   const cachedData = readCache(cache)
   const script = new Script(source, { filename: file.href, ...(cachedData && { cachedData }) })
-  if (cachedData !== null) releaseBytes(cachedData)
+  if (cachedData !== null && cachedData.length > LARGE_BYTES) free(cachedData)
   if (script.cachedDataRejected !== false) saveLater(script, cache)
   const module = { exports: {} }
   script.runInThisContext()(module, createRequire(file), loadPart, file.href)
@@ -37,6 +38,13 @@ export function loadPart(file: URL): unknown {
 function cacheUrlOf(file: URL): URL {
   const { ctimeMs } = statSync(file)
   return new URL(`${file.href}.${process.version}-${process.arch}-${ctimeMs}.cache`)
+}
+
+/** What is sent to a closed port is freed at once. It would otherwise stay until the first full collection. */
+function free({ buffer }: Buffer): void {
+  const { port1 } = new MessageChannel()
+  port1.close()
+  port1.postMessage(null, [buffer as ArrayBuffer])
 }
 
 function readCache(cache: URL): Buffer | null {

@@ -52,6 +52,10 @@ export function carry(settings: Settings, { source, lose, isUsable }: Place): Ca
       lose(usual.source, { effect: clause('row-loss-forced'), parts: usual.parts })
     if (fields && typeof key === 'number') sent.push(usual)
   }
+  for (const list of settings.get('other request-list') ?? []) {
+    const parts = sent.flatMap(one => one.parts).filter(part => !list.parts.includes(part))
+    if (parts.length > 0) lose(list.source, { effect: clause('row-loss-all'), parts })
+  }
   if (sent.reduce((sum, { value }) => sum + 2 + String(value).length / 2, 0) > OPTION_BYTES_MAX)
     lose(
       source,
@@ -101,6 +105,9 @@ function fieldsOf(
       return { fields: {}, effect: addressesIn(value).length > 1 && clause('row-loss-routers') }
     case 6:
       return listField('dns_servers', addressesIn(value))
+    // Clients that have a name of their own would get this one too.
+    case 12:
+      return UNFIT
     case 15:
       return listField('domain', [dnsNameOf(textOf(value))])
     case 42:

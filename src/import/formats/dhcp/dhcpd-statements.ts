@@ -32,7 +32,7 @@ export const dhcpdDefaults: readonly Setting[] = [
 ]
 
 /** Read with their declaration, or what our server does anyway. */
-const READ_ELSEWHERE = /^(?:hardware|fixed-\w+|match|spawn|authoritative|dynamic|break)$/
+const READ_ELSEWHERE = /^(?:hardware|fixed-\w+|match|spawn|authoritative|dynamic)$/
 const ABOUT_THE_SERVER =
   /^(?:log|log-\S+|set|unset|key|omapi-\S+|\S+-file-name|db-time-format|lease-id-format|local-address6?|interface|server-(?:identifier|duid|id-check)|ping-\S+|one-lease-per-client|delayed-ack|max-ack-delay|dont-use-fsync|stash-agent-options|abandon-lease-time|preferred-lifetime|dhcp-cache-threshold|echo-client-id|always-reply-rfc1048|dynamic-bootp-\S+|ddns-\S+|do-\w+-updates|update-\S+)$/
 const TYPE_WORDS: readonly (readonly [RegExp, string])[] = [
@@ -165,9 +165,22 @@ export class DhcpdStatements {
         subOption(space, definition.code, this.#wideSpaces.has(space) ? UNREADABLE : value, source),
       ]
     if (definition.code === 61) return [lostSetting(CLIENT_ID, source)]
-    if (definition.code === 55)
-      return [lostSetting({ effect: clause('row-loss-forced'), parts: ['any'] }, source)]
-    return [setting(definition.code, value || null, source)]
+    if (definition.code === 55) {
+      const added =
+        typeof value === 'string'
+          ? value
+          : words
+              .map(readHex)
+              .filter(hex => typeof hex === 'string')
+              .join('')
+      const parts = [...Buffer.from(added, 'hex')].map(one => `option-${one}` as const)
+      // A list that is not added to the client's replaces it.
+      const name = text.includes('dhcp-parameter-request-list') ? source.statement : 'request-list'
+      return [lostSetting({ effect: clause('row-loss-forced'), parts }, source, name)]
+    }
+    return [
+      { ...setting(definition.code, value || null, source), isForced: definition.code === 56 },
+    ]
   }
 
   #define(name: string, code: number, written: string, source: Source): Setting[] {

@@ -61,7 +61,7 @@ export function parse(text: string): Statement[] {
 }
 
 /** Finer than `words`: strings keep their quotes, and brackets, commas and operators stand alone. */
-export function tokensOf({ text }: Statement): string[] {
+export function tokensOf({ text }: Pick<Statement, 'text'>): string[] {
   const tokens = text.match(/"(?:\\.|[^"\\])*"|#.*|[!~]=|~~|[^\s(){},="#!~]+|\S/g) ?? []
   return tokens.filter(token => !token.startsWith('#'))
 }

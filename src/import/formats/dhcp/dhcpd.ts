@@ -41,7 +41,8 @@ type Place = {
 }
 
 const DECLARATION = /^(?:subnet6?|shared-network|group|pool6?|host|(?:sub|vendor-|user-)?class)$/
-const BRANCH = /^(?:if|elsif|else|switch)\b/
+const CASE_LABEL = /(?:case ("[^"]*"|[\da-f]+(?::[\da-f]{1,2}\b)+|[^:]+)|default) ?: ?/giy
+const BRANCH = /^(?:if|elsif|else)\b/
 
 export const dhcpdConf: TextFormat = {
   kind: 'dhcpd-conf',
@@ -91,6 +92,7 @@ class DhcpdReader {
       } else if (word === 'prefix6') this.#site.later(() => readPrefixes(statement, this.rows))
       else if (word === 'range' || word === 'range6') this.#readRange(statement, place)
       else if (DECLARATION.test(word)) this.#declare(statement, source, place)
+      else if (/^switch\b/.test(word)) this.#readSwitch(statement, place)
       else if (inside !== null && BRANCH.test(word)) {
         if (!word.startsWith('els')) earlier = false
         const tokens = tokensOf(statement).filter(
@@ -116,6 +118,31 @@ class DhcpdReader {
     for (const [{ settings, source }, count] of this.#subnetCounts)
       if (count > 1) settings.push(lostSetting(harms.wire, source))
     this.#site.finish()
+  }
+
+  #readSwitch(statement: Statement, place: Place): void {
+    const subject = tokensOf(statement).slice(2, -1)
+    let running: Condition = false
+    let earlier: Condition = false
+    let lead = ''
+    for (const inner of statement.inside ?? []) {
+      const labels = [...quoted(inner).matchAll(CASE_LABEL)]
+      for (const [, text] of labels) {
+        const test = text
+          ? this.#statements.conditionOf([...subject, '=', ...tokensOf({ text })])
+          : not(earlier)
+        running = anyOf([running, test])
+        earlier = anyOf([earlier, test])
+      }
+      lead = labels.map(([label]) => label).join('') || lead
+      const rest = parse(`${quoted(inner).replace(CASE_LABEL, '')};`).map(one => ({
+        ...one,
+        row: inner.row,
+        inside: inner.inside,
+      }))
+      if (rest[0]?.words[0] === 'break') running = false
+      else this.read(rest, { ...place, lead, when: allOf([place.when, running]) })
+    }
   }
 
   #declare(statement: Statement, source: Source, place: Place): void {
@@ -256,6 +283,14 @@ class DhcpdReader {
       : path.flatMap(block =>
           block.settings.filter(({ key }) => isOwn(block) || key === DECLARED_NAMES),
         )
+    const home = path.find(({ kind }) => kind === 'subnet')
+    if (home && !subnet && this.#classSettings.size > 1) {
+      const statement = `${home.source.statement}: its hosts take its settings to other networks`
+      const parts = home.settings.flatMap(one => one.parts)
+      all.push(
+        lostSetting({ effect: clause('row-loss-host'), parts }, { ...home.source, statement }),
+      )
+    }
     const naming = all.findLast(({ key }) => key === DECLARED_NAMES)
     return naming?.parts.length ? [setting(12, hexOf(name), naming.source), ...all] : all
   }

@@ -8,21 +8,22 @@ import { isSameChain, isSameValue, type Settings, winnerOf } from './settings.js
 const HOST_NAME = 12
 
 /**
- * The subnet's settings, with those on which all its pools agree where that takes nothing from other clients.
- * @param hasOthers the subnet has fixed addresses, which are in no pool
+ * The subnet's settings, with those on which all pools agree that are open to anybody. If there is no such pool, the
+ * others only fill in what is missing, and only if the subnet has no hosts, which would get that too.
  */
 export function settingsOfScope(
   subnet: Settings,
   pools: readonly Settings[],
-  hasOthers: boolean,
+  hasHosts: boolean,
 ): Settings {
-  const isForAnybody = pools.some(pool =>
+  const open = pools.filter(pool =>
     [...pool].every(([key, [first]]) => subnet.has(key) || first?.lost?.kind !== 'restriction'),
   )
-  const agreed = [...(pools[0] ?? [])].filter(
+  const voters = open.length > 0 || hasHosts ? open : pools
+  const agreed = [...(voters[0] ?? [])].filter(
     ([key, chain]) =>
-      (subnet.has(key) ? isForAnybody && !hasOthers : isForAnybody || !hasOthers) &&
-      pools.every(pool => isSameChain(chain, pool.get(key))),
+      (open.length > 0 || !subnet.has(key)) &&
+      voters.every(pool => isSameChain(chain, pool.get(key))),
   )
   return new Map([...subnet, ...agreed])
 }

@@ -73,7 +73,7 @@ export class DnsmasqSettings {
 
   constructor(
     lines: readonly Line[],
-    readonly site: Pick<Site, 'addresses' | 'ignored' | 'losses' | 'spend'>,
+    readonly site: Pick<Site, 'addresses' | 'ignored' | 'losses' | 'rows' | 'spend'>,
   ) {
     this.#tags = new DnsmasqTags(lines)
     this.#servesDns =
@@ -162,7 +162,7 @@ export class DnsmasqSettings {
       settings = [
         setting('lease', secondsOf(line.values.at(-1)) ?? '3600', line),
         setting(3, own, AS_ROUTER),
-        setting(6, this.#servesDns ? own : null, AS_DNS_SERVER),
+        this.#ownDnsServer(self),
         setting(28, hexOfAddress(broadcast), line),
         ...this.#lines.flatMap(tagged => {
           const when = hasAll(tagged.tags)
@@ -176,6 +176,14 @@ export class DnsmasqSettings {
     return [...domains, ...settings]
   }
 
+  /** Behind a relay it names the address at which it was reached. Any of its own is better than none, but is listed. */
+  #ownDnsServer(self: string | undefined): Setting {
+    if (!this.#servesDns) return setting(6, null, AS_DNS_SERVER)
+    const address = self ?? this.site.rows.choices.oldServer[0]?.split('/')[0]
+    const one = setting(6, address ? hexOfAddress(address) : null, AS_DNS_SERVER)
+    return self ? one : { ...one, lost: { effect: NEEDS_OLD_SERVER } }
+  }
+
   #settingsOf({ line, rest }: Tagged, self: string | undefined): Setting[] {
     if (line.name === 'domain') return []
     if (line.name === 'no-ping') return [setting('ping-check', 'false', line)]
@@ -187,7 +195,8 @@ export class DnsmasqSettings {
     if (wrapper !== undefined) {
       const code = wrapper === 'encap' ? Number(outer) : wrapper === 'vendor' ? 43 : 125
       const effect = clause(wrapper === 'vendor' && outer ? 'row-loss-some' : 'row-loss-unfit')
-      return [lostSetting({ effect, parts: [`option-${code}`] }, line)]
+      const echo = wrapper === 'vendor' ? (['option-60'] as const) : []
+      return [lostSetting({ effect, parts: [`option-${code}`, ...echo] }, line)]
     }
     const code = codeOf(first)
     if (code === null) return [lostSetting(harms.unknown, line)]

@@ -134,12 +134,9 @@ class DnsmasqReader {
     const [address = '', mask = ''] = cidr.split('/')
     const ranges: Range[] = []
     const subnet = {
-      ...{
-        scope: emptyScope(line.row, address, mask),
-        source: line,
-        ranges,
-        hostsFollowPools: true,
-      },
+      scope: emptyScope(line.row, address, mask),
+      source: line,
+      ranges,
       settings: () => this.#settings.of(ranges),
       pools: () =>
         ranges.filter(({ pool }) => pool !== null).map(range => this.#settings.of([range])),

@@ -91,7 +91,8 @@ class KeaReader {
 
   #rangesOf(pools: unknown, subnet: string | null): RawRange[] {
     return stringsIn(objectsIn(pools).map(({ pool }) => pool)).map(pool =>
-      endsOfPool(++this.#row, pool, subnet ?? pool),
+      // The site trims an IPv4 pool itself, and says so.
+      endsOfPool(++this.#row, pool, subnet?.includes('.') ? '0.0.0.0/0' : (subnet ?? pool)),
     )
   }
 

@@ -2,7 +2,7 @@
 
 /**
  * The parts of a value, with spaces between: ip, flag, u8, u16, u32, i8, i16, i32, text, bytes, name or routes. After a
- * final `*` all parts repeat, and after `+` the last one.
+ * final `*` all parts repeat, and after `+` the last one. Any other part cannot be read.
  */
 export type OptionType = string
 export type OptionDefinition = { readonly code: number; readonly type: OptionType }
@@ -125,11 +125,12 @@ const rows: readonly Row[] = [
   [142, 'ip*', 'ipv4-address-andsf', '', ''],
   [146, 'u8 ip ip name+', 'rdnss-selection'],
   [150, 'ip*', 'tftp-server-address', '=', ''],
-  [159, 'u8 u8 u16', 'v4-portparams', '', ''],
+  [159, 'u8 u8 u16', 'v4-portparams'],
   [160, 'text', 'v4-captive-portal', '', ''],
   [209, 'text', 'loader-configfile', '', ''],
   [210, 'text', 'loader-pathprefix', '', ''],
   [211, 'u32', 'loader-reboottime', '', ''],
+  [212, 'u8 u8 ip6 ip+', 'option-6rd'],
   [213, 'name', 'v4-access-domain'],
 ]
 

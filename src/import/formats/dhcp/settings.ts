@@ -31,7 +31,7 @@ export type Setting = {
   readonly parts: readonly AnswerPart[]
   readonly source: Source
   readonly when: Condition
-  /** Why it has no value here, although the old server acts on it. */
+  /** Why the value is missing or in doubt, although the old server acts on it. */
   readonly lost?: Omit<Harm, 'parts'>
   /** It is sent to clients that do not ask for it. */
   readonly isForced?: boolean

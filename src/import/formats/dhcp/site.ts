@@ -25,8 +25,6 @@ export type Subnet = {
   settings(): readonly Setting[]
   /** What the clients of each pool get. */
   pools?(): readonly (readonly Setting[])[]
-  /** Fixed addresses get the settings of a pool too. */
-  readonly hostsFollowPools?: boolean
   /** It has no statements of its own. Without clients, it only tells the server of a wire. */
   readonly isBare?: boolean
 }
@@ -131,13 +129,12 @@ export class Site<Of extends Subnet = Subnet> {
   }
 
   #carry(cidr: string, subnet: Of, hosts: readonly Host<Of>[]): Carried {
-    const { source, scope, isBare, hostsFollowPools } = subnet
+    const { source, scope, isBare } = subnet
     const isIdle = isBare && hosts.length + scope.ranges.length === 0
     const lose: Lose = isIdle ? () => {} : this.losses.within(cidr)
     const { mask, unusable } = endsOf(cidr)
     const pools = subnet.pools?.().map(pool => this.#read(pool, mask)) ?? []
-    const hasOthers = hosts.length > 0 && !hostsFollowPools
-    const settings = settingsOfScope(this.#read(subnet.settings(), mask), pools, hasOthers)
+    const settings = settingsOfScope(this.#read(subnet.settings(), mask), pools, hosts.length > 0)
     const isUsable = (ip: string) => contains(cidr, ip) && !unusable.includes(ip)
     const carried = carry(settings, { source, lose, isUsable })
     for (const pool of pools) loseDifferences(pool, settings, 'some', lose)
