@@ -1,5 +1,6 @@
 // Tests the web console's import (upload, preview, correct, apply, undo), in a real browser against a real node.
 import t from 'tap'
+import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 /** German headers: host name, owner, room number. One address is invalid, and the last exists under another name. */
@@ -111,4 +112,31 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await field.press('Enter')
     await page.getByRole('row').filter({ hasText: '10.92.0.0/23' }).first().waitFor()
   })
+
+  await t.test(
+    "a DHCP server's file says what is lost, and so does the take-over of all",
+    async t => {
+      const subnets = [92, 93].map(
+        n => `subnet 10.${n}.0.0 netmask 255.255.255.0 { range 10.${n}.0.10 10.${n}.0.19; }`,
+      )
+      const buffer = Buffer.from(['deny unknown-clients;', ...subnets].join('\n'))
+      const page = await world.openAs(t, 'admin', 'import')
+      const restriction = page.locator('.left-behind.restriction').getByText('deny unknown').first()
+      await page
+        .getByLabel('File', { exact: true })
+        .setInputFiles({ name: 'dhcpd.conf', mimeType: 'text/plain', buffer })
+      await restriction.waitFor()
+      await page.getByRole('button', { name: 'Import 4 rows' }).click()
+      await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
+      await page.goto(new URL('/ui/dhcp', page.url()).href)
+      await page.getByRole('button', { name: 'Review the take-over' }).click()
+      await restriction.waitFor()
+      t.same(await accessibilityViolations(page), [])
+      t.same(await world.get('api/v1/dhcp/scopes'), [])
+      await page.getByRole('button', { name: 'Take over all' }).click()
+      await page.getByText('Networks taken over: 2.').waitFor()
+      await page.getByRole('link', { name: '10.93.0.0/24' }).waitFor()
+      await page.locator('.dhcp-take-over').waitFor({ state: 'detached' })
+    },
+  )
 })
