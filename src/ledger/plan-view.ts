@@ -175,11 +175,9 @@ export class PlanView extends RangeView {
     )
   }
 
-  /** Whether an import left scopes or leases there that are not taken over. */
-  hasImportedClaims(networkId: number): boolean {
-    return (['scopes', 'leases'] as const).some(
-      what => this.rows.dhcp.imported(networkId, what, 1).length > 0,
-    )
+  /** What an import left there, and is not taken over. */
+  imported(networkId: number, what: 'scopes' | 'leases', limit: number): readonly Allocation[] {
+    return this.rows.dhcp.imported(networkId, what, limit)
   }
 
   /** Whether it has an address, other than a lease, that a DHCP client would get or was promised. */

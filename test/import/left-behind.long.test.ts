@@ -50,7 +50,7 @@ t.test('a long list is not cut, in any output', async t => {
 
 t.test('what yields to the state here is listed', async t => {
   const { run, load, listed, ask, finished } = await open(t)
-  await load(subnet('10.0.1', `${OWN_DNS} default-lease-time 600;`))
+  await load(subnet('10.0.1', `${OWN_DNS} default-lease-time 600; range 10.0.1.210 10.0.1.219;`))
   await run('network add 10.0.1.16/28')
   await run('network add 10.0.2.0/24 --gateway 10.0.2.254')
   await run('dhcp set 10.0.2.0/24 --ntp 192.0.2.3')
@@ -68,6 +68,7 @@ t.test('what yields to the state here is listed', async t => {
       /says; dhcp_dns_servers is 192.0.2.9 here and empty/,
       /says; dhcp_ntp_servers is 192.0.2.3 here and empty/,
       /says; gateway is 10.0.2.254 here/,
+      /range 10.0.1.210-10.0.1.219 here also leases/,
       /smaller network 10.0.1.16\/28/,
       /says; 10.0.2.150 is already in it/,
       /mac is 02:ff.*\n.*line 3.*in 10.0.1.0\/24\)\n +a 02:00:0a:00:01:05 10.0.1.5/,
@@ -76,10 +77,15 @@ t.test('what yields to the state here is listed', async t => {
       t.match(text, pattern)
   const planned = (await ask('POST', '', subnet('10.0.3') + host('c', '10.0.1.7'))).json
   await run('allocate --ip 10.0.1.7')
-  await run('network add 10.0.3.0/24')
+  await run('network add 10.0.3.0/24 --gateway 10.0.3.254')
   await ask('POST', `/${planned.id}/apply`)
   t.equal((await finished(planned.id)).left_behind, planned.left_behind + 2)
-  t.match(await listed(), /between the preview and the import\n.*address 10.0.1.7/)
+  t.match(
+    await listed(),
+    /between the preview and the import\n.*network 10.0.3.0.*\n.*import\n.*address 10.0.1.7/,
+  )
+  await run('dhcp set 10.0.1.0/24')
+  t.match(await listed(), /dhcp_dns_servers is empty here and 192.0.2.9/, 'a scope made since')
 })
 
 t.test('the newest applied file counts, with the files of hosts', async t => {
@@ -91,7 +97,7 @@ t.test('the newest applied file counts, with the files of hosts', async t => {
   t.match(await listed('10.0.1.0/24'), /^Restrictions.*deny unknown.*hosts.conf, line 1/s)
   t.notMatch(await listed('10.0.2.0/24'), /deny|hosts.conf/)
   await load(subnet('10.0.1'), 'corrected.conf')
-  t.notMatch(await listed(), /deny|no list/)
+  t.notMatch(await listed(), /deny|no list|also leases/)
   t.match(await listed(), /hosts.conf/)
   const imports: { id: string; name: string }[] = (await ask('GET', '')).json
   await run(`import --undo ${imports.find(({ name }) => name === 'corrected.conf')?.id}`)

@@ -8,6 +8,7 @@ export const takeOverTemplates = {
   'row-import-unfinished': 'the import has not finished, so anything of the file may be missing',
   'row-smaller-network':
     'the smaller network {cidr} lies in it here, and what is leased there gets its mask, router and settings',
+  'row-other-range': 'the range {range} here also leases addresses that the file does not',
   'row-has-no-gateway': 'the network has no gateway, so its clients get no router',
   'row-no-list-kept':
     'no list is kept of what the old server did besides; import its configuration again, or compare it by hand',

@@ -17,6 +17,8 @@ import {
   formatCidr,
   isDhcpField,
   type Network,
+  parseIpv4,
+  RANGES_MAX,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import type { View } from '../view.js'
@@ -49,6 +51,10 @@ export class PlannedLosses {
   /** The rows that clients would miss, by `keyOf`. */
   readonly #missed = new Map<string, ListedLoss[]>()
 
+  readonly #ranges: { readonly first: number; readonly last: number }[] = []
+  /** The file's subnets that exist here. */
+  readonly #known: (Place & { readonly network: Network })[] = []
+
   constructor(
     view: View,
     private readonly plan: DhcpPlan,
@@ -61,6 +67,7 @@ export class PlannedLosses {
   *find(): Generator<void> {
     yield* this.#readPlan()
     yield* this.#readFile()
+    yield* this.#findOtherRanges()
     const subnets = new Ipv4Places([...this.#subnets])
     for (const loss of [...this.#missed.values()].flat()) {
       const [place = ''] = loss.networks ?? []
@@ -97,15 +104,50 @@ export class PlannedLosses {
       const { item } = row
       if (item.type === 'network') this.#compareSubnet(row, item)
       else if (item.type === 'range' || item.type === 'named-range')
-        this.served.push(['range', item.first])
+        this.#addRange(item.first, item.last)
       else if (item.type === 'address') {
         const { hostname: name, mac, ip, tags, expiresMs } = item
-        if (expiresMs === null)
-          this.served.push([mac === null && tags.includes(IMPORTED_TAG) ? 'range' : 'host', ip])
+        if (expiresMs === null && mac === null && tags.includes(IMPORTED_TAG))
+          this.#addRange(ip, ip)
+        else if (expiresMs === null) this.served.push(['host', ip])
         const losses = this.#missed.get(keyOf(row, ip)) ?? []
         // Of several hosts with one address on one line, the last ones are refused.
         const first = losses.shift()
         if (first !== undefined) losses.push({ ...first, hosts: [{ name, mac, ip }] })
+      }
+    }
+  }
+
+  #addRange(first: string, last: string): void {
+    if (first.includes(':')) return
+    this.served.push(['range', first])
+    this.#ranges.push({ first: parseIpv4(first), last: parseIpv4(last) })
+  }
+
+  /** A pool that was taken out of the file is still here from its earlier import. */
+  *#findOtherRanges(): Generator<void> {
+    this.#ranges.sort((a, b) => a.first - b.first)
+    for (const { network, ...place } of this.#known) {
+      const { plan } = this.#state.view.reads
+      const named = plan
+        .rangesOf(network.id)
+        .filter(
+          ({ id, tags }) => tags.includes(IMPORTED_TAG) || dhcpOf(network)?.rangeIds.includes(id),
+        )
+      for (const { first, last } of [
+        ...named,
+        ...plan.imported(network.id, 'scopes', RANGES_MAX),
+      ]) {
+        yield
+        let uncovered = Number(first)
+        for (const range of this.#ranges)
+          if (range.first <= uncovered && uncovered <= range.last) uncovered = range.last + 1
+        if (uncovered > last) continue
+        const why = clause('row-other-range', {
+          range: `${formatAddress(4, first)}-${formatAddress(4, last)}`,
+        })
+        const loss = lossOfRow({ ...place, type: 'network', value: formatCidr(network) }, [why])
+        this.losses.push({ ...loss, parts: ['address'] })
       }
     }
   }
@@ -116,6 +158,7 @@ export class PlannedLosses {
       return
     this.served.push(['subnet', cidr])
     const { exact, inside } = this.#state.surroundings(this.plan.vrf, cidr)
+    if (exact !== null) this.#known.push({ row, sheet, network: exact })
     const inFile: CustomFields = { ...customFields, ...(gateway !== null && { gateway }) }
     const onlyHere = (exact === null ? [] : settingsOf(exact))
       .filter(([field]) => !Object.hasOwn(inFile, field))

@@ -88,8 +88,8 @@ export class StoredLosses {
     const rowsByPart: ShownRow[][] = []
     for (const text of imports.partExceptions(uid)) {
       const { refused, same } = JSON.parse(text) as ImportExceptions
-      // A network that somebody else has made meanwhile lacks the file's settings.
-      const forestalled = same.filter(([, type]) => /^(?:network|subnet)\.create$/.test(type))
+      // A subnet that somebody else has made meanwhile lacks the file's settings.
+      const forestalled = same.filter(([, type]) => type === 'subnet.create')
       for (const [index] of [...refused, ...forestalled]) {
         const part = Math.floor(index / PART_ROWS)
         rowsByPart[part] ??= unpackRows(imports.part(uid, part)?.rows ?? '')

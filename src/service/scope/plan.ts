@@ -69,7 +69,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     networksInVlan: claim =>
       sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
     networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
-    hasImportedClaims: ifShown(sight, plan.hasImportedClaims.bind(plan), false),
+    imported: ifShown(sight, plan.imported.bind(plan), []),
     hasClients: ifShown(sight, plan.hasClients.bind(plan), false),
     dhcpLeaseCount: ifShown(sight, plan.dhcpLeaseCount.bind(plan), 0),
     servingNetwork: id => shown([plan.servingNetwork(id) ?? []].flat())[0] ?? null,

@@ -9,7 +9,11 @@ import { allowsAt } from './loss-as-seen.js'
 
 /** What one file has in one network. */
 type Share = { isServed: boolean; hasRange: boolean; readonly hosts: Set<string> }
-type File = { readonly list: StoredLosses; readonly shares: ReadonlyMap<string, Share> }
+type File = {
+  readonly list: StoredLosses
+  readonly shares: ReadonlyMap<string, Share>
+  readonly hasOnlyHosts: boolean
+}
 /** `cidrs` are the networks for which it holds. */
 export type CurrentList = File & { readonly cidrs: ReadonlySet<string> }
 
@@ -19,7 +23,7 @@ const countedStates: readonly Import['state'][] = ['applying', 'applied', 'stopp
 export async function currentLists(access: Access, places: Ipv4Places): Promise<CurrentList[]> {
   const current: CurrentList[] = []
   for (const list of appliedLists(access)) {
-    const file = { list, shares: await sharesOf(access, list, places) }
+    const file = await readShares(access, list, places)
     const cidrs = managedBy(access, list, places.cidrs).filter(
       cidr =>
         !current.some(newer => newer.cidrs.has(cidr) && replaces({ newer, older: file }, cidr)),
@@ -52,13 +56,11 @@ function managedBy(
   return cidrs.filter(cidr => allowsAt(rights, 'manage', cidr))
 }
 
-async function sharesOf(
-  access: Access,
-  list: StoredLosses,
-  places: Ipv4Places,
-): Promise<File['shares']> {
+async function readShares(access: Access, list: StoredLosses, places: Ipv4Places): Promise<File> {
   const shares = new Map<string, Share>()
+  let hasOnlyHosts = true
   await visitInSlices(access, list.served(), ([what, place]) => {
+    hasOnlyHosts &&= what === 'host'
     for (const cidr of places.overlapping(place)) {
       const share = shares.get(cidr) ?? { isServed: false, hasRange: false, hosts: new Set() }
       shares.set(cidr, share)
@@ -67,7 +69,7 @@ async function sharesOf(
       share.hasRange ||= what === 'range'
     }
   })
-  return shares
+  return { list, shares, hasOnlyHosts }
 }
 
 /** In doubt both lists stay. A name alone does not tell, as every server's file is called dhcpd.conf. */

@@ -13,6 +13,11 @@ export function allowsAt(rights: Rights, level: Level, cidrOrAddress: string): b
   return rights.allows(level, { vrfId: DEFAULT_VRF_ID, span })
 }
 
+/** A refusal, in contrast, may name anything that was in the way. */
+function isAboutItsNetwork(why: Clause): boolean {
+  return changesAnswer(why) || why.code === 'row-other-range' || why.code === 'row-smaller-network'
+}
+
 /** Its `networks` are yet to be narrowed. @returns null if it is only about the hosts of others */
 export function lossAsSeen(rights: Rights, loss: ListedLoss): ListedLoss | null {
   const isShown = (place: string) => allowsAt(rights, 'view', place)
@@ -36,7 +41,7 @@ export function lossAsSeen(rights: Rights, loss: ListedLoss): ListedLoss | null 
     file: null,
     statement: mayQuote ? masked(loss.statement) : '',
     effect: maskedClause(loss.effect),
-    why: (isAllHers ? (loss.why ?? []) : []).filter(changesAnswer).map(maskedClause),
+    why: (isAllHers ? (loss.why ?? []) : []).filter(isAboutItsNetwork).map(maskedClause),
     hosts,
   }
 }

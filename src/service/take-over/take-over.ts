@@ -3,6 +3,7 @@ import { clause } from '../../import/index.js'
 import {
   DEFAULT_VRF_ID,
   dhcpOf,
+  fieldsOfScope,
   formatCidr,
   isDhcpField,
   type Network,
@@ -42,9 +43,30 @@ export async function previewTakeOver(access: Access, only: Network | null): Pro
 }
 
 function waits(view: View, network: Network): boolean {
-  if (view.reads.plan.hasImportedClaims(network.id)) return true
+  if (hasImported(view, network, 'scopes') || hasImported(view, network, 'leases')) return true
   if (dhcpOf(network) !== null) return false
   return hasImportedRange(view, network) || (hasSettings(network) && hasStatics(view, network))
+}
+
+function hasImported({ reads }: View, { id }: Network, what: 'scopes' | 'leases'): boolean {
+  return reads.plan.imported(id, what, 1).length > 0
+}
+
+/** A scope that was made between the import and the take-over keeps its own settings. */
+function unusedSettings(view: View, network: Network): ListedLoss[] {
+  const scope = dhcpOf(network)
+  if (scope === null || !hasImported(view, network, 'scopes')) return []
+  const here = fieldsOfScope(scope)
+  const why = Object.entries(network.subnet?.customFields ?? {})
+    .map(([field, value]) => ({
+      field,
+      imported: String(value),
+      stored: String(here[field] ?? ''),
+    }))
+    .filter(({ field, imported, stored }) => isDhcpField(field) && imported !== stored)
+    .map(values => clause(values.stored === '' ? 'row-empty-here' : 'row-differs', values))
+  const loss = generalLoss(clause('row-subnet-not-applied'), [formatCidr(network)])
+  return why.length === 0 ? [] : [{ ...loss, why }]
 }
 
 function hasImportedRange({ reads }: View, { id }: Network): boolean {
@@ -111,10 +133,10 @@ class LossFinder {
         cidr => !lists.some(({ cidrs, shares }) => cidrs.has(cidr) && shares.get(cidr)?.isServed),
       )
     if (unlisted.length > 0) this.#losses.push(generalLoss(clause('row-no-list-kept'), unlisted))
-    return this.#losses
+    return [...this.#losses, ...this.networks.flatMap(network => unusedSettings(view, network))]
   }
 
-  async #read({ list, cidrs, shares }: CurrentList): Promise<void> {
+  async #read({ list, cidrs, shares, hasOnlyHosts }: CurrentList): Promise<void> {
     const { access } = this
     const confined = access.rights?.visible && !isOwnOf(access, list.stored) ? access.rights : null
     const ofFile = [...cidrs].filter(cidr => shares.has(cidr))
@@ -126,7 +148,9 @@ class LossFinder {
         : { ...stored, file: stored.file ?? list.stored.name }
       if (loss === null) return
       const places = loss.networks ?? addressesOf(loss)
-      const met = places?.flatMap(place => this.#places.overlapping(place)) ?? ofFile
+      // A host without an address may turn up in the subnets of any other file.
+      const anywhere = hasOnlyHosts && loss.clients === 'hosts' ? cidrs : ofFile
+      const met = places?.flatMap(place => this.#places.overlapping(place)) ?? anywhere
       const networks = [...new Set(met)].filter(
         cidr => cidrs.has(cidr) && (!lacksRouter(loss) || this.#withoutGateway.has(cidr)),
       )
