@@ -91,7 +91,8 @@ t.test('what yields to the state here is listed', async t => {
 t.test('the newest applied file counts, with the files of hosts', async t => {
   const { run, load, file, listed, ask } = await open(t)
   await load(subnet('10.0.1', DENY))
-  await load(host('a', '10.0.1.5', OWN_DNS), 'hosts.conf')
+  await load(host('a', '10.0.1.5', OWN_DNS) + host('b', '10.0.9.5'), 'hosts.conf')
+  t.match(await listed(), /is not switched on\n.*10.0.9.0\/24/)
   await load(`${subnet('10.0.2')}subnet 10.0.1.0 netmask 255.255.255.0 { }`)
   await run(`import ${file(subnet('10.0.1'))} --dry-run`)
   t.match(await listed('10.0.1.0/24'), /^Restrictions.*deny unknown.*hosts.conf, line 1/s)

@@ -9,6 +9,8 @@ export const takeOverTemplates = {
   'row-smaller-network':
     'the smaller network {cidr} lies in it here, and what is leased there gets its mask, router and settings',
   'row-other-range': 'the range {range} here also leases addresses that the file does not',
+  'row-not-switched-on':
+    'the network has imported hosts but no imported settings, and is not switched on',
   'row-has-no-gateway': 'the network has no gateway, so its clients get no router',
   'row-no-list-kept':
     'no list is kept of what the old server did besides; import its configuration again, or compare it by hand',

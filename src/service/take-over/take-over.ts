@@ -7,6 +7,7 @@ import {
   formatCidr,
   isDhcpField,
   type Network,
+  parseAddress,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import type { Access } from '../access.js'
@@ -113,6 +114,7 @@ class LossFinder {
   async find(): Promise<ListedLoss[]> {
     const lists = await currentLists(this.access, this.#places)
     for (const list of lists.toReversed()) if (list.cidrs.size > 0) await this.#read(list)
+    await this.#findSkipped(lists)
     const told = new Set(
       this.#losses.filter(lacksRouter).flatMap(({ networks }) => networks ?? this.#places.cidrs),
     )
@@ -161,6 +163,22 @@ class LossFinder {
       else if (!confined && ofFile.length > 0 && this.#staysUnserved(places))
         this.#losses.push(loss)
     })
+  }
+
+  /** A file of hosts may have some in a subnet that the main file only declares. */
+  async #findSkipped(lists: readonly CurrentList[]): Promise<void> {
+    const { access } = this
+    const skipped = new Set<string>()
+    for (const { list } of lists.filter(({ hasOnlyHosts }) => hasOnlyHosts))
+      await visitInSlices(access, list.served(), ([, ip]) => {
+        const address = this.#staysUnserved([ip]) ? parseAddress(ip) : null
+        const network =
+          address?.family === 4 && access.view.reads.networkAt(DEFAULT_VRF_ID, address)
+        if (network && access.view.reads.plan.hasClients(network.id))
+          skipped.add(formatCidr(network))
+      })
+    if (skipped.size > 0)
+      this.#losses.push(generalLoss(clause('row-not-switched-on'), [...skipped]))
   }
 
   /** Such as a subnet that was refused: its clients lose their server too. */

@@ -80,7 +80,7 @@ export function carryBoot(settings: Settings, lose: Lose): Fields {
   // Without a boot server, a client asks the DHCP server for the file.
   const homeless = booting.find(({ file }) => !file?.value?.includes('://'))?.file
   if (homeless && !kept.server?.value && !kept.server?.lost && !settings.has(66))
-    lose(homeless.source, { effect: clause('row-loss-boot-server'), parts: [] }, 'some')
+    lose(homeless.source, { effect: clause('row-loss-boot-server'), parts: ['boot'] }, 'some')
   return Object.fromEntries(
     Object.entries(kept).flatMap(([part, one]) =>
       one?.value ? [[`dhcp_boot_${part}`, one.value]] : [],

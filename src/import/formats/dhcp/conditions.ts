@@ -24,7 +24,11 @@ const USUAL_OPTIONS = [50, 51, 53, 54, 55, 57]
 const FREQUENT_OPTIONS = [12, 61, 81, 82]
 const TOKENS_MAX = 2000
 
+/** A feature that iPXE names in option 175. Most builds have it, and would otherwise be told to load iPXE again. */
+export const IPXE_FEATURE: Condition = { all: [{ option: 175 }, { not: 'few' }] }
+
 export function optionTest(test: OptionTest): Condition {
+  if (test.option === 175 && test.hex !== undefined) return IPXE_FEATURE
   const isFrequent = test.hex === undefined && FREQUENT_OPTIONS.includes(test.option)
   return isFrequent || USUAL_OPTIONS.includes(test.option) ? 'unknown' : test
 }

@@ -1,7 +1,7 @@
 // What one statement of a dhcpd.conf means for an answer.
 import { clause } from '../../clauses/clause.js'
 import type { AnswerPart } from '../../loss.js'
-import { type Condition, not, optionTest, readCondition } from './conditions.js'
+import { type Condition, IPXE_FEATURE, not, optionTest, readCondition } from './conditions.js'
 import { type Statement, tokensOf } from './dhcpd-syntax.js'
 import { type OptionDefinition, standardOption } from './option-table.js'
 import { type Encoded, encodeOption, hexOf, readHex, textOf, UNREADABLE } from './option-values.js'
@@ -132,6 +132,13 @@ export class DhcpdStatements {
         return permit(!isOff, 'unknown-clients', source, '')
       case 'use-host-decl-names':
         return [{ ...setting(DECLARED_NAMES, null, source), parts: isOff ? [] : ['option-12'] }]
+      case 'site-option-space':
+        return [
+          {
+            ...setting('other site-space', null, source),
+            space: value.replace(/"/g, '').toLowerCase(),
+          },
+        ]
       case 'vendor-option-space':
         return [{ ...setting(43, null, source), space: value.toLowerCase() }]
     }
@@ -206,6 +213,7 @@ export class DhcpdStatements {
       name.includes('.') ? undefined : this.#definitionOf(name.toLowerCase())?.code
     const [, present] = /^exists (\S+)$/i.exec(text) ?? []
     const [, left = '', operator, right = ''] = /^(.*?) (!?=|~[=~]) (.*)$/.exec(text) ?? []
+    if (/^[ig]pxe\./i.test(present ?? '')) return IPXE_FEATURE
     if (present === undefined && operator === undefined) return 'unknown'
     const [, whole, cut, from, count] =
       /^(?:option (\S+)|substring \( option (\S+) , (\d+) , (\d+) \))$/i.exec(left) ?? []

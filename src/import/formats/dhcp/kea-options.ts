@@ -1,7 +1,7 @@
 // The entries of Kea's `option-data`, and the tests of its client classes.
 import { clause } from '../../clauses/clause.js'
 import { type JsonObject, stringIn } from '../json-values.js'
-import { type Condition, optionTest, readCondition } from './conditions.js'
+import { type Condition, IPXE_FEATURE, optionTest, readCondition } from './conditions.js'
 import { type OptionDefinition, standardOption } from './option-table.js'
 import { type Encoded, encodeOption, hexOf, plainSpelling, readHex } from './option-values.js'
 import { harms, lostSetting, type Setting, type Source, setting, subOption } from './settings.js'
@@ -82,6 +82,7 @@ export function builtInClass(name: string): Condition {
 function testOf(text: string, classes: ReadonlyMap<string, Condition>): Condition {
   const [, member] = /^member \( '(.*)' \)$/.exec(text) ?? []
   if (member !== undefined) return classes.get(member) ?? builtInClass(member)
+  if (/^option \[ 175 \] \.option .*exists$/.test(text)) return IPXE_FEATURE
   const [left = '', right] = text.split(' == ')
   const [, inner = left, from, count] =
     /^substring \( (.*) , (\d+) , (\d+|all) \)$/.exec(left) ?? []

@@ -1,7 +1,7 @@
 // A statement of any DHCP server, as what it does to an answer; and which of several statements count.
 import { type Clause, clause } from '../../clauses/clause.js'
 import type { AnswerPart, LossKind } from '../../loss.js'
-import { type Client, type Condition, holdsFor } from './conditions.js'
+import { allOf, type Client, type Condition, holdsFor } from './conditions.js'
 import { type Encoded, hexOf } from './option-values.js'
 
 export type Source = { readonly row: number | null; readonly statement: string }
@@ -94,6 +94,7 @@ export function settingsOf(list: readonly Setting[]): Settings {
       settings.set(one.key, [one])
   limitLease(settings, 'lease-min', Math.max)
   limitLease(settings, 'lease-max', Math.min)
+  spreadSiteOptions(settings)
   joinSubOptions(settings)
   return settings
 }
@@ -130,6 +131,22 @@ function limitLease(settings: Settings, key: Setting['key'], limit: typeof Math.
   for (const [at, lease] of leases.entries())
     if (bound && lease.value !== null && limit(+lease.value, Number(bound.value)) !== +lease.value)
       leases[at] = { ...lease, value: bound.value, source: bound.source }
+}
+
+/** dhcpd sends those of its `site-option-space` as plain options. */
+function spreadSiteOptions(settings: Settings): void {
+  for (const { space, when } of settings.get('other site-space') ?? [])
+    for (const [key, chain] of settings) {
+      const code = Number(String(key).split(`sub-option ${space} `)[1])
+      if (Number.isNaN(code)) continue
+      const plain = chain.map(one => ({
+        ...one,
+        ...setting(code, one.value?.slice(4) ?? null, one.source),
+        when: allOf([when, one.when]),
+      }))
+      settings.set(code, [...(settings.get(code) ?? []), ...plain])
+    }
+  settings.delete('other site-space')
 }
 
 function joinSubOptions(settings: Settings): void {
