@@ -55,7 +55,7 @@ t.test('comments, masks and what is in a row are not reported', async t => {
 t.test('servers that are not kept as settings are named once, in a note', async t => {
   const table = 'Network,Name,DNS\n10.1.0.0/24,a,10.2.0.53\n10.1.1.0/24,b,10.2.0.53 10.2.0.54\n'
   const others = [dhcpd, kea].map(text =>
-    text.replace('domain-name-servers', 'netbios-name-servers'),
+    text.replace('domain-name-servers', 'undefined-name-servers'),
   )
   for (const text of [...others, table]) {
     const { notes, unread } = read(text)

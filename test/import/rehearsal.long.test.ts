@@ -99,7 +99,10 @@ t.test('the copy is gone when its client leaves, and when its node is killed', a
   killOnTeardown(t, [node])
   node.start()
   await node.ready()
-  const files = readdirSync(dataDirectoryOf(node))
+  // A node rewrites its identity just after it is ready.
+  const listing = () =>
+    readdirSync(dataDirectoryOf(node)).filter(name => name !== 'identity.json.new')
+  const files = listing()
   // So large that the copy outgrows its cache long before the end.
   const body = csvOf(120_000, 'rich')
   const upload = (signal: AbortSignal | null) =>
@@ -118,5 +121,5 @@ t.test('the copy is gone when its client leaves, and when its node is killed', a
   await until('the copy is on the disk again', () => hasCopyOpen(node))
   await node.end('SIGKILL')
   t.equal(await killed, null)
-  t.same(readdirSync(dataDirectoryOf(node)), files)
+  t.same(listing(), files)
 })

@@ -231,7 +231,11 @@ export class DnsmasqSettings {
     return [
       { ...setting('file', file || null, line), parts: ['boot', 'option-67'] },
       { ...setting('sname', name || null, line), parts: ['boot', 'option-66'] },
-      setting('next-server', 'text' in found ? found : String(found[0]), line),
+      setting(
+        'next-server',
+        'text' in found ? found : String(found[0]),
+        found === NEEDS_OLD_SERVER ? { ...byDefault('boot server'), row: line.row } : line,
+      ),
     ]
   }
 }
