@@ -123,6 +123,10 @@ export type AddressItem = {
   }
   /** By the keys of `hostDetailNames`. */
   readonly hostDetails?: Fields
+  /** What DHCP tells this host in place of its scope's settings, by the names of the `dhcp_` fields. */
+  readonly dhcpSettings?: Fields
+  /** Further MACs of the device that has `mac`. */
+  readonly otherMacs?: readonly string[]
   /** It is not in use, but on hold until `expiresMs`. */
   readonly isHold?: true
   /** A zone's names for it. The planner makes one the host name, and records of the others. */
