@@ -6,6 +6,11 @@ export function isUnsure({ network, reads, nowMs }: Exchange): boolean {
   return unsureUntilMs(network, { cluster: reads.cluster(), nowMs }) !== null
 }
 
+/** Whether the scope's new clients are probed for. */
+export function isProbed(exchange: Exchange): boolean {
+  return exchange.scope.pingCheck || isUnsure(exchange)
+}
+
 /** For an unsure scope. */
 export function sinceRestoreMs({ reads, nowMs }: Exchange): number {
   const cluster = reads.cluster()

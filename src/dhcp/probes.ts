@@ -2,7 +2,7 @@
 import type { Registry } from 'prom-client'
 import { addCounter } from '../observe/index.js'
 import type { Commands } from './commands.js'
-import { isInDoubt, isUnsure } from './doubts.js'
+import { isInDoubt, isProbed, isUnsure } from './doubts.js'
 import type { Exchange } from './exchange.js'
 import { DOUBT_MS, type Finding, findingOf, IN_USE_MS, isMisdirected, nameOf } from './findings.js'
 import { isFree } from './offers.js'
@@ -65,11 +65,9 @@ export class Probes {
     this.#counter?.inc()
   }
 
-  /** Whether the scope's new clients are probed for. */
-  isWanted(exchange: Exchange): boolean {
-    if (exchange.scope.pingCheck || isUnsure(exchange)) return true
-    this.#streaks.delete(exchange.network.id)
-    return false
+  /** Where nothing is probed any more, it no longer counts that every address answered. */
+  noteScope(exchange: Exchange): void {
+    if (this.#streaks.size > 0 && !isProbed(exchange)) this.#streaks.delete(exchange.network.id)
   }
 
   /** Whether a device that is not known to be this client was found at the address. */

@@ -1,7 +1,8 @@
 // REQUEST: whether a client may have the address that it asks for. An ACK goes out only when the log has it.
 import { type Allocation, type Command, formatIpv4, isDhcpLease } from '../ledger/index.js'
-import { isKeptFor, isLastHolder, type Parts } from './discover.js'
-import { isInDoubt, isOnlyHint, isUnsure, mayStillRun } from './doubts.js'
+import { isKeptFor, isLastHolder } from './decide-offer.js'
+import type { Parts } from './discover.js'
+import { isInDoubt, isOnlyHint, isProbed, isUnsure, mayStillRun } from './doubts.js'
 import {
   claimAt,
   type Exchange,
@@ -114,7 +115,7 @@ function refuseOutside(exchange: Exchange, address: number): Verdict {
 /** For a free address. A server may have been given its address by hand since its last lease. */
 function needsProbe({ probes }: Parts, exchange: Exchange, address: number): boolean {
   if (equipmentAt(exchange, address) === 'server') return true
-  if (!probes.isWanted(exchange)) return false
+  if (!isProbed(exchange)) return false
   return (
     probes.isInUse(exchange, address) || isUnsure(exchange) || !isFormerAddress(exchange, address)
   )

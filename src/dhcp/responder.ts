@@ -125,6 +125,7 @@ export class Responder {
 
   #answer(exchange: Exchange): Verdict | Promise<Verdict> {
     const { request } = exchange
+    this.#parts.probes.noteScope(exchange)
     switch (request.type) {
       case 'discover':
         return answerDiscover(this.#parts, exchange)

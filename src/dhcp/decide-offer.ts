@@ -1,0 +1,180 @@
+// What a DISCOVER is answered, and why. It changes nothing, so the server and `ipam dhcp explain` both ask here.
+import { type Allocation, equipmentOf, isDhcpLease } from '../ledger/index.js'
+import type { Declines } from './declines.js'
+import { isInDoubt, isOnlyHint, isProbed, isUnsure } from './doubts.js'
+import {
+  claimAt,
+  type Exchange,
+  equipmentAt,
+  grant,
+  isFormerAddress,
+  isHeldForClient,
+  leaseAt,
+  ownOf,
+  type Verdict,
+} from './exchange.js'
+import { isFree, isInRange, type Offers, seenWith } from './offers.js'
+import type { Probes } from './probes.js'
+import type { Reason } from './reasons.js'
+import type { Spares } from './spares.js'
+
+/** What a node remembers of earlier packets. */
+export type Memory = {
+  readonly offers: Pick<Offers, 'choose' | 'isOpen' | 'standing'>
+  readonly probes: Pick<Probes, 'canProbe' | 'isInUse' | 'isJustFound'>
+  readonly declines: Pick<Declines, 'addressesOf' | 'hasDeclined'>
+  readonly spares: Pick<Spares, 'of'>
+}
+
+/** The probes that this packet has had. */
+export type Probed = {
+  readonly tried: readonly number[]
+  /** The last one, if it found nobody, and how an offer of its address is explained. */
+  readonly passed: { readonly address: number; readonly reason: Reason } | null
+}
+
+export type Answered =
+  | { readonly type: 'answer' | 'none-left'; readonly verdict: Verdict }
+  | { readonly type: 'new-offer'; readonly verdict: Verdict; readonly address: number }
+
+/** The answer, or what must be done before asking again. */
+export type Step =
+  | Answered
+  | { readonly type: 'probe'; readonly address: number }
+  | { readonly type: 'end-lease'; readonly lease: Allocation }
+
+export const NOT_PROBED: Probed = { tried: [], passed: null }
+const PROBES_PER_DISCOVER = 3
+
+export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed }: Probed): Step {
+  const own = ownOf(exchange)
+  if (own !== null && mustGo(memory, exchange, own)) return { type: 'end-lease', lease: own }
+  if (own !== null && !isOnlyHint(exchange, own)) return offerOwn(exchange, own)
+  if (
+    passed !== null &&
+    (isFree(exchange, passed.address) || isKeptFor(memory, exchange, passed.address))
+  )
+    return offerNew(exchange, passed.address, passed.reason)
+  if (tried.length === PROBES_PER_DISCOVER)
+    return { type: 'answer', verdict: { reason: 'all-in-use' } }
+  return chooseKnown(memory, exchange, own, tried) ?? chooseFree(memory, exchange, tried)
+}
+
+/** Whether the client gets no answer if the address cannot be probed. */
+export function mustBeProbed(memory: Memory, exchange: Exchange, address: number): boolean {
+  return isUnsure(exchange) && !isKeptFor(memory, exchange, address)
+}
+
+/** A lease whose DECLINE has not ended it, or whose address has become a router's. A static address is always served. */
+function mustGo({ declines }: Memory, exchange: Exchange, own: Allocation): boolean {
+  if (!isDhcpLease(own)) return false
+  return (
+    equipmentAt(exchange, Number(own.first)) === 'barred' || declines.hasDeclined(exchange, own)
+  )
+}
+
+/** Whether the address is kept for this client alone, which gets it even where no probe is possible. */
+export function isKeptFor({ spares }: Memory, exchange: Exchange, address: number): boolean {
+  if (isFree(exchange, address)) return spares.of(exchange) === address
+  return (
+    leaseAt(exchange, address) !== null ||
+    isHeldForClient(exchange, address) ||
+    seenWith(exchange, exchange.client.mac).includes(address)
+  )
+}
+
+/** Whether the ledger shows this client as the one that has a server's address, or had it last. */
+export function isLastHolder(exchange: Exchange, address: number): boolean {
+  if (claimAt(exchange, address) === null) return isFormerAddress(exchange, address)
+  return leaseAt(exchange, address) !== null || isHeldForClient(exchange, address)
+}
+
+/** Looks among the addresses that the client has had. */
+function chooseKnown(
+  memory: Memory,
+  exchange: Exchange,
+  hint: Allocation | null,
+  tried: readonly number[],
+): Step | null {
+  const { offers, probes, declines, spares } = memory
+  const { request, client, network, reads, nowMs } = exchange
+  const seen = seenWith(exchange, client.mac)
+  const servers = equipmentOf(network, reads.cluster()).keys()
+  // It may have a lost lease of the address that it asks for, or that it was just refused after a restart.
+  const lost = !isUnsure(exchange)
+    ? []
+    : probes.canProbe
+      ? [request.requested, offers.standing(exchange, client.key, nowMs)]
+      : [spares.of(exchange)]
+  const isAllowed = (address: number): boolean => {
+    if (!isInRange(exchange, address) || tried.includes(address)) return false
+    const what = equipmentAt(exchange, address)
+    if (what === 'barred' || declines.addressesOf(exchange).includes(address)) return false
+    if (what === 'server' && !isLastHolder(exchange, address)) return false
+    if (!isFree(exchange, address)) return isKeptFor(memory, exchange, address)
+    return (
+      what === 'server' ||
+      (lost.includes(address) && (!probes.canProbe || offers.isOpen(address, client.key, nowMs)))
+    )
+  }
+  for (const address of [
+    ...servers,
+    request.requested,
+    ...lost,
+    Number(hint?.first ?? 0),
+    ...seen,
+  ]) {
+    if (!isAllowed(address)) continue
+    if (!isFree(exchange, address) && !isInDoubt(exchange, address))
+      return offerNew(exchange, address, 'former-address')
+    // An older answer may have been this client's own.
+    if (!probes.isJustFound(exchange, address)) return { type: 'probe', address }
+  }
+  return null
+}
+
+function whyFull({ reads, ranges }: Exchange): Reason {
+  if (ranges.length === 0) return 'no-range'
+  if (reads.cluster()?.effects === 'off') return 'full-without-effects'
+  return reads.cluster()?.time?.keptMs ? 'full-after-outage' : 'range-full'
+}
+
+function chooseFree(memory: Memory, exchange: Exchange, tried: readonly number[]): Step {
+  const { offers, probes, declines } = memory
+  const { request, client, nowMs } = exchange
+  const { requested } = request
+  const declined = declines.addressesOf(exchange)
+  const [isProbing, isSure] = [isProbed(exchange), !isUnsure(exchange)]
+  let whyNone = whyFull(exchange)
+  const isBarred = (address: number): boolean => {
+    if (isProbing && (tried.includes(address) || probes.isInUse(exchange, address)))
+      whyNone = 'all-in-use'
+    else if (declined.includes(address)) whyNone = 'all-declined'
+    else return equipmentAt(exchange, address) !== null
+    return true
+  }
+  const wish = {
+    key: client.key,
+    requested,
+    isBarred,
+    declined,
+    salt: (declined[0] ?? 0) + tried.length,
+  }
+  const address = offers.choose(exchange, wish, nowMs)
+  if (address === null) return { type: 'none-left', verdict: { reason: whyNone } }
+  if (!isProbing) return offerNew(exchange, address, 'free')
+  // In an unsure scope, the ledger does not know who had it last.
+  const isFormer = isSure && isFormerAddress(exchange, address)
+  return isFormer ? offerNew(exchange, address, 'former-address') : { type: 'probe', address }
+}
+
+function offerOwn(exchange: Exchange, own: Allocation): Step {
+  const reason = isDhcpLease(own) ? 'own-lease' : 'static'
+  const verdict = grant(exchange, { type: 'offer', reason, address: Number(own.first), own })
+  return { type: 'answer', verdict }
+}
+
+export function offerNew(exchange: Exchange, address: number, reason: Reason): Answered {
+  const verdict = grant(exchange, { type: 'offer', reason, address, own: null })
+  return { type: 'new-offer', verdict, address }
+}
