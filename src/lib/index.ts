@@ -18,6 +18,22 @@ export {
 export { commaSeparated } from './comma-separated.js'
 export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'
+export {
+  addressesIn,
+  encodeWords,
+  hexOf,
+  hexOfAddress,
+  nameBytesOf,
+  namesIn,
+  type OptionSpelling,
+  textOf,
+} from './dhcp-options/option-bytes.js'
+export {
+  type OptionDefinition,
+  type OptionType,
+  standardOption,
+  usualOption,
+} from './dhcp-options/option-table.js'
 export { type ExportFormat, exportFormats } from './export-formats.js'
 export { type Failure, isFailure } from './failure.js'
 export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
@@ -82,13 +98,31 @@ export { escapeControls } from './plain-text.js'
 export { releaseBytes } from './release-bytes.js'
 export { roughDuration } from './rough-duration.js'
 export {
+  type Boot,
+  type BootChoice,
+  bootAfter,
+  bootFor,
+  bootToRestore,
+  HTTP_CLIENT,
+  isBootUrl,
+  NO_BOOT,
+} from './scope-settings/boot.js'
+export {
   DHCP_LEASE_SECONDS,
   DHCP_LIST_MAX,
+  LONG_LEASE_SECONDS_MAX,
   leaseTimeText,
-  NO_BOOT,
-  OWN_OPTIONS,
+  NO_ROUTER,
   parseSeconds,
+  SETTINGS_VERSION,
 } from './scope-settings/forms.js'
+export {
+  type HostSettings,
+  hostFrom,
+  hostSettings,
+  withHostSettings,
+} from './scope-settings/host-settings.js'
+export { codeOfOption, OWN_OPTIONS, type RawOption } from './scope-settings/option-forms.js'
 export type { SettingChecks, SettingShape } from './scope-settings/setting.js'
 export {
   isAsIfAbsent,

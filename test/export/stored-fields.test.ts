@@ -148,8 +148,19 @@ t.test('every setting of a scope comes back from dhcp_settings', async t => {
     routes: [{ cidr: '10.8.0.0/16', via: '10.0.0.2' }],
     options: [{ code: 43, hex: '01ff' }],
     ignoreClientId: true,
-    boot: { server: '10.0.0.9', ipxe: 'a', bios: 'b', uefi: 'c', arm64: 'd' },
+    boot: {
+      server: '10.0.0.9',
+      ipxe: 'a',
+      bios: 'b',
+      uefi: 'c',
+      arm64: 'd',
+      file: 'any.img',
+      http: 'http://boot.example/x.efi',
+    },
     pingCheck: false,
+    router: 'none',
+    sendHostname: true,
+    alwaysSend: [26, 252],
     enabled: false,
   }
   // The ranges are marked in their own entries.

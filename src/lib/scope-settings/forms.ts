@@ -1,22 +1,21 @@
 // The forms that the settings of a DHCP scope take: each with its check, and its texts in history, exports and flags.
+import { isIPv4 } from 'node:net'
 import { commaSeparated } from '../comma-separated.js'
 import type { Setting, SettingChecks, SettingFlag } from './setting.js'
 
 /** Of servers, search domains, routes and options. */
 export const DHCP_LIST_MAX = 32
 export const DHCP_LEASE_SECONDS = { min: 120, max: 7 * 86_400 }
+export const LONG_LEASE_SECONDS_MAX = 365 * 86_400
+/** The command version that brought long leases, a router, options 58 and 59, and the settings of hosts. */
+export const SETTINGS_VERSION = 17
+/** As a `router`: clients are told of none. */
+export const NO_ROUTER = 'none'
 
 const UNIT_SECONDS = { d: 86_400, h: 3600, m: 60, s: 1 } as const
-/** The server sets these itself, or from other settings. */
-export const OWN_OPTIONS = [
-  1, 3, 6, 15, 42, 50, 51, 52, 53, 54, 55, 57, 58, 59, 61, 81, 82, 119, 121,
-]
-const OPTION_HEX = /^(?:[0-9a-f]{2}){0,1024}$/i
-/** The field `file` has 128 bytes, with a closing zero. */
-const BOOT_FILE = /^[ -~]{1,127}$/
 
-type Form<Value> = Omit<Setting<Value>, 'name' | 'description' | 'added'>
-type Refuse = (sentence: string) => never
+export type Form<Value> = Omit<Setting<Value>, 'name' | 'description' | 'added'>
+export type Refuse = (sentence: string) => never
 type Word = 'address' | 'dnsName'
 
 /** They are marked in their own entries of an export, and `--range` can also make them. */
@@ -49,13 +48,18 @@ export function onOrOff(
 }
 
 export function leaseTime(initial: number, flag: SettingFlag): Form<number> {
-  const { min, max } = DHCP_LEASE_SECONDS
+  const { min } = DHCP_LEASE_SECONDS
   return {
     shape: 'integer',
     initial,
-    check(seconds, field, { refuse }) {
+    check(seconds, field, { refuse, version }) {
+      const max = version < SETTINGS_VERSION ? DHCP_LEASE_SECONDS.max : LONG_LEASE_SECONDS_MAX
       if (!Number.isInteger(seconds) || seconds < min || seconds > max)
-        refuse(field, seconds, `must be from ${min} to ${max} seconds (2 minutes to 7 days)`)
+        refuse(
+          field,
+          seconds,
+          `must be from ${min} to ${max} seconds (2 minutes to ${max / UNIT_SECONDS.d} days)`,
+        )
       return seconds
     },
     fields: {
@@ -86,6 +90,23 @@ export function oneOrNone(word: Word, flag: SettingFlag): Form<string | null> {
     fields: {
       write: (text, name) => (text ? { [name]: text } : {}),
       read: (texts, name) => texts[name] || null,
+    },
+    ...onTerminal(flag, (text: string | null) => text ?? ''),
+  }
+}
+
+/** An address, `NO_ROUTER`, or empty for the gateway. */
+export function router(flag: SettingFlag): Form<string> {
+  return {
+    shape: 'blank',
+    initial: '',
+    check: (text, field, { refuse }) =>
+      text === '' || text === NO_ROUTER || isIPv4(text)
+        ? text
+        : refuse(field, text, `must be an IPv4 address, or ${NO_ROUTER}`),
+    fields: {
+      write: (text, name) => (text ? { [name]: text } : {}),
+      read: (texts, name) => texts[name] || undefined,
     },
     ...onTerminal(flag, (text: string | null) => text ?? ''),
   }
@@ -122,91 +143,8 @@ export function routes(flag: SettingFlag): Form<readonly Route[]> {
   }
 }
 
-type RawOption = { readonly code: number; readonly hex: string }
-
-export function rawOptions(flag: SettingFlag): Form<readonly RawOption[]> {
-  const optionOf = ([code, hex = '']: readonly string[]): RawOption => ({ code: Number(code), hex })
-  return {
-    shape: { list: { parts: { code: 'integer', hex: 'hex' } } },
-    initial: [],
-    check: (all, field, checks) =>
-      bounded(all, field, checks).map(({ code, hex }) => {
-        const reason = whyNotOption(all, code, hex)
-        if (reason !== null) checks.refuse(field, code, reason)
-        return { code, hex: hex.toLowerCase() }
-      }),
-    fields: {
-      names: 'option_\\d+',
-      write: all => Object.fromEntries(all.map(({ code, hex }) => [`option_${code}`, hex])),
-      read: texts =>
-        Object.entries(texts).map(([name, hex]) => optionOf([name.replace('option_', ''), hex])),
-    },
-    ...pairs(flag, { pattern: /^(\d+)=(.*)$/, usage: 'CODE=HEX', read: optionOf }),
-  }
-}
-
-function whyNotOption(all: readonly RawOption[], code: number, hex: string): string | null {
-  if (!Number.isInteger(code) || code < 1 || code > 254) return 'must be a code from 1 to 254'
-  if (OWN_OPTIONS.includes(code))
-    return "is set by the server, from the network's gateway or the scope's other settings"
-  if (all.filter(other => other.code === code).length > 1) return 'is given twice'
-  return OPTION_HEX.test(hex) ? null : 'must have up to 1,024 bytes, as pairs of hexadecimal digits'
-}
-
-const BOOT_PARTS = ['server', 'ipxe', 'bios', 'uefi', 'arm64'] as const
-type BootPart = (typeof BOOT_PARTS)[number]
-/** The file for each kind of client, and the address of the server that has them. */
-type Boot = Readonly<Record<BootPart, string | null>>
-
-export const NO_BOOT: Boot = byBootPart(() => null)
-
-function byBootPart<Value>(read: (part: BootPart) => Value): Record<BootPart, Value> {
-  return Object.fromEntries(BOOT_PARTS.map(part => [part, read(part)])) as Record<BootPart, Value>
-}
-
-export function bootFiles(helps: Record<BootPart, string>): Form<Boot | null> {
-  const given = (boot: Boot | null) =>
-    BOOT_PARTS.flatMap(part => (boot?.[part] ? [[part, boot[part]] as const] : []))
-  const unlessEmpty = (boot: Boot) => (given(boot).length > 0 ? boot : null)
-  return {
-    shape: { maybe: { parts: byBootPart(() => ({ maybe: 'word' }) as const) } },
-    initial: null,
-    check: (boot, field, { address, refuse }) =>
-      unlessEmpty(
-        byBootPart(part => {
-          const [text, name] = [(boot ?? NO_BOOT)[part], `${field}.${part}`]
-          if (text === null) return null
-          if (part === 'server') return address(name, text)
-          if (BOOT_FILE.test(text)) return text
-          return refuse(name, text, 'must be 1 to 127 printable ASCII characters')
-        }),
-      ),
-    history: {
-      write: boot => boot && Object.fromEntries(given(boot)),
-      read: (shown: Partial<Boot> | null) => shown && { ...NO_BOOT, ...shown },
-    },
-    fields: {
-      names: `boot_(?:${BOOT_PARTS.join('|')})`,
-      write: boot => Object.fromEntries(given(boot).map(([part, text]) => [`boot_${part}`, text])),
-      read: texts => unlessEmpty(byBootPart(part => texts[`boot_${part}`] || null)),
-    },
-    flags: Object.entries(helps).map(([part, help]) => ({
-      usage: `--boot-${part} <${part === 'server' ? 'address' : 'file'}>`,
-      help,
-      part,
-    })),
-    line: {
-      label: 'boot',
-      text: boot =>
-        given(boot)
-          .map(pair => pair.join('='))
-          .join(', '),
-    },
-  }
-}
-
 /** One flag, and a line that is named like it. */
-function onTerminal<Value>(
+export function onTerminal<Value>(
   flag: SettingFlag,
   text: (value: Value) => string,
 ): Pick<Form<Value>, 'flags' | 'line'> {
@@ -215,7 +153,7 @@ function onTerminal<Value>(
 }
 
 /** Items of two parts: `A B` in history, and `A=B` on a terminal. */
-function pairs<Item extends object>(
+export function pairs<Item extends object>(
   flag: SettingFlag,
   { pattern, usage, read }: { pattern: RegExp; usage: string; read: (pair: string[]) => Item },
 ): Pick<Form<readonly Item[]>, 'history' | 'flags' | 'line'> {
@@ -234,7 +172,7 @@ function pairs<Item extends object>(
   }
 }
 
-function listField<Item>(
+export function listField<Item>(
   write: (item: Item) => string,
   read: (text: string) => Item,
 ): Form<readonly Item[]>['fields'] {
@@ -244,7 +182,11 @@ function listField<Item>(
   }
 }
 
-function bounded<Item>(items: readonly Item[], field: string, { refuse }: SettingChecks): Item[] {
+export function bounded<Item>(
+  items: readonly Item[],
+  field: string,
+  { refuse }: SettingChecks,
+): Item[] {
   if (items.length > DHCP_LIST_MAX)
     refuse(field, items.length, `must have at most ${DHCP_LIST_MAX} entries`)
   return items.slice(0, DHCP_LIST_MAX)

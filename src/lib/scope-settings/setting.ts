@@ -7,12 +7,20 @@ export type SettingShape =
   | 'word'
   | 'hex'
   | 'range'
+  /** A word, or empty, which is null in the API. */
+  | 'blank'
+  /** An option's code. The API also takes its name. */
+  | 'code'
+  /** A part that is newer than its setting, and may be omitted. */
+  | { readonly added: SettingShape; readonly since: number }
   | { readonly list: SettingShape }
   | { readonly maybe: SettingShape }
   | { readonly parts: { readonly [name: string]: SettingShape } }
 
 /** The ledger's parsers. Each gives the canonical text, or notes a refusal of `field`. */
 export type SettingChecks = {
+  /** The command version whose rules hold. */
+  readonly version: number
   address(field: string, text: string): string
   dnsName(field: string, text: string): string
   cidr(field: string, text: string): string
@@ -51,6 +59,8 @@ export type Setting<Value> = {
     readonly names?: string
     /** The command version from which the names are ours, if that is later than the setting's. */
     readonly since?: number
+    /** The same for parts that were added later. */
+    readonly later?: { readonly names: string; readonly since: number }
     write(value: Value, name: string): { readonly [name: string]: string | number | boolean }
     /** @returns undefined to leave it to the default */
     read(texts: { readonly [name: string]: string }, name: string): Value | undefined

@@ -1,14 +1,17 @@
 // The settings of a DHCP scope. They are not in the ledger, because the command line starts without loading that.
+
+import { bootFiles } from './boot.js'
 import {
-  bootFiles,
   leaseTime,
   oneOrNone,
   onOrOff,
   ranges,
-  rawOptions,
+  router,
   routes,
+  SETTINGS_VERSION,
   several,
 } from './forms.js'
+import { optionCodes, rawOptions } from './option-forms.js'
 import type { Setting } from './setting.js'
 
 /** The keys and their order are those of the log and of the stored JSON: add new ones at the end. */
@@ -20,7 +23,7 @@ const table = {
   },
   leaseSeconds: {
     name: 'lease_time',
-    description: 'Seconds, from 2 minutes to 7 days; default 12 hours.',
+    description: 'Seconds, from 2 minutes to 365 days; default 12 hours.',
     ...leaseTime(12 * 3600, {
       usage: '--lease-time <time>',
       help: 'such as 30m, 12h (the default) or 7d',
@@ -67,13 +70,16 @@ const table = {
   },
   boot: {
     name: 'boot',
-    description: "The TFTP server's address, and the file for each kind of client.",
+    description:
+      "The TFTP server's address, and the file for each kind of client: http is for UEFI's HTTP boot, and file for any client that no other fits. These two keep their values when omitted, unless boot is null.",
     ...bootFiles({
       server: 'the TFTP server for network boot',
       bios: 'the file for BIOS clients',
       uefi: 'the file for x86-64 UEFI clients',
       arm64: 'the file for ARM64 UEFI clients',
       ipxe: 'the file or URL for clients that run iPXE',
+      http: "the URL for UEFI's HTTP boot",
+      file: 'the file for any client that no other fits',
     }),
   },
   pingCheck: {
@@ -101,6 +107,33 @@ const table = {
       // Users may well have a custom field of their own that is named dhcp_enabled.
       { names: 'scope_enabled' },
     ),
+  },
+  router: {
+    name: 'router',
+    description:
+      "Option 3: an address in the network, or none; null for the network's gateway. Keeps its value when omitted.",
+    added: { version: SETTINGS_VERSION, absent: '' },
+    ...router({
+      usage: '--router <address>',
+      help: "sent in place of the network's gateway, or none",
+    }),
+  },
+  sendHostname: {
+    name: 'send_hostname',
+    description: 'Tell a static address its host name, as option 12. Keeps its value when omitted.',
+    added: { version: SETTINGS_VERSION, absent: false },
+    ...onOrOff(false, { usage: '--send-hostname', help: 'tell a static address its host name' }),
+    line: { label: 'host name', text: isSent => (isSent ? 'sent' : '') },
+  },
+  alwaysSend: {
+    name: 'always_send',
+    description:
+      'Options that also go to clients that do not ask for them. Keeps its value when omitted.',
+    added: { version: SETTINGS_VERSION, absent: [] },
+    ...optionCodes({
+      usage: '--always-send <options>',
+      help: 'also to clients that do not ask: 26,wpad',
+    }),
   },
 } satisfies Record<string, Setting<unknown>>
 

@@ -10,7 +10,7 @@ import {
   parseCidr,
   type TransactionStep,
 } from '../../ledger/index.js'
-import { isFailure, scopeFrom, settingIn } from '../../lib/index.js'
+import { bootToRestore, isFailure, scopeFrom, settingIn } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { changedFields, undoNetworkEdit } from './edits.js'
 import type { NetChange, UndoStep } from './steps.js'
@@ -36,8 +36,10 @@ export function undoScopeAndEdit(change: NetChange): readonly UndoStep[] | strin
   const old = before && dhcpOfImage(before)
   const now = after && dhcpOfImage(after)
   // An added setting that the old scope lacked would stay as it is now, if it were left unsaid.
-  const scope =
-    old && scopeFrom(one => (now?.[one.key] === undefined ? old[one.key] : settingIn(old, one)))
+  const scope = old && {
+    ...scopeFrom(one => (now?.[one.key] === undefined ? old[one.key] : settingIn(old, one))),
+    boot: bootToRestore(old.boot, now?.boot ?? null),
+  }
   const target = { networkId, ifRevision }
   const step: TransactionStep =
     scope === null

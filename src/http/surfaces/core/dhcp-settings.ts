@@ -19,11 +19,14 @@ const plainSchemas = {
   integer: Type.Integer(),
   word: Type.String(singleLineOptions(1, 256)),
   hex: Type.String({ maxLength: 4096 }),
+  blank: Type.String({ ...singleLineOptions(1, 256), nullable: true }),
+  code: Type.Integer(),
   range: idSchema('range-7'),
 }
 
 function schemaOf(shape: SettingShape, notes: SchemaOptions = {}): TSchema {
   if (typeof shape === 'string') return { ...plainSchemas[shape], ...notes }
+  if ('added' in shape) return schemaOf(shape.added, notes)
   if ('maybe' in shape) return schemaOf(shape.maybe, { nullable: true, ...notes })
   if ('list' in shape) return Type.Array(schemaOf(shape.list), { maxItems: 1000, ...notes })
   const parts = Object.entries(shape.parts).map(([name, part]) => {
@@ -35,6 +38,8 @@ function schemaOf(shape: SettingShape, notes: SchemaOptions = {}): TSchema {
 
 /** The value with its range ids converted, and null for the parts that were omitted. */
 function converted(shape: SettingShape, value: unknown, rangeOf: (id: never) => unknown): unknown {
+  if (typeof shape === 'object' && 'added' in shape) return value ?? undefined
+  if (shape === 'blank') return value === '' ? null : (value ?? '')
   if (value === null || value === undefined) return null
   if (typeof shape === 'string') return shape === 'range' ? rangeOf(value as never) : value
   if ('maybe' in shape) return converted(shape.maybe, value, rangeOf)

@@ -1,9 +1,10 @@
 // What one statement of a dhcpd.conf means for an answer.
+
+import { type OptionDefinition, standardOption } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import type { AnswerPart } from '../../loss.js'
 import { type Condition, IPXE_FEATURE, not, optionTest, readCondition } from './conditions.js'
 import { type Statement, tokensOf } from './dhcpd-syntax.js'
-import { type OptionDefinition, standardOption } from './option-table.js'
 import { type Encoded, encodeOption, hexOf, readHex, textOf, UNREADABLE } from './option-values.js'
 import {
   type Harm,

@@ -1,7 +1,7 @@
 // The lines of dnsmasq's configuration, and the values of its DHCP options.
 import { isIPv4 } from 'node:net'
+import { standardOption } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
-import { standardOption } from './option-table.js'
 import {
   type Encoded,
   encodeOption,

@@ -1,8 +1,9 @@
 // The entries of Kea's `option-data`, and the tests of its client classes.
+
+import { type OptionDefinition, standardOption } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import { type JsonObject, stringIn } from '../json-values.js'
 import { type Condition, IPXE_FEATURE, optionTest, readCondition } from './conditions.js'
-import { type OptionDefinition, standardOption } from './option-table.js'
 import { type Encoded, encodeOption, hexOf, plainSpelling, readHex } from './option-values.js'
 import { harms, lostSetting, type Setting, type Source, setting, subOption } from './settings.js'
 

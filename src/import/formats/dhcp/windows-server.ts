@@ -1,8 +1,9 @@
 // The settings of a Windows DHCP server, whether netsh or PowerShell wrote them.
+
+import { standardOption } from '../../../lib/index.js'
 import { readAddress } from '../../address-cell.js'
 import type { RowEmitter } from '../../row-emitter.js'
 import type { Scope } from '../scopes.js'
-import { standardOption } from './option-table.js'
 import { type Encoded, encodeOption, hexOf, plainSpelling, UNREADABLE } from './option-values.js'
 import { harms, lostSetting, type Setting, type Source, setting } from './settings.js'
 import { Site } from './site.js'

@@ -1,7 +1,17 @@
 // An import never starts serving, so it keeps a network's DHCP settings as custom fields, which a take-over reads.
 // Our exports write a scope in the same form.
 
-import { scopeFrom, scopeSettings, settingIn } from '../../../lib/index.js'
+import {
+  type HostSettings,
+  hostFrom,
+  hostSettings,
+  isAsIfAbsent,
+  NO_ROUTER,
+  type ScopeSetting,
+  scopeFrom,
+  scopeSettings,
+  settingIn,
+} from '../../../lib/index.js'
 import { COMMAND_VERSION, DHCP_VERSION } from '../../records/command-versions.js'
 import type { CustomFields } from '../../records/image.js'
 import type { DhcpScope } from './scope.js'
@@ -10,13 +20,15 @@ const PREFIX = 'dhcp_'
 
 /** The setting that a custom field's name belongs to, and from which command version. */
 const owners = scopeSettings.flatMap(({ key, name, fields, added }) =>
-  fields === null
-    ? []
-    : {
-        key,
-        pattern: new RegExp(`^${PREFIX}(?:${fields.names ?? name})$`),
-        since: fields.since ?? added?.version ?? DHCP_VERSION,
-      },
+  [fields, fields?.later].flatMap(some =>
+    some
+      ? {
+          key,
+          pattern: new RegExp(`^${PREFIX}(?:${some.names ?? name})$`),
+          since: some.since ?? added?.version ?? DHCP_VERSION,
+        }
+      : [],
+  ),
 )
 
 const ownerOf = (name: string) =>
@@ -43,12 +55,40 @@ export function fieldsOfScope(scope: DhcpScope): CustomFields {
 
 /** Users may have edited the fields, so the result is yet to be validated. */
 export function scopeOfFields(all: CustomFields): Partial<DhcpScope> {
-  const given = Object.entries(all).map(([name, value]) => ({
-    key: ownerOf(name)?.key,
-    entry: [name.slice(PREFIX.length), String(value ?? '')] as const,
-  }))
-  return scopeFrom(({ key, name, fields }) => {
-    const own = given.filter(field => field.key === key).map(({ entry }) => entry)
-    return fields?.read(Object.fromEntries(own), name)
+  return scopeFrom(setting => {
+    const value = setting.fields?.read(textsOf(all, setting), setting.name)
+    return setting.key === 'alwaysSend' && isAsIfAbsent(setting, value) ? undefined : value
   })
+}
+
+/** An empty field means that none is sent. */
+export function fieldsOfHost(host: HostSettings): CustomFields {
+  const said = hostFrom(({ key }) => host[key])
+  const all = hostSettings.flatMap(({ key, name, fields }) => {
+    const value = said[key]
+    if (value === undefined) return []
+    const written = Object.entries(fields?.write(value, name) ?? {})
+    return written.length > 0 ? written : Object.entries({ [name]: value === false ? value : '' })
+  })
+  return Object.fromEntries(all.map(([name, value]) => [PREFIX + name, value]))
+}
+
+/** The result is yet to be validated. */
+export function hostOfFields(all: CustomFields): HostSettings {
+  return hostFrom(setting => {
+    const { key, name, shape, fields } = setting
+    const texts = textsOf(all, setting)
+    if (Object.keys(texts).length === 0) return undefined
+    if (shape === 'flag' && texts[name] === 'false') return false
+    if (key === 'router') return texts[name] || NO_ROUTER
+    return key === 'domain' ? texts[name] : fields?.read(texts, name)
+  })
+}
+
+/** That setting's fields, named without the prefix. */
+function textsOf(all: CustomFields, { key }: ScopeSetting): Record<string, string> {
+  const own = Object.entries(all).filter(([name]) => ownerOf(name)?.key === key)
+  return Object.fromEntries(
+    own.map(([name, value]) => [name.slice(PREFIX.length), String(value ?? '')]),
+  )
 }

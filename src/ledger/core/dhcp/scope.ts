@@ -37,7 +37,16 @@ export const DhcpScope: RecordDescription<DhcpScope> = {
 
 function fieldOf(shape: SettingShape): Field<unknown> {
   if (typeof shape === 'string')
-    return { flag, integer: number, range: number, word: text, hex: text }[shape]
+    return {
+      flag,
+      integer: number,
+      range: number,
+      word: text,
+      hex: text,
+      blank: text,
+      code: number,
+    }[shape]
+  if ('added' in shape) return since(shape.since, optional(fieldOf(shape.added)))
   if ('maybe' in shape) return maybe(fieldOf(shape.maybe))
   if ('parts' in shape)
     return part({ fields: Object.entries(shape.parts).map(([name, of]) => [name, fieldOf(of)]) })

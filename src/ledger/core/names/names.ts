@@ -24,13 +24,7 @@ export function nameKeyOf(hostname: string | null): string | null {
   return name === null ? null : keyOfName(name)
 }
 
-/** A valid name as DNS and DHCP send it (RFC 1035, 3.1). */
-export function nameBytesOf(name: string): number[] {
-  return [...name.split('.'), ''].flatMap(label => [
-    label.length,
-    ...Array.from(label, letter => letter.charCodeAt(0)),
-  ])
-}
+export { nameBytesOf } from '../../../lib/index.js'
 
 /** Also true for the zone's own name. */
 export function isInZone(name: string, zoneName: string): boolean {

@@ -1,5 +1,5 @@
 // Switches DHCP on and off in a network, and takes over the scopes and leases that an import left there.
-import { assert, IMPORTED_TAG, isFailure } from '../../../lib/index.js'
+import { assert, bootAfter, IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { endClaim, replaceAllocation } from '../../core/claims/allocations.js'
 import { holdersOf } from '../../core/claims/holder.js'
@@ -14,6 +14,7 @@ import {
   warnOfReservations,
   warnOfScopeChange,
 } from '../../core/dhcp/dhcp-scope-warnings.js'
+import { checkRouter, readDhcpTerms, scopeAfter } from '../../core/dhcp/dhcp-terms.js'
 import { DHCP_HOLDER_PREFIX, holderOfMac, isDhcpLease } from '../../core/dhcp/leases.js'
 import { dhcpOf } from '../../core/dhcp/scope.js'
 import type { Allocation } from '../../core/entities.js'
@@ -23,7 +24,6 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { saveNetwork } from '../networks/networks.js'
 import { checkRangePlace, openClaim } from '../ranges/ranges.js'
 import { forgetLostLeases } from './dhcp-resume.js'
-import { readDhcpTerms, scopeAfter } from './dhcp-terms.js'
 
 /** With two changes for each at most, and those of the ranges, they fit into one transaction. */
 const LEASES_TAKEN_OVER_MAX = 500
@@ -31,14 +31,18 @@ const LEASES_TAKEN_OVER_MAX = 500
 export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): Decision {
   const node = findNetwork(context, command)
   if (isFailure(node)) return node
-  const terms = readDhcpTerms(command.scope)
+  const boot = bootAfter(dhcpOf(node.network)?.boot ?? null, command.scope.boot)
+  const terms = readDhcpTerms({ ...command.scope, boot }, context.version)
   if (isFailure(terms)) return terms
   const { rows } = context
   const { network } = node
   const tagged = command.takeOver ? rows.dhcp.imported(network.id, 'scopes', RANGES_MAX + 1) : []
   // An address that lost its MAC may still be promised. It could only be held, and no range has the id of a hold.
   const runs = tagged.filter(run => promisesIn(context, run).length === 0)
-  const refused = checkServable(node) ?? checkRanges(context, node, terms.rangeIds, runs)
+  const refused =
+    checkServable(node) ??
+    checkRouter(terms, network) ??
+    checkRanges(context, node, terms.rangeIds, runs)
   if (refused !== null) return refused
 
   forgetLostLeases(context)

@@ -1,31 +1,69 @@
-// Checks the settings of a DHCP scope, and gives them in canonical form.
-import { isAsIfAbsent, isFailure, type SettingChecks, scopeFrom } from '../../../lib/index.js'
-import { invalid, type Refused } from '../../core/decision.js'
-import type { DhcpScope } from '../../core/dhcp/scope.js'
-import { dnsNameOf } from '../../core/names/names.js'
+// Checks the settings of a DHCP scope or a static address, and gives them in canonical form.
+import {
+  type HostSettings,
+  hostFrom,
+  isAsIfAbsent,
+  isFailure,
+  SETTINGS_VERSION,
+  type SettingChecks,
+  scopeFrom,
+} from '../../../lib/index.js'
+import { COMMAND_VERSION } from '../../records/command-versions.js'
 import { formatAddress, parseAddress } from '../../space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
+import { type Cidr, networkRange } from '../../space/address/range.js'
+import { invalid, type Refused } from '../decision.js'
+import { dnsNameOf } from '../names/names.js'
+import type { DhcpScope } from './scope.js'
 
 /** Of several wrong settings these are named first, as old logs must give the same refusals. */
 const NAMED_FIRST = ['leaseSeconds', 'boot']
 
 /** Does not check the ranges, which need the network. */
-export function readDhcpTerms(scope: DhcpScope): DhcpScope | Refused {
+export function readDhcpTerms(scope: DhcpScope, version = COMMAND_VERSION): DhcpScope | Refused {
   const first: Refused[] = []
   const others: Refused[] = []
   const terms = scopeFrom(({ key, name, check }) => {
     if (scope[key] === undefined || check === undefined) return scope[key]
-    return check(scope[key], name, checksInto(NAMED_FIRST.includes(key) ? first : others))
+    return check(scope[key], name, checksInto(NAMED_FIRST.includes(key) ? first : others, version))
   })
   return first[0] ?? others[0] ?? terms
 }
 
-function checksInto(refusals: Refused[]): SettingChecks {
+/** The result may be empty. Whether its router lies in the network is for `checkRouter`. */
+export function readHostTerms(host: HostSettings): HostSettings | Refused {
+  const refusals: Refused[] = []
+  const checks = checksInto(refusals, SETTINGS_VERSION)
+  const terms = hostFrom(({ key, name, check }) => {
+    const value = host[key]
+    return value === undefined || value === '' || check === undefined
+      ? value
+      : check(value, name, checks)
+  })
+  return refusals[0] ?? terms
+}
+
+/** A client can only use a router on its own wire. @param network the one whose mask the client gets */
+export function checkRouter(
+  { router }: Pick<HostSettings, 'router'>,
+  network: Cidr,
+): Refused | null {
+  const ip = parseAddress(router ?? '')?.value
+  if (ip === undefined) return null
+  const { first, last } = networkRange(network)
+  const isUsable = last - first > 1n ? first < ip && ip < last : first <= ip && ip <= last
+  return isUsable
+    ? null
+    : invalid('router', router, `must be the address of a host in ${formatCidr(network)}`)
+}
+
+function checksInto(refusals: Refused[], version: number): SettingChecks {
   const refuse: SettingChecks['refuse'] = (field, value, reason) => {
     refusals.push(invalid(field, value, reason))
     return ''
   }
   return {
+    version,
     refuse,
     address(field, text) {
       const parsed = parseAddress(text)

@@ -133,6 +133,8 @@ const rows: readonly Row[] = [
   [212, 'u8 u8 ip6 ip+', 'option-6rd'],
   [213, 'name', 'v4-access-domain'],
 ]
+/** No server knows it without a definition, but everybody calls it so. */
+const WPAD: Row = [252, 'text', 'wpad']
 
 const definitions = new Map<string, OptionDefinition>()
 for (const [code, type, dhcpd, dnsmasq = '', kea = dhcpd] of rows)
@@ -145,4 +147,19 @@ export function standardOption(
   nameOrCode: string | number,
 ): OptionDefinition | null {
   return definitions.get(`${server} ${nameOrCode}`.toLowerCase()) ?? null
+}
+
+export type NamedOption = OptionDefinition & { readonly name: string }
+
+const usual = new Map<string | number, NamedOption>()
+for (const [code, type, ...all] of [...rows, WPAD]) {
+  // Kea and dhcpd disagree on v4-captive-portal. The lower code is the one of RFC 8910.
+  const names = all.flatMap(name => (name && name !== '=' && !usual.has(name) ? name : []))
+  const [name] = names
+  if (name !== undefined) for (const key of [code, ...names]) usual.set(key, { code, type, name })
+}
+
+/** By its name in any of the servers. The name that it gives is dhcpd's, if that has one. */
+export function usualOption(nameOrCode: string | number): NamedOption | null {
+  return usual.get(typeof nameOrCode === 'string' ? nameOrCode.toLowerCase() : nameOrCode) ?? null
 }
