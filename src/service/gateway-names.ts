@@ -91,6 +91,15 @@ function unnamed(host: Allocation): TransactionStep {
 
 function hasOnlyName({ description, owner, tags, details, expiresMs }: Allocation): boolean {
   const { mac, deviceType, location, host, customFields = {} } = details ?? {}
-  const facts = [description, owner, expiresMs, mac, deviceType, location, host]
+  const facts = [
+    description,
+    owner,
+    expiresMs,
+    mac,
+    deviceType,
+    location,
+    host,
+    details?.dhcpSettings,
+  ]
   return !facts.some(Boolean) && tags.length === 0 && Object.keys(customFields).length === 0
 }

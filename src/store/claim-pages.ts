@@ -11,7 +11,7 @@ import {
   allocationFromRaw,
 } from './tables/allocation-row.js'
 import { NAT_OUTSIDE } from './tables/claim-rows.js'
-import { LEASE } from './tables/dhcp-rows.js'
+import { anyMacSql, LEASE, type MacQuery } from './tables/dhcp-rows.js'
 
 /** `all` is used when no deletion is pending; `notDeleted` filters out deleted networks. */
 type Selects<Parameters extends unknown[]> = Readonly<
@@ -25,25 +25,26 @@ export class ClaimPages {
   readonly #hasPendingDeletions: () => boolean
   readonly #expiring: Selects<[number, number, number, number]>
   readonly #conflicts: Selects<[number, number]>
-  readonly #withMac: Selects<[number, string, number]>
-  readonly #macPage: Selects<[string, number, number, number]>
+  readonly #withMac: Selects<[MacQuery]>
+  readonly #macPage: Selects<[MacQuery]>
   readonly #lastEnded: Statement<[number, Uint8Array], AllocationRaw>
   readonly #natOutside: Selects<[number, number]>
 
   constructor(db: Database, hasPendingDeletions: () => boolean) {
     this.#hasPendingDeletions = hasPendingDeletions
-    const select = <P extends unknown[]>(where: string, order: string): Selects<P> => {
-      const prepare = (extraCondition: string) =>
-        db
-          .prepare<P, AllocationRaw>(
-            `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${extraCondition} ORDER BY ${order} LIMIT +?`,
-          )
-          .raw() as Statement<P, AllocationRaw>
+    const both = <P extends unknown[]>(sqlWith: (condition: string) => string): Selects<P> => {
+      const prepare = (condition: string) =>
+        db.prepare<P, AllocationRaw>(sqlWith(condition)).raw() as Statement<P, AllocationRaw>
       return {
         all: prepare(''),
         notDeleted: prepare('AND network_id NOT IN (SELECT id FROM deletions WHERE kind = 0)'),
       }
     }
+    const select = <P extends unknown[]>(where: string, order: string) =>
+      both<P>(
+        more =>
+          `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${more} ORDER BY ${order} LIMIT +?`,
+      )
     this.#expiring = select(
       `INDEXED BY claims_by_expiry WHERE status = 0 AND expires_ms IS NOT NULL
          AND (expires_ms, id) > (?, ?) AND expires_ms <= ? AND ${LEASE} IS NULL`,
@@ -53,13 +54,9 @@ export class ClaimPages {
       `INDEXED BY claims_in_conflict WHERE status = 0 AND former_macs IS NOT NULL AND id > ?`,
       'id',
     )
-    this.#withMac = select(
-      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ?',
-      'id',
-    )
-    this.#macPage = select(
-      'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? AND (network_id, id) > (?, ?)',
-      'network_id, id',
+    this.#withMac = both(more => anyMacSql(`AND network_id = @networkId ${more}`, 'id'))
+    this.#macPage = both(more =>
+      anyMacSql(`AND (network_id, id) > (@networkId, @id) ${more}`, 'network_id, id'),
     )
     this.#lastEnded = db
       .prepare(
@@ -80,12 +77,12 @@ export class ClaimPages {
   }
 
   withMac(networkId: number, mac: string, limit: number): Allocation[] {
-    return this.#choose(this.#withMac).all(networkId, mac, limit).map(allocationFromRaw)
+    return this.#choose(this.#withMac).all({ networkId, mac, limit }).map(allocationFromRaw)
   }
 
   macPage(mac: string, after: Allocation | null, limit: number): Allocation[] {
     const { networkId, id } = after ?? { networkId: 0, id: 0 }
-    return this.#choose(this.#macPage).all(mac, networkId, id, limit).map(allocationFromRaw)
+    return this.#choose(this.#macPage).all({ mac, networkId, id, limit }).map(allocationFromRaw)
   }
 
   lastEndedAt(networkId: number, address: bigint): Allocation | null {

@@ -3,6 +3,7 @@ import {
   type Allocation,
   DHCP_HOLDER_PREFIX,
   type DhcpRows,
+  hasMac,
   holdersOf,
   isClientNamed,
   isDhcpLease,
@@ -25,6 +26,12 @@ export function memoryDhcpRows(
         .filter(({ details }) => details?.mac === mac)
         .sort((a, b) => a.id - b.id)
         .slice(0, limit),
+    withAnyMac: (id, mac, limit) =>
+      live(id)
+        .filter(claim => hasMac(claim, mac))
+        .sort((a, b) => a.id - b.id)
+        .slice(0, limit),
+    indexOtherMacs: () => {},
     clientNamed: (key, limit) =>
       Array.from(all())
         .filter(claim => claim.status === 'allocated' && isClientNamed(claim))
@@ -33,7 +40,7 @@ export function memoryDhcpRows(
         .slice(0, limit),
     anywhereWithMac: (mac, limit) =>
       Array.from(all())
-        .filter(({ status, details }) => status === 'allocated' && details?.mac === mac)
+        .filter(claim => claim.status === 'allocated' && hasMac(claim, mac))
         .sort((a, b) => a.networkId - b.networkId || a.id - b.id)
         .slice(0, limit),
     withClients: (id, limit) =>

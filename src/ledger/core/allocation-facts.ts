@@ -1,8 +1,8 @@
 // An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
 
 import { byValue, since } from '../records/command.js'
-import { HOLDER_VERSION, PROMISE_VERSION } from '../records/command-versions.js'
-import { customFieldChanges, flag, maybe, text } from '../records/field.js'
+import { HOLDER_VERSION, HOST_VERSION, PROMISE_VERSION } from '../records/command-versions.js'
+import { customFieldChanges, flag, maybe, text, texts } from '../records/field.js'
 import { changes, type ValueOf } from '../records/record.js'
 import { hostFacts } from './region-facts.js'
 
@@ -26,6 +26,10 @@ export const factFields = {
   unpublished: since(PROMISE_VERSION, flag),
   /** For undo: false gives a lease its host name as its client's choice. */
   isNamed: since(PROMISE_VERSION, flag),
+  /** `HostSettings` as JSON. They replace all that it had; null or `{}` leaves none. */
+  dhcpSettings: since(HOST_VERSION, maybe(text)),
+  /** They replace all that it had. While it has some, `mac` changes only together with them. */
+  otherMacs: since(HOST_VERSION, texts),
 }
 
 /**
@@ -39,7 +43,14 @@ export type AllocationFacts = ValueOf<typeof allocationFacts>
 export const singleLineFacts: {
   readonly [Fact in Exclude<
     keyof AllocationFacts,
-    'mac' | 'customFields' | 'host' | 'shared' | 'unpublished' | 'isNamed'
+    | 'mac'
+    | 'customFields'
+    | 'host'
+    | 'shared'
+    | 'unpublished'
+    | 'isNamed'
+    | 'dhcpSettings'
+    | 'otherMacs'
   >]: {
     readonly name: string
     readonly charactersMax: number

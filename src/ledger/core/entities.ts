@@ -189,6 +189,9 @@ export const AllocationDetails = record({
   /** Where its host was before a move, and where it went. `allocationImage` writes them into history. */
   movedFrom: optional(notInHistory(part(OtherAddress))),
   movedTo: optional(notInHistory(part(OtherAddress))),
+  /** Of a static address, and never empty: see `hostSettingsOf` and `macsOf`. `allocationImage` writes them too. */
+  dhcpSettings: optional(notInHistory(text)),
+  otherMacs: optional(notInHistory(texts)),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

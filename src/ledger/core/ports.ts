@@ -69,6 +69,8 @@ export type ClusterIdentity = {
   /** Absent while there are none. */
   readonly setAside?: readonly SetAsideRow[]
   readonly unrecordedAcks?: UnrecordedAcks
+  /** No DHCP lease was ever given for longer. Absent while that is a week or less. */
+  readonly longestLeaseMs?: number
   /** Set by a restore or a recovery. */
   readonly lostLeases?: LostLeases
   /** What new zones get as theirs. Set by a restore or a recovery. */

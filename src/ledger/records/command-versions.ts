@@ -60,6 +60,9 @@ export const CHOICE_VERSION = 17
 /** From this version, a served network can grow, zones and grants can follow it, and a deleted one's addresses can stay. */
 export const CARRY_VERSION = 17
 
+/** From this version, a static address may have DHCP settings and further MACs, and a promise may last a year. */
+export const HOST_VERSION = 17
+
 /** From this version on, what changes somebody's DNS answer warns. */
 export const DNS_WARNING_VERSION = 17
 

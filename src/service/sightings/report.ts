@@ -1,6 +1,7 @@
 // Takes a report of a scanner or a DHCP server, and writes only what is worth recording.
 import {
   type Command,
+  hasMac,
   isWorthRecording,
   parseAddress,
   placeOfNetwork,
@@ -66,7 +67,7 @@ async function compare(access: Access, vrfId: number, { sightings }: Report) {
     if (isWorthRecording(reads, vrfId, { ...sighting, address }, nowMs)) due.push(device)
     const isSingle = occupant?.kind === 'allocation' && occupant.allocation.kind === 'address'
     const expected = isSingle && occupant.allocation.details?.mac
-    if (expected && device.mac !== null && device.mac !== expected)
+    if (expected && device.mac !== null && !hasMac(occupant.allocation, device.mac))
       otherMacs.push({ ...device, expected })
   })
   return { due, ignored, otherMacs }

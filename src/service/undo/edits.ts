@@ -8,6 +8,7 @@ import type {
   ReservationChanges,
   TransactionStep,
 } from '../../ledger/index.js'
+import { hostSettingsOfImage } from '../../ledger/index.js'
 import { factNames } from '../fact-names.js'
 import type { NetChange, UndoContext } from './steps.js'
 
@@ -61,6 +62,7 @@ export function undoAllocationEdit(
   const host = oldValues(before, after, hostFields)
   const set = {
     ...oldValues(before, after, allocationFields),
+    ...oldHostTerms(before, after),
     ...(hasNameRules && oldName(before, after)),
     ...revertedCustomFields(before, after),
     ...(Object.keys(host).length === 0 ? {} : { host }),
@@ -79,6 +81,19 @@ export function undoAllocationEdit(
     edits.push({ type: 'allocation.renew', ...nextTarget(), ttlMs })
   }
   return edits
+}
+
+/** Settings are replaced as a whole, and a MAC changes only together with the further ones. */
+function oldHostTerms(before: Image | null, after: Image | null): object {
+  const changed = changedFields(before, after)
+  const hasNewMacs =
+    changed.includes('other_macs') ||
+    (changed.includes('mac_address') && after?.other_macs !== undefined)
+  const [old, now] = [before, after].map(image => JSON.stringify(hostSettingsOfImage(image) ?? {}))
+  return {
+    ...(hasNewMacs && { otherMacs: before?.other_macs ?? [] }),
+    ...(old !== now && { dhcpSettings: old }),
+  }
 }
 
 /** Set plainly, the name would count as given by whoever undoes, and be published with their rights. */

@@ -14,6 +14,7 @@ import {
 import { downtimeMsOf } from '../../raft/index.js'
 import type { Database } from '../open.js'
 import type { SqliteRows } from '../rows.js'
+import { HOST_SETTINGS } from '../tables/dhcp-rows.js'
 
 /** The lost cluster's last entry in this state, and the wall clock. */
 export type Loss = {
@@ -34,6 +35,11 @@ function readScopes(db: Database): AckingScope[] {
       ...networkRange({ ...network, family: 4, first: bytesToAddress(network.first) }),
       leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0,
     }))
+}
+
+function readLongestHostSeconds(db: Database): number | null {
+  const sql = `SELECT max(${HOST_SETTINGS} ->> '$.leaseSeconds') FROM claims WHERE status = 0`
+  return db.prepare<[], number | null>(sql).pluck().get() ?? null
 }
 
 /** @param earlier those of an earlier restore, whose scopes may be off by now */
@@ -73,7 +79,11 @@ export function lostDhcpWork(
     ...(ranges.length > 0 && { ranges }),
     backup: { revision: index, lastId: lastAllocationId },
   }
-  const unrecordedAcks = unrecordedAcksFrom(cluster, sinceMs + addedMs, scopes)
+  const hostSeconds = readLongestHostSeconds(db)
+  const unrecordedAcks = {
+    ...unrecordedAcksFrom(cluster, sinceMs + addedMs, scopes),
+    ...(hostSeconds !== null && { hostSeconds }),
+  }
   return unrecordedAcks.scopes.length === 0 ? { lostLeases } : { lostLeases, unrecordedAcks }
 }
 

@@ -81,6 +81,7 @@ function rewriteState(db: Database, refounding: NewClusterOptions): SnapshotMark
     // Entity UUIDs are derived from this namespace, so they stay the same.
     idSpace,
     ...(time === undefined ? {} : { time }),
+    ...(loss.cluster.longestLeaseMs && { longestLeaseMs: loss.cluster.longestLeaseMs }),
     ...lostDhcpWork(db, loss, rows.lastId('allocation')),
     serialOffset: restartZones(rows, loss),
   }

@@ -13,13 +13,15 @@ import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './all
 
 /** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
 export const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
+export const [HOST_SETTINGS, OTHER_MACS] = [`details ->> '$[16]'`, `details ->> '$[17]'`]
 const PROMISES = `details ->> '$[8]'`
 const IS_NAMED = `details ->> '$[10]'`
 const PROMISED_UNTIL = `details ->> '$[8][0][1]'`
 /** Inside a JSON string, a quote would follow a backslash. */
 const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
 const IMPORTED = `INDEXED BY claims_imported WHERE network_id = ? AND status = 0
-  AND instr(tags, '"${IMPORTED_TAG}"') > 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL`
+  AND instr(tags, '"${IMPORTED_TAG}"') > 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL
+  AND ${HOST_SETTINGS} IS NULL AND ${OTHER_MACS} IS NULL`
 /** `claims_leased` has leases by their /16, and in no order of address within it. */
 const blockOf = (address: string) => `substr(${address}, 1, 14)`
 const LEASED = `claims INDEXED BY claims_leased WHERE network_id = @networkId AND ${LEASE} IS NOT NULL`
@@ -29,9 +31,19 @@ const SMALL_RANGE_SIZE = 2048n
 type Count = Statement<[{ networkId: number; first: Uint8Array; last: Uint8Array }], number>
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
+/** Selects the live claims that have `@mac`, as their first or a further MAC. Both halves come in order, and are merged. */
+export function anyMacSql(condition: string, order: 'id' | 'network_id, id'): string {
+  return `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_mac WHERE status = 0 AND mac = @mac ${condition}
+    UNION ALL SELECT ${ALLOCATION_COLUMNS} FROM other_macs CROSS JOIN claims NOT INDEXED USING (network_id, id)
+    WHERE other_mac = @mac ${condition} ORDER BY ${order} LIMIT +@limit`
+}
+export type MacQuery = { mac: string; limit: number; networkId?: number; id?: number }
+
 export class SqliteDhcpRows implements DhcpRows {
   readonly #withMac: Select<[number, string, number]>
-  readonly #anywhereWithMac: Select<[string, number]>
+  readonly #withAnyMac: Select<[MacQuery]>
+  readonly #anywhereWithMac: Select<[MacQuery]>
+  readonly #otherMacs: Record<'add' | 'remove', Statement<[string, number, number]>>
   readonly #clientNamed: Select<[string, number]>
   readonly #withClients: Select<[number, number]>
   readonly #lastPromised: Select<[number]>
@@ -46,9 +58,15 @@ export class SqliteDhcpRows implements DhcpRows {
     this.#withMac = select(
       'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id LIMIT +?',
     )
-    this.#anywhereWithMac = select(
-      'INDEXED BY claims_by_mac WHERE status = 0 AND mac = ? ORDER BY network_id, id LIMIT +?',
-    )
+    const byMac = (sql: string) => db.prepare(sql).raw() as Select<[MacQuery]>
+    this.#withAnyMac = byMac(anyMacSql('AND network_id = @networkId', 'id'))
+    this.#anywhereWithMac = byMac(anyMacSql('', 'network_id, id'))
+    this.#otherMacs = {
+      add: db.prepare('INSERT INTO other_macs VALUES (?, ?, ?)'),
+      remove: db.prepare(
+        'DELETE FROM other_macs WHERE other_mac = ? AND network_id = ? AND id = ?',
+      ),
+    }
     this.#clientNamed = select(
       `INDEXED BY claims_by_client_name WHERE status = 0 AND name_key = ? AND mac IS NOT NULL
          AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT +?`,
@@ -94,8 +112,20 @@ export class SqliteDhcpRows implements DhcpRows {
     return this.#withMac.all(networkId, mac, limit).map(allocationFromRaw)
   }
 
+  withAnyMac(networkId: number, mac: string, limit: number): Allocation[] {
+    return this.#withAnyMac.all({ networkId, mac, limit }).map(allocationFromRaw)
+  }
+
+  indexOtherMacs(
+    how: 'add' | 'remove',
+    { id, networkId }: Pick<Allocation, 'id' | 'networkId'>,
+    macs: readonly string[],
+  ): void {
+    for (const mac of macs) this.#otherMacs[how].run(mac, networkId, id)
+  }
+
   anywhereWithMac(mac: string, limit: number): Allocation[] {
-    return this.#anywhereWithMac.all(mac, limit).map(allocationFromRaw)
+    return this.#anywhereWithMac.all({ mac, limit }).map(allocationFromRaw)
   }
 
   clientNamed(key: string, limit: number): Allocation[] {

@@ -132,6 +132,7 @@ function clusterText(cluster: ClusterIdentity): string {
     ...(time === undefined ? {} : { time: orderedTime(time) }),
     // Each is built in one place, and so has one order of keys.
     ...omitUndefined({ lastFailure, setAside, unrecordedAcks, lostLeases }),
+    ...omitUndefined({ longestLeaseMs: cluster.longestLeaseMs }),
     ...omitUndefined({ serialOffset: cluster.serialOffset, invitations: cluster.invitations }),
     ...omitUndefined({ lastBackup: cluster.lastBackup }),
   })

@@ -9,10 +9,12 @@ import { inFirstWithRoom } from '../choice/first-with-room.js'
 import type { NetworkChoice } from '../choice/terms.js'
 import type { CommandContext } from '../command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
-import { checkMayUseMac, promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
+import { promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
+import { macsOf } from '../dhcp/host.js'
+import { checkArrivingHost } from '../dhcp/host-guards.js'
 import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
-import { checkMacNotShared } from '../dhcp/shared-macs.js'
+import { deviceAt } from '../dhcp/promises.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
@@ -96,16 +98,17 @@ export function allocateAt(
   if (isFailure(tagList)) return tagList
   const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
   if (isFailure(parsed)) return parsed
-  const mac = parsed?.facts.mac ?? null
+  const details = parsed === null ? null : newDetails(context, parsed.facts)
   const named = addressNamedBy(node, command.place)
   const held =
-    named === null ? null : holdThatYields(context, node, named, { mac, force: command.force })
+    named === null
+      ? null
+      : holdThatYields(context, node, named, { macs: macsOf({ details }), force: command.force })
   const chosen: ChosenAddresses | Refused = held ?? choose(context, node, command.place)
   if (isFailure(chosen)) return chosen
 
   const { hostname, description } = command
   const owner = parsed?.facts.owner ?? null
-  const details = parsed === null ? null : newDetails(context, parsed.facts)
   const { vrfId, family } = node.network
   const { kind, first, last } = chosen
   const overlap =
@@ -113,8 +116,7 @@ export function allocateAt(
     checkSharing({ kind, details }) ??
     (command.force && named !== null ? null : checkNoLostLease(context, node, chosen)) ??
     checkMayEndHold(context, node, held) ??
-    checkMayUseMac(context, node, details?.mac) ??
-    (mac ? checkMacNotShared(context, node.network.id, chosen, mac) : null)
+    (details && checkArrivingHost(context, node, { first, last, kind, details }))
   if (overlap !== null) return overlap
   const publication =
     hostname !== null && parsed?.facts.unpublished
@@ -153,14 +155,15 @@ export function claimPlace(
   return allocation
 }
 
-/** What the new MAC was promised goes along. The other promises end, as `force` said that their devices are gone. */
+/** What the new device was promised goes along. The other promises end, as `force` said that their devices are gone. */
 function claimHeldAddress(
   context: CommandContext,
   node: NetworkNode,
   held: Allocation,
   facts: ClaimFacts,
 ): Allocation {
-  const own = promisesIn(context, held).filter(({ mac }) => mac === facts.details?.mac)
+  const device = deviceAt(held, macsOf(facts))
+  const own = promisesIn(context, held).filter(({ mac }) => device.includes(mac))
   endHold(context, held)
   const made = claimChosenAddresses(context, node, held, facts)
   if (own.length === 0) return made

@@ -14,6 +14,7 @@ import { changeCustomFields } from '../catalogue/custom-values.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
+import { readHostFacts } from '../dhcp/host-facts.js'
 import { type Allocation, AllocationDetails } from '../entities.js'
 import { claimText } from '../history/images.js'
 import type { HostFacts } from '../region-facts.js'
@@ -83,6 +84,11 @@ export function readFacts(
   const facts = { ...input } as Writable<ValidatedFacts>
   if (custom !== null) facts.customFields = custom.fields
   if (host !== undefined) facts.host = emptyToNull(host)
+  if (input.dhcpSettings !== undefined || input.otherMacs !== undefined) {
+    const terms = readHostFacts(input, context.version)
+    if (isFailure(terms)) return terms
+    Object.assign(facts, terms)
+  }
   if (macText === undefined || macText === null) return { facts }
   facts.mac = parseMac(macText)
   if (facts.mac !== null) return { facts }
@@ -140,7 +146,9 @@ export function changedDetails(
   set: ValidatedFacts,
 ): AllocationDetails | null {
   const isUnchanged =
-    !detailNames.some(name => set[name] !== undefined) && !(set.shared || old?.shared)
+    !detailNames.some(name => set[name] !== undefined) &&
+    !(set.shared || old?.shared) &&
+    !(set.dhcpSettings || old?.dhcpSettings || set.otherMacs?.length || old?.otherMacs)
   return isUnchanged ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
 
@@ -183,7 +191,7 @@ export function restoredDetails(old: AllocationDetails | null): AllocationDetail
 
 /** Omitted fields are unchanged. One copy is assigned to, as each further spread would cost a microsecond. */
 function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<AllocationDetails> {
-  const { mac, host, shared = old.shared } = set
+  const { mac, host, shared = old.shared, dhcpSettings, otherMacs } = set
   const details: Writable<AllocationDetails> = { ...old }
   if (old.shared !== undefined) delete details.shared
   if (shared) details.shared = shared
@@ -191,6 +199,12 @@ function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<Alloca
   for (const name of detailNames) if (set[name] !== undefined) byName[name] = set[name]
   if (mac !== undefined) details.formerMacs = formerMacsAfter(old, mac)
   if (host !== undefined) details.host = mergeHost(old.host, host)
+  if (dhcpSettings) details.dhcpSettings = dhcpSettings
+  else if (dhcpSettings === null) delete details.dhcpSettings
+  if (otherMacs?.length) {
+    details.otherMacs = otherMacs
+    details.formerMacs = details.formerMacs.filter(former => !otherMacs.includes(former))
+  } else if (otherMacs) delete details.otherMacs
   return details
 }
 

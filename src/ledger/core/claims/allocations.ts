@@ -18,7 +18,6 @@ import type { Command } from '../commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
 import {
   checkLeaseEdit,
-  checkMayUseMac,
   editedTags,
   keepingPromises,
   promisesIn,
@@ -28,8 +27,9 @@ import {
   withExpiry,
   withPromises,
 } from '../dhcp/dhcp-guards.js'
+import { changesHostTerms, checkEditedHost } from '../dhcp/host-guards.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
-import { checkMacNotShared, checkMayBeStatic } from '../dhcp/shared-macs.js'
+import { checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
 import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
 import { withNameIfFree } from '../names/lease-names.js'
@@ -84,18 +84,18 @@ export function changeAllocation(
   }
   const { mac } = parsed.facts
   const hasNewMac = mac !== undefined && mac !== old.details?.mac
-  if (hasNewMac) warnOfHandOver(context, old, mac)
+  const hasNewTerms = hasNewMac || changesHostTerms(old, allocation)
+  if (hasNewTerms) warnOfHandOver(context, old, allocation)
   const named =
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMarking(context, networkOf(context, old), allocation, old) ??
-    checkMayUseMac(context, networkOf(context, old), mac === old.details?.mac ? null : mac) ??
-    (hasNewMac && mac ? checkMacNotShared(context, old.networkId, old, mac) : null) ??
+    checkEditedHost(context, networkOf(context, old), { old, edited: allocation }, set) ??
     (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
   if (isFailure(named)) return named
-  const after = hasNewMac ? keepingPromises(context, old, named) : named
+  const after = hasNewTerms ? keepingPromises(context, old, named) : named
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
-  if (hasNewMac || set.hostname !== undefined) publishName(context, after, old)
+  if (hasNewMac || set.otherMacs || set.hostname !== undefined) publishName(context, after, old)
   return decision
 }
 

@@ -1,7 +1,12 @@
 // What other rules must observe, so that no address goes to a second DHCP client while the first may still use it.
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { HINT_VERSION, OUTAGE_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import {
+  HINT_VERSION,
+  HOST_VERSION,
+  OUTAGE_VERSION,
+  PROMISE_VERSION,
+} from '../../records/command-versions.js'
 import { isoTime } from '../../records/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
@@ -18,6 +23,7 @@ import type { Allocation, Network } from '../entities.js'
 import { claimText } from '../history/images.js'
 import type { ClusterIdentity } from '../ports.js'
 import { oncePerCommand, READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { hasMac, macsOf } from './host.js'
 import { DHCP_HOLDER_PREFIX, isDhcpLease, isInScope, withMacMax } from './leases.js'
 import {
   assumedUntilMs,
@@ -35,7 +41,7 @@ export function isServed({ space }: CommandContext, network: Network, address: b
 }
 
 /** Each new MAC of an address can add one. Those that end first go, so the address is held no shorter. */
-const PROMISES_MAX = 8
+const promisesMax = (version: number) => (version < HOST_VERSION ? 8 : 32)
 /** Among so many, the lowest promised address is found; beyond, the one that is promised longest. */
 const CLIENTS_MAX = 256
 
@@ -56,7 +62,7 @@ export function promisesIn(context: CommandContext, claim: Allocation): DhcpProm
 
 /** @param promises the latest first */
 export function withPromises(
-  { state, timeMs }: CommandContext,
+  { state, timeMs, version }: CommandContext,
   claim: Allocation,
   promises: readonly DhcpPromise[],
 ): Allocation {
@@ -64,7 +70,7 @@ export function withPromises(
   const shiftedMs = shiftedMsOf(state.cluster)
   const stored = promises
     .toSorted((a, b) => b.untilMs - a.untilMs)
-    .slice(0, PROMISES_MAX)
+    .slice(0, promisesMax(version))
     .map(({ mac, untilMs }) => ({ mac, untilMs: untilMs - shiftedMs }))
   const details = { ...claim.details, promises: stored, promisesAtMs: timeMs - shiftedMs }
   return { ...claim, details }
@@ -158,13 +164,9 @@ export function editedTags(
 }
 
 /** A new MAC is an order to hand the address over. The former device learns of it only when it next asks. */
-export function warnOfHandOver(
-  context: CommandContext,
-  old: Allocation,
-  mac: string | null | undefined,
-): void {
-  if (!mac || mac === old.details?.mac) return
-  const former = promisesIn(context, old).find(promise => promise.mac !== mac)
+export function warnOfHandOver(context: CommandContext, old: Allocation, edited: Allocation): void {
+  if (macsOf(edited).every(mac => hasMac(old, mac))) return
+  const former = promisesIn(context, old).find(({ mac }) => !hasMac(edited, mac))
   if (former !== undefined) warnOfPromise(context, 'address-handed-over', old, former)
 }
 
@@ -181,9 +183,9 @@ export function warnOfPromise(
 export function checkMayUseMac(
   context: CommandContext,
   node: NetworkNode,
-  mac: string | null | undefined,
+  mac: string,
 ): Refused | null {
-  if (context.rights === null || !mac) return null
+  if (context.rights === null) return null
   const serving = context.version >= PROMISE_VERSION ? servingNode(node) : node
   if (serving?.network.dhcp === undefined) return null
   const check = () => checkUsersOfMac(context as Guarded, { node, serving }, mac)
@@ -203,7 +205,7 @@ function checkUsersOfMac(
   const { rows, space, version } = context
   const spend = (count: number) => spendReads(context, 'macs', count)
   const claimsIn = ({ network }: NetworkNode) => {
-    const claims = rows.dhcp.withMac(network.id, mac, withMacMax(version))
+    const claims = rows.dhcp.withAnyMac(network.id, mac, withMacMax(version))
     spend(claims.length)
     return claims
   }

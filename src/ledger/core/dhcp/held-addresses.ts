@@ -8,6 +8,7 @@ import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { promisesIn } from './dhcp-guards.js'
 import { isDhcpLease } from './leases.js'
+import { deviceAt } from './promises.js'
 
 const HOUR_MS = 3_600_000
 
@@ -24,14 +25,18 @@ export function holdThatYields(
   context: CommandContext,
   node: NetworkNode,
   address: bigint,
-  { mac, force = false }: { readonly mac: string | null; readonly force?: boolean | undefined },
+  {
+    macs,
+    force = false,
+  }: { readonly macs: readonly string[]; readonly force?: boolean | undefined },
 ): Allocation | null {
-  if ((mac === null && !force) || node.space.isFree(address, address)) return null
+  if ((macs.length === 0 && !force) || node.space.isFree(address, address)) return null
   const [held] = context.rows.claimsIn(node.network.id, address, address, 1)
   if (held === undefined || held.status === 'allocated') return null
   const promises = promisesIn(context, held)
   if (promises.length === 0) return null
-  if (promises.every(promise => promise.mac === mac)) return held
+  const device = deviceAt(held, macs)
+  if (promises.every(({ mac }) => device.includes(mac))) return held
   return force && networkHoldEndMs(node, held) <= context.expiryCutoffMs ? held : null
 }
 

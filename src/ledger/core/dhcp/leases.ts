@@ -7,6 +7,7 @@ import { holdersOf } from '../claims/holder.js'
 import type { Range } from '../claims/range.js'
 import type { Allocation, Network } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
+import { hasHostTerms } from './host.js'
 import { dhcpOf } from './scope.js'
 
 export const DHCP_HOLDER_PREFIX = 'dhcp/'
@@ -21,9 +22,17 @@ const FNV_128 = { basis: 0x6c62272e07bb014262b821756295c58dn, prime: (1n << 88n)
 export type DhcpClient = { readonly key: Uint8Array | string; readonly mac: string }
 
 export interface DhcpRows {
-  /** The network's live allocations with that MAC, in id order. */
+  /** The network's live allocations whose first MAC this is, in id order. A lease has no other. */
   withMac(networkId: number, mac: string, limit: number): Allocation[]
-  /** Live allocations with that MAC, by network and id. */
+  /** Likewise, with those that have it as a further MAC. */
+  withAnyMac(networkId: number, mac: string, limit: number): Allocation[]
+  /** Enters the further MACs of a live allocation into their index, or takes them out. */
+  indexOtherMacs(
+    how: 'add' | 'remove',
+    claim: Pick<Allocation, 'id' | 'networkId'>,
+    macs: readonly string[],
+  ): void
+  /** Live allocations with that MAC, first or further, by network and id. */
   anywhereWithMac(mac: string, limit: number): Allocation[]
   /** Live leases for which `isClientNamed` is true, by the key of their published name, in id order. */
   clientNamed(key: string, limit: number): Allocation[]
@@ -60,7 +69,7 @@ export function isImportedLease(claim: Allocation): boolean {
 }
 
 function isImported(claim: Allocation): boolean {
-  const isPlain = !isDhcpLease(claim) && !claim.details?.shared
+  const isPlain = !isDhcpLease(claim) && !claim.details?.shared && !hasHostTerms(claim)
   return claim.status === 'allocated' && isPlain && claim.tags.includes(IMPORTED_TAG)
 }
 
@@ -96,9 +105,8 @@ export function claimsOfClient(
   rows: LedgerRows,
   network: Network,
   { key, mac }: DhcpClient,
-  limit = WITH_MAC_MAX,
+  withMac = rows.dhcp.withAnyMac(network.id, mac, WITH_MAC_MAX),
 ): ClientClaims {
-  const withMac = rows.dhcp.withMac(network.id, mac, limit)
   const [row] = rows.holders.named(leaseHolder(key), 'allocation', network.id)
   const held = row && (withMac.find(({ id }) => id === row.id) ?? rows.allocation(row.id))
   if (held && isDhcpLease(held)) return { lease: held, withMac }

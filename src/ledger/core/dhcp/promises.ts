@@ -1,13 +1,16 @@
 // A promise is what a DHCP client was told: that it may use an address until some time. A lease's promise is its expiry.
 // A static address keeps one for each MAC that was acknowledged, so that it stays taken however its allocation ends.
+// A lease that took such an address from its hold keeps those of the device's other MACs.
 
-import { HINT_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, HOST_VERSION } from '../../records/command-versions.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation } from '../entities.js'
 import type { ClusterIdentity } from '../ports.js'
+import { hostSettingsOf, macsOf } from './host.js'
 import { DECLINED, isDhcpLease } from './leases.js'
-import { DHCP_LEASE_SECONDS, leaseMsOf } from './scope.js'
+import { WEEK_LEASE_MS } from './long-leases.js'
+import { leaseMsOf } from './scope.js'
 
 export type DhcpPromise = { readonly mac: string; readonly untilMs: number }
 
@@ -22,6 +25,8 @@ export type UnrecordedAcks = {
   readonly lastId?: number
   /** Where the scopes lay: clients keep their addresses, whatever becomes of the network. Read from command version 16. */
   readonly spans?: readonly (readonly [networkId: number, first: number, last: number])[]
+  /** The longest lease time that an address had of its own. The list is kept at least so long. */
+  readonly hostSeconds?: number
 }
 
 export type AckingScope = Pick<Allocation, 'networkId' | 'first' | 'last'> & {
@@ -47,8 +52,6 @@ export type PromiseWarning =
 
 /** Docker and CNI record a container's MAC, but set its address themselves. */
 const CONTAINER_HOLDER = /^(docker|cni)\//
-/** A promise that lies further ahead was made by a clock that was wrong. */
-export const PROMISE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
 
 /** Stored times leave out the corrections of the clock, so that these move all promises at once. */
 export function shiftedMsOf(cluster: ClusterIdentity | null): number {
@@ -61,10 +64,12 @@ export function unrecordedAcksFrom(
   scopes: readonly AckingScope[],
 ): UnrecordedAcks {
   const sinceMs = nowMs - shiftedMsOf(cluster)
-  const earlier = (cluster.unrecordedAcks?.scopes ?? []).filter(([, untilMs]) => untilMs > sinceMs)
+  const old = cluster.unrecordedAcks
+  const hasHosts = old !== undefined && hostUntilMs(old, old.hostSeconds) > sinceMs
+  const earlier = (old?.scopes ?? []).filter(([, untilMs]) => hasHosts || untilMs > sinceMs)
   const ends = new Map(earlier)
   const spans = [
-    ...(cluster.unrecordedAcks?.spans ?? []).filter(([id]) => ends.has(id)),
+    ...(old?.spans ?? []).filter(([id]) => ends.has(id)),
     ...scopes.map(
       ({ networkId, first, last }) => [networkId, Number(first), Number(last)] as const,
     ),
@@ -109,23 +114,36 @@ export function promisesOf(
   if (details === null || (status !== 'allocated' && heldUntilMs === null)) return []
   // A promise is over only when a lease with that end would be: after downtime, that is later.
   const isOpen = ({ untilMs }: DhcpPromise) => untilMs > nowMs - (cluster?.time?.waitingMs ?? 0)
-  if (isDhcpLease(claim)) {
+  const latest = new Map<string, number>()
+  const isLease = isDhcpLease(claim)
+  if (isLease) {
     if (details.mac === null || details.releaseReason === DECLINED) return []
-    return [{ mac: details.mac, untilMs: heldUntilMs ?? expiresMs ?? 0 }].filter(isOpen)
+    latest.set(details.mac, heldUntilMs ?? expiresMs ?? 0)
   }
   const shiftedMs = shiftedMsOf(cluster)
-  const latest = new Map<string, number>()
-  for (const { mac, untilMs } of [
-    ...(details.promises ?? []),
-    ...assumed(claim, cluster, servingId),
-  ])
-    latest.set(
-      mac,
-      Math.max(Math.min(untilMs + shiftedMs, nowMs + PROMISE_MS_MAX), latest.get(mac) ?? 0),
-    )
+  const mayBeLong = (cluster?.commandVersion ?? 1) >= HOST_VERSION
+  const add = (stored: readonly DhcpPromise[] = [], writtenMs = Infinity) => {
+    for (const { mac, untilMs } of stored) {
+      // Only a wrong clock puts a promise further ahead than it was when it was written.
+      const aheadMsMax = Math.max(WEEK_LEASE_MS, mayBeLong ? untilMs - writtenMs : 0)
+      latest.set(
+        mac,
+        Math.max(Math.min(untilMs + shiftedMs, nowMs + aheadMsMax), latest.get(mac) ?? 0),
+      )
+    }
+  }
+  add(details.promises, details.promisesAtMs)
+  if (!isLease) add(assumed(claim, cluster, servingId), cluster?.unrecordedAcks?.sinceMs)
   return Array.from(latest, ([mac, untilMs]) => ({ mac, untilMs }))
     .filter(isOpen)
     .sort((a, b) => b.untilMs - a.untilMs)
+}
+
+/** The MACs of whoever asks for a held address. If it had one of them, all that it had are the same device's. */
+export function deviceAt(held: Allocation, macs: readonly string[]): readonly string[] {
+  const carried = isDhcpLease(held) ? (held.details?.promises ?? []) : []
+  const had = [...macsOf(held), ...carried.map(({ mac }) => mac)]
+  return macs.some(mac => had.includes(mac)) ? [...macs, ...had] : macs
 }
 
 /** Once a claim's promises are written down, they include this one. */
@@ -135,15 +153,22 @@ function assumed(
   servingId: number,
 ): DhcpPromise[] {
   const unrecorded = cluster?.unrecordedAcks
-  const mac = claim.details?.mac
-  if (unrecorded === undefined || !mac || claim.kind !== 'address' || claim.status !== 'allocated')
+  if (unrecorded === undefined || claim.kind !== 'address' || claim.status !== 'allocated')
     return []
   const shiftedMs = shiftedMsOf(cluster)
   const madeMs = claim.id <= (unrecorded.lastId ?? 0) ? -Infinity : claim.allocatedMs - shiftedMs
   const knownMs = claim.details?.promisesAtMs ?? madeMs
   if (knownMs > unrecorded.sinceMs) return []
   if (holdersOf(claim).some(name => CONTAINER_HOLDER.test(name))) return []
-  const untilMs = assumedUntilMs(cluster, claim, servingId)
-  if (untilMs === null) return []
-  return [{ mac, untilMs: Math.min(untilMs, (claim.expiresMs ?? Infinity) - shiftedMs) }]
+  const scopeMs = assumedUntilMs(cluster, claim, servingId)
+  if (scopeMs === null) return []
+  // Never less than the scope's: the lost cluster may have removed a shorter time of its own.
+  const toldMs = Math.max(scopeMs, hostUntilMs(unrecorded, hostSettingsOf(claim)?.leaseSeconds))
+  const untilMs = Math.min(toldMs, (claim.expiresMs ?? Infinity) - shiftedMs)
+  return macsOf(claim).map(mac => ({ mac, untilMs }))
+}
+
+/** The stored time until which an address with this lease time of its own counts as promised. */
+export function hostUntilMs({ sinceMs }: UnrecordedAcks, leaseSeconds: number | undefined): number {
+  return leaseSeconds === undefined ? -Infinity : sinceMs + leaseMsOf({ leaseSeconds })
 }

@@ -8,6 +8,7 @@ import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
 import { Details } from '../catalogue/details.js'
+import { fieldsOfHost } from '../dhcp/dhcp-fields.js'
 import {
   type Allocation,
   AllocationDetails,
@@ -52,6 +53,8 @@ export function allocationImage(allocation: Allocation): Image {
     image.moved_to = details.movedTo.ip
     image.moved_to_vrf_id = details.movedTo.vrfId
   }
+  if (details?.otherMacs) image.other_macs = details.otherMacs
+  if (details?.dhcpSettings) Object.assign(image, fieldsOfHost(JSON.parse(details.dhcpSettings)))
   return image
 }
 

@@ -5,6 +5,7 @@ import { DNS_WARNING_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { placeOf } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
+import { shareMac } from '../dhcp/host.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { displaceClients } from './lease-names.js'
@@ -93,7 +94,9 @@ function warnOfRecordNamed(context: CommandContext, claim: Allocation, name: str
 /** Without two MACs to compare, a given name in the other family counts as the same host's. */
 function isSameHost(claim: Allocation, other: Allocation): boolean {
   const [mac, otherMac] = [claim.details?.mac, other.details?.mac]
-  return mac && otherMac ? mac === otherMac : claim.family !== other.family && !isClientNamed(other)
+  return mac && otherMac
+    ? shareMac(claim, other)
+    : claim.family !== other.family && !isClientNamed(other)
 }
 
 function isSeenAs(context: CommandContext, claim: Allocation, name: string): boolean {

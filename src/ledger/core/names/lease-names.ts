@@ -8,6 +8,7 @@ import { withNaming } from '../claims/allocation-details.js'
 import { holdersOf } from '../claims/holder.js'
 import { recordAllocationChange } from '../claims/region-checks.js'
 import type { CommandContext } from '../command-context.js'
+import { shareMac } from '../dhcp/host.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { areTwins, isTaken, isTrustedLabel, keysOf, obstacleTo, readNameUse } from './name-rule.js'
@@ -63,10 +64,7 @@ function rivalsOf(
 }
 
 function isSameDevice(wish: Wish, other: Allocation): boolean {
-  return (
-    wish.details?.mac === other.details?.mac ||
-    holdersOf(other).some(holder => wish.holders?.includes(holder))
-  )
+  return shareMac(wish, other) || holdersOf(other).some(holder => wish.holders?.includes(holder))
 }
 
 /** Call it when these allocations have begun to publish their names. */

@@ -2,6 +2,7 @@
 // no name that other programs trust. It reads a bounded number of rows, however many have the name.
 
 import type { CommandContext } from '../command-context.js'
+import { shareMac } from '../dhcp/host.js'
 import type { Allocation } from '../entities.js'
 import { keyOfName } from './names.js'
 import { fqdnOf, NAMESAKES_MAX, type NameObstacle, type Publisher } from './published.js'
@@ -60,7 +61,7 @@ export function isTrustedLabel(label: string): boolean {
 
 /** The IPv4 and the IPv6 address of one device. */
 export function areTwins(a: Publisher, b: Publisher): boolean {
-  return a.family !== b.family && Boolean(a.details?.mac) && a.details?.mac === b.details?.mac
+  return a.family !== b.family && shareMac(a, b)
 }
 
 function isReserved({ state: { zones } }: CommandContext, name: string): boolean {

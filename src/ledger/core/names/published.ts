@@ -11,7 +11,9 @@ import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, nameKeyOf, reverseNameOf
 export type Publisher = Pick<
   Allocation,
   'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
-> & { readonly details?: Partial<Pick<AllocationDetails, 'mac' | 'unpublished'>> | null }
+> & {
+  readonly details?: Partial<Pick<AllocationDetails, 'mac' | 'otherMacs' | 'unpublished'>> | null
+}
 
 /** Any number of allocations may share a host name. One question reads this many, whose records fit a message. */
 export const PUBLISHERS_MAX = 2000

@@ -12,12 +12,13 @@ import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
-import { checkMayUseMac, promisesIn } from '../../core/dhcp/dhcp-guards.js'
+import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../../core/dhcp/held-addresses.js'
+import { macsOf } from '../../core/dhcp/host.js'
+import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import type { Equipment } from '../../core/dhcp/scope.js'
 import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
-import { checkMacNotShared } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
@@ -55,8 +56,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const named = addressNamedBy(node, destination.place)
   if (networkId === old.networkId && named === old.first)
     return answer({ type: 'allocation', allocation: old })
-  const mac = old.details?.mac ?? null
-  const held = named === null ? null : holdThatYields(context, node, named, { mac })
+  const held = named === null ? null : holdThatYields(context, node, named, { macs: macsOf(old) })
   const chosen = checkMayAllocate(node) ?? held ?? chooseAddresses(context, node, destination.place)
   if (isFailure(chosen)) return chosen
   const planned = { ...old, networkId, vrfId, first: chosen.first, last: chosen.last }
@@ -66,6 +66,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const publication =
     checkMayEndHold(context, node, held) ??
     checkArrival(context, node, planned) ??
+    checkArrivingHost(context, node, planned, old) ??
     decidePublication(context, planned, old)
   if (isFailure(publication)) return publication
 
@@ -108,13 +109,10 @@ function checkArrival(
   node: NetworkNode,
   planned: Allocation,
 ): Refused | null {
-  const mac = planned.details?.mac
   return (
     checkNoRangeAround(node, planned) ??
     checkNoLostLease(context, node, planned) ??
-    checkHoldersFree(context, planned.networkId, planned) ??
-    checkMayUseMac(context, node, mac) ??
-    (mac ? checkMacNotShared(context, planned.networkId, planned, mac) : null)
+    checkHoldersFree(context, planned.networkId, planned)
   )
 }
 

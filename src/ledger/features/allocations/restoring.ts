@@ -19,9 +19,10 @@ import { converting } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
-import { checkMayUseMac, withExpiry } from '../../core/dhcp/dhcp-guards.js'
+import { withExpiry } from '../../core/dhcp/dhcp-guards.js'
+import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { DECLINED, isClientNamed, isDhcpLease } from '../../core/dhcp/leases.js'
-import { checkMacNotShared, checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
+import { checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { publishName, warnOfRecordsTo } from '../../core/names/answer-warnings.js'
@@ -62,7 +63,6 @@ export function restoreAllocation(
   const revived = command.ttlMs === undefined ? ended : withExpiry(context, ended, expiry.expiresMs)
   // A hold ends with its network, although the row says so only later.
   const isHeld = found.heldUntilMs !== null && node.network.id === found.networkId
-  const staticMac = revived.details?.dhcp ? null : revived.details?.mac
   const refused =
     checkMayAllocate(node) ??
     (isHeld ? null : checkPlace(context, node, found)) ??
@@ -70,8 +70,7 @@ export function restoreAllocation(
     (command.ttlMs === undefined ? null : checkMayBeStatic(context, found)) ??
     checkMarking(context, node, found) ??
     checkHoldersFree(context, node.network.id, revived) ??
-    checkMayUseMac(context, node, found.details?.mac) ??
-    (staticMac ? checkMacNotShared(context, node.network.id, found, staticMac) : null)
+    checkArrivingHost(context, node, revived, found)
   if (refused !== null) return refused
   const publication = decidePublication(context, {
     ...found,

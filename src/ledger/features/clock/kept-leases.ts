@@ -2,7 +2,8 @@
 // against what they were told: leases, promises and the time in which scopes are unsure are extended by it at once.
 
 import type { CommandContext } from '../../core/command-context.js'
-import { PROMISE_MS_MAX, shiftedMsOf } from '../../core/dhcp/promises.js'
+import { WEEK_LEASE_MS } from '../../core/dhcp/long-leases.js'
+import { shiftedMsOf } from '../../core/dhcp/promises.js'
 import type { ClusterIdentity } from '../../core/ports.js'
 import type { ClusterTime } from './entities.js'
 import type { TimeSpan } from './rows.js'
@@ -35,7 +36,7 @@ export function extendForClients(
 }
 
 /** A client may be answered before the downtime is recorded. No lease from before the downtime ends in this span. */
-export function givenSinceStart({ timeMs }: CommandContext, downtimeMs: number): TimeSpan {
-  const untilMs = timeMs + PROMISE_MS_MAX
+export function givenSinceStart({ timeMs, state }: CommandContext, downtimeMs: number): TimeSpan {
+  const untilMs = timeMs + (state.cluster?.longestLeaseMs ?? WEEK_LEASE_MS)
   return { afterMs: Math.max(timeMs, untilMs - downtimeMs), untilMs }
 }

@@ -21,7 +21,7 @@ import { converting } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
-import { isServed, promisesIn, withoutClient } from '../../core/dhcp/dhcp-guards.js'
+import { isServed, promisesIn, withoutClient, withPromises } from '../../core/dhcp/dhcp-guards.js'
 import {
   claimsOfClient,
   DECLINED,
@@ -30,6 +30,7 @@ import {
   leaseHolder,
   withMacMax,
 } from '../../core/dhcp/leases.js'
+import { noteLeaseLength, WEEK_LEASE_MS } from '../../core/dhcp/long-leases.js'
 import { dhcpOf, isDhcpOn, leaseMsOf } from '../../core/dhcp/scope.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
@@ -68,7 +69,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     context.rows,
     network,
     { key, mac },
-    withMacMax(context.version),
+    context.rows.dhcp.withMac(networkId, mac, withMacMax(context.version)),
   )
   const asked = { holder: leaseHolder(key), ttlMs: leaseMsOf(scope), ...command, mac }
   if (isBarred(context, network, value, command.isOwn || lease?.first === value))
@@ -93,20 +94,33 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   if (isHint) endHint(context, lease)
   else if (lease !== null) endAllocation(context, lease, 'released')
   if (hint !== null) endHint(context, hint)
-  // The client may miss the answer, and keep what it was told before.
-  const ttlMs = Math.max(
-    asked.ttlMs,
-    ((held && promisesIn(context, held)[0]?.untilMs) ?? 0) - context.timeMs,
-  )
-  if (held !== null) endHold(context, held)
-  const allocation = converting(context, discovered, () =>
-    create(context, node, value, asked, ttlMs),
-  )
+  const allocation =
+    held === null
+      ? converting(context, discovered, () => create(context, node, value, asked, asked.ttlMs))
+      : leaseHeld(context, node, held, asked)
   forgetUnrecordedAcks(context)
   return answer({ type: 'allocation', allocation })
 }
 
 type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
+
+/** The client may miss the answer, and keep what it was told before. Its device's other MACs are not told at all. */
+function leaseHeld(
+  context: CommandContext,
+  node: NetworkNode,
+  held: Allocation,
+  asked: Asked,
+): Allocation {
+  const promises = promisesIn(context, held)
+  const ttlMs = Math.max(asked.ttlMs, (promises[0]?.untilMs ?? 0) - context.timeMs)
+  endHold(context, held)
+  const lease = create(context, node, held.first, asked, ttlMs)
+  const others = promises.filter(({ mac }) => mac !== asked.mac)
+  if (others.length === 0) return lease
+  const allocation = withPromises(context, lease, others)
+  context.rows.updateAllocation(allocation)
+  return allocation
+}
 
 function create(
   context: CommandContext,
@@ -116,6 +130,7 @@ function create(
   ttlMs: number,
 ): Allocation {
   const { mac, holder } = asked
+  if (ttlMs > WEEK_LEASE_MS) noteLeaseLength(context, ttlMs)
   freeHolder(context, asked)
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const { vrfId, family } = node.network
@@ -154,6 +169,7 @@ function marked(
 }
 
 function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {
+  if (asked.ttlMs > WEEK_LEASE_MS) noteLeaseLength(context, asked.ttlMs)
   const heard: Allocation = {
     ...lease,
     tags: lease.tags.filter(tag => tag !== IMPORTED_TAG),
@@ -205,12 +221,17 @@ export function endLease(context: CommandContext, command: Command<'dhcp.end'>):
   if (isFailure(lease)) return lease
   if (!isDhcpLease(lease) || lease.expiresMs !== expiresMs)
     return invalid('lease', claimText(lease), 'was renewed or made static meanwhile')
+  const other = promisesIn(context, lease).find(({ mac }) => mac !== lease.details?.mac)
+  const heldUntilMs = Math.max(
+    other?.untilMs ?? 0,
+    declined ? context.timeMs + DECLINED_HOLD_MS : 0,
+  )
   const allocation = endClaim(context, lease, {
     ...lease,
     status: 'released',
     details: declined ? releasedDetails(lease.details, DECLINED) : lease.details,
     expiresMs: context.expiryCutoffMs,
-    heldUntilMs: declined ? context.timeMs + DECLINED_HOLD_MS : null,
+    heldUntilMs: heldUntilMs || null,
   })
   return answer({ type: 'allocation', allocation })
 }

@@ -3,7 +3,8 @@
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, refuse } from '../../core/decision.js'
-import { DHCP_LEASE_SECONDS, leaseMsOf } from '../../core/dhcp/scope.js'
+import { leaseSecondsMaxAt } from '../../core/dhcp/long-leases.js'
+import { leaseMsOf } from '../../core/dhcp/scope.js'
 import { scopesOf } from '../../core/dhcp/served.js'
 import { type LostLeases, type LostRange, unsureUntilMs } from '../../core/dhcp/unsure.js'
 import { lostRanges, lostRangesOf } from '../../core/dhcp/unsure-ranges.js'
@@ -11,8 +12,6 @@ import type { Network } from '../../core/entities.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
-
-const LEASE_MS_MAX = leaseMsOf({ leaseSeconds: DHCP_LEASE_SECONDS.max })
 
 export function resumeDhcp(context: CommandContext, command: Command<'dhcp.resume'>): Decision {
   const { state, space } = context
@@ -46,7 +45,8 @@ export function forgetLostLeases(context: CommandContext): void {
   // Without a scope, the time goes on for those that the lost cluster may have had.
   const areScopesSure =
     scopes.length === 0
-      ? context.stampMs >= lost.sinceMs + LEASE_MS_MAX
+      ? context.stampMs >=
+        lost.sinceMs + leaseMsOf({ leaseSeconds: leaseSecondsMaxAt(context.version) })
       : sure.length === scopes.length
   const isOver = areScopesSure && lostRanges(context).length === 0
   // The clock that the restore read may have been ahead.

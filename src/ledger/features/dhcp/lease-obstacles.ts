@@ -59,7 +59,7 @@ export function whatYields(
   const [{ rows, state, timeMs: nowMs }, { network }, { value }] = [context, node, address]
   if (node.space.isFree(value, value)) return { held: null, hint: null, discovered: null }
   const discovered = discoveredAt(context, node, value)
-  const held = holdThatYields(context, node, value, { mac })
+  const held = holdThatYields(context, node, value, { macs: [mac] })
   const yielding = { held, discovered, hint: null }
   if (held !== null) return yielding
   if (discovered !== null) {

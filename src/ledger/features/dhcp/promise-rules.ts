@@ -11,8 +11,11 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
 import { promisesIn, withPromises } from '../../core/dhcp/dhcp-guards.js'
 import { networkHoldEndMs } from '../../core/dhcp/held-addresses.js'
+import { hasMac } from '../../core/dhcp/host.js'
 import { claimsOfClient, isDhcpLease } from '../../core/dhcp/leases.js'
-import { DHCP_LEASE_SECONDS, isDhcpOn, leaseMsOf } from '../../core/dhcp/scope.js'
+import { leaseSecondsMaxAt } from '../../core/dhcp/long-leases.js'
+import { hostUntilMs } from '../../core/dhcp/promises.js'
+import { isDhcpOn, leaseMsOf } from '../../core/dhcp/scope.js'
 import { servingNode } from '../../core/dhcp/served.js'
 import { claimText } from '../../core/history/images.js'
 import { parseMac } from '../../space/address/mac-text.js'
@@ -28,14 +31,15 @@ export function promiseAddress(
   const serving = servingNode(context.space.node(claim.networkId))
   const isStatic = claim.kind === 'address' && !isDhcpLease(claim)
   const isServed = serving !== null && isDhcpOn(serving.network)
-  if (mac === null || !isServed || !isStatic || claim.details?.mac !== mac)
+  if (mac === null || !isServed || !isStatic || !hasMac(claim, mac))
     return invalid(
       'ip',
       claimText(claim),
       `is no static address that DHCP serves to ${command.mac}`,
     )
-  if (seconds < 1 || seconds > DHCP_LEASE_SECONDS.max)
-    return invalid('seconds', seconds, `must be from 1 to ${DHCP_LEASE_SECONDS.max}`)
+  const secondsMax = leaseSecondsMaxAt(context.version)
+  if (seconds < 1 || seconds > secondsMax)
+    return invalid('seconds', seconds, `must be from 1 to ${secondsMax}`)
   const promises = promisesIn(context, claim)
   // Never earlier, as the client may miss the answer. Never the same, as `dhcp.give-up` tells promises apart by it.
   const earlierMs = promises.find(promise => promise.mac === mac)?.untilMs ?? 0
@@ -55,6 +59,7 @@ export function forgetUnrecordedAcks({ rows, state, expiryCutoffMs }: CommandCon
   const { unrecordedAcks, ...cluster } = state.cluster
   const cutoffMs = expiryCutoffMs - (cluster.time?.shiftedMs ?? 0)
   if (unrecordedAcks.scopes.some(([, untilMs]) => untilMs > cutoffMs)) return
+  if (hostUntilMs(unrecordedAcks, unrecordedAcks.hostSeconds) > cutoffMs) return
   state.cluster = cluster
   rows.saveCluster(cluster)
 }
@@ -70,7 +75,8 @@ export function giveUpPromise(context: CommandContext, command: Command<'dhcp.gi
   const isLive = claim.status === 'allocated'
   if (node === null || others.length === promises.length || (isLive && isDhcpLease(claim)))
     return invalid('promise', claimText(claim), 'was renewed or has ended meanwhile')
-  const freed = isDhcpLease(claim) ? claim : withPromises(context, claim, others)
+  const hasStored = !isDhcpLease(claim) || claim.details?.promises !== undefined
+  const freed = hasStored ? withPromises(context, claim, others) : claim
   const heldUntilMs = Math.max(others[0]?.untilMs ?? 0, networkHoldEndMs(node, claim))
   if (isLive) context.rows.updateAllocation(freed)
   else if (heldUntilMs <= context.expiryCutoffMs) endHold(context, freed)

@@ -165,6 +165,8 @@ function previousAllocation(
     deviceType,
     location,
     shared: isShared(before),
+    dhcpSettings: details?.dhcpSettings ?? null,
+    otherMacs: details?.otherMacs ?? [],
   }
   const naming = set.hostname !== undefined && {
     ...(isUnpublished(before) && { unpublished: true }),

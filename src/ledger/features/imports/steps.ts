@@ -7,6 +7,7 @@ import {
   ACCESS_VERSION,
   DHCP_VERSION,
   HOLDER_VERSION,
+  HOST_VERSION,
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
@@ -105,6 +106,7 @@ export type ImportCommand =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (needsHostVersion(step)) return HOST_VERSION
   if (needsEditVersion(step)) return IMPORT_EDIT_VERSION
   if (step.type === 'allocation.create' && step.facts?.unpublished) return PROMISE_VERSION
   if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
@@ -114,6 +116,11 @@ export function importStepVersion(step: ImportCommand): number {
     return ACCESS_VERSION
   if (needsHolderVersion(step)) return HOLDER_VERSION
   return needsModelVersion(step) ? MODEL_VERSION : 1
+}
+
+function needsHostVersion(step: ImportCommand): boolean {
+  const facts = step.type === 'allocation.update' ? step.set : 'facts' in step ? step.facts : null
+  return facts?.dhcpSettings !== undefined || facts?.otherMacs !== undefined
 }
 
 function needsEditVersion(step: ImportCommand): boolean {

@@ -10,8 +10,8 @@ import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { openStretches, passedOver } from '../../core/dhcp/passed-over.js'
-import { checkMacNotShared } from '../../core/dhcp/shared-macs.js'
 import type { Allocation } from '../../core/entities.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAndDescendants } from '../../space/networks/region-figures.js'
@@ -45,14 +45,18 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
     const [wanted, free] = [String(names.length), String(addresses.length)]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
   }
-  const { owner = null, mac } = parsed.facts
-  const lowest = { kind: 'address', first: addresses[0] as bigint } as const
-  const shared = mac ? checkMacNotShared(context, node.network.id, lowest, mac) : null
-  if (shared !== null) return shared
+  const { owner = null } = parsed.facts
+  const [lowest, details] = [addresses[0] as bigint, newDetails(context, parsed.facts)]
+  const unfit = checkArrivingHost(context, node, {
+    kind: 'address',
+    first: lowest,
+    last: lowest,
+    details,
+  })
+  if (unfit !== null) return unfit
   const facts = { description, owner, tags: tagList.tags, ttlMs: null }
   const allocations = addresses.map((first, index) => {
     const place = { first, last: first, kind: 'address', prefixLength: null } as const
-    const details = newDetails(context, parsed.facts)
     return claimChosenAddresses(context, node, place, {
       ...facts,
       hostname: names[index] ?? null,

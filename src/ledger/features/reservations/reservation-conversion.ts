@@ -15,8 +15,7 @@ import { reservationText } from '../../core/claims/reservation-text.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
-import { checkMayUseMac } from '../../core/dhcp/dhcp-guards.js'
-import { checkMacNotShared } from '../../core/dhcp/shared-macs.js'
+import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { decidePublication } from '../../core/names/published-names.js'
@@ -91,10 +90,7 @@ function toHost(context: CommandContext, source: Reservation, facts: HostFacts):
   const publication =
     checkMayAllocate(node) ??
     checkNoLostLease(context, node, place) ??
-    checkMayUseMac(context, node, parsed.facts.mac) ??
-    (parsed.facts.mac
-      ? checkMacNotShared(context, node.network.id, place, parsed.facts.mac)
-      : null) ??
+    checkArrivingHost(context, node, { ...place, ...named }) ??
     decidePublication(context, { ...place, ...named, vrfId, family, status: 'allocated' })
   if (isFailure(publication)) return publication
   const refused = region === null ? null : checkNamesFree(context, region, [hostname], null)

@@ -1,5 +1,6 @@
 // What sightings mean, and which are worth writing. The rules, the APIs and the DHCP server all ask here.
 
+import { hasMac } from '../../core/dhcp/host.js'
 import { isDhcpLease, isInScope } from '../../core/dhcp/leases.js'
 import type { Allocation } from '../../core/entities.js'
 import type { Address } from '../../space/address/address-text.js'
@@ -94,6 +95,6 @@ function singleAllocation(occupant: Occupant | null): Allocation | null {
   return isSingle ? occupant.allocation : null
 }
 
-function differs({ details }: Allocation, mac: string | null): boolean {
-  return mac !== null && (details?.mac ?? mac) !== mac
+function differs(claim: Allocation, mac: string | null): boolean {
+  return mac !== null && Boolean(claim.details?.mac) && !hasMac(claim, mac)
 }
