@@ -7,6 +7,7 @@ import {
   type Details,
   type DnsRecord,
   dhcpOf,
+  fieldsOfHost,
   fieldsOfScope,
   formatAddress,
   formatCidr,
@@ -14,6 +15,7 @@ import {
   formatSecondary,
   type HostFacts,
   holdersOf,
+  hostSettingsOf,
   isDhcpLease,
   isOldVlanLink,
   isShared,
@@ -122,6 +124,7 @@ export function claimEntry(
   const address = formatAddress(family, first)
   const isBlock = prefixLength !== null
   const isSingle = first === last
+  const settings = hostSettingsOf(allocation)
   return {
     entry: isBlock ? 'block' : isSingle ? 'address' : 'range',
     vrf,
@@ -147,6 +150,8 @@ export function claimEntry(
     unpublished: details?.unpublished || undefined,
     nat_inside: inside === null ? undefined : natText(vrf, inside),
     host_details: details?.host ? hostDetailsOf(details.host) : undefined,
+    dhcp_host_settings: settings === null ? undefined : fieldsOfHost(settings),
+    other_macs: details?.otherMacs,
   }
 }
 

@@ -60,6 +60,9 @@ export const fieldsByEntryKind = {
     'unpublished',
     /** As in `10.0.0.5`, or `10.0.0.5@office` if it is in another VRF. */
     'nat_inside',
+    /** Its own, named as in `dhcp_settings`. An empty text means that none is sent. */
+    'dhcp_host_settings',
+    'other_macs',
   ],
   /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
@@ -178,6 +181,8 @@ const columnOrder: readonly EntryField[] = [
   'applies_to',
   'required',
   'options',
+  'dhcp_host_settings',
+  'other_macs',
 ]
 
 /** The host name, for a file from which DNS is answered; null if there is none or it is unpublished. */

@@ -31,6 +31,7 @@ export {
 } from './plan/types.js'
 export { type PackedDhcp, readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
+export type { AddressItem } from './rows.js'
 export { rowTypes } from './rows.js'
 export { encodings } from './text.js'
 export type { NameQuestion } from './wanted-names.js'

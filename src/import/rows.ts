@@ -123,7 +123,7 @@ export type AddressItem = {
   }
   /** By the keys of `hostDetailNames`. */
   readonly hostDetails?: Fields
-  /** What DHCP tells this host in place of its scope's settings, by the names of the `dhcp_` fields. */
+  /** Its own DHCP settings, as `dhcp_` fields. Empty if the file says that it has none. */
   readonly dhcpSettings?: Fields
   /** Further MACs of the device that has `mac`. */
   readonly otherMacs?: readonly string[]

@@ -2,6 +2,7 @@
 
 export const takeOverTemplates = {
   'row-host-not-applied': 'the host does not get this address',
+  'row-host-differs': 'the host does not get all that the file says',
   'row-range-not-applied': 'these addresses are not handed out as the file says',
   'row-subnet-not-applied': "the subnet's clients do not get what the file says",
   'row-changed-after-preview': 'something changed here between the preview and the import',

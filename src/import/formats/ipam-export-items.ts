@@ -17,6 +17,7 @@ import { addressFrom } from '../address-from.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf, isHostname } from '../fitting.js'
 import type { AddressItem, Held, Item, OwnRow } from '../rows.js'
+import { dhcpHostIn } from './ipam-export-hosts.js'
 import {
   addressIn,
   choiceIn,
@@ -74,6 +75,7 @@ export function itemOf(entry: string, get: FieldGetter): Item {
         ...allocationFieldsIn(get),
         ...(hasGuessedKey(get) ? {} : holdersIn(get, true)),
         ...natIn(get),
+        ...dhcpHostIn(get),
         ...(flagIn(get, 'unpublished') && { unpublished: true }),
         ...(flagIn(get, 'outside') && { outside: true }),
       }

@@ -26,6 +26,7 @@ import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
 import { forFixedAddress, isScopeItem, leaseVerdict } from './dhcp.js'
+import { asNewHost } from './dhcp-hosts.js'
 import { verdictForDuplicate } from './duplicates.js'
 import {
   allocationVerdict,
@@ -248,8 +249,13 @@ export class AddressPlanner {
   }
 
   #add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {
-    const step = claimStep(site.vrf, item, { ...where, ...this.prefixes.regionMark(site) })
-    const added = where.outside ? addVerdict(step, clause('row-outside')) : addVerdict(step)
+    const host = item.type === 'address' ? asNewHost(this.state, site, item) : null
+    const marks = { ...where, ...this.prefixes.regionMark(site) }
+    const step = claimStep(site.vrf, host?.item ?? item, marks)
+    const added = withNote(
+      addVerdict(step, ...(host?.lost ?? [])),
+      where.outside ? clause('row-outside') : null,
+    )
     return withRequiredFields(this.state, withNote(added, missingInside(item, 'row-no-nat')))
   }
 

@@ -111,7 +111,8 @@ export class Comparison {
     key = field,
   ): boolean {
     const isFilled = this.mode === 'fill' && here === undefined && !rule.isNeverFilled
-    const [from, to] = [oneLine(here), oneLine(there)]
+    const shown = (value: Value) => oneLine(value === '' ? (rule.blank ?? '') : value)
+    const [from, to] = [shown(here), shown(there)]
     if (obstacle === null && (isFilled || this.mode === 'overwrite')) {
       this.changes.push({ field, from, to: to ?? '' })
       return true

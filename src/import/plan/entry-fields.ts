@@ -1,7 +1,12 @@
 // For every field of every kind of entry: where an imported item has it, and how it changes or why it cannot.
 // A field of the export that is missing here does not compile.
 import type { EntryField, EntryKind } from '../../export/index.js'
-import type { Command, ReservationDetails, UpdateAllocationCommand } from '../../ledger/index.js'
+import type {
+  Command,
+  CustomFieldChanges,
+  ReservationDetails,
+  UpdateAllocationCommand,
+} from '../../ledger/index.js'
 import { type Clause, clause } from '../clauses/clause.js'
 import type {
   AddressItem,
@@ -30,6 +35,8 @@ export type FieldRule<From = string, To = string> = {
   readonly form?: 'tags' | 'fields' | 'holders' | 'time'
   /** What is stored when it is empty; null by default. */
   readonly empty?: false | 0 | readonly []
+  /** How a preview shows an empty text that is a value. */
+  readonly blank?: string
   /** It cannot be emptied. */
   readonly isNeeded?: true
   /** It follows from other fields, so an empty cell says nothing. */
@@ -112,6 +119,7 @@ const region: FieldTable<'region', RegionItem, SetOf<'region.update'>> = {
 export type ClaimChanges = UpdateAllocationCommand['set'] & {
   readonly expiresMs?: number | null
   readonly natText?: string | null
+  readonly dhcpFields?: CustomFieldChanges
   readonly hostDetails?: { readonly [key: string]: string | null }
 }
 const claim: FieldTable<
@@ -137,6 +145,8 @@ const claim: FieldTable<
     holders,
     outside: derived,
     dhcp: { fixed: SERVED },
+    dhcp_host_settings: { from: 'dhcpSettings', to: 'dhcpFields', form: 'fields', blank: 'none' },
+    other_macs: { ...edit('otherMacs'), empty: [] },
   },
 }
 

@@ -22,6 +22,7 @@ import type {
   ReservedCidrItem,
 } from '../rows.js'
 import { inStoredForm } from './dhcp.js'
+import { asKnownHost, hostEdits, onlyHere } from './dhcp-hosts.js'
 import { CANNOT_CHANGE, type ClaimChanges, entryFields, SERVED } from './entry-fields.js'
 import { heldByOther } from './holders.js'
 import type { Merger, Obstacles } from './merger.js'
@@ -79,7 +80,8 @@ export function allocationVerdict(
   const isLeaseRow = row.tags.includes(IMPORTED_TAG)
   if (isLease && isLeaseRow && (row.mac ?? stored.details?.mac) !== stored.details?.mac)
     return refused(uncoded('it is leased to another client here'))
-  const item = inStoredForm(row, isLease, stored.tags)
+  const host = row.type === 'address' ? asKnownHost(merger, site, stored, row) : null
+  const item = inStoredForm(host?.item ?? row, isLease, stored.tags)
   const other = isLease ? null : heldByOther(item, holdersOf(stored))
   if (other !== null) return other
   const entry = claimEntry(vrf, networkText(site), stored, state.natInsideOf(stored))
@@ -95,7 +97,8 @@ export function allocationVerdict(
     here,
     { ...item, natText: inside },
     {
-      obstacles: obstaclesOf(stored, item, state.hasEditVersion),
+      obstacles: Object.assign(obstaclesOf(stored, item, state.hasEditVersion), host?.obstacles),
+      lost: host ? onlyHere(entry, host.item) : [],
       step: isOutdated ? null : set => editStep(stored, item, set, state.hasEditVersion),
     },
   )
@@ -133,7 +136,8 @@ function editStep(
   changes: ClaimChanges,
   hasEditVersion: boolean,
 ): Step {
-  const { expiresMs, natText: nat, hostDetails, ...set } = changes
+  const { expiresMs, natText: nat, hostDetails, dhcpFields, ...set } = changes
+  Object.assign(set, hostEdits(stored, set, dhcpFields))
   const { id = null, vrf = null, ip = '' } = item.natInside ?? {}
   if (nat !== undefined) set.customFields = { ...set.customFields, nat_inside: id }
   if (hostDetails !== undefined) set.host = hostFactsOf(hostDetails)

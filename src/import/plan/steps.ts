@@ -3,7 +3,13 @@
 
 import { randomUUID } from 'node:crypto'
 import { hostDetailNames } from '../../export/index.js'
-import type { Cidr, ClaimStep, HostFacts, ImportCommand } from '../../ledger/index.js'
+import {
+  type Cidr,
+  type ClaimStep,
+  type HostFacts,
+  hostOfFields,
+  type ImportCommand,
+} from '../../ledger/index.js'
 import { type Clause, type CodeWith, clause } from '../clauses/clause.js'
 import type {
   AddressItem,
@@ -75,10 +81,25 @@ function withAllocationFields(
   const customFields = natInside?.id
     ? { ...item.customFields, nat_inside: natInside.id }
     : unlessEmpty(item.customFields)
+  const settings =
+    item.dhcpSettings && unlessEmpty(item.dhcpSettings) && hostOfFields(item.dhcpSettings)
+  const dhcpSettings = settings ? JSON.stringify(settings) : null
+  const otherMacs = item.otherMacs?.length ? item.otherMacs : null
   const facts = unlessEmpty(
     assignNonNull(
       {},
-      { owner, mac, deviceType, location, customFields, shared, unpublished, host },
+      {
+        owner,
+        mac,
+        deviceType,
+        location,
+        customFields,
+        shared,
+        unpublished,
+        host,
+        dhcpSettings,
+        otherMacs,
+      },
     ),
   )
   return assignNonNull(command, {

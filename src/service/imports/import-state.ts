@@ -12,6 +12,7 @@ import {
   type Details,
   DHCP_VERSION,
   formatNumber,
+  HOST_VERSION,
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   type NameRows,
@@ -19,6 +20,7 @@ import {
   type NumberClaim,
   type NumberKind,
   type NumberPool,
+  networkRange,
   parseCidr,
   type Range,
   type Reservation,
@@ -47,6 +49,7 @@ export class ImportState implements PlanningState {
   readonly hasZoneVersion: boolean
   readonly hasDhcpVersion: boolean
   readonly hasEditVersion: boolean
+  readonly hasHostVersion: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -60,8 +63,25 @@ export class ImportState implements PlanningState {
     this.hasZoneVersion = version >= ZONE_VERSION
     this.hasDhcpVersion = version >= DHCP_VERSION
     this.hasEditVersion = version >= IMPORT_EDIT_VERSION
+    this.hasHostVersion = version >= HOST_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
+  }
+
+  mayManage(vrf: string, place: Cidr, allocation: Allocation | null): boolean {
+    const { rights } = this
+    if (rights === null || !this.needsGrants) return true
+    const vrfId = this.vrfIdOf(vrf)
+    if (vrfId === null) return false
+    const isOwn = allocation === null || allocation.creatorId === rights.userId
+    const span = { family: place.family, ...networkRange(place) }
+    return rights
+      .allowances('manage', { vrfId, span })
+      .some(({ grant }) => isOwn || !grant?.ownOnly)
+  }
+
+  isUnderScope({ networkId }: Allocation): boolean {
+    return this.view.reads.plan.servingNetwork(networkId) !== null
   }
 
   zones(): readonly Zone[] {

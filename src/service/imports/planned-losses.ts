@@ -25,6 +25,7 @@ import type { View } from '../view.js'
 import { ImportState } from './import-state.js'
 import { Ipv4Places } from './ipv4-places.js'
 import { isServable, type ListedLoss, lossOfRow, whyNotApplied } from './row-losses.js'
+import { SentNames } from './sent-names.js'
 
 /** A subnet with settings, the first address of a range, or a host's address. */
 export type Served = readonly [what: 'subnet' | 'range' | 'host', place: string]
@@ -48,6 +49,7 @@ export class PlannedLosses {
   readonly losses: ListedLoss[] = []
   readonly #subnets: ReadonlySet<string>
   readonly #state: ImportState
+  readonly #names: SentNames
   /** The rows that clients would miss, by `keyOf`. */
   readonly #missed = new Map<string, ListedLoss[]>()
 
@@ -60,6 +62,7 @@ export class PlannedLosses {
     private readonly plan: DhcpPlan,
   ) {
     this.#state = new ImportState(view)
+    this.#names = new SentNames(this.#state, plan.vrf)
     this.#subnets = new Set(plan.read.networks.flatMap(({ text }) => unpackList<string>(text)))
   }
 
@@ -69,7 +72,7 @@ export class PlannedLosses {
     yield* this.#readFile()
     yield* this.#findOtherRanges()
     const subnets = new Ipv4Places([...this.#subnets])
-    for (const loss of [...this.#missed.values()].flat()) {
+    for (const loss of [...this.#missed.values(), yield* this.#names.losses()].flat()) {
       const [place = ''] = loss.networks ?? []
       const around = place.endsWith('/32') ? subnets.overlapping(place) : []
       this.losses.push(around.length === 0 ? loss : { ...loss, networks: around })
@@ -82,6 +85,7 @@ export class PlannedLosses {
     for (const part of parts.counts.keys())
       for (const row of unpackRows(parts.part(part).rows)) {
         yield
+        this.#names.notePlanned(row)
         const why = whyNotApplied(row)
         if (why.length === 0 || !isServable(row)) continue
         const key = keyOf(row, row.value)
@@ -110,6 +114,7 @@ export class PlannedLosses {
         if (expiresMs === null && mac === null && tags.includes(IMPORTED_TAG))
           this.#addRange(ip, ip)
         else if (expiresMs === null) this.served.push(['host', ip])
+        if (expiresMs === null && mac !== null) this.#names.noteHost(row, item)
         const losses = this.#missed.get(keyOf(row, ip)) ?? []
         // Of several hosts with one address on one line, the last ones are refused.
         const first = losses.shift()
@@ -157,6 +162,7 @@ export class PlannedLosses {
     if (!this.#subnets.has(cidr) || !Object.keys(customFields).some(name => isDhcpField(name)))
       return
     this.served.push(['subnet', cidr])
+    this.#names.noteSubnet(cidr, customFields)
     const { exact, inside } = this.#state.surroundings(this.plan.vrf, cidr)
     if (exact !== null) this.#known.push({ row, sheet, network: exact })
     const inFile: CustomFields = { ...customFields, ...(gateway !== null && { gateway }) }

@@ -7,6 +7,12 @@ import { IMPORTED_TAG } from '../../lib/index.js'
 export type ListedLoss = Loss & { readonly why?: Sentence }
 type Row = Pick<ShownRow, 'row' | 'sheet' | 'type' | 'value'>
 
+const DIFFERENCES: readonly Clause['code'][] = [
+  'row-differs',
+  'row-empty-here',
+  'row-empty-in-file',
+]
+
 /** A loss that no line of a file stands for. */
 export function generalLoss(effect: Clause, networks: Loss['networks']): Loss {
   const place = { file: null, row: null, statement: '' }
@@ -27,11 +33,25 @@ export function isServable({ type, value }: Row): boolean {
 
 /** Whether the clause names a difference that stays, and that a client would notice. */
 export function changesAnswer({ code, fields: { field, imported } }: Clause): boolean {
-  if (code === 'row-gateway-unusable') return true
-  if (code !== 'row-differs' && code !== 'row-empty-here' && code !== 'row-empty-in-file')
-    return false
+  if (code === 'row-gateway-unusable' || code === 'row-added-without') return true
+  if (!DIFFERENCES.includes(code)) return false
   const name = String(field)
-  return name === 'mac' || name === 'gateway' || isDhcpField(name) || imported === IMPORTED_TAG
+  return (
+    ['mac', 'other_macs', 'gateway'].includes(name) ||
+    isDhcpField(name) ||
+    imported === IMPORTED_TAG
+  )
+}
+
+/** Whether it says that the host name here is not the file's. */
+export function keepsOtherName({ code, fields }: Clause): boolean {
+  return fields.field === 'hostname' && DIFFERENCES.includes(code)
+}
+
+/** The host still gets its address, at least by its first MAC. */
+function isAboutSettings(why: Clause): boolean {
+  const field = String(why.fields.field)
+  return why.code === 'row-added-without' || field === 'other_macs' || isDhcpField(field)
 }
 
 /** @returns no clause if clients get what the row says */
@@ -53,5 +73,8 @@ export function lossOfRow({ row, sheet, type, value }: Row, why: Sentence): List
   }
   if (type !== 'address') return loss
   const hosts = [{ name: null, mac: null, ip: value }]
-  return { ...loss, effect: clause('row-host-not-applied'), clients: 'hosts', hosts }
+  const ofHost = { ...loss, effect: clause('row-host-differs'), clients: 'hosts' as const, hosts }
+  if (why.every(keepsOtherName)) return { ...ofHost, parts: ['option-12'] }
+  if (why.every(isAboutSettings)) return { ...ofHost, parts: ['any'] }
+  return { ...ofHost, effect: clause('row-host-not-applied') }
 }

@@ -2,7 +2,7 @@
 import type { Clause } from '../../import/index.js'
 import { DEFAULT_VRF_ID, type Level, type Rights } from '../../ledger/index.js'
 import { placeOf } from '../imports/ipv4-places.js'
-import { changesAnswer, type ListedLoss } from '../imports/row-losses.js'
+import { changesAnswer, keepsOtherName, type ListedLoss } from '../imports/row-losses.js'
 
 const ADDRESS = /\d{1,3}(?:\.\d{1,3}){3}(?:\/\d{1,2})?/g
 
@@ -15,7 +15,12 @@ export function allowsAt(rights: Rights, level: Level, cidrOrAddress: string): b
 
 /** A refusal, in contrast, may name anything that was in the way. */
 function isAboutItsNetwork(why: Clause): boolean {
-  return changesAnswer(why) || why.code === 'row-other-range' || why.code === 'row-smaller-network'
+  return (
+    changesAnswer(why) ||
+    keepsOtherName(why) ||
+    why.code === 'row-other-range' ||
+    why.code === 'row-smaller-network'
+  )
 }
 
 /** Its `networks` are yet to be narrowed. @returns null if it is only about the hosts of others */

@@ -42,6 +42,12 @@ export const otherValues: { readonly [Field in EntryField]: Values } = {
   custom_fields: objectWith({ rack: 9 }, { rack: '4' }, { shelf: false }),
   host_details: objectWith({ os_type: 'BSD' }, { notes: 'edited' }, { cost_center: '007' }),
   dhcp_settings: objectWith({ dhcp_lease_time: 600 }, { dhcp_ping_check: false }),
+  dhcp_host_settings: objectWith(
+    { dhcp_lease_time: 600 },
+    { dhcp_dns_servers: '' },
+    { dhcp_boot_file: 'edited.0' },
+  ),
+  other_macs: listWith('02:00:00:00:0e:02'),
   holders: listWith('edited/1'),
   all_usable: flag,
   outside: flag,

@@ -24,6 +24,7 @@ export async function topUp(node: TestNode, random: () => number): Promise<void>
   for (const add of [addNetboxObjects, addNat, addOffice, addPools, addRegion, addZone, addFields])
     await add(client)
   await addScope(client, node)
+  addDhcpHosts(client, node)
   addUnusual(node)
 }
 
@@ -283,4 +284,27 @@ async function addScope({ send, pick }: Client, node: TestNode): Promise<void> {
   if (id !== undefined)
     node.gateway.apply({ type: 'dhcp.lease', networkId: Number(id.split('-')[1]), ...lease })
   await send(`/api/v1/networks/${id}/dhcp`, { ...settings, enabled: pick(true, false) }, 'PUT')
+}
+
+/** One is served, and one is not. */
+function addDhcpHosts({ pick }: Client, node: TestNode): void {
+  const hosts = [1, 8].map(network => ({
+    entry: 'address',
+    address: `172.29.${network}.60`,
+    mac: `02:00:00:00:0a:0${network}`,
+    other_macs: [`02:00:00:00:0b:0${network}`, `02:00:00:00:0c:0${network}`],
+    custom_fields: { size: 'S' },
+    dhcp_host_settings: {
+      dhcp_lease_time: 30 * 86_400,
+      dhcp_domain: pick('', 'lab.test'),
+      dhcp_ntp_servers: pick('', '172.29.8.3, 172.29.8.4'),
+      dhcp_routes: '10.8.0.0/16 via 172.29.8.4',
+      dhcp_option_224: pick('', 'ab'.repeat(600)),
+      dhcp_boot_file: 'a, "b".efi',
+      dhcp_router: 'none',
+      dhcp_send_hostname: pick(true, false),
+      dhcp_always_send: '26, 224',
+    },
+  }))
+  apply(node, preview(node, fileOf('json', hosts), 'fill'))
 }
