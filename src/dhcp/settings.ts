@@ -1,59 +1,82 @@
 // What a reply tells a client besides its address: the scope's options, the file to boot, and its name.
 import {
   type DhcpScope,
-  formatIpv4,
+  dhcpOf,
   type Network,
   nameBytesOf,
+  optionsOfScope,
   parseIpv4,
-  routeBytesOf,
 } from '../ledger/index.js'
+import { bootFor, HTTP_CLIENT, timerIn } from '../lib/index.js'
 import { codes, echoesOf, type Option, type Reply, type Request, words } from './wire.js'
 
 /** Of option 81 (RFC 4702, 2.1). */
 const fqdnFlags = { server: 1, overridden: 2, encoded: 4 }
 const FQDN_HEAD_BYTES = 3
 const LABEL_LENGTH_MAX = 63
-/** By option 93 (RFC 4578). */
-const firmwares: { readonly [architecture: number]: 'bios' | 'uefi' | 'arm64' } = {
-  0: 'bios',
-  7: 'uefi',
-  9: 'uefi',
-  11: 'arm64',
-}
 
 export type Terms = {
   /** null for a client that only asks for settings. */
   readonly seconds: number | null
   /** Its full name; empty if it has none; null if the network has no zone. */
   readonly fqdn: string | null
+  /** Of its static address. */
+  readonly hostname?: string | null
+}
+/** `scope` has the settings of the client's static address too. */
+type Place = { readonly network: Network; readonly scope: DhcpScope }
+type Encoded = {
+  readonly network: Network
+  readonly values: ReadonlyMap<number, Buffer>
+  /** Infinite unless they are set. */
+  readonly renewSeconds: number
+  readonly rebindSeconds: number
 }
 
-/** A network is a new object after each change. */
-const encoded = new WeakMap<Network, ReadonlyMap<number, Buffer>>()
+/** A scope and a network are new objects after each change. */
+const encoded = new WeakMap<DhcpScope, Encoded>()
 
 export function settingsFor(
   request: Request,
-  { network, scope }: { readonly network: Network; readonly scope: DhcpScope },
-  { seconds, fqdn }: Terms,
+  place: Place,
+  { seconds, fqdn, hostname }: Terms,
 ): Pick<Reply, 'options' | 'boot'> {
-  const known = encoded.get(network) ?? encodeScope(network, scope)
-  encoded.set(network, known)
-  const options = seconds === null ? [] : timesOf(seconds)
-  for (const code of new Set([
-    codes.mask,
-    ...(request.options.get(codes.wanted) ?? known.keys()),
-  ])) {
-    const value = known.get(code)
+  const { network, scope } = place
+  const cached = encoded.get(scope)
+  const known = cached?.network === network ? cached : encodeScope(place)
+  const values =
+    hostname && scope.sendHostname ? withHostname(known, place, hostname) : known.values
+  const options = seconds === null ? [] : timesOf(seconds, known)
+  const wanted = new Set([codes.mask, ...(request.options.get(codes.wanted) ?? values.keys())])
+  if (scope.alwaysSend) for (const code of scope.alwaysSend) wanted.add(code)
+  const boot = bootFor(scope.boot, request.options)
+  if (boot?.isHttp) {
+    options.push([codes.vendorClass, Buffer.from(HTTP_CLIENT)])
+    wanted.delete(codes.vendorClass)
+  }
+  for (const code of wanted) {
+    const value = values.get(code)
     if (value !== undefined) options.push([code, value])
   }
   const flags = request.options.get(codes.fqdn)?.[0]
   if (flags !== undefined && fqdn !== null) options.push([codes.fqdn, encodeFqdn(flags, fqdn)])
-  const boot = bootOf(request, scope)
-  if (boot !== null)
+  if (boot === null) return { options, boot }
+  if (isPxeClient(request))
     options.push(
       ...echoesOf(request, [codes.architecture, codes.networkInterface, codes.machineId]),
     )
-  return { options, boot }
+  return { options, boot: { server: boot.server ? parseIpv4(boot.server) : 0, file: boot.file } }
+}
+
+/** The name wins over an option 12 of the whole scope, but not over the host's. */
+function withHostname(
+  { values }: Encoded,
+  { network, scope }: Place,
+  hostname: string,
+): Encoded['values'] {
+  const option = scope.options.find(({ code }) => code === codes.hostname)
+  const isOfHost = option !== undefined && !dhcpOf(network)?.options.includes(option)
+  return isOfHost ? values : new Map(values).set(codes.hostname, Buffer.from(hostname))
 }
 
 /** The first label of the name that the client gives itself, or enough of it for the ledger to check. */
@@ -66,29 +89,32 @@ export function hostnameOf({ options }: Pick<Request, 'options'>): string | null
   return text.split(/[.\0]/, 1)[0]?.slice(0, LABEL_LENGTH_MAX + 1) || null
 }
 
-function timesOf(seconds: number): Option[] {
+/** A time that is set counts if it keeps the order: renewal, rebinding, end. The other one makes way. */
+function timesOf(seconds: number, { renewSeconds, rebindSeconds }: Encoded): Option[] {
+  let renew = renewSeconds < seconds ? renewSeconds : Math.floor(seconds / 2)
+  let rebind = rebindSeconds < seconds ? rebindSeconds : Math.floor((seconds * 3) / 4)
+  if (renew >= rebind) {
+    if (rebindSeconds < seconds) renew = Math.ceil(rebind / 2)
+    else rebind = Math.floor((renew + seconds) / 2)
+  }
   return [
     [codes.leaseTime, words([seconds])],
-    [codes.renewTime, words([Math.floor(seconds / 2)])],
-    [codes.rebindTime, words([Math.floor((seconds * 3) / 4)])],
+    [codes.renewTime, words([renew])],
+    [codes.rebindTime, words([rebind])],
   ]
 }
 
-function encodeScope({ prefixLength, subnet }: Network, scope: DhcpScope): Map<number, Buffer> {
-  const gateway =
-    subnet === null || subnet.gateway === null ? null : formatIpv4(Number(subnet.gateway))
-  const addresses = (texts: readonly string[]) => words(texts.map(text => parseIpv4(text)))
-  const own: Option[] = [
-    [codes.mask, words([2 ** 32 - 2 ** (32 - prefixLength)])],
-    [codes.router, addresses(gateway === null ? [] : [gateway])],
-    [codes.dnsServers, addresses(scope.dnsServers)],
-    [codes.domain, Buffer.from(scope.domain ?? '')],
-    [codes.ntpServers, addresses(scope.ntpServers)],
-    [codes.search, Buffer.from(scope.search.flatMap(nameBytesOf))],
-    [codes.routes, Buffer.from(routeBytesOf(scope.routes, gateway))],
-  ]
-  const others = scope.options.map(({ code, hex }): Option => [code, Buffer.from(hex, 'hex')])
-  return new Map([...own.filter(([, value]) => value.length > 0), ...others])
+function encodeScope({ network, scope }: Place): Encoded {
+  const known = {
+    network,
+    values: new Map(
+      optionsOfScope(network, scope).map(({ code, hex }) => [code, Buffer.from(hex, 'hex')]),
+    ),
+    renewSeconds: timerIn(scope.options, codes.renewTime) ?? Infinity,
+    rebindSeconds: timerIn(scope.options, codes.rebindTime) ?? Infinity,
+  }
+  encoded.set(scope, known)
+  return known
 }
 
 /** Tells the client that the server keeps its records, whatever it asked for. */
@@ -99,16 +125,6 @@ function encodeFqdn(asked: number, name: string): Buffer {
     Buffer.of(flags, 255, 255),
     encoding && name !== '' ? Buffer.from(nameBytesOf(name)) : Buffer.from(name),
   ])
-}
-
-function bootOf({ options }: Request, { boot }: DhcpScope): NonNullable<Reply['boot']> | null {
-  if (!boot || !isPxeClient({ options })) return null
-  const architecture = options.get(codes.architecture)
-  const firmware =
-    firmwares[architecture && architecture.length > 1 ? architecture.readUInt16BE() : 0]
-  const isIpxe = options.get(codes.userClass)?.toString('latin1') === 'iPXE'
-  const file = (isIpxe ? boot.ipxe : null) ?? (firmware && boot[firmware])
-  return file ? { server: boot.server ? parseIpv4(boot.server) : 0, file } : null
 }
 
 export function isPxeClient({ options }: Pick<Request, 'options'>): boolean {

@@ -1,4 +1,6 @@
 // Reads and writes DHCPv4 messages (RFC 2131, section 2). Addresses are numbers, and 0 is none.
+
+import { optionSizeOf } from '../ledger/index.js'
 import { NO_MAC } from '../service/index.js'
 import type { Cause } from './silences.js'
 
@@ -275,7 +277,7 @@ function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
 }
 
 function sizeOf([, { length }]: Option): number {
-  return length + 2 * Math.max(1, Math.ceil(length / VALUE_BYTES_MAX))
+  return optionSizeOf(length)
 }
 
 function writeOption(bytes: Buffer, start: number, [code, value]: Option): number {

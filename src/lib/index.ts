@@ -29,11 +29,26 @@ export {
   textOf,
 } from './dhcp-options/option-bytes.js'
 export {
+  codeOfOption,
+  OWN_OPTIONS,
+  TIMER_OPTIONS,
+  whyNotCode,
+} from './dhcp-options/option-codes.js'
+export {
   type OptionDefinition,
   type OptionType,
   standardOption,
   usualOption,
 } from './dhcp-options/option-table.js'
+export {
+  type GivenOption,
+  OPTION_TYPES,
+  optionText,
+  type RawOption,
+  readOption,
+  shownOption,
+  timerIn,
+} from './dhcp-options/option-texts.js'
 export { type ExportFormat, exportFormats } from './export-formats.js'
 export { type Failure, isFailure } from './failure.js'
 export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
@@ -106,6 +121,7 @@ export {
   HTTP_CLIENT,
   isBootUrl,
   NO_BOOT,
+  storedBoot,
 } from './scope-settings/boot.js'
 export {
   DHCP_LEASE_SECONDS,
@@ -122,8 +138,7 @@ export {
   hostSettings,
   withHostSettings,
 } from './scope-settings/host-settings.js'
-export { codeOfOption, OWN_OPTIONS, type RawOption } from './scope-settings/option-forms.js'
-export type { SettingChecks, SettingShape } from './scope-settings/setting.js'
+export { type SettingChecks, type SettingShape, STORED_OPTION } from './scope-settings/setting.js'
 export {
   isAsIfAbsent,
   type ScopeSetting,

@@ -37,7 +37,11 @@ t.test('one command starts a scope, and later ones change only what they name', 
     ['dhcp resume', 0, /all networks/],
     ['dhcp set net-1 --range 10.0.0.100-199 --lease-time 90m', 0, /100 of 100 .*\n.* 90m/],
     ['dhcp set net-1 --dns 10.0.0.53 --domain lab.example --ignore-client-id', 0, /ignored/],
-    ['dhcp set net-1 --boot-server 10.0.0.5 --boot-bios a --options 26=05dc', 0, /26=05dc/],
+    [
+      'dhcp set net-1 --boot-server 10.0.0.5 --boot-bios a --options 26=05dc',
+      0,
+      /interface-mtu=1500/,
+    ],
     ['dhcp set net-1 --boot-uefi b --domain= --routes 10.8.0.0/16=10.0.0.9', 0, /bios=a, uefi=b/],
   ])
   const kept = { lease_time: 5400, dns_servers: ['10.0.0.53'], ignore_client_id: true, size: 100 }

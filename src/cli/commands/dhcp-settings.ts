@@ -1,8 +1,9 @@
-// The flags of `ipam dhcp set`, and what they change in a scope.
+// The flags of `ipam dhcp set` and `host`, and what they change in a scope or a static address.
 import { type Command, Option } from 'commander'
 import type { Api } from '../../client/index.js'
-import { type ScopeSetting, scopeSettings } from '../../lib/index.js'
+import { hostSettings, type RawOption, type ScopeSetting, scopeSettings } from '../../lib/index.js'
 import { gatheredList, refuseArgument } from '../parse.js'
+import { changedOptions, type OptionChange, optionFlag } from './dhcp-option.js'
 
 type ByName = { readonly [name: string]: unknown }
 export type SettingOptions = ByName & {
@@ -10,23 +11,64 @@ export type SettingOptions = ByName & {
   readonly takeOver?: true
 }
 
+/** For a host's list or domain: the scope's is not sent either. */
+const NONE = 'none'
+const mayBeNone = ({ key }: ScopeSetting) =>
+  ['dnsServers', 'domain', 'ntpServers', 'search', 'routes'].includes(key)
+
 export function withSettings(command: Command): Command {
   command.option(
     '--range <ranges>',
     'names, ids, or such as 10.0.0.100-199, which is made if new, or widens the range in it',
     gatheredList,
   )
-  for (const { usage, help, parse } of scopeSettings.flatMap(({ flags }) => flags)) {
-    const option = new Option(usage, help)
-    command.addOption(parse ? option.argParser(text => parse(text, refuseArgument)) : option)
-    if (option.isBoolean()) command.option(usage.replace('--', '--no-'))
-  }
-  return command
+  return withFlags(command, scopeSettings, () => false)
     .option('--take-over', 'take over the imported scopes and leases, and list what is left behind')
     .addHelpText(
       'after',
       "\nOnly what is given changes. A list has commas, and replaces the old one. An empty value removes what was there: --ntp ''",
     )
+}
+
+export function withHostSettingFlags(command: Command): Command {
+  return withFlags(
+    command,
+    hostSettings,
+    (text, setting) => text === '' || (text === NONE && mayBeNone(setting)),
+  ).addHelpText(
+    'after',
+    `\nOnly what is given changes. An empty value returns to the scope's: --dns ''. To send none: --dns ${NONE}`,
+  )
+}
+
+/** @param isKeyword whether a text is kept as it is */
+function withFlags(
+  command: Command,
+  settings: readonly ScopeSetting[],
+  isKeyword: (text: string, setting: ScopeSetting) => boolean,
+): Command {
+  for (const setting of settings) {
+    if (setting.key === 'options') command.addOption(optionFlag())
+    for (const { usage, help, parse } of setting.flags) {
+      const option = new Option(usage, help)
+      if (parse)
+        option.argParser(text => (isKeyword(text, setting) ? text : parse(text, refuseArgument)))
+      command.addOption(option)
+      if (option.isBoolean()) command.option(usage.replace('--', '--no-'))
+    }
+  }
+  return command
+}
+
+/** Only the settings that the flags name. @param host its settings as the API shows them */
+export function changedHostSettings(host: ByName, flags: ByName): ByName {
+  const named = hostSettings.filter(setting => valueToSend(setting, null, flags) !== undefined)
+  return Object.fromEntries(
+    named.map(setting => {
+      const value = valueToSend(setting, host, flags)
+      return [setting.name, value === NONE && mayBeNone(setting) ? (setting.initial ?? '') : value]
+    }),
+  )
 }
 
 /** The scope's settings with the flags applied, but for `--range` and `--take-over`. */
@@ -44,10 +86,14 @@ export function importedParts(fields: ByName): ByName {
     })
     return parts.length === 0 ? [] : [[name, Object.fromEntries(parts)]]
   })
-  return Object.fromEntries(settings)
+  const options = Object.entries(fields).flatMap(([name, hex]) => {
+    const [, code] = /^dhcp_option_(\d+)$/.exec(name) ?? []
+    return code === undefined ? [] : { code: Number(code), hex: String(hex ?? '') }
+  })
+  return { ...Object.fromEntries(settings), ...(options.length > 0 && { options }) }
 }
 
-function valueToSend(setting: ScopeSetting, scope: ByName | null, flags: SettingOptions): unknown {
+function valueToSend(setting: ScopeSetting, scope: ByName | null, flags: ByName): unknown {
   let value = scope?.[setting.name]
   for (const { usage, part } of setting.flags) {
     const given = flags[new Option(usage).attributeName()]
@@ -55,13 +101,22 @@ function valueToSend(setting: ScopeSetting, scope: ByName | null, flags: Setting
     const sent = given === '' ? null : given
     value = part === undefined ? sent : { ...(value as object), [part]: sent }
   }
-  return value
+  if (setting.key !== 'options' || flags.option === undefined) return value
+  return changedOptions((value ?? []) as RawOption[], flags.option as OptionChange[])
 }
 
 /** Texts by their labels. An older server lacks some settings. */
 export function settingLines(scope: ByName): { readonly [label: string]: string } {
   const lines = scopeSettings.flatMap(({ name, line }) =>
     line && scope[name] !== undefined ? [[line.label, line.text(scope[name])]] : [],
+  )
+  return Object.fromEntries(lines)
+}
+
+/** Only of the settings that the host has. */
+export function hostSettingLines(host: ByName): { readonly [label: string]: string } {
+  const lines = hostSettings.flatMap(({ name, line }) =>
+    line && host[name] != null ? [[line.label, line.text(host[name]) || 'not sent']] : [],
   )
   return Object.fromEntries(lines)
 }

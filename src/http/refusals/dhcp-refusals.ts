@@ -7,6 +7,8 @@ const scopeObstacles = {
     `DHCP serves ${cidr}, so it can only grow. Switch the scope off first with "ipam dhcp disable", which keeps its settings.`,
   'two-scopes': (cidr: string) =>
     `${cidr} has a DHCP scope too, and a network has only one; remove it first, with "ipam dhcp off".`,
+  router: (cidr: string) =>
+    `The DHCP clients of ${cidr} could no longer reach their router. Change it first, with "ipam dhcp set --router".`,
   enclosed: (cidr: string) =>
     `DHCP serves ${cidr}, which would lie inside the larger network, whose clients could then no longer reach it.`,
 }

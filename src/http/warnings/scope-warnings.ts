@@ -5,7 +5,7 @@ import type { Sentences } from './sentences.js'
 export const equipment: { readonly [What in Equipment]: string } = {
   gateway: "the network's gateway",
   node: 'the address of a node of this cluster',
-  router: "a router in the scope's routes",
+  router: 'a router that the scope names',
   'dns-server': "the scope's DNS server",
   'ntp-server': "the scope's NTP server",
   'boot-server': "the scope's boot server",
@@ -16,6 +16,8 @@ export const scopeWarnings: Sentences<ScopeWarning> = {
     `${ip} is in a DHCP range, but it is ${equipment[what]}, so ${isServer(what) ? 'only the client that has it, or had it last, can lease it' : 'it is never leased'}.`,
   'leases-left-ranges': ({ cidr, count }) =>
     `${count === 1 ? '1 lease is' : `${count} leases are`} now outside the DHCP ranges of ${cidr}. Such a client must change its address at its next renewal, unless a range takes it in again.`,
+  'options-do-not-fit': ({ subject, options }) =>
+    `The DHCP options of ${subject} do not all fit a reply of 548 bytes. A client that asks for all, and takes no larger reply, goes without: ${options}.`,
   'left-behind': ({ cidr, count, list }) =>
     `Clients in ${cidr} may not get what the old server gave them. Entries in the list at ${list}: ${count}.`,
   'address-of-node': ({ ip, node }) =>

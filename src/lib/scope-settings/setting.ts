@@ -5,7 +5,8 @@ export type SettingShape =
   | 'flag'
   | 'integer'
   | 'word'
-  | 'hex'
+  /** A code and its bytes. The API also has a name and a value. */
+  | 'option'
   | 'range'
   /** A word, or empty, which is null in the API. */
   | 'blank'
@@ -16,6 +17,8 @@ export type SettingShape =
   | { readonly list: SettingShape }
   | { readonly maybe: SettingShape }
   | { readonly parts: { readonly [name: string]: SettingShape } }
+
+export const STORED_OPTION: SettingShape = { parts: { code: 'integer', hex: 'word' } }
 
 /** The ledger's parsers. Each gives the canonical text, or notes a refusal of `field`. */
 export type SettingChecks = {

@@ -56,8 +56,12 @@ const table = {
   },
   options: {
     name: 'options',
-    description: 'Any other option.',
-    ...rawOptions({ usage: '--options <options>', help: 'others, as CODE=HEX: 26=05dc' }),
+    description:
+      'Any other option: by name and value, by code, type and value, or by code and hex. All that is given of one must agree.',
+    ...rawOptions({
+      usage: '--options <options>',
+      help: 'all other options at once, as CODE=HEX: 26=05dc',
+    }),
   },
   ignoreClientId: {
     name: 'ignore_client_id',

@@ -8,6 +8,7 @@ import {
   isDhcpField,
   type Network,
   parseAddress,
+  scopeOfFields,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import type { Access } from '../access.js'
@@ -87,6 +88,12 @@ function hasStatics(view: View, network: Network): boolean {
   )
 }
 
+/** The router `none` is somebody's decision, and so no loss. */
+function namesNoRouter(network: Network): boolean {
+  const { router } = dhcpOf(network) ?? scopeOfFields(network.subnet?.customFields ?? {})
+  return !router && network.subnet?.gateway == null
+}
+
 const lacksRouter = ({ kind, clients }: ListedLoss): boolean =>
   kind === 'no-router' && clients === 'all'
 
@@ -103,9 +110,7 @@ class LossFinder {
     isWholeSite: boolean,
   ) {
     this.#places = new Ipv4Places(networks.map(formatCidr))
-    this.#withoutGateway = new Set(
-      networks.filter(({ subnet }) => subnet?.gateway == null).map(formatCidr),
-    )
+    this.#withoutGateway = new Set(networks.filter(namesNoRouter).map(formatCidr))
     this.#site = isWholeSite
       ? new Ipv4Places([...networks, ...access.view.reads.plan.scopes()].map(formatCidr))
       : null

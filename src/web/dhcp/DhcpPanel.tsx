@@ -12,14 +12,8 @@ import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
 import { ScopeForm } from './ScopeForm'
 import { fillClasses, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
-import {
-  deleteScope,
-  formatLeaseTime,
-  optionLines,
-  routeLines,
-  switchScope,
-  useScope,
-} from './scope'
+import { SettingsFacts } from './SettingsFacts'
+import { deleteScope, switchScope, useScope } from './scope'
 import type { Scope } from './scopes'
 import './dhcp.css'
 
@@ -82,7 +76,6 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
 function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): ReactNode {
   const { network, ranges, scope } = props
   const served = ranges.filter(({ record }) => scope.ranges.includes(record.id))
-  const boot = Object.values(scope.boot ?? {}).filter(Boolean)
   return (
     <>
       <p className={scope.served ? '' : scope.enabled ? 'dhcp-outage' : 'dhcp-warning'}>
@@ -98,25 +91,10 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
         <Fact name={t('rangesOfNetwork')} isMono>
           {served.map(range => formatSpan(network, range)).join('\n')}
         </Fact>
-        <Fact name={t('dhcpLeaseTime')}>{formatLeaseTime(scope.lease_time)}</Fact>
         <Fact name={t('gateway')} isMono={Boolean(network.gateway)}>
-          {network.gateway ?? t('none')}
+          {!scope.router && (network.gateway ?? t('none'))}
         </Fact>
-        <Fact name={t('dhcpDnsServers')} isMono>
-          {scope.dns_servers.join('\n')}
-        </Fact>
-        <Fact name={t('dhcpDomain')}>{scope.domain}</Fact>
-        <Fact name={t('dhcpSearch')}>{scope.search.join('\n')}</Fact>
-        <Fact name={t('dhcpNtpServers')} isMono>
-          {scope.ntp_servers.join('\n')}
-        </Fact>
-        <Fact name={t('dhcpRoutes')} isMono>
-          {routeLines(scope)}
-        </Fact>
-        <Fact name={t('dhcpOptions')} isMono>
-          {optionLines(scope)}
-        </Fact>
-        <Fact name={t('dhcpBoot')}>{boot.join('\n')}</Fact>
+        <SettingsFacts settings={scope} />
         <Fact name={t('dhcpByMac')}>{scope.ignore_client_id && t('yes')}</Fact>
       </dl>
       <p>

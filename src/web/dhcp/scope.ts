@@ -114,9 +114,3 @@ export function formatLeaseTime(seconds: number): string {
   const style = { style: 'unit', unit, unitDisplay: 'long' } as const
   return (seconds / length).toLocaleString(document.documentElement.lang, style)
 }
-
-export const routeLines = (scope: Scope | null): string =>
-  scope?.routes.map(({ cidr, via }) => `${cidr} via ${via}`).join('\n') ?? ''
-
-export const optionLines = (scope: Scope | null): string =>
-  scope?.options.map(({ code, hex }) => `${code} ${hex}`).join('\n') ?? ''

@@ -54,6 +54,11 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   dhcp_options: 'dhcpOptions',
   dhcp_ping_check: 'dhcpProbing',
   dhcp_enabled: 'dhcpEnabled',
+  dhcp_router: 'dhcpRouter',
+  dhcp_send_hostname: 'dhcpHostnameSent',
+  dhcp_always_send: 'dhcpAlwaysSend',
+  dhcp_boot_server: 'dhcpBootServer',
+  dhcp_boot_file: 'dhcpBootAny',
   dhcp_boot: 'dhcpBoot',
   dhcp_ignore_client_id: 'dhcpByMac',
 }

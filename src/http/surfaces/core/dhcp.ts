@@ -11,7 +11,14 @@ import {
   type DhcpScope as Scope,
   scopeOfFields,
 } from '../../../ledger/index.js'
-import { isAsIfAbsent, scopeFrom } from '../../../lib/index.js'
+import {
+  bootAfter,
+  isAsIfAbsent,
+  NO_BOOT,
+  SETTINGS_VERSION,
+  scopeFrom,
+  storedBoot,
+} from '../../../lib/index.js'
 import { occupantPages, planAndRetry, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
@@ -59,7 +66,10 @@ const setDhcpScope = defineRoute({
   handle: async (call, { body, query }) => {
     const { networkId, ifRevision } = await target(call)
     const kept = body.take_over ? await settingsToTakeOver(call) : {}
-    const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, ...kept, ...givenSettings(body) })
+    const given = { ...givenSettings(body) }
+    if (given.boot) given.boot = bootAfter(kept.boot ?? null, given.boot)
+    // Unlike null, an empty `boot` keeps the parts that older programs do not know.
+    const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, boot: NO_BOOT, ...kept, ...given })
     const command = {
       type: 'dhcp.set',
       networkId,
@@ -81,7 +91,8 @@ const updateDhcpScope = defineRoute({
   id: 'updateDhcpScope',
   tag,
   summary: 'Change some settings of a DHCP scope, or switch it off or on',
-  description: 'Omitted fields keep their values. A list, and boot, is replaced as a whole.',
+  description:
+    'Omitted fields keep their values. A list is replaced as a whole, and so is boot, but for its file and http.',
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -201,6 +212,7 @@ async function target(call: Call) {
 function scopeToSend(call: Call, scope: Scope): Scope {
   const version = call.view.reads.cluster()?.commandVersion ?? 1
   return scopeFrom(setting => {
+    if (setting.key === 'boot' && version < SETTINGS_VERSION) return storedBoot(scope.boot)
     const isTooNew = version < (setting.added?.version ?? 0)
     return isTooNew && isAsIfAbsent(setting, scope[setting.key]) ? undefined : scope[setting.key]
   })

@@ -1,5 +1,6 @@
 // What may surprise somebody who has DHCP serve a range or a network.
 
+import { SETTINGS_VERSION } from '../../../lib/index.js'
 import { HINT_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
@@ -7,9 +8,11 @@ import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { warnIfNotServed } from '../claims/reservation-details.js'
 import type { CommandContext } from '../command-context.js'
+import type { Network } from '../entities.js'
 import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
 import { gapsIn } from './passed-over.js'
-import { dhcpOf, type Equipment } from './scope.js'
+import { type DhcpScope, dhcpOf, type Equipment } from './scope.js'
+import { optionsOfScope, unfitOptions } from './scope-options.js'
 import { equipmentOf } from './served.js'
 
 const RESERVATIONS_READ_MAX = 1000
@@ -72,4 +75,25 @@ export function warnOfReservations(context: CommandContext, { network, range }: 
     .filter(({ details, discovered }) => details?.mac && !discovered)
   for (const reservation of withMac.slice(0, RESERVATIONS_NAMED_MAX))
     warnIfNotServed(context, reservation)
+}
+
+/** @param network the one that serves @param scope with the host's settings, if it is about a host */
+export function warnOfUnfitOptions(
+  context: CommandContext,
+  network: Network,
+  scope: DhcpScope,
+  host?: { readonly ip: string; readonly hostname: string | null },
+): void {
+  if (context.version < SETTINGS_VERSION) return
+  const options = unfitOptions(network, scope, host?.hostname)
+  if (options !== '')
+    context.warn({ code: 'options-do-not-fit', subject: host?.ip ?? formatCidr(network), options })
+}
+
+/** A change of other settings does not warn again. */
+export function warnOfNewOptions(context: CommandContext, before: Network, scope: DhcpScope): void {
+  const [old, now] = [dhcpOf(before), scope].map(
+    one => one && JSON.stringify(optionsOfScope(before, one)),
+  )
+  if (old !== now) warnOfUnfitOptions(context, before, scope)
 }

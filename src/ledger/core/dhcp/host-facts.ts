@@ -5,6 +5,7 @@ import {
   hostSettings,
   isFailure,
   type SettingShape,
+  STORED_OPTION,
 } from '../../../lib/index.js'
 import { HOST_VERSION } from '../../records/command-versions.js'
 import { parseMac } from '../../space/address/mac-text.js'
@@ -59,7 +60,8 @@ function readSettings(json: string): Facts | Refused {
 
 function hasShape(value: unknown, shape: SettingShape): boolean {
   if (shape === 'flag') return typeof value === 'boolean'
-  if (shape === 'word' || shape === 'hex' || shape === 'blank') return typeof value === 'string'
+  if (shape === 'option') return hasShape(value, STORED_OPTION)
+  if (shape === 'word' || shape === 'blank') return typeof value === 'string'
   if (typeof shape === 'string') return typeof value === 'number'
   if ('added' in shape) return value === undefined || hasShape(value, shape.added)
   if ('maybe' in shape) return value == null || hasShape(value, shape.maybe)

@@ -5,6 +5,7 @@ import {
   type ScopeSetting,
   type ScopeValues,
   type SettingShape,
+  STORED_OPTION,
   scopeFrom,
   scopeSettings,
 } from '../../../lib/index.js'
@@ -36,13 +37,13 @@ export const DhcpScope: RecordDescription<DhcpScope> = {
 }
 
 function fieldOf(shape: SettingShape): Field<unknown> {
+  if (shape === 'option') return fieldOf(STORED_OPTION)
   if (typeof shape === 'string')
     return {
       flag,
       integer: number,
       range: number,
       word: text,
-      hex: text,
       blank: text,
       code: number,
     }[shape]
@@ -61,6 +62,8 @@ export type ScopeWarning =
   | { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
   /** So many leases were in the ranges of `cidr`, and no longer are. */
   | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
+  /** A small reply to the clients of `subject`, a CIDR or an address, has no room for these `options`. */
+  | { readonly code: 'options-do-not-fit'; readonly subject: string; readonly options: string }
   /** Given by the node, not by a rule. `list` is the path that lists what a take-over did not carry over. */
   | {
       readonly code: 'left-behind'

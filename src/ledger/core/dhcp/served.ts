@@ -1,4 +1,6 @@
 // Which scope serves a network, and which addresses of it are not for just any client.
+
+import { NO_ROUTER } from '../../../lib/index.js'
 import { parseIpv4 } from '../../space/address/ipv4-text.js'
 import type { AddressSpace } from '../../space/networks/address-space.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -70,6 +72,7 @@ export function equipmentOf(
     'router',
     scope?.routes.map(({ via }) => via),
   )
+  if (scope?.router && scope.router !== NO_ROUTER) add('router', [scope.router])
   for (const { dhcp } of members ?? []) add('node', dhcp?.addresses)
   const gateway = network.subnet?.gateway ?? null
   if (gateway !== null) found.set(Number(gateway), 'gateway')

@@ -11,6 +11,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from '../../core
 import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import {
   servedIn,
+  warnOfNewOptions,
   warnOfReservations,
   warnOfScopeChange,
 } from '../../core/dhcp/dhcp-scope-warnings.js'
@@ -54,6 +55,7 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
   const scope = scopeAfter(dhcpOf(network), { ...terms, rangeIds }, context.version)
   const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
   warnOfScopeChange(context, node, served)
+  warnOfNewOptions(context, network, scope)
   if (network.dhcp === undefined) warnOfReservations(context, node)
   if (!command.takeOver) return saved
   const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)

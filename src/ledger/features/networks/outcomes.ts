@@ -36,7 +36,7 @@ export type ReshapeRefusal =
     }
 
 /** The network with the scope would shrink, be merged with a second one, or come to lie inside one. */
-export type ScopeObstacle = 'shrinks' | 'two-scopes' | 'enclosed'
+export type ScopeObstacle = 'shrinks' | 'two-scopes' | 'enclosed' | 'router'
 
 /** `cidr` is the network's new one. `names` lists the first few that the caller may see, and may be empty. */
 type Listed = { readonly cidr: string; readonly count: number; readonly names: string }

@@ -5,6 +5,7 @@ import { namedRange } from '../../core/claims/range-places.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import { checkDhcpOff, checkNoClients, promisesIn } from '../../core/dhcp/dhcp-guards.js'
+import { checkRouter } from '../../core/dhcp/dhcp-terms.js'
 import { dhcpOf, isDhcpOn } from '../../core/dhcp/scope.js'
 import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
 import type { Network } from '../../core/entities.js'
@@ -45,10 +46,15 @@ export function placeScope(
     ? (checkGrowth(context, scoped, main, sources) ?? main)
     : partWithRanges(context, scoped, targets)
   if (isFailure(heir)) return heir
+  if (!reachesRouter(scoped, heir)) return inTheWay(scoped, 'router')
   return targets.map(target => {
     const { dhcp: _, ...plain } = target
     return target === heir ? { ...plain, dhcp } : plain
   })
+}
+
+function reachesRouter(scoped: NetworkNode, heir: Network): boolean {
+  return checkRouter(dhcpOf(scoped.network) ?? {}, heir) === null
 }
 
 function inTheWay({ network }: NetworkNode, obstacle: ScopeObstacle): Refused {
@@ -65,7 +71,8 @@ function partWithRanges(
   const [first, ...others] = ids.flatMap(id => space.ranges.get(id)?.range ?? [])
   const heir = first && parts.find(part => rangeContains(networkRange(part), first))
   // A range that fits no part is refused with the other contents.
-  if (heir === undefined) return parts[0] as Network
+  if (heir === undefined)
+    return parts.find(part => reachesRouter(scoped, part)) ?? (parts[0] as Network)
   const apart = others.find(range => !rangeContains(networkRange(heir), range))
   return apart === undefined ? heir : refuse({ code: 'range-is-served', ...namedRange(apart) })
 }
