@@ -4,12 +4,15 @@ import {
   DECLINED,
   DEFAULT_VRF_ID,
   type DhcpScope,
+  deviceAt,
   dhcpOf,
   equipmentOf,
   fqdnOf,
   HINT_VERSION,
+  hasMac,
   holderOfMac,
   holdersOf,
+  hostSettingsOf,
   isDhcpLease,
   isDhcpOn,
   isServer,
@@ -20,12 +23,12 @@ import {
   ownAddress,
   PROMISE_VERSION,
 } from '../ledger/index.js'
-import { IMPORTED_TAG } from '../lib/index.js'
+import { IMPORTED_TAG, withHostSettings } from '../lib/index.js'
 import type { Reads } from '../service/index.js'
 import type { Arrival } from './limits.js'
 import type { Supply } from './offers.js'
 import type { Reason } from './reasons.js'
-import { settingsFor } from './settings.js'
+import { settingsFor, type Terms } from './settings.js'
 import type { Reply, Request } from './wire.js'
 
 /** All but the message itself is good only until the next await. */
@@ -41,20 +44,30 @@ export type Exchange = Supply & {
 export type Verdict = {
   readonly reason: Reason
   readonly reply?: Omit<Reply, 'serverId'>
-  /** That of the client's own address. */
-  readonly hostname?: string | null
+  /** The client's static address or lease, if the reply is for one. */
+  readonly own?: Allocation | null
 }
 
 /** null if no scope serves the place from which the client asks. */
 export function exchangeOf(
   request: Request,
   arrival: Arrival,
-  { reads, nowMs }: Pick<Exchange, 'reads' | 'nowMs'>,
+  state: Pick<Exchange, 'reads' | 'nowMs'>,
 ): Exchange | null {
-  const { mac, clientId } = request
-  const network = servingAt(reads, placeOf(request, arrival))
+  const network = servingAt(state.reads, placeOf(request, arrival))
   const scope = network && dhcpOf(network)
   if (network === null || scope === null || !isDhcpOn(network)) return null
+  return exchangeIn(network, scope, request, arrival, state)
+}
+
+export function exchangeIn(
+  network: Network,
+  scope: DhcpScope,
+  request: Request,
+  arrival: Arrival,
+  { reads, nowMs }: Pick<Exchange, 'reads' | 'nowMs'>,
+): Exchange {
+  const { mac, clientId } = request
   const ranges = scope.rangeIds.flatMap(id => reads.plan.range(id) ?? [])
   const key = clientId === null || scope.ignoreClientId ? `01${mac.replaceAll(':', '')}` : clientId
   return { reads, network, ranges, request, arrival, scope, client: { key, mac }, nowMs }
@@ -123,8 +136,9 @@ function wasClients({ client, scope }: Exchange, claim: Allocation): boolean {
 export function isFormerAddress(exchange: Exchange, address: number): boolean {
   const ended = endedAt(exchange, address)
   return (
-    ended?.details?.mac === exchange.client.mac &&
-    ended.details.releaseReason !== DECLINED &&
+    ended !== null &&
+    hasMac(ended, exchange.client.mac) &&
+    ended.details?.releaseReason !== DECLINED &&
     wasClients(exchange, ended)
   )
 }
@@ -154,12 +168,13 @@ export function endedAt({ reads }: Exchange, address: number): Allocation | null
   return network && reads.lastEndedAt(network.id, BigInt(address))
 }
 
-/** Whether the address is held because of this client, and of no other. */
+/** Whether the address is held because of this client's device, and of no other. */
 export function isHeldForClient(exchange: Exchange, address: number): boolean {
   const claim = hasPromises(exchange) ? claimAt(exchange, address) : null
   if (claim === null || claim.status === 'allocated' || !wasClients(exchange, claim)) return false
   const promises = exchange.reads.plan.promisesOf(claim, exchange.nowMs)
-  return promises.length > 0 && promises.every(({ mac }) => mac === exchange.client.mac)
+  const device = deviceAt(claim, [exchange.client.mac])
+  return promises.length > 0 && promises.every(({ mac }) => device.includes(mac))
 }
 
 export function nak(reason: Reason): Verdict {
@@ -169,7 +184,22 @@ export function nak(reason: Reason): Verdict {
 /** For how long the address may be promised. Below 1 if it may not. */
 export function secondsFor({ scope, nowMs }: Exchange, own: Allocation | null): number {
   const leftMs = own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs : Infinity
-  return Math.min(scope.leaseSeconds, leaseSecondsWithin(leftMs))
+  return Math.min(leaseSecondsOf(scope, own), leaseSecondsWithin(leftMs))
+}
+
+export function leaseSecondsOf(scope: DhcpScope, own: Allocation | null): number {
+  return (own && hostSettingsOf(own)?.leaseSeconds) ?? scope.leaseSeconds
+}
+
+/** What the client of that address is told. A static one's own settings lie over the scope's. */
+export function settingsOf(
+  { request, network, scope }: Exchange,
+  own: Allocation | null,
+  { seconds, fqdn }: Pick<Terms, 'seconds' | 'fqdn'> = { seconds: null, fqdn: null },
+): Pick<Reply, 'options' | 'boot'> {
+  const host = own === null || isDhcpLease(own) ? null : own
+  const place = { network, scope: withHostSettings(scope, host && hostSettingsOf(host)) }
+  return settingsFor(request, place, { seconds, fqdn, hostname: host?.hostname ?? null })
 }
 
 type Grant = {
@@ -191,6 +221,6 @@ export function grant(
   const hasZone =
     zones.namesAround({ vrfId: DEFAULT_VRF_ID, family: 4, first: BigInt(address) }).length > 0
   const fqdn = hasZone ? ((own && fqdnOf(own, zones)) ?? '') : null
-  const settings = settingsFor(exchange.request, exchange, { seconds, fqdn })
-  return { reason, reply: { type, yiaddr: address, ...settings }, hostname: own?.hostname ?? null }
+  const settings = settingsOf(exchange, own, { seconds, fqdn })
+  return { reason, reply: { type, yiaddr: address, ...settings }, own }
 }

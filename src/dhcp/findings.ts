@@ -1,4 +1,5 @@
 // What the answer to a probe means for the client that asks.
+import { hasMac } from '../ledger/index.js'
 import { isUnsure, sinceRestoreMs } from './doubts.js'
 import { type Exchange, endedAt, hasPlainKey } from './exchange.js'
 import type { Echo } from './prober.js'
@@ -81,7 +82,8 @@ export function findingOf(
 function hasReleased(exchange: Exchange, address: number, mac: string): boolean {
   const ended = endedAt(exchange, address)
   return (
-    ended?.details?.mac === mac &&
+    ended !== null &&
+    hasMac(ended, mac) &&
     ended.status === 'released' &&
     (ended.expiresMs ?? Infinity) <= Number(ended.releasedMs)
   )

@@ -1,5 +1,6 @@
 // When an address is probed, and what is remembered of it.
 import type { Registry } from 'prom-client'
+import { parseIpv4, routerOf } from '../ledger/index.js'
 import { addCounter } from '../observe/index.js'
 import type { Commands } from './commands.js'
 import { isInDoubt, isProbed, isUnsure } from './doubts.js'
@@ -143,7 +144,8 @@ export class Probes {
   async #probe(before: Exchange, address: number): Promise<ProbeResult> {
     const { prober, commands } = this.dependencies
     const gateway = before.network.subnet?.gateway ?? null
-    const router = gateway === null ? null : Number(gateway)
+    const told = routerOf(before.network, before.scope)
+    const router = gateway !== null ? Number(gateway) : told === null ? null : parseIpv4(told)
     this.#waitingCount++
     const echo = await prober.probe(address, router).finally(() => this.#waitingCount--)
     if (echo === null) return prober.canProbe ? 'busy' : 'impossible'

@@ -1,5 +1,5 @@
 // REQUEST: whether a client may have the address that it asks for. An ACK goes out only when the log has it.
-import { type Allocation, type Command, formatIpv4, isDhcpLease } from '../ledger/index.js'
+import { type Allocation, type Command, formatIpv4, hasMac, isDhcpLease } from '../ledger/index.js'
 import { isKeptFor, isLastHolder } from './decide-offer.js'
 import type { Parts } from './discover.js'
 import { isInDoubt, isOnlyHint, isProbed, isUnsure, mayStillRun } from './doubts.js'
@@ -14,6 +14,7 @@ import {
   isFormerAddress,
   knowsHints,
   leaseAt,
+  leaseSecondsOf,
   nak,
   ownOf,
   secondsFor,
@@ -103,11 +104,11 @@ function refuseOutside(exchange: Exchange, address: number): Verdict {
   const promises = claim === null ? [] : reads.plan.promisesOf(claim, nowMs)
   if (promises.some(({ mac }) => mac === client.mac)) return nak('static-ended')
   if (promises.length > 0 || (claim?.details?.mac && !claim.details.shared))
-    return nak(claim?.details?.mac === client.mac ? 'static-ended' : 'taken')
+    return nak(claim && hasMac(claim, client.mac) ? 'static-ended' : 'taken')
   // A forced release leaves no hold. After its lease time, the client can have it only from another server.
   const ended = endedAt(exchange, address)
-  const isRecent = (ended?.releasedMs ?? 0) + exchange.scope.leaseSeconds * 1000 > nowMs
-  return isRecent && ended?.details?.mac === client.mac
+  const isRecent = (ended?.releasedMs ?? 0) + leaseSecondsOf(exchange.scope, ended) * 1000 > nowMs
+  return isRecent && ended && hasMac(ended, client.mac)
     ? nak('static-ended')
     : { reason: 'not-ours' }
 }

@@ -4,18 +4,26 @@ import { formatIpv4, isDhcpOn, type Network } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { DhcpDecision } from '../service/index.js'
 import { type CommandDependencies, Commands } from './commands.js'
+import type { Memory } from './decide-offer.js'
 import { factsOf } from './decisions.js'
 import { Declines } from './declines.js'
 import { answerDiscover, type Parts } from './discover.js'
 import { Endings } from './endings.js'
-import { type Exchange, isInNetwork, placeOf, servingAt, type Verdict } from './exchange.js'
+import {
+  type Exchange,
+  isInNetwork,
+  ownOf,
+  placeOf,
+  servingAt,
+  settingsOf,
+  type Verdict,
+} from './exchange.js'
 import type { Arrival, DropReason } from './limits.js'
 import { Offers } from './offers.js'
 import type { Prober } from './prober.js'
 import { Probes } from './probes.js'
 import { reasons } from './reasons.js'
 import { answerRequest } from './requests.js'
-import { settingsFor } from './settings.js'
 import { Spares } from './spares.js'
 import {
   BROADCAST,
@@ -70,6 +78,10 @@ export class Responder {
     }
   }
 
+  get memory(): Memory {
+    return this.#parts
+  }
+
   get canProbe(): boolean {
     return this.#prober.canProbe
   }
@@ -92,7 +104,7 @@ export class Responder {
   async handle(request: Request, arrival: Arrival): Promise<Answer | null> {
     const exchange = this.#parts.commands.look({ request, arrival })
     const verdict: Verdict = exchange ? await this.#answer(exchange) : { reason: 'no-scope' }
-    const { reply, hostname } = verdict
+    const { reply, own } = verdict
     const off =
       verdict.reason === 'no-scope' ? this.#switchedOffAt(placeOf(request, arrival)) : null
     const reason = off === null ? verdict.reason : 'scope-off'
@@ -101,7 +113,7 @@ export class Responder {
     const address = reply?.yiaddr ?? addressIn(request)
     const decision = {
       timeMs: this.dependencies.now(),
-      ...factsOf(request, hostname),
+      ...factsOf(request, own?.hostname),
       networkId: exchange?.network.id ?? off?.id ?? null,
       answer: reply?.type ?? null,
       ip: address === 0 ? null : formatIpv4(address),
@@ -136,8 +148,8 @@ export class Responder {
         return this.#parts.endings.end(exchange, addressIn(request)).then(reason => ({ reason }))
       case 'inform': {
         if (!isInNetwork(exchange, request.ciaddr)) return { reason: 'wrong-network' }
-        const settings = settingsFor(request, exchange, { seconds: null, fqdn: null })
-        return { reason: 'informed', reply: { type: 'ack', ...settings } }
+        const own = ownOf(exchange)
+        return { reason: 'informed', reply: { type: 'ack', ...settingsOf(exchange, own) }, own }
       }
     }
   }
