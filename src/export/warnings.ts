@@ -14,7 +14,8 @@ const messages = {
   unusable: () => 'left out, as no host can have this address',
   'link-local': (gateway: string) => `its link-local gateway ${gateway} is left out`,
   'no-address': () => 'this name server has no address in its zone, so BIND will not load the file',
-  'boot-file': (file: string) => `the boot file ${file} is left out, as a subnet has only one`,
+  'boot-file': (file: string) =>
+    `the boot file ${file} is left out, as Kea would need a client class for it`,
   nested: (outer: string) => `it lies inside ${outer}, which Kea may choose for its clients`,
   'scope-off': () => 'the pool is left out, as its DHCP scope is switched off',
 }

@@ -1,14 +1,10 @@
 // A kea-dhcp4 configuration: subnets with their options, pools and reservations.
-import {
-  type CustomFields,
-  formatAddress,
-  routeBytesOf,
-  scopeOfFields,
-} from '../../ledger/index.js'
+import { type CustomFields, formatAddress, scopeOfFields } from '../../ledger/index.js'
 import { addressesText, type Entry } from '../entry.js'
 import type { Format, Writer } from '../format.js'
 import type { Warnings } from '../warnings.js'
 import { hasDhcpTag, iscServer, isStatic, isV6, leaseChecker } from './dhcp.js'
+import { keaBoot, keaOptions, keaTimers } from './kea-settings.js'
 
 const SUBNET_ID_MAX = 2 ** 32 - 2
 
@@ -102,31 +98,12 @@ class KeaWriter implements Writer {
 
 function settingsOf({ network, gateway, dhcp_settings: fields = {} }: Entry, warnings: Warnings) {
   const scope = scopeOfFields(fields as CustomFields)
-  const { boot, routes = [], options = [] } = scope
-  const named = {
-    routers: gateway,
-    'domain-name-servers': scope.dnsServers?.join(', '),
-    'domain-name': scope.domain,
-    'ntp-servers': scope.ntpServers?.join(', '),
-    'domain-search': scope.search?.join(', '),
-  }
-  // Kea before 2.6 has no text form for routes.
-  const hex = Buffer.from(routeBytesOf(routes, gateway ? String(gateway) : null)).toString('hex')
-  const raw = routes.length === 0 ? options : [...options, { code: 121, hex }]
-  const data = [
-    ...Object.entries(named).flatMap(([name, data]) => (data ? [{ name, data }] : [])),
-    ...raw.map(({ code, hex }) => ({ code, 'csv-format': false, data: hex })),
-  ]
-  // Kea chooses between several files by client classes, which belong to no subnet.
-  const [file, ...others] = new Set(
-    [boot?.bios, boot?.uefi, boot?.arm64, boot?.ipxe].filter(Boolean),
-  )
-  for (const other of others) warnings.add('boot-file', String(network), String(other))
+  const data = keaOptions(scope, scope.router || (gateway ? String(gateway) : null))
   return {
     'valid-lifetime': scope.leaseSeconds,
+    ...keaTimers(scope),
     'match-client-id': scope.ignoreClientId ? false : undefined,
-    'next-server': boot?.server ?? undefined,
-    'boot-file-name': file,
+    ...keaBoot(scope.boot, String(network), warnings),
     'option-data': data.length === 0 ? undefined : data,
   }
 }
@@ -143,13 +120,16 @@ function obstacleOf({ outside, network }: Entry, subject: string) {
   return String(network).endsWith('/0') ? 'zero-prefix' : null
 }
 
-/** The entry's addresses without the gateway, which a run may include. */
-function poolsOf({ address, last_address: lastAddress, gateway }: Entry): readonly string[] {
-  const [first, last] = [numberOf(address), numberOf(lastAddress)]
-  const hole = gateway === undefined ? -1 : numberOf(gateway)
-  const below = { from: first, to: Math.min(last, hole - 1) }
-  const above = { from: Math.max(first, hole + 1), to: last }
-  return [below, above]
+/** The entry's addresses without the gateway and the router, which it may include. */
+function poolsOf(entry: Entry): readonly string[] {
+  const [first, last] = [numberOf(entry.address), numberOf(entry.last_address)]
+  const { router } = scopeOfFields((entry.dhcp_settings ?? {}) as CustomFields)
+  const holes = [entry.gateway, router]
+    .map(numberOf)
+    .filter(ip => first <= ip && ip <= last)
+    .sort((a, b) => a - b)
+  return [first - 1, ...holes]
+    .map((hole, at) => ({ from: hole + 1, to: (holes[at] ?? last + 1) - 1 }))
     .filter(({ from, to }) => from <= to)
     .map(({ from, to }) => `${formatAddress(4, BigInt(from))} - ${formatAddress(4, BigInt(to))}`)
 }
