@@ -21,6 +21,8 @@ const ALLOCATION: readonly (keyof Api.Allocation)[] = [
   'shared',
   'moved_from',
   'moved_to',
+  'other_macs',
+  'has_dhcp_settings',
 ]
 
 /** Fields that a row has only when they are set. A script that names one must not fail on the day that no row has it. */

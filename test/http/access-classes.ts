@@ -273,6 +273,16 @@ const native: Classes = {
   updateDhcpScope: manage('PATCH networks/net-{it}/dhcp', { enabled: false }, newNetwork, newScope),
   resumeDhcp: manage('POST dhcp/resume', inNetwork),
   deleteDhcpScope: manage('DELETE networks/net-{it}/dhcp', undefined, newNetwork, newScope),
+  readDhcpHost: view('allocations/alloc-{address}/dhcp'),
+  listDhcpHosts: view('networks/net-{network}/dhcp/hosts'),
+  setDhcpHost: manage('PUT allocations/alloc-{it}/dhcp', { lease_time: 600 }, newAddress),
+  updateDhcpHost: manage('PATCH allocations/alloc-{it}/dhcp', { lease_time: 600 }, newAddress),
+  deleteDhcpHost: manage(
+    'DELETE allocations/alloc-{it}/dhcp',
+    undefined,
+    newAddress,
+    ask('PUT allocations/alloc-{it}/dhcp', { lease_time: 600 }),
+  ),
   makeStatic: allocate('POST allocations/alloc-{it}/make-static', undefined, newAddress),
 
   reportSightings: job('POST sightings', {

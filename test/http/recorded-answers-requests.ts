@@ -31,7 +31,13 @@ const sessionRoutes = ['beginSession', 'login', 'changePassword']
 /** Asked together, by `askJoining`. */
 const joiningRoutes = ['createInvitations', 'listInvitations', 'joinCluster', 'revokeInvitation']
 /** Asked last, so that the ids and revisions in the answers of released routes stay as they were recorded. */
-const laterRoutes = ['moveAllocation', 'updateDhcpScope']
+const laterRoutes = [
+  'moveAllocation',
+  'updateDhcpScope',
+  'setDhcpHost',
+  'updateDhcpHost',
+  'deleteDhcpHost',
+]
 
 export async function askEverything(world: World): Promise<void> {
   const ids: Ids = {}
@@ -62,6 +68,10 @@ async function askLaterRoutes(world: World): Promise<void> {
   )
   await make(`PUT /api/v1/networks/${place.network_id}/dhcp`, {})
   await world.ask(`PATCH /api/v1/networks/${place.network_id}/dhcp`, { enabled: false })
+  const host = `/api/v1/allocations/${await make('POST /api/v1/allocations', place)}/dhcp`
+  await world.ask(`PUT ${host}`, { dns_servers: [], router: 'none' })
+  await world.ask(`PATCH ${host}`, { lease_time: 600, router: null })
+  await world.ask(`DELETE ${host}`)
 }
 
 function withIds(path: string, ids: Ids): string {
@@ -211,7 +221,7 @@ async function askDeletes(world: World, madeIds: Ids): Promise<void> {
   // Backwards, so that pools and subnets go before networks.
   for (const route of [...routes].reverse()) {
     const { method, paths, id } = route
-    if (joiningRoutes.includes(id)) continue
+    if ([...joiningRoutes, ...laterRoutes].includes(id)) continue
     if (method === 'DELETE' && id !== 'endSession' && !world.answers.has(nameOf(route)))
       await world.ask(`DELETE ${withIds(paths[0], ids)}`)
   }

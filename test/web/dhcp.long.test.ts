@@ -134,6 +134,25 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.has(await world.get(`api/v1/allocations/${renewed?.id}`), kept)
   })
 
+  await t.test('a static address gets its own settings, whose removal is undone', async t => {
+    const section = page.getByRole('region', { name: 'Its own DHCP settings' })
+    await button(page, 'Add settings or MACs').click()
+    await field(page, 'other_macs').fill('wifi')
+    await field(page, 'dns_servers').fill('none')
+    await page.getByLabel('Lease time').selectOption({ label: '30 days' })
+    await button(page, 'Save').click()
+    await wrongField(page, 'other_macs').fill('02:00:00:00:01:65')
+    await button(page, 'Save').click()
+    await button(page, 'Remove all').click()
+    await page
+      .locator('.history li', { has: page.locator('del', { hasText: '30 days' }) })
+      .getByText('Undo')
+      .click()
+    await section.getByText('02:00:00:00:01:65').waitFor()
+    const own = { lease_time: 30 * 86_400, dns_servers: [], domain: null }
+    t.hasStrict(await world.get(`${scopePath}/hosts`), [own])
+  })
+
   await t.test('a served network can be resized', async () => {
     await button(page, 'Edit 10.0.0.0/24').click()
     await page.locator('.refit summary').click()
@@ -150,6 +169,9 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
       t.equal(await other.locator('.panel .buttons').count(), 0, username)
       await other.locator('.cell.lease[data-at]').click()
       await other.getByText('leased it').waitFor()
+      t.equal(await other.locator('.panel .buttons').count(), 0, username)
+      await other.locator('.cell[aria-label^="10.0.0.101 "]').click()
+      await other.locator('.dhcp-host').getByText('30 days').waitFor()
       t.equal(await other.locator('.panel .buttons').count(), 0, username)
       await other.close()
     }
@@ -194,6 +216,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await visit('history')
     await row(page, 'switched off DHCP in 10.0.0.0/24').getByText('Laptops').waitFor()
     await row(page, 'made static DHCP lease 10.0.0.101').waitFor()
+    await row(page, 'changed address 10.0.0.101').first().getByText('30 days').waitFor()
     await row(page, 'leased address 10.0.0.100').waitFor()
     t.match(await row(page, 'changed DHCP in 10.0.0.0/24').textContent(), /Domain +lab\.example/)
     await visit('overview')

@@ -6,6 +6,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { CommandError, exitCodes } from '../errors.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, formatCell, show, showList } from '../output.js'
+import { hostCommand, hostsCommand } from './dhcp-host.js'
 import { listCommand } from './dhcp-list.js'
 import { setCommand } from './dhcp-set.js'
 import { describe, notesOf } from './dhcp-text.js'
@@ -35,6 +36,8 @@ export function dhcpCommand(io: ProcessIo): Command {
     offCommand,
     leasesCommand,
     staticCommand,
+    hostCommand,
+    hostsCommand,
     whyCommand,
     resumeCommand,
   ])

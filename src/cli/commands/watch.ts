@@ -52,8 +52,13 @@ export function changesOf({ action, before, after }: WatchEvent): string {
   if (!action.endsWith('_updated') || before === null || after === null) return ''
   const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const changes = fields
-    .map(field => ({ field, old: formatCell(before[field]), now: formatCell(after[field]) }))
+    .map(field => ({ field, old: cellOf(field, before[field]), now: cellOf(field, after[field]) }))
     .filter(({ field, old, now }) => old !== now && !HIDDEN_FIELDS.has(field))
     .map(({ field, old, now }) => `${field}: ${old} → ${now}`)
   return changes.length === 0 ? '' : ` (${changes.join(', ')})`
+}
+
+/** A host's empty DHCP setting sends none, while an absent one is its scope's. */
+function cellOf(field: string, value: unknown): string {
+  return value === '' && field.startsWith('dhcp_') ? 'none' : formatCell(value)
 }

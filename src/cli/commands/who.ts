@@ -6,6 +6,7 @@ import { CommandError, exitCodes } from '../errors.js'
 import { resolveAddress } from '../host-names.js'
 import { formatCell, formatFields, isHumanReadable, show } from '../output.js'
 import { localTime, time } from '../times.js'
+import { readHostLines } from './dhcp-host.js'
 import { fieldsText } from './network-text.js'
 
 export function whoCommand(io: ProcessIo): Command {
@@ -56,7 +57,10 @@ async function readTenure(
 
 type Lines = Readonly<Record<string, string>>
 
-async function readRelationLines(client: Client, { ip, vrf }: Api.AddressTenure): Promise<Lines> {
+async function readRelationLines(
+  client: Client,
+  { ip, vrf, state, holder }: Api.AddressTenure,
+): Promise<Lines> {
   const path = '/api/v1/addresses/{ip}/related'
   try {
     const { records, addresses, truncated } = await client.call({
@@ -70,7 +74,9 @@ async function readRelationLines(client: Client, { ip, vrf }: Api.AddressTenure)
         .filter(other => other[same])
         .map(other => (other.vrf === vrf ? other.ip : `${other.ip} (VRF ${other.vrf})`))
         .join(', ')
+    const isStatic = state === 'allocation' && holder !== null && !holder.dhcp
     return {
+      ...(isStatic && (await readHostLines(client, holder.resource))),
       records: records.map(({ name, type }) => `${name} (${type})`).join(', '),
       'same name': others('same_name'),
       'same mac': others('same_mac'),

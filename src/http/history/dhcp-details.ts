@@ -1,11 +1,18 @@
 // DHCP has no actions of its own: a scope is part of its network, and a lease is an allocation. These are its sentences.
-import { type Change, DECLINED, dhcpOfImage, type Image } from '../../ledger/index.js'
+import {
+  type Change,
+  DECLINED,
+  dhcpOfImage,
+  hostSettingsOfImage,
+  type Image,
+} from '../../ledger/index.js'
 
 /** @returns null if the action's own sentence fits */
 export function dhcpDetails({ action, before, after }: Change): string | null {
   if (after === null) return null
   if (action === 'network.updated') return scopeDetails(before ?? {}, after)
-  if (!before?.dhcp && !after.dhcp) return null
+  if (!before?.dhcp && !after.dhcp)
+    return action === 'allocation.updated' ? hostDetails(before ?? {}, after) : null
   const { ip, hostname, mac_address: mac } = after
   const client = hostname ? `${hostname} (${mac})` : mac
   switch (action) {
@@ -24,6 +31,18 @@ export function dhcpDetails({ action, before, after }: Change): string | null {
     default:
       return null
   }
+}
+
+function hostDetails(before: Image, after: Image): string | null {
+  const differ = (read: (image: Image) => unknown) =>
+    JSON.stringify(read(before)) !== JSON.stringify(read(after))
+  const changed = [
+    differ(hostSettingsOfImage) && 'DHCP settings',
+    differ(image => image.other_macs) && 'further MACs',
+  ].filter(Boolean)
+  if (changed.length === 0) return null
+  const name = after.hostname ? ` (${after.hostname})` : ''
+  return `Changed the ${changed.join(' and ')} of ${after.ip}${name}`
 }
 
 function scopeDetails(before: Image, after: Image): string | null {

@@ -5,7 +5,9 @@ import type { ReactNode } from 'react'
 import { call, indexing } from '../api/call'
 import { useHasPermission } from '../api/session'
 import type { Change, CustomValues, FieldSnapshot } from '../api/types'
-import { isDeclined } from '../dhcp/scope'
+import { isDeclined, isHostField } from '../dhcp/scope'
+import { Line } from '../history/Differences'
+import { differencesOf } from '../history/entry'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showError } from '../look/Notice'
@@ -79,6 +81,7 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
               {formatRelativeTime(change.time)}
             </time>
             <Differences change={change} />
+            {change.action.startsWith('ip_') && <HostDifferences change={change} />}
           </li>
         ))}
       </ol>
@@ -158,6 +161,16 @@ function Differences({ change }: { readonly change: Change }): ReactNode {
       </p>
     )
   })
+}
+
+function HostDifferences({ change }: { readonly change: Change }): ReactNode {
+  return differencesOf({ old_values: change.before, new_values: change.after })
+    .filter(({ field }) => isHostField(field))
+    .map(difference => (
+      <p key={difference.field}>
+        <Line {...difference} />
+      </p>
+    ))
 }
 
 /** Flattens custom fields into the top level, with `PREFIX` (`custom_fields.`) before their names. */

@@ -4,6 +4,7 @@ import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay, useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
+import { HostSection } from '../dhcp/HostSection'
 import { makeStatic } from '../dhcp/scope'
 import { useIsUnderScope, useScopes } from '../dhcp/scopes'
 import { copy } from '../look/copy'
@@ -143,6 +144,9 @@ export function AddressPanel(props: Props): ReactNode {
               reservation={reservation}
               onEdit={() => setEditing(true)}
             />
+          )}
+          {allocation && (
+            <HostSection key={allocation.id} network={network} allocation={allocation} />
           )}
           <AddressHistory network={network} ip={ip} />
         </>

@@ -1,6 +1,7 @@
 // Undoes the latest change to an address.
 import { call } from '../api/call'
 import type { Change, CustomValues, FieldSnapshot, Permission } from '../api/types'
+import { isHostField } from '../dhcp/scope'
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
@@ -44,10 +45,16 @@ export function undoOf(change: Change): Undo | undefined {
     case 'ip_allocated':
       return { needs: 'release', run: () => undoAllocation({ id, network_id }) }
     case 'ip_updated': {
+      const differs = (name: string) =>
+        JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name])
+      if (
+        Object.keys({ ...before, ...after })
+          .filter(isHostField)
+          .some(differs)
+      )
+        return { needs: 'update', run: () => undoRevision(change.revision, network_id) }
       const changed = Object.keys(after ?? {}).filter(
-        name =>
-          editableFields.has(name) &&
-          JSON.stringify(before?.[name]) !== JSON.stringify(after?.[name]),
+        name => editableFields.has(name) && differs(name),
       )
       const previous = changed.map(name => [patchNames[name] ?? name, before?.[name] ?? null])
       const custom = formerCustomFields(before, after)
@@ -72,6 +79,11 @@ export function undoOf(change: Change): Undo | undefined {
     default:
       return undefined
   }
+}
+
+async function undoRevision(revision: number, networkId: string): Promise<void> {
+  await call('POST', `api/v1/changes/${revision}/undo`, {})
+  await refresh(networkId)
 }
 
 /** Previous values of the changed custom fields; undefined if none changed. */

@@ -18,6 +18,10 @@ const REREAD_MS = 30_000
 export const isDeclined = (values: Readonly<Record<string, unknown>> | null | undefined): boolean =>
   values?.release_reason === 'The DHCP client found the address in use.'
 
+/** Whether a field in an address's history is one of its own DHCP settings, or its further MACs. */
+export const isHostField = (name: string): boolean =>
+  name.startsWith('dhcp_') || name === 'other_macs'
+
 export const canHaveScope = ({ version, vrf }: Network): boolean =>
   version === 4 && vrf === 'default'
 

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { nameOfRange } from '../addresses/ranges'
 import type { Api } from '../api/types'
 import { formatLeaseTime } from '../dhcp/scope'
+import { bootKinds } from '../dhcp/settings'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { useNetworkTree } from '../networks/tree-query'
 import { useData } from '../parts/useData'
@@ -11,6 +12,7 @@ import { type Difference, differencesOf, type Entry } from './entry'
 const fieldLabels: { readonly [field: string]: TextKey } = {
   hostname: 'hostName',
   mac_address: 'mac',
+  other_macs: 'dhcpOtherMacs',
   expires_at: 'until',
   reserved_until: 'until',
   held_until: 'held',
@@ -106,15 +108,23 @@ function RangesLine(props: Difference & { readonly networkId: string }): ReactNo
   return <Line field={field} before={named(before)} after={named(after)} />
 }
 
-function Line({ field, before, after }: Difference): ReactNode {
+/** A host has a field for each of its options and boot files. */
+function labelOf(field: string): string {
   const label = fieldLabels[field]
+  if (label) return t(label)
+  const [, code, part] = /^dhcp_(?:option_(\d+)|boot_(.+))$/.exec(field) ?? []
+  if (part) return t('dhcpBootFile', { kind: bootKinds[part as keyof typeof bootKinds] ?? part })
+  return code ? `${t('dhcpOptions')} (${code})` : field.replaceAll('_', ' ')
+}
+
+export function Line({ field, before, after }: Difference): ReactNode {
   const format = (value: string): string => {
     if (field === 'dhcp_lease_time') return formatLeaseTime(Number(value))
     return ISO_TIME.test(value) ? formatRelativeTime(value) : value
   }
   return (
     <span className="difference">
-      <span className="quiet">{label ? t(label) : field.replaceAll('_', ' ')} </span>
+      <span className="quiet">{labelOf(field)} </span>
       {before && <del>{format(before)}</del>} {after && <ins>{format(after)}</ins>}
     </span>
   )

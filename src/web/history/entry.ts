@@ -1,6 +1,6 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
 import type { Api } from '../api/types'
-import { isDeclined } from '../dhcp/scope'
+import { isDeclined, isHostField } from '../dhcp/scope'
 import { type TextKey, t } from '../look/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
@@ -102,6 +102,7 @@ export function isReshaping({ entity_type: type, old_values: before, new_values:
 
 const changesScope = (entry: Entry): boolean =>
   entry.action === 'UPDATE' &&
+  entry.entity_type === 'subnet' &&
   !isReshaping(entry) &&
   differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
 
@@ -111,9 +112,13 @@ const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
 const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>
   type === 'cluster' && after?.network !== undefined
 
+/** A static address may have a lease time too. */
+const hasScope = (values: Values | null): boolean =>
+  Boolean(values?.dhcp_lease_time && !values.ip_address)
+
 /** Whether these are the values of a lease, or of a network whose scope is switched on. */
 const isDhcp = (values: Values): boolean =>
-  Boolean(values.dhcp ?? values.dhcp_lease_time) && values.dhcp_enabled !== false
+  Boolean(values.dhcp ?? hasScope(values)) && values.dhcp_enabled !== false
 
 export const hasNetworkEntry = ({ entries }: EntryGroup, action: 'CREATE' | 'DELETE'): boolean =>
   entries.some(entry => entry.entity_type === 'subnet' && entry.action === action)
@@ -199,7 +204,7 @@ export function actionLabelOf(group: EntryGroup): string {
     if (group.first.entity_type === 'ip') return t(after.dhcp ? 'didTakeOver' : 'didMakeStatic')
     return t(isDhcp(after) ? 'didSwitchOn' : 'didSwitchOff')
   }
-  if (before?.dhcp_lease_time && after && !after.dhcp_lease_time) return t('didDelete')
+  if (hasScope(before) && after && !hasScope(after)) return t('didDelete')
   return t(actionLabels[action] ?? 'didChange')
 }
 
@@ -317,7 +322,10 @@ const hiddenFields = new Set([
 /** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */
 const INTERNAL_ID = /(?<!^(?:vlan|vrf|node|cluster))_id$/
 
-export function differencesOf({ old_values: before, new_values: after }: Entry): Difference[] {
+export function differencesOf({
+  old_values: before,
+  new_values: after,
+}: Pick<Entry, 'old_values' | 'new_values'>): Difference[] {
   const names = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])
   return [...names]
     .filter(name => !hiddenFields.has(name) && !INTERNAL_ID.test(name))
@@ -330,8 +338,9 @@ export function differencesOf({ old_values: before, new_values: after }: Entry):
     .filter(difference => difference.before !== difference.after)
 }
 
-/** History has `dhcp_enabled` only while a scope is switched off. */
+/** History has `dhcp_enabled` only while a scope is switched off. A host's empty setting sends none. */
 function valueIn(values: Values | null, name: string): unknown {
+  if (isHostField(name) && values?.[name] === '' && !('dhcp_ranges' in values)) return t('none')
   return name === 'dhcp_enabled' && values?.dhcp_lease_time ? isDhcp(values) : values?.[name]
 }
 

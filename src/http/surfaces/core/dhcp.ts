@@ -1,12 +1,10 @@
 // /api/v1/networks/{id}/dhcp: a network's DHCP scope and its leases.
 import { Type } from '@sinclair/typebox'
 import {
-  type Allocation,
   DEFAULT_DHCP_SCOPE,
   dhcpOf,
   formatCidr,
   isDhcpLease,
-  lastAddress,
   type Network,
   type DhcpScope as Scope,
   scopeOfFields,
@@ -19,16 +17,15 @@ import {
   scopeFrom,
   storedBoot,
 } from '../../../lib/index.js'
-import { occupantPages, planAndRetry, visitInSlices } from '../../../service/index.js'
+import { planAndRetry, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { expectNetwork, replay, storedOutcome, submit } from '../../commands/submit.js'
-import { answerPage, pageParameters, pageRequestOf } from '../../lists/lists.js'
-import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
+import { AddressPageQuery, answerAddressPage } from './dhcp-pages.js'
 import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
 import { previewNetworkTakeOver, previewSiteTakeOver, warnOfLosses } from './dhcp-take-over.js'
 import { DhcpScope, scopeContext } from './dhcp-views.js'
@@ -150,8 +147,6 @@ const deleteDhcpScope = defineRoute({
   },
 })
 
-const { limit, cursor } = pageParameters(PAGE_LIMIT_MAX)
-
 const listDhcpLeases = defineRoute({
   method: 'GET',
   paths: [`${PATH}/leases`],
@@ -161,15 +156,14 @@ const listDhcpLeases = defineRoute({
   permission: 'read',
   scoped: true,
   reads: true,
-  query: Type.Object({ limit: { ...limit, description: 'Page size.' }, cursor }),
+  query: AddressPageQuery,
   answers: { 200: { description: 'A page, by address.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
     await call.awaitRead()
-    const { afterId, limit } = pageRequestOf(call, query)
-    const leases = await leasesOf(call, findRealNetwork(call), BigInt(afterId + 1), limit)
-    return answerPage(call, query, {
-      page: () => leases,
-      idOf: ({ first }) => Number(first),
+    const network = findRealNetwork(call)
+    return answerAddressPage(call, query, {
+      network: call.view.reads.plan.dhcpLeaseCount(network.id) === 0 ? null : network,
+      isWanted: isDhcpLease,
       render: lease => views.Allocation.toJson(lease, call.view.reads),
     })
   },
@@ -223,24 +217,6 @@ async function settingsToTakeOver(call: Call) {
   await call.awaitLinearizableRead()
   const network = findRealNetwork(call)
   return dhcpOf(network) ?? scopeOfFields(network.subnet?.customFields ?? {})
-}
-
-/** In address order. */
-async function leasesOf(call: Call, network: Network, first: bigint, limit: number) {
-  const leases: Allocation[] = []
-  if (call.view.reads.plan.dhcpLeaseCount(network.id) === 0) return leases
-  const span = { first: first > network.first ? first : network.first, last: lastAddress(network) }
-  function* occupants() {
-    for (const page of occupantPages(call.view.reads, network.id, span)) {
-      yield* page
-      if (leases.length >= limit) return
-    }
-  }
-  await visitInSlices(call.access, occupants(), occupant => {
-    if (occupant.kind === 'allocation' && isDhcpLease(occupant.allocation))
-      leases.push(occupant.allocation)
-  })
-  return leases
 }
 
 /** @throws ApiError 404 */

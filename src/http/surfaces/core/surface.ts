@@ -15,6 +15,7 @@ import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
 import { customFieldRoutes } from './custom-fields.js'
 import { dhcpRoutes } from './dhcp.js'
+import { dhcpHostRoutes } from './dhcp-hosts.js'
 import { dhcpResumeRoutes } from './dhcp-resume.js'
 import { effectsRoutes } from './effects.js'
 import { exportRoutes } from './exports.js'
@@ -96,6 +97,7 @@ export const coreSurface: Surface = {
     ...zoneRoutes,
     ...zoneRecordRoutes,
     ...dhcpRoutes,
+    ...dhcpHostRoutes,
     ...dhcpResumeRoutes,
     ...sightingRoutes,
     ...watchRoutes,

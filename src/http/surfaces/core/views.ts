@@ -293,6 +293,19 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
   ],
   moved_from: otherAddressField('movedFrom', 'The address that its host had before a move.'),
   moved_to: otherAddressField('movedTo', 'The address that its host was moved to.'),
+  other_macs: [
+    Type.Optional(
+      Type.Array(Type.String(), {
+        readOnly: true,
+        description: 'Further MACs of its device. Omitted if none.',
+      }),
+    ),
+    ({ details }) => details?.otherMacs,
+  ],
+  has_dhcp_settings: [
+    flag('true if it has DHCP settings of its own, else omitted.'),
+    ({ details }) => details?.dhcpSettings !== undefined || undefined,
+  ],
 })
 
 function otherAddressField(side: 'movedFrom' | 'movedTo', what: string) {
