@@ -24,7 +24,7 @@ import {
   PROMISE_VERSION,
 } from '../ledger/index.js'
 import { IMPORTED_TAG, withHostSettings } from '../lib/index.js'
-import type { Reads } from '../service/index.js'
+import type { DhcpReads } from '../service/index.js'
 import type { Arrival } from './limits.js'
 import type { Supply } from './offers.js'
 import type { Reason } from './reasons.js'
@@ -79,12 +79,12 @@ export function placeOf({ giaddr, link, ciaddr }: Request, arrival: Arrival): nu
 }
 
 /** Its scope may be switched off. */
-export function servingAt(reads: Reads, address: number): Network | null {
+export function servingAt(reads: DhcpReads, address: number): Network | null {
   const network = networkAt(reads, address)
   return network === null || network.dhcp ? network : reads.plan.servingNetwork(network.id)
 }
 
-function networkAt(reads: Reads, address: number): Network | null {
+function networkAt(reads: DhcpReads, address: number): Network | null {
   return reads.networkAt(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
 }
 

@@ -1,6 +1,6 @@
 // Chooses free addresses, and remembers them for a moment so that clients who ask at once get different ones.
 import { type AddressRange, type Network, rangeSize } from '../ledger/index.js'
-import type { Reads } from '../service/index.js'
+import type { DhcpReads } from '../service/index.js'
 import { RecentMap } from './recent-map.js'
 
 const OFFER_MS = 10_000
@@ -12,7 +12,7 @@ const SEEN_MAX = 64
 
 /** What a client can be given. */
 export type Supply = {
-  readonly reads: Reads
+  readonly reads: DhcpReads
   readonly network: Network
   readonly ranges: readonly AddressRange[]
 }

@@ -13,6 +13,7 @@ import {
   scopeIdAt,
 } from '../service/index.js'
 import { AckReports } from './ack-reports.js'
+import type { Memory } from './decide-offer.js'
 import { Decisions } from './decisions.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
 import { type Port, Ports } from './ports.js'
@@ -157,6 +158,11 @@ export class DhcpServer {
   /** Then `wires` may lack some of this node's addresses. */
   get hasUnseenInterface(): boolean {
     return this.#ports.hasUnseenInterface
+  }
+
+  /** null until it serves. */
+  get memory(): Memory | null {
+    return this.#responder?.memory ?? null
   }
 
   unprobedOffers(networkId: number): number {

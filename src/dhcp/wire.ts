@@ -183,7 +183,7 @@ function flawOfHead(bytes: Buffer): Cause | null {
 }
 
 /** Fills `options` as far as they can be read. */
-function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause | null {
+export function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause | null {
   const readField = (start: number, end: number, name: string): Cause | null => {
     for (let next = start; next < end && bytes[next] !== END; ) {
       const code = bytes[next++] as number

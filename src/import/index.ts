@@ -5,6 +5,7 @@ export { type Clause, clause, english, type Sentence, uncoded } from './clauses/
 export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
+export { routesIn } from './formats/dhcp/option-values.js'
 export { meaningNames } from './header-words.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'

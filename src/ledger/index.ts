@@ -84,6 +84,7 @@ export {
 } from './features/cluster/invitations.js'
 export * from './features/dhcp/commands.js'
 export * from './features/dhcp/fill.js'
+export type { TakenOver } from './features/dhcp/take-over-preview.js'
 export * from './features/failures/entities.js'
 export type { PendingRows, RowJob } from './features/failures/pending-rows.js'
 export * from './features/identity/commands.js'

@@ -10,6 +10,7 @@ import type { NetworkFilter } from './core/choice/terms.js'
 import type { Range } from './core/claims/range.js'
 import { CommandContext } from './core/command-context.js'
 import type { Command, IdempotencyKey } from './core/commands.js'
+import type { Refused } from './core/decision.js'
 import { servedIn } from './core/dhcp/dhcp-scope-warnings.js'
 import { type ClientClaims, claimsOfClient, type DhcpClient } from './core/dhcp/leases.js'
 import { gapsIn, momentOf, openStretches, passedOver, without } from './core/dhcp/passed-over.js'
@@ -17,6 +18,7 @@ import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import type { Allocation, Network, NumberClaim } from './core/entities.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
+import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
 import { prepareSubnet } from './features/networks/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-links.js'
@@ -178,6 +180,11 @@ export class PlanView extends RangeView {
   /** What an import left there, and is not taken over. */
   imported(networkId: number, what: 'scopes' | 'leases', limit: number): readonly Allocation[] {
     return this.rows.dhcp.imported(networkId, what, limit)
+  }
+
+  /** The network as a take-over would leave it, or why that would be refused. Writes nothing. */
+  takenOver(networkId: number, nowMs: number): TakenOver | Refused {
+    return takenOver(this.#context(null, 0, nowMs), networkId)
   }
 
   /** Whether it has an address, other than a lease, that a DHCP client would get or was promised. */

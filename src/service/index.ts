@@ -81,6 +81,21 @@ export {
   NO_MAC,
   plainHostname,
 } from './dhcp-decisions.js'
+export {
+  answeringNetwork,
+  type DhcpExplanation,
+  type ExplainedOffer,
+  type ExplainedOption,
+  type ExplainedReply,
+  explainClient,
+  type OfferExplainer,
+  type SettingSource,
+  type SupposedClient,
+  type SupposedState,
+  settingSources,
+  type UnsentOption,
+  unsentReasons,
+} from './dhcp-explanation.js'
 export { ifOnWire } from './dhcp-packets.js'
 export {
   isScopeServed,
@@ -187,6 +202,7 @@ export {
 } from './sign-in.js'
 export { sortInSlices } from './sort-in-slices.js'
 export { dependsOnProvider } from './stored-password.js'
+export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'
 export { previewTakeOver } from './take-over/take-over.js'
 export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
 export { mayBeUndone } from './undo/steps.js'

@@ -133,6 +133,31 @@ t.test('real clients', needsLab(...PROGRAMS), async t => {
     t.has((await call(url, `/api/v1/allocations/${id}`)).body, { dhcp: false, expires_at: null })
   })
 
+  await t.test('a laptop gets its own settings under both MACs, as was explained', async t => {
+    const [ip, wired, wireless] = ['10.1.0.41', '02:00:00:00:00:05', '02:00:00:00:00:06']
+    const host = { network_id: a, ip, mac_address: wired, hostname: 'roamer' }
+    const { id } = await create(url, 'allocations', host)
+    const body = {
+      other_macs: [wireless],
+      router: '10.1.0.3',
+      lease_time: 2_592_000,
+      send_hostname: true,
+    }
+    await call(url, `/api/v1/allocations/${id}/dhcp`, { method: 'PUT', body })
+    const explained = await call(url, '/api/v1/dhcp/explain?client=roamer')
+    t.has(explained.body, { ip, lease_time: body.lease_time, not_served_code: null })
+    const told = { ip, routers: '10.1.0.3', dhcp_lease_time: '2592000', host_name: 'roamer' }
+    const client = await Client.plug(lab, 'a', wired)
+    const first = client.dhclient()
+    t.has(await first.bound(), told)
+    await first.stop()
+    await client.host.ip('addr flush dev e0', `link set e0 address ${wireless}`)
+    const second = client.dhcpcd(['option classless_static_routes, host_name'])
+    t.has(await second.bound(), told)
+    t.match(await client.host.run('ip route'), 'default via 10.1.0.3')
+    await second.stop()
+  })
+
   const toEachNode = addresses.map(address => `--dhcp-relay=10.3.0.1,${address}`)
   for (const relay of [
     `dhcrelay -4 -d --no-pid -a -id e2 -iu e0 ${addresses.join(' ')}`,

@@ -268,6 +268,7 @@ const native: Classes = {
   previewSiteTakeOver: list('dhcp/take-over'),
   listDhcpScopes: list('dhcp/scopes'),
   listDhcpDecisions: view('dhcp/decisions?network_id=net-{network}'),
+  explainDhcpClient: view('dhcp/explain?client=02:00:00:00:00:01&network_id=net-{network}'),
   listDhcpLeases: view('networks/net-{network}/dhcp/leases'),
   setDhcpScope: manage('PUT networks/net-{it}/dhcp', { lease_time: 600 }, newNetwork),
   updateDhcpScope: manage('PATCH networks/net-{it}/dhcp', { enabled: false }, newNetwork, newScope),

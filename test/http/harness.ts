@@ -15,6 +15,8 @@ import {
   VerifiedTokens,
 } from '../../src/auth/index.js'
 import { Decisions } from '../../src/dhcp/decisions.js'
+import { loadExplainer } from '../../src/dhcp/index.js'
+import type { Responder } from '../../src/dhcp/responder.js'
 import {
   createHttpServer,
   defaultHttpOptions,
@@ -61,6 +63,7 @@ export class Harness {
   readonly dhcpDecisions = new Decisions()
   /** What the other nodes answer about their decisions, by node id. */
   readonly dhcpPeers = new Map<number, Pick<Decisions, 'select'>>()
+  dhcpServer: Responder | null = null
   readonly registry = new Registry()
   /** The target node of each requested leadership transfer. */
   readonly leadershipTransfers: number[] = []
@@ -168,6 +171,7 @@ export class Harness {
         wires: () => gateway.store.reads.cluster()?.members[0]?.dhcp ?? null,
         isLinked: () => true,
         unprobedOffers: () => 0,
+        explainer: () => loadExplainer(this.dhcpServer),
         ask: async (_, question) =>
           new Map(
             [[1, this.dhcpDecisions] as const, ...this.dhcpPeers].map(([id, node]) => [

@@ -195,6 +195,7 @@ async function askReads(world: World, madeIds: Ids): Promise<void> {
     searchIps: '?q=server',
     watch: '?from=1',
     networkForecast: '?ids=net-1',
+    explainDhcpClient: '?client=52:54:00:12:34:56&network_id=net-1',
     nextBlock: '?prefix_length=30',
     ipamPreviewNextHost: `?region_id=${region}`,
     ipamPreviewNextRegion: '?country=India',

@@ -10,6 +10,8 @@ import { type Preview, previewOn } from './rehearsed.js'
 export type { Preview }
 export type Entry = { readonly [field: string]: unknown }
 
+type Choices = Parameters<typeof parseImportFile>[1]
+
 export class Importer {
   #count = 0
 
@@ -21,12 +23,16 @@ export class Importer {
     return new Importer(harness)
   }
 
-  preview(file: string | Buffer, options: Partial<PlanOptions> = {}): Preview {
-    return previewOn(this.harness.gateway.store, parseImportFile(Buffer.from(file)), options)
+  preview(file: string | Buffer, options: Partial<PlanOptions> = {}, choices?: Choices): Preview {
+    return previewOn(
+      this.harness.gateway.store,
+      parseImportFile(Buffer.from(file), choices),
+      options,
+    )
   }
 
-  import(file: string | Buffer, options: Partial<PlanOptions> = {}): Preview {
-    const preview = this.preview(file, options)
+  import(file: string | Buffer, options: Partial<PlanOptions> = {}, choices?: Choices): Preview {
+    const preview = this.preview(file, options, choices)
     const { parts } = preview
     const [uid, partCount, stepCount] = [this.#uid(++this.#count), parts.count, parts.stepCount]
     this.#run({

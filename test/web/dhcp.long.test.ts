@@ -182,6 +182,13 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await world.post('api/v1/allocations', { ...imported, ip: '10.0.1.10', end_ip: '10.0.1.19' })
     const client = { ip: '10.0.1.20', mac_address: '02:00:00:00:01:14', ttl_hours: 5 }
     await world.post('api/v1/allocations', { ...imported, ...client })
+    await visit('dhcp/explain')
+    await page.getByLabel('MAC or host name').fill('0200.0000.0114')
+    await button(page, 'Explain').click()
+    await page.getByText('free, in the range 10.0.1.10-10.0.1.19').waitFor()
+    await page.getByText('This holds after the take-over.').waitFor()
+    t.match(await row(page, 'subnet-mask').textContent(), '255.255.255.0the network')
+    t.strictSame(await accessibilityViolations(page), [])
     await visit(`networks/${old.id}?dhcp`)
     t.ok(await page.getByLabel('Take over the imported DHCP scope').isChecked())
     await page.getByText('Clients that get no router (1)').waitFor()

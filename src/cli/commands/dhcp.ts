@@ -6,6 +6,7 @@ import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '.
 import { CommandError, exitCodes } from '../errors.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, formatCell, show, showList } from '../output.js'
+import { explainCommand } from './dhcp-explain.js'
 import { hostCommand, hostsCommand } from './dhcp-host.js'
 import { listCommand } from './dhcp-list.js'
 import { setCommand } from './dhcp-set.js'
@@ -39,6 +40,7 @@ export function dhcpCommand(io: ProcessIo): Command {
     hostCommand,
     hostsCommand,
     whyCommand,
+    explainCommand,
     resumeCommand,
   ])
     group.addCommand(make(io))

@@ -44,7 +44,7 @@ export async function previewTakeOver(access: Access, only: Network | null): Pro
   return { waiting, losses }
 }
 
-function waits(view: View, network: Network): boolean {
+export function waits(view: View, network: Network): boolean {
   if (hasImported(view, network, 'scopes') || hasImported(view, network, 'leases')) return true
   if (dhcpOf(network) !== null) return false
   return hasImportedRange(view, network) || (hasSettings(network) && hasStatics(view, network))

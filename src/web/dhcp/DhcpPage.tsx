@@ -12,6 +12,7 @@ import { useNetworkTree } from '../networks/tree-query'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useTruncated } from '../parts/useTruncated'
+import { Explain } from './Explain'
 import { NotServed, OutageReason, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { panelOf, resume, type Scope, useFreshScopes } from './scopes'
 import { TakeOverAll } from './TakeOverAll'
@@ -20,24 +21,30 @@ import { Why } from './Why'
 
 const SHOWN_MAX = 100
 
-/** @param props.subpath `why` for the decisions */
+/** @param props.subpath `why` for the decisions, `explain` for what a client would be answered */
 export function DhcpPage({ subpath }: PageProps): ReactNode {
   const scopes = useFreshScopes()
   const mayManage = may(useSession(), 'manage')
   if (!scopes) return <Loading />
-  const isWhy = subpath === 'why'
+  const [isWhy, isExplain] = [subpath === 'why', subpath === 'explain']
+  const isList = !isWhy && !isExplain
   return (
     <SummaryPage title={t('dhcp')} headline={headlineOf(scopes)}>
       <nav className="sections" aria-label={t('dhcp')}>
-        <Link to="dhcp" aria-current={isWhy ? undefined : 'page'}>
+        <Link to="dhcp" aria-current={isList ? 'page' : undefined}>
           {t('dhcpScopes')}
         </Link>
         <Link to="dhcp/why" aria-current={isWhy ? 'page' : undefined}>
           {t('dhcpWhy')}
         </Link>
+        <Link to="dhcp/explain" aria-current={isExplain ? 'page' : undefined}>
+          {t('dhcpExplain')}
+        </Link>
       </nav>
-      {!isWhy && mayManage && <TakeOverAll />}
-      {isWhy ? <Why scopes={scopes} /> : <Scopes scopes={scopes} />}
+      {isList && mayManage && <TakeOverAll />}
+      {isList && <Scopes scopes={scopes} />}
+      {isWhy && <Why scopes={scopes} />}
+      {isExplain && <Explain scopes={scopes} />}
     </SummaryPage>
   )
 }

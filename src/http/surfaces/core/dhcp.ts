@@ -7,7 +7,7 @@ import {
   isDhcpLease,
   type Network,
   type DhcpScope as Scope,
-  scopeOfFields,
+  scopeToTakeOver,
 } from '../../../ledger/index.js'
 import {
   bootAfter,
@@ -25,6 +25,7 @@ import { expectNetwork, replay, storedOutcome, submit } from '../../commands/sub
 import { requireId } from '../../request/ids.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
+import { explainDhcpClient } from './dhcp-explain.js'
 import { AddressPageQuery, answerAddressPage } from './dhcp-pages.js'
 import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
 import { previewNetworkTakeOver, previewSiteTakeOver, warnOfLosses } from './dhcp-take-over.js'
@@ -62,7 +63,7 @@ const setDhcpScope = defineRoute({
   answers: { 200: theScope },
   handle: async (call, { body, query }) => {
     const { networkId, ifRevision } = await target(call)
-    const kept = body.take_over ? await settingsToTakeOver(call) : {}
+    const kept: Partial<Scope> = body.take_over ? await settingsToTakeOver(call) : {}
     const given = { ...givenSettings(body) }
     if (given.boot) given.boot = bootAfter(kept.boot ?? null, given.boot)
     // Unlike null, an empty `boot` keeps the parts that older programs do not know.
@@ -212,11 +213,9 @@ function scopeToSend(call: Call, scope: Scope): Scope {
   })
 }
 
-/** A take-over that is repeated keeps what the first has set. */
 async function settingsToTakeOver(call: Call) {
   await call.awaitLinearizableRead()
-  const network = findRealNetwork(call)
-  return dhcpOf(network) ?? scopeOfFields(network.subnet?.customFields ?? {})
+  return scopeToTakeOver(findRealNetwork(call))
 }
 
 /** @throws ApiError 404 */
@@ -244,4 +243,5 @@ export const dhcpRoutes: readonly Route[] = [
   listDhcpDecisions,
   previewSiteTakeOver,
   previewNetworkTakeOver,
+  explainDhcpClient,
 ]

@@ -14,7 +14,8 @@ import {
 } from '../../../lib/index.js'
 import { COMMAND_VERSION, DHCP_VERSION } from '../../records/command-versions.js'
 import type { CustomFields } from '../../records/image.js'
-import type { DhcpScope } from './scope.js'
+import type { Network } from '../entities.js'
+import { DEFAULT_DHCP_SCOPE, type DhcpScope, dhcpOf } from './scope.js'
 
 const PREFIX = 'dhcp_'
 
@@ -91,4 +92,10 @@ function textsOf(all: CustomFields, { key }: ScopeSetting): Record<string, strin
   return Object.fromEntries(
     own.map(([name, value]) => [name.slice(PREFIX.length), String(value ?? '')]),
   )
+}
+
+/** A take-over that is repeated keeps what the first has set. */
+export function scopeToTakeOver(network: Network): DhcpScope {
+  const kept = dhcpOf(network) ?? scopeOfFields(network.subnet?.customFields ?? {})
+  return { ...DEFAULT_DHCP_SCOPE, ...kept }
 }

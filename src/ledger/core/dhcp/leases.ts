@@ -4,7 +4,6 @@ import { IMPORTED_TAG } from '../../../lib/index.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { type AddressRange, rangeContains } from '../../space/address/range.js'
 import { holdersOf } from '../claims/holder.js'
-import type { Range } from '../claims/range.js'
 import type { Allocation, Network } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 import { hasHostTerms } from './host.js'
@@ -118,19 +117,19 @@ export function claimsOfClient(
   return { lease: withMac.find(claim => isDhcpLease(claim) && isOwn(claim)) ?? null, withMac }
 }
 
-type RangeLookup = (id: number) => Range | null
+type RangeLookup = (id: number) => AddressRange | null
 
 /** Whether the network's scope hands the address out. */
 export function isInScope(network: Network, address: bigint, range: RangeLookup): boolean {
   const single = { first: address, last: address }
-  const contains = (found: Range | null) => found !== null && rangeContains(found, single)
+  const contains = (found: AddressRange | null) => found !== null && rangeContains(found, single)
   return dhcpOf(network)?.rangeIds.some(id => contains(range(id))) ?? false
 }
 
 type DhcpReads = {
   readonly plan: {
     claimsOfClient(network: Network, client: DhcpClient): ClientClaims
-    range(id: number): Range | null
+    range(id: number): AddressRange | null
   }
 }
 

@@ -15,10 +15,12 @@ import { dhcpOf } from './scope.js'
 /**
  * The innermost network with a scope that is this one or lies around it. A scope that is switched off counts, or
  * the one around it would answer its clients, with another mask and router.
+ * @param supposed counts as having a scope
  */
-export function servingNode(node: NetworkNode | null): NetworkNode | null {
+export function servingNode(node: NetworkNode | null, supposed?: NetworkNode): NetworkNode | null {
   let serving = node
-  while (serving !== null && serving.network.dhcp === undefined) serving = serving.parent
+  while (serving !== null && serving !== supposed && serving.network.dhcp === undefined)
+    serving = serving.parent
   return serving
 }
 
@@ -33,7 +35,7 @@ export function staticsInside(
   const node = space.node(network.id)
   if (node === null || node.children.length === 0) return []
   const isServedHere = ({ networkId }: Allocation) =>
-    networkId !== network.id && servingNode(space.node(networkId)) === node
+    networkId !== network.id && servingNode(space.node(networkId), node) === node
   const anywhere = rows.dhcp.anywhereWithMac(mac, WITH_MAC_MAX)
   onRead?.(anywhere.length)
   return anywhere.filter(claim => isServedHere(claim) && !isDhcpLease(claim))

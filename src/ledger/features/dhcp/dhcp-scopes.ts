@@ -17,7 +17,7 @@ import {
 } from '../../core/dhcp/dhcp-scope-warnings.js'
 import { checkRouter, readDhcpTerms, scopeAfter } from '../../core/dhcp/dhcp-terms.js'
 import { DHCP_HOLDER_PREFIX, holderOfMac, isDhcpLease } from '../../core/dhcp/leases.js'
-import { dhcpOf } from '../../core/dhcp/scope.js'
+import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
 import type { Allocation } from '../../core/entities.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -32,6 +32,30 @@ const LEASES_TAKEN_OVER_MAX = 500
 export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): Decision {
   const node = findNetwork(context, command)
   if (isFailure(node)) return node
+  const prepared = prepareScope(context, node, command)
+  if (isFailure(prepared)) return prepared
+  const [{ rows }, { network }, { scope, runs }] = [context, node, prepared]
+
+  forgetLostLeases(context)
+  const served = servedIn(context, node)
+  for (const run of runs) openClaim(context, node, run)
+  const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
+  warnOfScopeChange(context, node, served)
+  warnOfNewOptions(context, network, scope)
+  if (network.dhcp === undefined) warnOfReservations(context, node)
+  if (!command.takeOver) return saved
+  const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
+  const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
+  for (const lease of leases) takeOverLease(context, lease)
+  return more ? answer({ type: 'slice', rows: leases.length, more }) : saved
+}
+
+/** The scope to store, and the runs that become its ranges. Changes nothing. */
+export function prepareScope(
+  context: CommandContext,
+  node: NetworkNode,
+  command: Pick<Command<'dhcp.set'>, 'scope' | 'takeOver'>,
+): { readonly scope: DhcpScope; readonly runs: readonly Allocation[] } | Refused {
   const boot = bootAfter(dhcpOf(node.network)?.boot ?? null, command.scope.boot)
   const terms = readDhcpTerms({ ...command.scope, boot }, context.version)
   if (isFailure(terms)) return terms
@@ -45,23 +69,14 @@ export function setDhcp(context: CommandContext, command: Command<'dhcp.set'>): 
     checkRouter(terms, network) ??
     checkRanges(context, node, terms.rangeIds, runs)
   if (refused !== null) return refused
-
-  forgetLostLeases(context)
-  const served = servedIn(context, node)
-  for (const run of runs) openClaim(context, node, run)
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
-  const imported = ranges.filter(({ tags }) => tags.includes(IMPORTED_TAG)).map(({ id }) => id)
+  const imported = [...ranges, ...runs]
+    .filter(({ tags }) => tags.includes(IMPORTED_TAG))
+    .sort((a, b) => Number(a.first - b.first))
+    .map(({ id }) => id)
   const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
   const scope = scopeAfter(dhcpOf(network), { ...terms, rangeIds }, context.version)
-  const saved = saveNetwork(context, network, { dhcp: JSON.stringify(scope) })
-  warnOfScopeChange(context, node, served)
-  warnOfNewOptions(context, network, scope)
-  if (network.dhcp === undefined) warnOfReservations(context, node)
-  if (!command.takeOver) return saved
-  const leases = rows.dhcp.imported(network.id, 'leases', LEASES_TAKEN_OVER_MAX + 1)
-  const more = leases.splice(LEASES_TAKEN_OVER_MAX).length > 0
-  for (const lease of leases) takeOverLease(context, lease)
-  return more ? answer({ type: 'slice', rows: leases.length, more }) : saved
+  return { scope, runs }
 }
 
 export function switchDhcpOff(context: CommandContext, command: Command<'dhcp.off'>): Decision {
@@ -106,22 +121,29 @@ function checkRanges(
   return checkRangeCount(node.network, (node.ranges?.count ?? 0) + runs.length)
 }
 
-/** A client has one lease in a network. Of two, the one that ends first is only held until then. */
-function takeOverLease(context: CommandContext, before: Allocation): void {
-  const { rows, revision } = context
+/** What a take-over makes of an imported lease. Changes nothing. */
+export function asLease(context: CommandContext, before: Allocation): Allocation {
   assert(before.details?.mac != null, 'an imported lease has a MAC')
   const known = holdersOf(before).find(name => name.startsWith(DHCP_HOLDER_PREFIX))
   const holder = known ?? holderOfMac(before.details.mac)
   const { creatorId: _, ...unowned } = before
   const { promises: __, promisesAtMs: ___, ...details } = before.details
-  const lease: Allocation = {
+  return {
     ...unowned,
     expiresMs: Math.max(Number(before.expiresMs), promisesIn(context, before)[0]?.untilMs ?? 0),
     tags: known ? before.tags.filter(tag => tag !== IMPORTED_TAG) : before.tags,
     details: { ...details, formerMacs: [], dhcp: true },
     holders: [holder],
-    revision,
+    revision: context.revision,
   }
+}
+
+/** A client has one lease in a network. Of two, the one that ends first is only held until then. */
+function takeOverLease(context: CommandContext, before: Allocation): void {
+  const { rows } = context
+  const lease = asLease(context, before)
+  const [holder = ''] = holdersOf(lease)
+  const known = holdersOf(before).includes(holder)
   const [row] = known ? [] : rows.holders.named(holder, 'allocation', before.networkId)
   const other = row === undefined ? null : rows.allocation(row.id)
   if (other !== null) {

@@ -1,0 +1,140 @@
+// Asks `decideOffer` about a DISCOVER that nobody has sent. Where the server would act, it supposes that all goes well.
+import {
+  DHCP_HOLDER_PREFIX,
+  dhcpOf,
+  holderOfMac,
+  holdersOf,
+  isDhcpLease,
+  lastAddress,
+  parseIpv4,
+} from '../ledger/index.js'
+import { assert } from '../lib/index.js'
+import {
+  type ExplainedOffer,
+  type SupposedClient,
+  type SupposedState,
+  supposedReads,
+} from '../service/index.js'
+import { decideOffer, type Memory, mustBeProbed, NOT_PROBED } from './decide-offer.js'
+import { Declines } from './declines.js'
+import { type Exchange, exchangeIn, type Verdict } from './exchange.js'
+import { explainReply } from './explain-reply.js'
+import type { Arrival } from './limits.js'
+import { isFree, Offers } from './offers.js'
+import { type Reason, reasons } from './reasons.js'
+import { Spares } from './spares.js'
+import { codes, type Option, type Request } from './wire.js'
+
+const HEAD_BYTES = 240
+/** A decision's sentence tells what has happened. */
+const sentences: { readonly [reason in Reason]?: string } = { free: 'The address is free.' }
+
+/** @param remembered null on a node that serves no DHCP */
+export function explainOffer(
+  client: SupposedClient,
+  state: SupposedState,
+  remembered: Memory | null,
+): ExplainedOffer {
+  const scope = dhcpOf(state.network)
+  assert(scope !== null, 'only a network with a scope is explained')
+  const clientId = client.clientId === undefined ? recordedId(client, state) : client.clientId
+  const exchange = exchangeIn(
+    state.network,
+    scope,
+    discoverOf(client, clientId),
+    arrivalOf(client, state),
+    state,
+  )
+  const { verdict, isProbedFirst } = suppose(remembered ?? emptyMemory(state), exchange)
+  const { reason, reply, own = null } = verdict
+  const address = reply?.yiaddr ?? null
+  const range =
+    address === null || reason === 'static'
+      ? undefined
+      : exchange.ranges.find(({ first, last }) => first <= address && address <= last)
+  const sentence = sentences[reason] ?? reasons[reason].sentence
+  return {
+    clientId,
+    address,
+    reason,
+    sentence,
+    isProbedFirst,
+    own,
+    range: range ?? null,
+    ...explainReply(exchange, verdict),
+  }
+}
+
+function suppose(
+  memory: Memory,
+  exchange: Exchange,
+  probed = NOT_PROBED,
+): { readonly verdict: Verdict; readonly isProbedFirst: boolean } {
+  const { canProbe } = memory.probes
+  const step = decideOffer(memory, exchange, probed)
+  if (step.type === 'end-lease') return suppose(memory, withoutLease(exchange))
+  if (step.type !== 'probe')
+    return { verdict: step.verdict, isProbedFirst: canProbe && probed.passed !== null }
+  const { address } = step
+  if (!canProbe && mustBeProbed(memory, exchange, address))
+    return { verdict: { reason: 'unsure' }, isProbedFirst: false }
+  const reason = isFree(exchange, address) ? 'free' : 'former-address'
+  return suppose(memory, exchange, {
+    tried: [...probed.tried, address],
+    passed: { address, reason },
+  })
+}
+
+function withoutLease(exchange: Exchange): Exchange {
+  const { reads, network, client } = exchange
+  const claims = { ...reads.plan.claimsOfClient(network, client), lease: null }
+  return { ...exchange, reads: supposedReads(reads, { runs: [], claimsOfClient: () => claims }) }
+}
+
+/** Until a node serves DHCP, it is taken to be able to probe. */
+function emptyMemory({ reads }: SupposedState): Memory {
+  const servers = (reads.cluster()?.members ?? []).flatMap(({ dhcp }) => dhcp ?? [])
+  const canProbe = servers.length === 0 || servers.some(server => server.canProbe)
+  const probes = { canProbe, isInUse: () => false, isJustFound: () => false }
+  return { probes, offers: new Offers(), declines: new Declines(), spares: new Spares() }
+}
+
+/** Few people know a client's identifier, and without it the client would not be given its own lease. */
+function recordedId({ mac }: SupposedClient, { reads, network }: SupposedState): string | null {
+  const key = holderOfMac(mac).slice(DHCP_HOLDER_PREFIX.length)
+  const { lease, withMac } = reads.plan.claimsOfClient(network, { key, mac })
+  const [holder, ...others] = withMac.filter(isDhcpLease).flatMap(claim => holdersOf(claim))
+  const id = holder?.slice(DHCP_HOLDER_PREFIX.length) ?? ''
+  return lease === null && others.length === 0 && /^[\da-f]+$/.test(id) ? id : null
+}
+
+function discoverOf(client: SupposedClient, clientId: string | null): Request {
+  const { mac, requested = 0, relay: giaddr = 0 } = client
+  const text = (value?: string) => value && Buffer.from(value)
+  const short = (value?: number) => value !== undefined && Buffer.of(value >> 8, value)
+  const sent = [
+    [codes.clientId, clientId && Buffer.from(clientId, 'hex')],
+    [codes.hostname, text(client.hostname)],
+    [codes.vendorClass, text(client.vendorClass)],
+    [codes.userClass, text(client.userClass)],
+    [codes.architecture, short(client.architecture)],
+    [codes.sizeMax, short(client.sizeMax)],
+    [codes.wanted, client.wanted && Buffer.from(client.wanted)],
+  ] as const
+  const options = new Map(sent.flatMap(([code, value]): Option[] => (value ? [[code, value]] : [])))
+  const unused = { packetId: 0, ciaddr: 0, link: 0, serverId: 0, bytes: Buffer.alloc(HEAD_BYTES) }
+  return { type: 'discover', mac, clientId, requested, giaddr, options, ...unused }
+}
+
+/** By a node's interface in the network, if there is one, as the ends of its wire are not leased. */
+function arrivalOf({ relay = 0 }: SupposedClient, { reads, network }: SupposedState): Arrival {
+  const wire = (reads.cluster()?.members ?? [])
+    .flatMap(({ dhcp }) => dhcp?.wires ?? [])
+    .map(text => text.split('/'))
+    .map(([ip = '', length]) => ({
+      local: parseIpv4(ip),
+      mask: 2 ** 32 - 2 ** (32 - Number(length)),
+    }))
+    .find(({ local }) => network.first <= local && local <= lastAddress(network))
+  return { local: 0, source: relay, isBroadcast: relay === 0, ...wire }
+}

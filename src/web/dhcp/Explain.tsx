@@ -1,0 +1,76 @@
+// Asks what a client would be answered.
+import './explain.css'
+import { type ReactNode, useState } from 'react'
+import { call } from '../api/call'
+import type { Api } from '../api/types'
+import { t } from '../look/i18n'
+import { Field, type FieldReader, Form, openIfWrong, SelectField } from '../parts/Form'
+import { Explanation } from './Explanation'
+import { macIn } from './mac'
+import { useTakeOver } from './scope'
+import type { Scope } from './scopes'
+
+/** By the API's parameter, with an example. */
+const SENT = [
+  ['vendor_class', 'dhcpVendorClass', 'PXEClient'],
+  ['user_class', 'dhcpUserClass', 'iPXE'],
+  ['arch', 'dhcpArchitecture', '0 = BIOS, 7 = UEFI, 16 = HTTP'],
+  ['client_id', 'dhcpClientId', '01:aa:bb:cc:dd:ee:ff'],
+  ['request', 'dhcpRequestedOptions', '1, 3, 6, ntp-servers'],
+  ['requested_ip', 'dhcpRequestedAddress', ''],
+  ['max_size', 'dhcpMaxSize', '576'],
+] as const
+
+export function Explain({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+  const [answer, setAnswer] = useState<Api.DhcpExplanation | null>(null)
+  const waiting = useTakeOver(null)?.networks ?? []
+  const networks = new Map(
+    [...scopes.map(({ network_id: id, cidr }) => ({ id, cidr })), ...waiting]
+      .sort((a, b) => a.cidr.localeCompare(b.cidr, 'en', { numeric: true }))
+      .map(({ id, cidr }) => [id, cidr]),
+  )
+  const send = async (read: FieldReader): Promise<void> => {
+    const query = new URLSearchParams({ client: macIn(read('client')) ?? read('client') })
+    for (const name of ['network_id', ...SENT.map(([name]) => name)])
+      if (read(name) !== '') query.set(name, read(name))
+    // Another client's answer must not stay beside a refusal.
+    setAnswer(null)
+    setAnswer(await call<Api.DhcpExplanation>('GET', `api/v1/dhcp/explain?${query}`))
+  }
+  return (
+    <div className="dhcp-explain">
+      <p className="dhcp-note">{t('dhcpExplainHint')}</p>
+      <Form button={t('dhcpExplain')} send={send}>
+        <div className="dhcp-explain-fields">
+          <Field
+            name="client"
+            label={t('dhcpMacOrName')}
+            placeholder="aa:bb:cc:dd:ee:ff"
+            autoCapitalize="none"
+            required
+          />
+          <SelectField
+            name="network_id"
+            label={t('network')}
+            options={[['', t('dhcpItsNetwork')], ...networks]}
+          />
+        </div>
+        <details ref={openIfWrong}>
+          <summary>{t('dhcpWhatItSends')}</summary>
+          <div className="dhcp-explain-fields">
+            {SENT.map(([name, label, example]) => (
+              <Field
+                key={name}
+                name={name}
+                label={t(label)}
+                placeholder={example}
+                autoCapitalize="none"
+              />
+            ))}
+          </div>
+        </details>
+      </Form>
+      <div aria-live="polite">{answer && <Explanation answer={answer} />}</div>
+    </div>
+  )
+}
