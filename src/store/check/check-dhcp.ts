@@ -14,6 +14,7 @@ import { storedTables } from '../records/stored-tables.js'
 import { LEASE } from '../tables/dhcp-rows.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import type { Findings } from './findings.js'
+import { checkHosts } from './check-hosts.js'
 
 const isNoList = (field: string) => `json_type(dhcp, '$.${field}') IS NOT 'array'`
 const LISTS = scopeSettings.flatMap(({ key, initial, added }) =>
@@ -44,6 +45,7 @@ export function checkDhcp(db: Database, findings: Findings): void {
   )
   for (const id of broken.pluck().iterate())
     findings.add('columns', `Allocation ${id} is a DHCP lease, but lacks its expiry or its client.`)
+  checkHosts(db, findings)
 }
 
 function problemOfScope(network: Network, networkOfRange: (id: number) => unknown): string | null {

@@ -56,6 +56,16 @@ export function pairQuery(terms: readonly string[]): string {
   return terms.map(quoted).join(' OR ')
 }
 
+/** A further MAC has no column. It is a line of the description, marked like the first, so `macQuery` finds it. */
+export function otherMacLine(mac: string): string {
+  return MAC_START_MARK + mac.replaceAll(':', '') + MAC_END_MARK
+}
+
+/** One of these is in such a line, if its MAC begins or ends with the digits. */
+export function otherMacParts(digits: string): readonly string[] {
+  return [`\n${MAC_START_MARK}${digits}`, digits + MAC_END_MARK]
+}
+
 /** @param digits a prefix or suffix of a MAC */
 export function macQuery(digits: string): string | null {
   const [begins, ends] = [wordQuery(MAC_START_MARK + digits), wordQuery(digits + MAC_END_MARK)]

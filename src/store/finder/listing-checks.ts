@@ -6,6 +6,7 @@ import { joinSql, type Sql, type SqlValue, sql } from './conditions.js'
 import { fieldToken, listingKey, tagStart } from './listing-row.js'
 import { macDigits } from './occupant-words.js'
 import { beginningSpans } from './partial-addresses.js'
+import { otherMacParts } from './full-text.js'
 
 /** @param deletedNetworks their occupants may still be in the table */
 export function listingChecks(filter: ListingFilter, deletedNetworks: readonly number[]): Sql[] {
@@ -53,7 +54,8 @@ function wordCheck(word: string): Sql {
   const digits = macDigits(word)
   if (digits === null) return anyOf([contains('text', word), ...begins])
   const isInMac = sql('instr(mac, ?) = 1 OR substr(mac, ?) = ?', digits, -digits.length, digits)
-  return anyOf([contains('text', word), isInMac, ...begins])
+  const inText = [word, ...otherMacParts(digits)].map(part => contains('text', part))
+  return anyOf([...inText, isInMac, ...begins])
 }
 
 /** The bound that the index by host name can use, if there is one. */

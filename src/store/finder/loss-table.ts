@@ -1,5 +1,5 @@
 // Writes the changes in which an address lost a host name or MAC. A new allocation loses nothing, so it costs no row.
-import type { Change, Image } from '../../ledger/index.js'
+import { type Change, type Image, macsOfImage } from '../../ledger/index.js'
 import { foldCase } from '../../lib/index.js'
 import type { Database } from '../open.js'
 import { packChangePosition } from '../tables/change-encoding.js'
@@ -13,10 +13,11 @@ export function hostKeyOf(text: string): string {
   return foldCase(text).replace(/\.$/, '')
 }
 
-/** null if the allocation has no such value, or has ended. */
-export function liveKeyOf(image: Image | null, field: HostField): string | null {
-  const value = image?.status === 'allocated' ? image[field] : null
-  return typeof value === 'string' ? hostKeyOf(value) : null
+/** None if the allocation has ended. */
+export function liveKeysOf(image: Image | null, field: HostField): readonly string[] {
+  if (image?.status !== 'allocated') return []
+  if (field === 'mac_address') return macsOfImage(image)
+  return typeof image.hostname === 'string' ? [hostKeyOf(image.hostname)] : []
 }
 
 export class LossTable {
@@ -31,8 +32,8 @@ export class LossTable {
     for (const change of changes) {
       if (change.entity !== 'allocation' || change.before === null) continue
       for (const field of hostFields) {
-        const key = liveKeyOf(change.before, field)
-        if (key !== null && key !== liveKeyOf(change.after, field))
+        const kept = liveKeysOf(change.after, field)
+        for (const key of liveKeysOf(change.before, field)) if (!kept.includes(key))
           rows.push([key, packChangePosition(change)])
       }
     }

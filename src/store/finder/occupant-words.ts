@@ -10,6 +10,7 @@ import {
   reservationOccupant,
 } from './occupant.js'
 import { beginningTest } from './partial-addresses.js'
+import { otherMacParts } from './full-text.js'
 
 const WORDS_MAX = 10
 /** Marks a word as one whole address, not the beginning of others. */
@@ -62,9 +63,10 @@ function wordTest(word: string): (occupant: IndexedOccupant, content: string) =>
       begins(family, first) ||
       content.includes(word, content.indexOf('\n'))
   const digits = macDigits(word)
+  const parts = [word, ...(digits === null ? [] : otherMacParts(digits))]
   return ({ family, first, mac }, content) =>
     begins(family, first) ||
-    content.includes(word) ||
+    parts.some(part => content.includes(part)) ||
     (digits !== null && mac !== null && (mac.startsWith(digits) || mac.endsWith(digits)))
 }
 

@@ -12,6 +12,7 @@ import {
 import { foldCase, searchableValues } from '../../lib/index.js'
 import type { ListingState } from '../listing-queries.js'
 import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './row-keys.js'
+import { otherMacLine } from './full-text.js'
 
 export const KIND_ALLOCATION = 0
 export const KIND_RESERVATION = 1
@@ -90,6 +91,7 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
       description ?? '',
       ...searchableValues(customFields),
       ...holdersOf(allocation),
+...(allocation.details?.otherMacs?.map(otherMacLine) ?? []),
     ),
     mac: mac?.replaceAll(':', '') ?? null,
     takenMs: allocation.allocatedMs,

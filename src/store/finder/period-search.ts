@@ -20,7 +20,7 @@ import { revisionOf } from '../tables/change-encoding.js'
 import type { CancellationCheck } from './found-ids.js'
 import { HistoryReader } from './history-reader.js'
 import { KINDS } from './listing-row.js'
-import { type HostField, hostFields, hostKeyOf, liveKeyOf } from './loss-table.js'
+import { type HostField, hostFields, hostKeyOf, liveKeysOf } from './loss-table.js'
 import { KIND_ALLOCATION } from './occupant.js'
 import type { OccupantRows } from './occupant-rows.js'
 import { addressKey, spanClass } from './row-keys.js'
@@ -48,7 +48,7 @@ export class PeriodSearch {
   readonly #scope: ChangeScope
   readonly #readZones: () => ZoneView
   readonly #named: Statement<[Keys], number>
-  readonly #withMac: Statement<[string | null], number>
+  readonly #withMac: Statement<[Keys], number>
   readonly #losses: Statement<[Keys], number>
   readonly #placeAt: Statement<[number], Place>
   readonly #edits: Statement<[...Place, position: number, id: number], number>
@@ -67,7 +67,8 @@ export class PeriodSearch {
     )
     this.#withMac = column(
       state,
-      'SELECT id FROM claims INDEXED BY claims_by_mac WHERE status = 0 AND mac = ?',
+      `SELECT id FROM claims INDEXED BY claims_by_mac WHERE status = 0 AND mac = @mac
+       UNION ALL SELECT id FROM other_macs WHERE other_mac = @mac`,
     )
     this.#losses = column(db, `SELECT position FROM losses WHERE ${nameCheck('host')}`)
     this.#placeAt = db
@@ -94,7 +95,7 @@ export class PeriodSearch {
       const image = seen?.before
       if (!image || (query.vrfId !== null && image.vrf_id !== query.vrfId)) continue
       const field = hostFields.find(
-        field => differsIn(change, field) && matches(image, field, keys, zones),
+        field => differsIn(change, field, query.mac) && matches(image, field, keys, zones),
       )
       if (field === undefined) continue
       const sinceMs = this.#sinceMs(query, candidate, field)
@@ -109,7 +110,7 @@ export class PeriodSearch {
 
   *#candidates({ isForSearch }: PeriodQuery, keys: Keys): Generator<Candidate> {
     const { anchorPosition, headPosition } = this.#chain.ends()
-    const ids = isForSearch ? [] : [...this.#named.all(keys), ...this.#withMac.all(keys.mac)]
+    const ids = isForSearch ? [] : [...this.#named.all(keys), ...this.#withMac.all(keys)]
     for (const id of newestFirst(ids)) {
       const allocation = this.#rows.allocation(id)
       if (allocation !== null) yield lasting(allocation, headPosition)
@@ -129,7 +130,7 @@ export class PeriodSearch {
     for (const earlier of this.#edits.all(...place, position, change.entityId)) {
       const edit = this.#chain.at(earlier)
       if (edit === null) return null
-      if (differsIn(edit, field)) return this.#seen(query, edit)?.after ? edit.timeMs : null
+      if (differsIn(edit, field, query.mac)) return this.#seen(query, edit)?.after ? edit.timeMs : null
     }
     return null
   }
@@ -153,8 +154,13 @@ function newestFirst(numbers: readonly number[]): number[] {
   return [...new Set(numbers)].sort((a, b) => b - a)
 }
 
-function differsIn({ before, after }: ChangeSubject, field: HostField): boolean {
-  return liveKeyOf(before, field) !== liveKeyOf(after, field)
+/** Of a device's MACs, only the one that is asked for counts. */
+function liveKeyOf(image: Image | null, field: HostField, mac: string | null): string | null {
+  return liveKeysOf(image, field).find(key => field === 'hostname' || key === mac) ?? null
+}
+
+function differsIn({ before, after }: ChangeSubject, field: HostField, mac: string | null): boolean {
+  return liveKeyOf(before, field, mac) !== liveKeyOf(after, field, mac)
 }
 
 /** `web` matches `web.corp.example`. The reverse holds where the zones, as they are now, give `web` that name. */
@@ -164,9 +170,9 @@ function matches(
   { name, mac }: Keys,
   zones: () => ZoneView,
 ): boolean {
-  const key = liveKeyOf(image, field)
+  const key = liveKeyOf(image, field, mac)
   if (key === null) return false
-  if (field === 'mac_address') return key === mac
+  if (field === 'mac_address') return true
   if (key === name || key.startsWith(`${name}.`)) return true
   const address = parseAddress(String(image.ip))
   if (address === null || image.end_ip || image.unpublished) return false

@@ -1,6 +1,6 @@
 // GET /api/v1/addresses/{ip}/related: the DNS records that point to an address, and the other addresses of its host.
 import { Type } from '@sinclair/typebox'
-import { type Allocation, DEFAULT_VRF_ID, formatAddress, fqdnOf } from '../../../ledger/index.js'
+import {macsOf, shareMac, type Allocation, DEFAULT_VRF_ID, formatAddress, fqdnOf } from '../../../ledger/index.js'
 import { idSchema, listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -77,15 +77,14 @@ const addressRelations = defineRoute({
 
 async function otherAddressesOf(call: Call, host: Allocation): Promise<Related[]> {
   const namesakes = await namesakesOf(call, host)
-  const mac = host.details?.mac
   // Two more: the host itself, and one that shows that the list is cut.
-  const withMac = mac ? call.view.reads.macPage(mac, null, SHOWN_MAX + 2) : []
+  const withMac = macsOf(host).flatMap(mac => call.view.reads.macPage(mac, null, SHOWN_MAX + 2))
   const byId = new Map([...withMac, ...namesakes.values()].map(row => [row.id, row]))
   byId.delete(host.id)
   return Array.from(byId.values(), row => ({
     ...row,
     hasName: namesakes.has(row.id),
-    hasMac: Boolean(mac) && row.details?.mac === mac,
+    hasMac: shareMac(host, row),
   }))
 }
 

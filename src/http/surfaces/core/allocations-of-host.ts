@@ -1,7 +1,7 @@
 // The list of allocations with exactly one host name or MAC address.
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
-import { type Allocation, isDhcpLease, parseMac } from '../../../ledger/index.js'
+import {hasMac, type Allocation, isDhcpLease, parseMac } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import type { ListingPlace, ListingQuery } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
@@ -85,7 +85,7 @@ async function matcherOf(
   return row =>
     row.status === 'allocated' &&
     (hostname === undefined || foldCase(row.hostname ?? '') === foldCase(hostname)) &&
-    (mac === null || row.details?.mac === mac) &&
+    (mac === null || hasMac(row, mac)) &&
     (network === undefined || row.networkId === parseId('Network', network)) &&
     (vrfId === null || row.vrfId === vrfId) &&
     (atAddress === null || atAddress.some(({ id }) => id === row.id)) &&

@@ -1,5 +1,5 @@
 // What /api/v1/search finds by name besides addresses: zones, records, and the addresses that a name or MAC once had.
-import {
+import {macsOf, macsOfImage,
   DamagedHistoryError,
   keyOfName,
   parseAddress,
@@ -86,11 +86,11 @@ export async function findFormer(call: Call, q: string): Promise<SomeResults> {
 
 /** None if the same host has the address again. The network is the one that has the address now. */
 function formerResults(reads: Reads, period: Period): Result[] {
-  const { vrf_id, ip, hostname, mac_address = null } = period.image
+  const { vrf_id, ip, hostname } = period.image
   const [vrf, address] = [reads.vrf(Number(vrf_id)), parseAddress(String(ip))]
   const use = vrf && address && reads.plan.useOf(vrf.id, address)
   const now = use?.occupant?.kind === 'allocation' ? use.occupant.allocation : null
-  if (now !== null && now.hostname === hostname && (now.details?.mac ?? null) === mac_address)
+  if (now !== null && now.hostname === hostname && macsOf(now).join() === macsOfImage(period.image).join())
     return []
   const fields = networkFields(use?.network ?? null, vrf)
   return [

@@ -2,7 +2,7 @@
 // "mask"), such as 10.20.0.7/24. Tenant, status and role are stored as tags; `shown…` helpers build response values.
 
 import { Type } from '@sinclair/typebox'
-import {
+import {macsOf,
   type Allocation,
   addressBits,
   type Command,
@@ -115,7 +115,7 @@ const filters: FilterTable<Allocation> = {
   q: byQ((allocation, context) => {
     const { family, first, last, description, hostname: name, details } = allocation
     const values = searchableValues(details?.customFields)
-    const texts = [description, name, ...macSpellings(details?.mac ?? null), ...values]
+    const texts = [description, name, ...macsOf(allocation).flatMap(macSpellings), ...values]
     return { family, first, last, label: addressWithMask(allocation, context), texts }
   }),
   address: byPredicate((wanted, context) => {

@@ -27,6 +27,10 @@ export function macsOf({ details }: Host): readonly string[] {
   return details?.mac ? [details.mac, ...(details.otherMacs ?? [])] : []
 }
 
+export function macsOfImage({ mac_address, other_macs }: Image): readonly string[] {
+  return [mac_address, other_macs].flat().filter(mac => typeof mac === 'string')
+}
+
 export function hasMac({ details }: Host, mac: string): boolean {
   return details?.mac === mac || details?.otherMacs?.includes(mac) === true
 }
