@@ -1,6 +1,8 @@
 // Finding by name: full DNS names, records, zones, and the addresses that a MAC or a name had.
 import t, { type Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
+import type { AllocationFacts } from '../../src/ledger/index.js'
+import { setHost } from '../ledger/dhcp-commands.js'
 import { ipam } from '../support/command-line.js'
 import { startPlan } from './confined-history-world.js'
 import { lease } from './dhcp-leases.js'
@@ -134,4 +136,42 @@ t.test('full names, records and zones are found', async t => {
   t.strictSame(await names(`/zones/corp.example/${query}`), ips(1, 2, 3, 10, 4))
   t.strictSame(await names(`/zones/corp.example/${query}&sort=name`), ips(4, 1, 2, 3, 10))
   t.strictSame(await names(`/zones/1.10.in-addr.arpa/${query}&sort=name`), ips(1, 2, 3, 4, 10))
+})
+
+t.test('a further MAC is found like the first, and an undo brings it back', async t => {
+  const { admin, next, had, found, own, gateway } = await start(t)
+  const first = '02:00:00:00:00:01'
+  const { id } = await next('POST', '/allocations', {
+    network_id: own,
+    ip: '10.1.2.9',
+    mac_address: first,
+  })
+  const number = Number(id.replace('alloc-', ''))
+  const edit = (set: AllocationFacts) => {
+    gateway.timeMs += 60_000
+    t.ok(gateway.apply(setHost(number, set)).ok)
+    return gateway.store.reads.allocation(number)
+  }
+  const settings = {
+    dnsServers: [],
+    domain: '',
+    router: 'none',
+    sendHostname: false,
+    alwaysSend: [26],
+  }
+  const before = edit({ otherMacs: [MAC], dhcpSettings: JSON.stringify(settings) })
+  for (const q of [MAC, '0200.5E0A.002B', '02-00-5e', '0a:00:2b'])
+    t.strictSame(await found(q), ['address 10.1.2.9'], q)
+  t.strictSame(await had(MAC), ['10.1.2.9 2- current'])
+  t.match(await admin('GET', `/allocations?mac_address=${MAC}`), [{ id }])
+  const twin = await admin('POST', '/allocations', { network_id: own, mac_address: MAC })
+  t.match(JSON.stringify(twin), '["10.1.2.9"]', 'a second address with it names the first')
+  await admin('POST', `/allocations/${twin.id}/release`, {})
+
+  const after = edit({ mac: '02:00:00:00:00:02', otherMacs: [first], dhcpSettings: null })
+  t.equal((await had(MAC))[0], '10.1.2.9 2-3 mac-changed')
+  t.strictSame(await had(first), ['10.1.2.9 1- current'])
+  t.equal((await found(MAC))[0], 'former 10.1.2.9')
+  await admin('POST', `/changes/${after?.revision}/undo`, {})
+  t.strictSame(gateway.store.reads.allocation(number)?.details, before?.details)
 })

@@ -1,6 +1,7 @@
 // Builders of the commands for DHCP. Client n has the MAC 02:00:00:00:00:0n, and the key that this MAC gives.
 import {
   type Allocation,
+  type AllocationFacts,
   type Command,
   type CreateAllocationCommand,
   DEFAULT_DHCP_SCOPE,
@@ -40,4 +41,8 @@ export function withMac(n: number, ip: string, more: Partial<CreateAllocationCom
 
 export function promise(id: number, n: number, seconds: number) {
   return { type: 'dhcp.promise', id, ...client(n), seconds } as const
+}
+
+export function setHost(id: number, set: AllocationFacts) {
+  return { type: 'allocation.update', id, ifRevision: null, set } as const
 }

@@ -20,7 +20,7 @@ import { adopt, adoptedAt } from './model-adoption.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenByReservation, textOf } from './model-holders.js'
-import { promised, promising, warningOf } from './model-promises.js'
+import { displaced, promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
 import {
   type Cell,
@@ -348,9 +348,8 @@ export class ModelClaims {
       tags: tags ?? found.tags,
       details: detailsAfter(found.details, said),
     }
-    const former = promised(this.now, found).find(({ mac }) => mac !== said.mac)
-    if (former && said.mac && said.mac !== found.details?.mac)
-      this.warnings.push(warningOf('address-handed-over', textOf(found), former))
+    const former = displaced(this.now, found, after)
+    if (former) this.warnings.push(warningOf('address-handed-over', textOf(found), former))
     if (after.details?.mac !== found.details?.mac) this.checkMacNotShared(after)
     return this.put(edited(this.now, found, after))
   }

@@ -1,5 +1,5 @@
 // Optional details of an allocation. Part of the slow reference model that the ledger is compared with. The tests send
-// only valid values, with MAC addresses in canonical form.
+// only valid values, with MAC addresses in canonical form, and further MACs only together with a first.
 import type {
   AllocationDetails,
   AllocationFacts,
@@ -23,16 +23,18 @@ export function noDetails(allocatedBy: number | null): AllocationDetails {
  */
 export function detailsAfter(
   old: AllocationDetails | null,
-  { mac, deviceType, location, customFields, host, shared }: AllocationFacts,
+  { mac, deviceType, location, customFields, host, shared, otherMacs }: AllocationFacts,
 ): AllocationDetails | null {
   const isSilent = [mac, deviceType, location, customFields, host].every(fact => fact === undefined)
   if (isSilent && !shared) return old
-  const before = old ?? noDetails(null)
+  const { otherMacs: had = [], ...before } = old ?? noDetails(null)
+  const others = otherMacs ?? had
   return {
     ...before,
     ...(shared && { shared }),
+    ...(others.length > 0 && { otherMacs: others }),
     mac: mac === undefined ? before.mac : mac,
-    formerMacs: formerMacs(before, mac),
+    formerMacs: formerMacs(before, mac).filter(one => !others.includes(one)),
     deviceType: deviceType === undefined ? before.deviceType : deviceType,
     location: location === undefined ? before.location : location,
     customFields: fieldsAfter(before.customFields, customFields),

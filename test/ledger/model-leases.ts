@@ -11,7 +11,14 @@ import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenAt, textOf } from './model-holders.js'
-import { keptMsOf, plainHoldEndMs, promised, promising, yielding } from './model-promises.js'
+import {
+  allMacs,
+  keptMsOf,
+  plainHoldEndMs,
+  promised,
+  promising,
+  yielding,
+} from './model-promises.js'
 import { refuse } from './model-refused.js'
 import type { ModelSightings } from './model-sightings.js'
 import { contains, isFree, isLive, single } from './model-space.js'
@@ -112,7 +119,8 @@ export function leased(
   })
   const end = { allocationId: lease.id, endedMs: now.timeMs, revision: now.revision }
   if (found) claims.putReservation({ ...found, ...end, status: 'converted' })
-  return lease
+  const others = hold ? promised(now, hold).filter(one => one.mac !== mac) : []
+  return others.length > 0 ? claims.put(promising(now, lease, others)) : lease
 }
 
 function leaseOf(
@@ -133,7 +141,7 @@ export function acknowledged(claims: ModelClaims, command: Command<'dhcp.promise
   const { id, key, mac, seconds } = command
   const claim = claims.findLive({ id, ifRevision: null })
   const isOff = dhcpOf(claims.findHome(claim.networkId))?.enabled === false
-  if (isOff || claim.details?.dhcp || claim.details?.mac !== mac) {
+  if (isOff || claim.details?.dhcp || !allMacs(claim.details).includes(mac)) {
     const reason = `is no static address that DHCP serves to ${mac}`
     refuse({ code: 'invalid', field: 'ip', value: textOf(claim), reason })
   }
@@ -156,7 +164,7 @@ export function withdrawn(claims: ModelClaims, command: Command<'dhcp.give-up'>)
     refuse({ code: 'invalid', field: 'promise', value: textOf(claim), reason })
   }
   const others = all.filter(one => one.mac !== mac)
-  const left = isLease ? claim : promising(now, claim, others)
+  const left = isLease && !claim.details?.promises ? claim : promising(now, claim, others)
   if (isLive(claim)) return claims.put(left)
   const plainMs = plainHoldEndMs(claims.findHome(claim.networkId), claim)
   const endMs = Math.max(plainMs, ...others.map(one => one.untilMs))
@@ -172,7 +180,10 @@ export function givenUp(claims: ModelClaims, command: Command<'dhcp.end'>): Allo
     return refuse({ code: 'invalid', field: 'lease', value: textOf(lease), reason })
   }
   const details = { ...lease.details, releaseReason: 'The DHCP client found the address in use.' }
-  const hold = command.declined ? { details, heldUntilMs: timeMs + HOUR_MS } : {}
+  const otherMs = promised(claims.now, lease)[1]?.untilMs ?? null
+  const hold = command.declined
+    ? { details, heldUntilMs: Math.max(timeMs + HOUR_MS, otherMs ?? 0) }
+    : { heldUntilMs: otherMs }
   const end = { status: 'released', releasedMs: timeMs, expiresMs: timeMs, revision } as const
   return claims.put({ ...lease, ...end, ...hold })
 }

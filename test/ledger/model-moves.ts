@@ -19,7 +19,10 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   if ((old.expiresMs ?? Infinity) <= now.timeMs) refuse({ ...fixed, obstacle: 'overdue' })
   const { ip, networkId, rangeId } = command
   const place = rangeId !== null ? { rangeId } : ip !== null ? { ip } : { count: 1 }
-  const request = { ...allocate(networkId ?? 0, place), facts: { mac: old.details?.mac ?? null } }
+  const request = {
+    ...allocate(networkId ?? 0, place),
+    facts: { mac: old.details?.mac ?? null, otherMacs: old.details?.otherMacs ?? [] },
+  }
   const network = networkFor(claims, request)
   if (network.family !== old.family) refuse({ ...fixed, obstacle: 'family' })
   if (network.id === old.networkId && ip === formatAddress(old.family, old.first)) return old

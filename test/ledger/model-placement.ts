@@ -18,7 +18,7 @@ import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { askedAgain } from './model-names.js'
-import { promised, promising, yielding } from './model-promises.js'
+import { promisedTo, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
 import { contains, isFree, single } from './model-space.js'
 
@@ -30,10 +30,9 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const again = askedAgain(claims, network, command)
   if (again !== null) return again
   checkMayAllocate(space, network)
-  const mac = command.facts?.mac
   const asked = 'ip' in command.place ? claims.own(network, command.place.ip).cell : null
-  const hold = asked && yielding(now, network, asked, { mac, force: command.force })
-  const kept = hold ? promised(now, hold).filter(promise => promise.mac === mac) : []
+  const hold = asked && yielding(now, network, asked, { ...command.facts, force: command.force })
+  const kept = hold ? promisedTo(now, hold, command.facts) : []
   const goBack = claims.save()
   if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = choose(claims, network, command.place)

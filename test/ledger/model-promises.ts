@@ -1,6 +1,12 @@
 // What DHCP clients were told. Part of the slow reference model that the ledger is compared with. The tests correct no
 // clock, upgrade nothing, and use fewer MACs than an address can remember.
-import type { Allocation, DhcpPromise, Network, Warning } from '../../src/ledger/index.js'
+import type {
+  Allocation,
+  AllocationFacts,
+  DhcpPromise,
+  Network,
+  Warning,
+} from '../../src/ledger/index.js'
 import type { Now } from './model-refused.js'
 import type { Cell } from './model-space.js'
 
@@ -14,8 +20,34 @@ export function promised({ timeMs }: Now, claim: Allocation): DhcpPromise[] {
   if (details === null || (status !== 'allocated' && heldUntilMs === null)) return []
   const hasClient = details.mac !== null && !/found the address/.test(details.releaseReason ?? '')
   const ofLease = { mac: details.mac ?? '', untilMs: Number(heldUntilMs ?? expiresMs) }
-  const all = details.dhcp ? (hasClient ? [ofLease] : []) : (details.promises ?? [])
+  const stored = details.promises ?? []
+  const ofOthers = stored.filter(({ mac }) => mac !== details.mac)
+  const all = details.dhcp ? (hasClient ? [ofLease, ...ofOthers] : []) : stored
   return all.filter(({ untilMs }) => untilMs > timeMs)
+}
+
+type Macs = Pick<AllocationFacts, 'mac' | 'otherMacs'> | null | undefined
+
+export const allMacs = (of: Macs): string[] => [of?.mac ?? [], of?.otherMacs ?? []].flat()
+
+/** What a hold has promised to the device that asks. */
+export function promisedTo(now: Now, held: Allocation, asker: Macs): DhcpPromise[] {
+  const [asking, had] = [allMacs(asker), allMacs(held.details)]
+  const isBack = had.some(mac => asking.includes(mac))
+  return promised(now, held).filter(
+    ({ mac }) => asking.includes(mac) || (isBack && (held.details?.dhcp || had.includes(mac))),
+  )
+}
+
+/** The latest promise to a MAC that the address does not have, if an edit brings a new one. */
+export function displaced(
+  now: Now,
+  before: Allocation,
+  after: Allocation,
+): DhcpPromise | undefined {
+  const macs = allMacs(after.details)
+  const hasNew = macs.some(mac => !allMacs(before.details).includes(mac))
+  return promised(now, before).find(({ mac }) => hasNew && !macs.includes(mac))
 }
 
 export function promising(now: Now, claim: Allocation, all: readonly DhcpPromise[]): Allocation {
@@ -30,16 +62,16 @@ export function plainHoldEndMs({ holdHours }: Network, held: Allocation): number
   return Math.min(Number(held.releasedMs) + holdHours * HOUR_MS, Number(held.heldUntilMs))
 }
 
-/** The cell's hold, if it is only for that MAC, or `force` ends it. */
+/** The cell's hold, if it is only for that device, or `force` ends it. */
 export function yielding(
   now: Now,
   network: Network,
   { claim }: Cell,
-  asker: { readonly mac?: string | null | undefined; readonly force?: true | undefined },
+  asker: Macs & { readonly force?: true | undefined },
 ): Allocation | null {
   const promises = claim === null || claim.status === 'allocated' ? [] : promised(now, claim)
   if (claim === null || promises.length === 0) return null
-  if (promises.every(({ mac }) => mac === asker.mac)) return claim
+  if (promisedTo(now, claim, asker).length === promises.length) return claim
   return asker.force && plainHoldEndMs(network, claim) <= now.timeMs ? claim : null
 }
 

@@ -259,14 +259,12 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
     const claim = all.at(-1 - (a % 4))
     const { id = 99, expiresMs = null } = claim ?? {}
     const asked = lease(1, ip, 1 + (b % 3))
-    const mac = (b > 1 && claim?.details?.mac) || asked.mac
+    const mac = (b > 1 && (claim?.details?.otherMacs?.[b % 2] ?? claim?.details?.mac)) || asked.mac
     const [told] = claim ? world.ledger.plan.promisesOf(claim, world.timeMs) : []
     const key = `01${mac.replaceAll(':', '')}`
     const promise: Command = { type: 'dhcp.promise', id, key, mac, seconds: b > 5 ? 600 : 7200 }
-    const fixed = {
-      ...allocate(1, { ip }, { ttlMs: b > 6 ? 600_000 : null }),
-      facts: { mac: asked.mac },
-    }
+    const facts = { mac: asked.mac, otherMacs: a % 3 === 0 ? ['02:00:00:00:00:08'] : [] }
+    const fixed = { ...allocate(1, { ip }, { ttlMs: b > 6 ? 600_000 : null }), facts }
     const noWires = { wires: [], relays: [], canProbe: false, allAnswer: [] }
     world.timeMs += (b % 3) * 300_000
     const source = (['ping', 'neighbor', 'snmp', 'dhcp'] as const)[b % 4] ?? 'ping'
@@ -294,7 +292,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
       { type: 'dhcp.give-up', id, mac, untilMs: Number(told?.untilMs ?? 0) - Number(b === 0) },
       claim?.details?.dhcp
         ? expire()
-        : { type: 'allocation.update', id, ifRevision: null, set: { mac: asked.mac } },
+        : { type: 'allocation.update', id, ifRevision: null, set: facts },
       { type: 'dhcp.wires', nodeId: 1, addresses: [ip], ...noWires },
       moveHost(id, { networkId: 1, ip }),
       moveHost(id, { networkId: 1 }),

@@ -130,10 +130,16 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
   t.match(
     [...plansOf(db, [...prepared])]
       .map(([detail]) => detail)
-      .filter(detail => !/subquery/i.test(detail)),
+      .filter(detail => !/subquery|^(merge|left|right)/i.test(detail)),
     [
       'claims_by_mac (mac=? AND network_id=?)',
+      'claims_by_mac (mac=? AND network_id=?)',
+      'PRIMARY KEY (other_mac=? AND network_id=?)',
+      'INTEGER PRIMARY KEY (rowid=?)',
       'claims_by_mac (mac=?)',
+      'PRIMARY KEY (other_mac=?)',
+      'INTEGER PRIMARY KEY (rowid=?)',
+      'PRIMARY KEY (other_mac=? AND network_id=? AND id=?)',
       'claims_by_client_name (name_key=?)',
       'claims_with_client (network_id=?)',
       'claims_by_promise (network_id=?',

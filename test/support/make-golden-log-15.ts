@@ -8,6 +8,7 @@ import { clientsKept } from './golden-chapters/clients-kept.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { growth } from './golden-chapters/growth.js'
 import { holders } from './golden-chapters/holders.js'
+import { hostSettings } from './golden-chapters/host-settings.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
@@ -49,6 +50,7 @@ function record(): readonly ApplyEntry[] {
   switchedOff(script)
   growth(script, users)
   moves(script)
+  hostSettings(script)
   troubles(script)
   return script.entries
 }

@@ -6,6 +6,7 @@ import { noExtraFields } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import type { Answer } from '../route.js'
 import { allocationWarnings } from './allocation-warnings.js'
+import { hostWarnings } from './host-warnings.js'
 import { moveWarnings } from './move-warnings.js'
 import { nameWarnings } from './name-warnings.js'
 import { planWarnings } from './plan-warnings.js'
@@ -17,6 +18,7 @@ import type { Sentences } from './sentences.js'
 export const WARNINGS_HEADER = 'IPAM-Warnings'
 
 const sentences: Sentences<Warning> = {
+  ...hostWarnings,
   ...moveWarnings,
   ...planWarnings,
   ...promiseWarnings,

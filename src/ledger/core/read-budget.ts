@@ -5,7 +5,7 @@ import type { CommandContext } from './command-context.js'
 /** For each purpose. More would stall the log. */
 export const READS_MAX = 65_536
 
-type Purpose = 'contents' | 'creators' | 'macs' | 'history' | 'leases' | 'networks'
+type Purpose = 'contents' | 'creators' | 'macs' | 'history' | 'leases' | 'networks' | 'hosts'
 type Budget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
 const budgets = new WeakMap<CommandContext, Budget>()
@@ -40,6 +40,7 @@ function budgetOf(context: CommandContext): Budget {
       history: 0,
       leases: 0,
       networks: 0,
+      hosts: 0,
       answers: new Map(),
     }
     budgets.set(context, budget)

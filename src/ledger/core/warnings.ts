@@ -4,6 +4,7 @@
 import type { MoveWarning } from '../features/allocations/moving.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
+import type { HostWarning } from './dhcp/host-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
 import type { ScopeWarning } from './dhcp/scope.js'
 import type { NameWarning } from './names/published.js'
@@ -21,6 +22,7 @@ export type PlanWarning =
 
 export type Warning =
   | PlanWarning
+  | HostWarning
   | PromiseWarning
   | ScopeWarning
   | NameWarning

@@ -71,7 +71,7 @@ const regionRules: readonly ColumnRule[] = [
   },
 ]
 
-/** In `details`, item 2 holds the custom fields and item 5 the host fields. */
+/** In `details`, item 2 holds the custom fields, 5 the host fields, 16 the DHCP settings and 17 further MACs. */
 const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatMap(table => [
   {
     table,
@@ -83,6 +83,8 @@ const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatM
     violation: `${invalidJsonSql('details', 'array')} OR (json_valid(details) AND (
       json_array_length(details) NOT BETWEEN ${FIELDS_MIN} AND ${FIELDS_MAX}
       OR json_type(details, '$[2]') <> 'object'
+      OR json_type(details, '$[17]') NOT IN ('null', 'array')
+      OR NOT json_valid(ifnull(details ->> '$[16]', '{}'))
       OR (json_type(details, '$[5]') <> 'null'
         AND json_array_length(details, '$[5]') <> ${HOST_FIELDS})))`,
     message: 'has details that cannot be read',

@@ -10,7 +10,15 @@ t.test('a restore harms no device that answers', { timeout: 0 }, async t => {
   while (seed < cases(80) || performance.now() < endMs) await judgeRestore(++seed, counts)
   t.ok(counts["a renewal of another's lease"], `${seed} seeds: ${JSON.stringify(counts)}`)
   for (const event of isDeep
-    ? ['scan', 'undo', 'import', 'range', 'a network boot', 'a shared MAC']
+    ? [
+        'scan',
+        'undo',
+        'import',
+        'range',
+        'a network boot',
+        'a shared MAC',
+        'a laptop kept its address',
+      ]
     : [])
     t.ok(counts[event], event)
 })

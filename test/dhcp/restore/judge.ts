@@ -11,6 +11,7 @@ import { client } from '../../ledger/dhcp-commands.js'
 import { allocate, expire, release, renew, restore } from '../../ledger/world.js'
 import { seededRandom } from '../../support/sim-clock.js'
 import type { Device } from './device.js'
+import { Laptop } from './laptop.js'
 import { FIRST, ip, LEASE_MS, Site } from './site.js'
 
 const SIZE = 12
@@ -57,14 +58,19 @@ class Judge {
 
   async run(): Promise<void> {
     const { site } = this
+    const laptop = new Laptop(site)
+    const toggle = () => laptop.toggle(this.#pick(laptop.interfaces))
     await this.#live(20, LEASE_MS / 2)
     for (let round = this.#pick([1, 1, 2]); round > 0; round--) {
       const backup = site.backUp()
       await this.#live(40, this.#pick([0.1, 1, 3]) * LEASE_MS)
+      await toggle()
       await site.restore(backup, this.#pick(['cluster.restored', 'cluster.recovered'] as const))
       await this.#live(40, LEASE_MS / 2, round === 1)
     }
     await this.#live(20, LEASE_MS)
+    for (let count = this.#pick([0, 2, 2]); count > 0; count--) await toggle()
+    if (laptop.lose(this.#pick(laptop.interfaces))) this.#count('a laptop kept its address')
   }
 
   async #live(steps: number, forMs: number, hasAdministrator = false): Promise<void> {

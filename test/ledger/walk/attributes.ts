@@ -9,6 +9,7 @@ import {
   type SubnetFacts,
 } from '../../../src/ledger/index.js'
 import { type Draw, FIRST_PAGE } from './draw.js'
+import { hostFacts } from './host-generators.js'
 import { hostname } from './zone-generators.js'
 
 export function customFields(draw: Draw) {
@@ -32,7 +33,7 @@ export function labels(draw: Draw) {
 }
 
 export function facts(draw: Draw): AllocationFacts {
-  return draw.some({
+  const plain = draw.some({
     mac: draw.oneOf(null, '02:00:00:00:00:01', '02:00:00:00:00:02'),
     deviceType: draw.text(),
     location: draw.text(),
@@ -40,6 +41,7 @@ export function facts(draw: Draw): AllocationFacts {
     customFields: customFieldChanges(draw),
     host: draw.some({ osType: draw.text(), notes: draw.text() }),
   })
+  return { ...plain, ...hostFacts(draw, 0.12) }
 }
 
 export function subnetFacts(draw: Draw, cidr: Cidr): SubnetFacts {

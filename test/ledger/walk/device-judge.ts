@@ -3,6 +3,7 @@
 // Time is counted by the log's timestamps, which no correction of the clock moves. A standstill takes no time,
 // unless an administrator confirms it. Any answer may be lost, so a device
 // that is told something new may still go by what it was told before.
+// A device may have several MACs. They share its address, but each has its own time, and lets go only for itself.
 import { ok } from 'node:assert'
 import {
   type Allocation,
@@ -34,6 +35,8 @@ type Ack = {
   claim: Allocation
   /** The MACs to which an administrator has handed the address over. */
   readonly heirs: Set<string>
+  /** The MACs that an administrator has named as the same device's. */
+  readonly kin: Set<string>
   /** It left no trace in the log, as with static addresses before command version 13. */
   readonly isUnlogged: boolean
   readonly isLease: boolean
@@ -165,7 +168,7 @@ export class DeviceJudge {
         return
       case 'allocation.create':
         if (command.force && !result.repeated)
-          this.#forget(claim, 'a device is gone', ack => ack.mac !== mac)
+          this.#forget(claim, 'a device is gone', ack => !isBackWith(ack, claim))
     }
   }
 
@@ -175,9 +178,11 @@ export class DeviceJudge {
     ok(serving && dhcpOf(serving)?.enabled !== false, 'a scope that is switched off answered')
     const ignoresKeys = network && dhcpOf(network)?.ignoreClientId
     for (const ack of this.#acks.filter(({ address }) => address === told.address)) {
-      const mayShare = ack.mac === told.mac || ack.heirs.has(told.mac)
+      const mayShare = ack.mac === told.mac || ack.kin.has(told.mac) || ack.heirs.has(told.mac)
       ok(mayShare, `two devices were given one address\n  ${textOf(ack)}, and ${told.mac}`)
     }
+    ok(told.kin.has(told.mac), `a stranger was acknowledged\n  ${textOf(told)}`)
+    if (told.mac !== told.claim.details?.mac) this.events.push('a further MAC was acknowledged')
     const { id } = told.claim
     const last = this.#acks.some(({ claim }) => claim.id === id)
       ? this.#lastAcks.get(id)
@@ -207,13 +212,17 @@ export class DeviceJudge {
       .flatMap(({ id }) => this.rows.claimsIn(id, address, address, 1))
     const isFree = network && this.ledger.freeRanges(network.id, address, 1)[0]?.first === address
     if (claim === undefined || isFree) return 'freed an address that a device still uses'
-    const mac = claim.details?.mac ?? null
+    const macs = macsAt(claim)
+    const added = macs.filter(mac => !macsAt(before).includes(mac))
+    if (claim.id !== before.id || macs.includes(ack.mac)) for (const mac of macs) ack.kin.add(mac)
     if (claim.id !== before.id) {
-      if (mac !== ack.mac && !ack.heirs.has(mac ?? '')) return "gave a device's address away"
+      if (!isBackWith(ack, claim) && !macs.some(mac => ack.heirs.has(mac)))
+        return "gave a device's address away"
+      if (!macs.includes(ack.mac)) this.events.push('an address went back by another MAC')
       this.events.push('an address went back to its device')
-    } else if (mac !== null && mac !== before.details?.mac && mac !== ack.mac) {
+    } else if (added.length > 0 && !macs.includes(ack.mac)) {
       if (isDhcpLease(before) && isDhcpLease(claim)) return "gave a device's lease another MAC"
-      ack.heirs.add(mac)
+      for (const mac of added) ack.heirs.add(mac)
       this.events.push('an address was handed over')
     }
     if (!isDhcpLease(before)) {
@@ -237,8 +246,19 @@ function ackOf(claim: Allocation, { key, mac }: Pick<Ack, 'key' | 'mac'>, untilM
     standstillMs: 0,
     claim,
     heirs: new Set(),
+    kin: new Set(macsAt(claim)),
     ...kind,
   }
+}
+
+function macsAt({ details }: Allocation): string[] {
+  return [details?.mac ?? [], details?.otherMacs ?? []].flat()
+}
+
+/** Whether a new allocation is for the same device. A MAC that was removed from a static address is a device apart. */
+function isBackWith({ mac, claim: held }: Ack, claim: Allocation): boolean {
+  const device = isDhcpLease(held) || macsAt(held).includes(mac) ? macsAt(held) : []
+  return macsAt(claim).some(one => one === mac || device.includes(one))
 }
 
 /** Also if it was a lease at first, or has become one. */

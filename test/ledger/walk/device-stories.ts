@@ -2,20 +2,24 @@
 
 import {
   type Command,
+  dhcpOf,
   formatAddress,
   type ImportCommand,
   stepText,
 } from '../../../src/ledger/index.js'
+import { client, giveUp, lease, setHost, withMac } from '../dhcp-commands.js'
 import { allocate, childNetwork, moveHost, release } from '../world.js'
-import { importedStatic, statics } from './dhcp-generators.js'
+import { importedStatic, macOf, served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'
 import { drawCommand } from './generators.js'
+import { hasHosts } from './host-generators.js'
 import { canCarry } from './reshape-stories.js'
 
 /** A type of command, or what draws one when its turn has come. */
 export type Scene = Command['type'] | ((draw: Draw) => Command)
 
 export function deviceStory(draw: Draw): Scene[] {
+  if (hasHosts(draw) && draw.chance(0.3)) return laptop(draw)
   if (canCarry(draw) && draw.chance(0.25)) return movedDevice(draw)
   return draw.chance(0.35) ? undoneImport : innerNetwork(draw)
 }
@@ -46,6 +50,36 @@ function movedDevice(draw: Draw): Scene[] {
   return [() => ({ ...allocate(networkId), facts }), acknowledgeNewest, move, ...afterwards]
 }
 
+/** A device with two MACs loses its static address in a range, and one of them asks for it again. */
+function laptop(draw: Draw): Scene[] {
+  const network = draw.pick(served(draw))
+  if (network === undefined) return ['range.create', 'dhcp.set']
+  const [rangeId = 99] = dhcpOf(network)?.rangeIds ?? []
+  const newest = (later: Draw) =>
+    later.allocations().at(-1) ?? { id: 99, first: 0n, expiresMs: null }
+  const facts = { mac: client(6).mac, otherMacs: [client(7).mac] }
+  const removal: Scene = later => setHost(newest(later).id, { otherMacs: [] })
+  const askAgain: Scene = later => {
+    const ip = formatAddress(4, newest(later).first % 2n ** 32n)
+    return later.oneOf(lease, lease, withMac)(later.integer(6, 7), ip, { networkId: network.id })
+  }
+  return [
+    () => ({ ...allocate(0, { rangeId }), facts }),
+    acknowledgeNewest,
+    acknowledgeNewest,
+    ...(draw.chance(0.3) ? [removal] : []),
+    later => release(newest(later).id),
+    askAgain,
+    ...draw.list(0, 2, () =>
+      draw.oneOf<Scene[]>(
+        later => giveUp(newest(later), later.chance(0.3)),
+        'dhcp.give-up',
+        askAgain,
+      ),
+    ),
+  ]
+}
+
 /** A network inside a scope's gets a device, and is then reshaped, perhaps with the address on hold. */
 function innerNetwork(draw: Draw): Scene[] {
   const scope = draw.pick(draw.reads.plan.scopes()) ?? draw.network()
@@ -73,7 +107,7 @@ function newestImport(draw: Draw): string {
 
 function acknowledgeNewest(draw: Draw): Command {
   const newest = statics(draw).at(-1)
-  const [command, mac] = [drawCommand(draw, 'dhcp.promise'), newest?.details?.mac]
+  const [command, mac] = [drawCommand(draw, 'dhcp.promise'), macOf(draw, newest)]
   if (!newest || !mac) return command
   return { ...command, id: newest.id, mac, key: `01${mac.replaceAll(':', '')}` }
 }

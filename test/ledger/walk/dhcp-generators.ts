@@ -7,7 +7,9 @@ import {
   dhcpOf,
   formatAddress,
   HINT_VERSION,
+  hostSettingsOf,
   isDhcpLease,
+  macsOf,
   type Network,
   PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
@@ -16,6 +18,7 @@ import type { Reads } from '../../../src/store/index.js'
 import { lease, setScope } from '../dhcp-scopes.js'
 import { HOUR_MS } from '../world.js'
 import type { Draw, Generators } from './draw.js'
+import { anyMac, hasHosts, hostFacts } from './host-generators.js'
 import { hostname } from './zone-generators.js'
 
 export const dhcpGenerators = {
@@ -28,7 +31,10 @@ export const dhcpGenerators = {
     const own = rangesOf(network.id).filter(() => draw.chance(0.85))
     const rangeIds = draw.rarely(draw.ranges(), own).map(({ id }) => id)
     const settings = {
-      leaseSeconds: draw.rarely(1, draw.oneOf(120, 3600, 12 * 3600, 7 * 86_400)),
+      leaseSeconds: draw.rarely(
+        1,
+        draw.oneOf(120, 3600, 12 * 3600, (hasHosts(draw) ? draw.oneOf(7, 365) : 7) * 86_400),
+      ),
       ...draw.some({
         dnsServers: [draw.rarely('dns', hasHints(draw) ? draw.ipIn(network) : '10.1.0.2')],
         domain: 'corp.example',
@@ -50,7 +56,7 @@ export const dhcpGenerators = {
     const range = draw.pick(draw.ranges().filter(({ id }) => rangeIds.includes(id)))
     const inRange = range && range.first + BigInt(draw.integer(0, Number(range.last - range.first)))
     const value = known?.first ?? draw.rarely(undefined, inRange) ?? draw.valueIn(network)
-    const client = (draw.chance(0.7) && Number(known?.details?.mac?.at(-1))) || draw.integer(1, 5)
+    const client = (draw.chance(0.7) && Number(macOf(draw, known)?.at(-1))) || draw.integer(1, 5)
     const ip = formatAddress(known?.family ?? network.family, value)
     const asked = lease(known?.networkId ?? network.id, ip, client, hostname(draw, null))
     if (draw.chance(0.15)) return { ...asked, key: `ff0${client}` }
@@ -63,9 +69,10 @@ export const dhcpGenerators = {
   },
   'dhcp.promise': draw => {
     const known = draw.existing(draw.rarely(draw.allocations(), statics(draw)))
-    const mac = draw.rarely(null, known?.details?.mac) ?? anyMac(draw)
+    const mac = draw.rarely(null, macOf(draw, known)) ?? anyMac(draw)
     const network = known && draw.reads.plan.servingNetwork(known.networkId)
-    const seconds = draw.rarely(0, (network && dhcpOf(network)?.leaseSeconds) ?? 120)
+    const own = known && hostSettingsOf(known)?.leaseSeconds
+    const seconds = draw.rarely(0, own ?? (network && dhcpOf(network)?.leaseSeconds) ?? 120)
     return { id: known?.id ?? 99, key: `01${mac.replaceAll(':', '')}`, mac, seconds }
   },
   'dhcp.give-up': draw => {
@@ -126,7 +133,10 @@ export function forDhcp(draw: Draw) {
   const [networkId, tags] = [network.id, [IMPORTED_TAG]]
   const isHeld = (one: Allocation) => one.heldUntilMs !== null && one.details?.mac
   const held = draw.chance(0.4) ? draw.pick(draw.allocations().filter(isHeld)) : undefined
-  const facts = { mac: (draw.chance(0.5) && held?.details?.mac) || anyMac(draw) }
+  const facts = {
+    mac: (draw.chance(0.5) && macOf(draw, held)) || anyMac(draw),
+    ...hostFacts(draw, 0.3, network),
+  }
   const ip = held ? formatAddress(held.family, held.first) : draw.ipIn(network)
   const place = { networkId: held?.networkId ?? networkId, place: { ip } }
   const client = { ...place, facts, ...force(draw, held ? 0.3 : 0.03) }
@@ -139,7 +149,11 @@ export function forDhcp(draw: Draw) {
 export function importedStatic(draw: Draw, rate = 0.5) {
   const network = draw.chance(rate) ? draw.pick(answered(draw)) : undefined
   if (network === undefined) return null
-  return { vrf: 'default', place: { ip: draw.ipIn(network) }, facts: { mac: anyMac(draw) } }
+  return {
+    vrf: 'default',
+    place: { ip: draw.ipIn(network) },
+    facts: { mac: anyMac(draw), ...hostFacts(draw, 0.3, network) },
+  }
 }
 
 /** The live static addresses that a scope serves. */
@@ -150,8 +164,10 @@ export function statics(draw: Draw): readonly Allocation[] {
     .filter(({ networkId }) => draw.reads.plan.servingNetwork(networkId) !== null)
 }
 
-function anyMac(draw: Draw): string {
-  return `02:00:00:00:00:0${draw.integer(1, 5)}`
+/** Any of its device's. */
+export function macOf(draw: Draw, claim: Allocation | undefined): string | undefined {
+  const macs = macsOf(claim ?? {})
+  return macs.length > 1 ? draw.pick(macs) : macs[0]
 }
 
 /** The networks that have a scope, or lie in one that has. */

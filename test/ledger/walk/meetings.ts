@@ -87,6 +87,8 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   "an unlogged device's allocation ended": ['allocation.release'],
   'a static device changed networks': ['network.create', 'network.split'],
   'an address went back to its device': ['allocation.move', 'allocation.create', 'dhcp.lease'],
+  'an address went back by another MAC': ['allocation.create', 'dhcp.lease'],
+  'a further MAC was acknowledged': ['dhcp.promise'],
   'an address was handed over': ['allocation.update'],
   'a device is gone': ['allocation.create', 'allocation.release'],
   'a device let go': ['dhcp.end', 'dhcp.give-up'],

@@ -12,15 +12,25 @@ export class AckWatch {
   /** By address, when it was last handed over. */
   readonly #handOversMs = new Map<string, number>()
 
-  constructor(private readonly nowMs: () => number) {}
+  /** @param laptop the clients that are interfaces of one device, and so may share an address */
+  constructor(
+    private readonly nowMs: () => number,
+    private readonly laptop: readonly string[],
+  ) {}
 
   /** The lease counts from the arrival of the ACK, which is the latest that any client counts it from. */
   acknowledged(client: string, ip: string, forMs: number): void {
     const nowMs = this.nowMs()
     // An ACK from before the hand-over may still have been on its way.
     const excusedMs = (this.#handOversMs.get(ip) ?? -Infinity) + ANSWER_MS
+    const device = this.laptop.includes(client) ? this.laptop : [client]
     for (const [other, ack] of this.#acks)
-      if (other !== client && ack.ip === ip && ack.untilMs > nowMs && ack.sinceMs > excusedMs)
+      if (
+        !device.includes(other) &&
+        ack.ip === ip &&
+        ack.untilMs > nowMs &&
+        ack.sinceMs > excusedMs
+      )
         this.findings.push(
           `${client} got ${ip}, which ${other} holds for another ${Math.round(ack.untilMs - nowMs)} ms`,
         )

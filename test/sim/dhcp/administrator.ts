@@ -18,6 +18,8 @@ export type AdministratorDependencies = {
 }
 export type Site = {
   readonly macs: readonly string[]
+  /** The MACs of one device, which has a longer lease time of its own. */
+  readonly laptop: readonly string[]
   readonly leaseMs: number
 }
 
@@ -39,7 +41,10 @@ export class Administrator {
   }
 
   staticAddress(ip: string, mac: string): Command {
-    return { ...allocate(this.dependencies.world.networkId, { ip }), facts: { mac } }
+    const [first, ...otherMacs] = this.site.laptop
+    const dhcpSettings = JSON.stringify({ leaseSeconds: (1.5 * this.site.leaseMs) / 1000 })
+    const facts = { mac, ...(mac === first && { otherMacs, dhcpSettings }) }
+    return { ...allocate(this.dependencies.world.networkId, { ip }), facts }
   }
 
   /** @returns what was done; null if there was nothing to do it to, or it was refused */
@@ -80,7 +85,12 @@ export class Administrator {
       case 'lease time':
         return this.scope(pick([2 * MINUTE_MS, leaseMs]))
       case 'hand-over':
-        return { type: 'allocation.update', id, ifRevision: null, set: { mac: pick(macs) } }
+        return {
+          type: 'allocation.update',
+          id,
+          ifRevision: null,
+          set: { mac: pick(macs), otherMacs: [] },
+        }
     }
   }
 }

@@ -13,6 +13,8 @@ import { Wire } from './wire.js'
 const ROUNDS = 8
 const DEEDS_PER_ROUND = 2
 const MACS = [1, 2, 3, 4, 5, 6, 7, 8].map(at => `02:00:00:00:00:0${at}`)
+/** The first and the last client are one device. */
+const LAPTOP = MACS.toSpliced(1, MACS.length - 2)
 const ADDRESSES = [10, 11, 12, 13, 14, 15].map(at => `10.0.0.${at}`)
 /** So many clients begin with a static address. */
 const STATICS = 2
@@ -27,7 +29,7 @@ export class DhcpSimulation {
   readonly #faultCounts: Record<string, number> = {}
   readonly #nowMs = () => this.#world?.cluster.clock.nowMs ?? 0
   readonly #trace = new WorldTrace(this.#nowMs)
-  readonly #watch = new AckWatch(this.#nowMs)
+  readonly #watch = new AckWatch(this.#nowMs, LAPTOP)
   #world!: ClockWorld
 
   constructor(private readonly seed: number) {
@@ -50,7 +52,7 @@ export class DhcpSimulation {
     const leaseMs = this.#pick(LEASES_MS)
     await world.submitToLeader(range(world.networkId, ADDRESSES[0] ?? '', ADDRESSES.at(-1) ?? ''))
     const administrator = new Administrator(
-      { macs: MACS, leaseMs },
+      { macs: MACS, laptop: LAPTOP, leaseMs },
       {
         world,
         watch,

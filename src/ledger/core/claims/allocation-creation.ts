@@ -13,6 +13,7 @@ import { promisesIn, withExpiry, withPromises } from '../dhcp/dhcp-guards.js'
 import { checkMayEndHold, holdThatYields } from '../dhcp/held-addresses.js'
 import { macsOf } from '../dhcp/host.js'
 import { checkArrivingHost } from '../dhcp/host-guards.js'
+import { warnOfHost } from '../dhcp/host-warnings.js'
 import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
 import { deviceAt } from '../dhcp/promises.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
@@ -270,6 +271,7 @@ export function claimChosenAddresses(
   recordAllocationChange(context, 'allocation.created', null, allocation)
   if (facts.hostname !== null) publishName(context, allocation)
   if (facts.details?.dhcp) return allocation
+  if (facts.details?.dhcpSettings) warnOfHost(context, allocation)
   warnOfNodeAddress(context, allocation)
   warnOfRecordsTo(context, allocation)
   return allocation

@@ -28,6 +28,7 @@ import {
   withPromises,
 } from '../dhcp/dhcp-guards.js'
 import { changesHostTerms, checkEditedHost } from '../dhcp/host-guards.js'
+import { warnOfHost } from '../dhcp/host-warnings.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import { checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
@@ -96,6 +97,7 @@ export function changeAllocation(
   const after = hasNewTerms ? keepingPromises(context, old, named) : named
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
   if (hasNewMac || set.otherMacs || set.hostname !== undefined) publishName(context, after, old)
+  if (details?.dhcpSettings !== old.details?.dhcpSettings) warnOfHost(context, after)
   return decision
 }
 

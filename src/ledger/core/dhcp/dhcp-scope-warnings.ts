@@ -10,6 +10,7 @@ import { warnIfNotServed } from '../claims/reservation-details.js'
 import type { CommandContext } from '../command-context.js'
 import type { Network } from '../entities.js'
 import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { warnOfHostsIn } from './host-warnings.js'
 import { gapsIn } from './passed-over.js'
 import { type DhcpScope, dhcpOf, type Equipment } from './scope.js'
 import { optionsOfScope, unfitOptions } from './scope-options.js'
@@ -20,6 +21,7 @@ const RESERVATIONS_NAMED_MAX = 5
 
 /** A scope's ranges, and the addresses of servers and routers in them. */
 type Served = {
+  readonly isOn: boolean
   readonly ranges: readonly AddressRange[]
   readonly equipment: ReadonlyMap<number, Equipment>
 }
@@ -31,7 +33,7 @@ export function servedIn(
   const ranges = (dhcpOf(network)?.rangeIds ?? []).flatMap(id => space.ranges.get(id)?.range ?? [])
   const isServed = (ip: number) => ranges.some(({ first, last }) => first <= ip && ip <= last)
   const all = ranges.length === 0 ? [] : [...equipmentOf(network, cluster)]
-  return { ranges, equipment: new Map(all.filter(([ip]) => isServed(ip))) }
+  return { isOn: isDhcpOn(network), ranges, equipment: new Map(all.filter(([ip]) => isServed(ip))) }
 }
 
 /** Call it after the change. Nobody is told again of what was so before it. */
@@ -51,6 +53,7 @@ export function warnOfScopeChange(
   for (const [ip, what] of [...equipment].sort(([a], [b]) => a - b))
     if (!before.equipment.has(ip))
       context.warn({ code: 'range-has-equipment', ip: formatIpv4(ip), what })
+  warnOfHostsIn(context, node, before)
 }
 
 function warnOfLeasesIn(

@@ -7,7 +7,7 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation } from '../entities.js'
 import type { ClusterIdentity } from '../ports.js'
-import { hostSettingsOf, macsOf } from './host.js'
+import { hasMac, hostSettingsOf, macsOf } from './host.js'
 import { DECLINED, isDhcpLease } from './leases.js'
 import { WEEK_LEASE_MS } from './long-leases.js'
 import { leaseMsOf } from './scope.js'
@@ -141,9 +141,9 @@ export function promisesOf(
 
 /** The MACs of whoever asks for a held address. If it had one of them, all that it had are the same device's. */
 export function deviceAt(held: Allocation, macs: readonly string[]): readonly string[] {
+  if (!macs.some(mac => hasMac(held, mac))) return macs
   const carried = isDhcpLease(held) ? (held.details?.promises ?? []) : []
-  const had = [...macsOf(held), ...carried.map(({ mac }) => mac)]
-  return macs.some(mac => had.includes(mac)) ? [...macs, ...had] : macs
+  return [...macs, ...macsOf(held), ...carried.map(({ mac }) => mac)]
 }
 
 /** Once a claim's promises are written down, they include this one. */

@@ -21,6 +21,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
 import { withExpiry } from '../../core/dhcp/dhcp-guards.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
+import { warnOfHost } from '../../core/dhcp/host-warnings.js'
 import { DECLINED, isClientNamed, isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
@@ -100,6 +101,7 @@ export function restoreAllocation(
     return replaceAllocation(context, 'allocation.restored', found, restored)
   })
   publishName(context, allocation)
+  warnOfHost(context, allocation)
   warnOfRecordsTo(context, allocation, found.revision)
   return answer({ type: 'allocation', allocation })
 }

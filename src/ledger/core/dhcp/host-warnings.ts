@@ -1,0 +1,94 @@
+// What may surprise somebody whose static address has DHCP settings of its own. These only warn: the network can change
+// under them, and a refusal would then stop an undo, or the import of our own export.
+
+import { parseAddress } from '../../space/address/address-text.js'
+import type { AddressRange } from '../../space/address/range.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { knownPlaceOf, sees } from '../access/touch.js'
+import type { CommandContext } from '../command-context.js'
+import type { Allocation, Network } from '../entities.js'
+import { claimText } from '../history/images.js'
+import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { isServed } from './dhcp-guards.js'
+import { checkRouter } from './dhcp-terms.js'
+import { hostSettingsOf } from './host.js'
+import { isDhcpLease } from './leases.js'
+import { isDhcpOn } from './scope.js'
+import { equipmentOf, servingNode } from './served.js'
+
+const HOSTS_READ_MAX = 4096
+
+/** `ip` is the host's. */
+export type HostWarning =
+  | { readonly code: 'host-router-outside'; readonly ip: string; readonly router: string }
+  /** Its settings name `address` as a router or server. */
+  | { readonly code: 'host-server-in-range'; readonly ip: string; readonly address: string }
+
+/** For an address whose settings are new, or that comes to its place with them. */
+export function warnOfHost(context: CommandContext, host: Allocation): void {
+  const [node, settings] = [context.space.node(host.networkId), hostSettingsOf(host)]
+  if (node === null || settings === null) return
+  const serving = servingNode(node)?.network
+  // A scope around the caller's network may be hidden from her.
+  const network = serving && sees(context, knownPlaceOf(serving)) ? serving : node.network
+  warnOfRouter(context, network, host)
+  warnOfServers(context, network, host, [])
+}
+
+/** For a scope that has changed. A network shrinks only while its scope is off, so switching on tells of that too. */
+export function warnOfHostsIn(
+  context: CommandContext,
+  { network }: NetworkNode,
+  before: { readonly isOn: boolean; readonly ranges: readonly AddressRange[] },
+): void {
+  if (!isDhcpOn(network) || readsSpent(context, 'hosts') > READS_MAX) return
+  const hosts = context.rows.dhcp.withClients(network.id, HOSTS_READ_MAX)
+  spendReads(context, 'hosts', hosts.length)
+  for (const host of hosts) {
+    if (host.status !== 'allocated' || host.details?.dhcpSettings === undefined) continue
+    if (!before.isOn) warnOfRouter(context, network, host)
+    warnOfServers(context, network, host, before.isOn ? before.ranges : [])
+  }
+}
+
+function warnOfRouter(context: CommandContext, network: Network, host: Allocation): void {
+  const router = hostSettingsOf(host)?.router
+  if (router !== undefined && checkRouter({ router }, network) !== null)
+    context.warn({ code: 'host-router-outside', ip: claimText(host), router })
+}
+
+/** @param known ranges of which it has warned before */
+function warnOfServers(
+  context: CommandContext,
+  network: Network,
+  host: Allocation,
+  known: readonly AddressRange[],
+): void {
+  const { router, routes = [], dnsServers = [], ntpServers = [], boot } = hostSettingsOf(host) ?? {}
+  const named = [
+    router,
+    ...routes.map(({ via }) => via),
+    ...dnsServers,
+    ...ntpServers,
+    boot?.server,
+  ]
+  for (const address of new Set(named)) {
+    const value = parseAddress(address ?? '')?.value
+    if (
+      !address ||
+      value === undefined ||
+      known.some(({ first, last }) => first <= value && value <= last)
+    )
+      continue
+    if (mayBeLeased(context, network, value))
+      context.warn({ code: 'host-server-in-range', ip: claimText(host), address })
+  }
+}
+
+function mayBeLeased(context: CommandContext, network: Network, address: bigint): boolean {
+  if (!isServed(context, network, address) || readsSpent(context, 'hosts') > READS_MAX) return false
+  if (equipmentOf(network, context.state.cluster).has(Number(address))) return false
+  spendReads(context, 'hosts', 1)
+  const [claim] = context.rows.claimsIn(network.id, address, address, 1)
+  return claim?.status !== 'allocated' || isDhcpLease(claim)
+}
