@@ -21,7 +21,7 @@ const RESERVATIONS_NAMED_MAX = 5
 
 /** A scope's ranges, and the addresses of servers and routers in them. */
 type Served = {
-  readonly isOn: boolean
+  readonly network: Network
   readonly ranges: readonly AddressRange[]
   readonly equipment: ReadonlyMap<number, Equipment>
 }
@@ -33,7 +33,7 @@ export function servedIn(
   const ranges = (dhcpOf(network)?.rangeIds ?? []).flatMap(id => space.ranges.get(id)?.range ?? [])
   const isServed = (ip: number) => ranges.some(({ first, last }) => first <= ip && ip <= last)
   const all = ranges.length === 0 ? [] : [...equipmentOf(network, cluster)]
-  return { isOn: isDhcpOn(network), ranges, equipment: new Map(all.filter(([ip]) => isServed(ip))) }
+  return { network, ranges, equipment: new Map(all.filter(([ip]) => isServed(ip))) }
 }
 
 /** Call it after the change. Nobody is told again of what was so before it. */
@@ -80,23 +80,13 @@ export function warnOfReservations(context: CommandContext, { network, range }: 
     warnIfNotServed(context, reservation)
 }
 
-/** @param network the one that serves @param scope with the host's settings, if it is about a host */
-export function warnOfUnfitOptions(
-  context: CommandContext,
-  network: Network,
-  scope: DhcpScope,
-  host?: { readonly ip: string; readonly hostname: string | null },
-): void {
-  if (context.version < SETTINGS_VERSION) return
-  const options = unfitOptions(network, scope, host?.hostname)
-  if (options !== '')
-    context.warn({ code: 'options-do-not-fit', subject: host?.ip ?? formatCidr(network), options })
-}
-
 /** A change of other settings does not warn again. */
 export function warnOfNewOptions(context: CommandContext, before: Network, scope: DhcpScope): void {
   const [old, now] = [dhcpOf(before), scope].map(
     one => one && JSON.stringify(optionsOfScope(before, one)),
   )
-  if (old !== now) warnOfUnfitOptions(context, before, scope)
+  if (old === now || context.version < SETTINGS_VERSION) return
+  const options = unfitOptions(before, scope)
+  if (options !== '')
+    context.warn({ code: 'options-do-not-fit', subject: formatCidr(before), options })
 }

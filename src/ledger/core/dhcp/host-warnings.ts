@@ -1,6 +1,7 @@
 // What may surprise somebody whose static address has DHCP settings of its own. These only warn: the network can change
 // under them, and a refusal would then stop an undo, or the import of our own export.
 
+import { withHostSettings } from '../../../lib/index.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -13,10 +14,13 @@ import { isServed } from './dhcp-guards.js'
 import { checkRouter } from './dhcp-terms.js'
 import { hostSettingsOf } from './host.js'
 import { isDhcpLease } from './leases.js'
-import { isDhcpOn } from './scope.js'
+import { DEFAULT_DHCP_SCOPE, dhcpOf, isDhcpOn } from './scope.js'
+import { unfitOptions } from './scope-options.js'
 import { equipmentOf, servingNode } from './served.js'
 
 const HOSTS_READ_MAX = 4096
+/** Encoding a host's options takes much longer than reading its row. */
+const READS_PER_HOST = 64
 
 /** `ip` is the host's. */
 export type HostWarning =
@@ -33,22 +37,41 @@ export function warnOfHost(context: CommandContext, host: Allocation): void {
   const network = serving && sees(context, knownPlaceOf(serving)) ? serving : node.network
   warnOfRouter(context, network, host)
   warnOfServers(context, network, host, [])
+  warnOfSize(context, network, host)
 }
 
 /** For a scope that has changed. A network shrinks only while its scope is off, so switching on tells of that too. */
 export function warnOfHostsIn(
   context: CommandContext,
   { network }: NetworkNode,
-  before: { readonly isOn: boolean; readonly ranges: readonly AddressRange[] },
+  before: { readonly network: Network; readonly ranges: readonly AddressRange[] },
 ): void {
   if (!isDhcpOn(network) || readsSpent(context, 'hosts') > READS_MAX) return
   const hosts = context.rows.dhcp.withClients(network.id, HOSTS_READ_MAX)
   spendReads(context, 'hosts', hosts.length)
+  const wasOn = isDhcpOn(before.network)
+  // Otherwise the scope has a warning of its own.
+  const scopeFits = unfitFor(network, { hostname: null, details: null }) === ''
   for (const host of hosts) {
     if (host.status !== 'allocated' || host.details?.dhcpSettings === undefined) continue
-    if (!before.isOn) warnOfRouter(context, network, host)
-    warnOfServers(context, network, host, before.isOn ? before.ranges : [])
+    spendReads(context, 'hosts', READS_PER_HOST)
+    if (readsSpent(context, 'hosts') > READS_MAX) return
+    if (!wasOn) warnOfRouter(context, network, host)
+    warnOfServers(context, network, host, wasOn ? before.ranges : [])
+    if (scopeFits && (!wasOn || unfitFor(before.network, host) === ''))
+      warnOfSize(context, network, host)
   }
+}
+
+function warnOfSize(context: CommandContext, network: Network, host: Allocation): void {
+  const options = unfitFor(network, host)
+  if (options !== '')
+    context.warn({ code: 'options-do-not-fit', subject: claimText(host), options })
+}
+
+function unfitFor(network: Network, host: Pick<Allocation, 'hostname' | 'details'>): string {
+  const scope = withHostSettings(dhcpOf(network) ?? DEFAULT_DHCP_SCOPE, hostSettingsOf(host))
+  return unfitOptions(network, scope, host.hostname)
 }
 
 function warnOfRouter(context: CommandContext, network: Network, host: Allocation): void {

@@ -6,6 +6,7 @@ import { changeAllocation, liveAllocation, renewAllocation } from '../../core/cl
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused } from '../../core/decision.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
+import { servingNode } from '../../core/dhcp/served.js'
 import { claimText } from '../../core/history/images.js'
 import { isoTime } from '../../records/iso-time.js'
 import { insideIdOf } from './import-claims.js'
@@ -17,6 +18,19 @@ export function applyEdit(context: CommandContext, step: EditStep): Decision {
     return invalid('steps', String(step.type), 'is no step of an import')
   const expiresMs = step.type === 'reservation.update' ? step.set.expiresMs : null
   return checkExpiry(context, expiresMs) ?? context.commands[step.type].rule(context, step)
+}
+
+/** An import changes no served host's settings. Its preview leaves them out, but may be older than the scope. */
+export function checkHostNotServed(context: CommandContext, step: ClaimEditStep): Refused | null {
+  if (step.set.dhcpSettings === undefined && step.set.otherMacs === undefined) return null
+  const host = context.rows.allocation(step.id)
+  return host?.details?.mac && servingNode(context.space.node(host.networkId)) !== null
+    ? invalid(
+        'ip',
+        claimText(host),
+        'is served by DHCP, so an import leaves its settings and further MACs alone',
+      )
+    : null
 }
 
 function editAllocation(context: CommandContext, step: ClaimEditStep): Decision {

@@ -21,7 +21,7 @@ import { createZone } from '../zones/zones.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { overDiscovered } from './import-discovered.js'
-import { applyEdit } from './import-edits.js'
+import { applyEdit, checkHostNotServed } from './import-edits.js'
 import { checkNetworkHolder } from './import-holders.js'
 import { undoCommandFor } from './previous-values.js'
 import {
@@ -133,6 +133,8 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
       return overDiscovered(context, command, importBlock)
     case 'reservation.add':
       return overDiscovered(context, command, importReservation)
+    case 'allocation.update':
+      return checkHostNotServed(context, command) ?? applyEdit(context, command)
     default:
       return applyEdit(context, command)
   }

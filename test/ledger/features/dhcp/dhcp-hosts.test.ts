@@ -15,6 +15,7 @@ import { mirrorToSqlite } from '../../mirror-to-sqlite.js'
 import { range } from '../../range-commands.js'
 import {
   allocate,
+  GENESIS,
   HOUR_MS,
   moveHost,
   network,
@@ -34,7 +35,8 @@ const LAPTOP = { mac: mac(1), otherMacs: [mac(2)] }
 const UID = '000000000001'
 
 /** Network 1 serves range 1, from .100 to .109. Allocation 2 is the static address of clients 1 and 2. */
-function served(t: Test, world = mirrorToSqlite(t, new World())): World {
+function served(t: Test, world = mirrorToSqlite(t, new World(false))): World {
+  if (world.revision === 0) world.result(GENESIS)
   world.result(network('10.0.0.0/24'))
   world.result(range(1, IP, '10.0.0.109'))
   world.result(serve(1, { rangeIds: [1] }))
@@ -122,7 +124,6 @@ t.test('a released address goes back by any MAC, and each lets go only for itsel
   t.equal(world.refusal(lease(3, IP)).code, 'address-taken')
   t.equal(world.allocation(giveUp(world.allocation(lease(2, IP)))).heldUntilMs, endOf(YEAR))
   const { id } = world.allocation(withMac(2, IP))
-  world.result({ type: 'dhcp.give-up', id, mac: mac(2), untilMs: endOf(YEAR) })
   t.equal(world.allocation(release(id)).heldUntilMs, endOf(YEAR))
 })
 
@@ -134,7 +135,7 @@ t.test('a MAC that is removed keeps its promise, as another device', async t => 
   t.strictSame(warningsOf(world, setHost(2, { otherMacs: [mac(3)] })), ['address-handed-over'])
   t.equal(world.allocation(release(2)).heldUntilMs, endOf(DAY))
   t.equal(world.refusal(lease(1, IP)).code, 'address-taken')
-  t.ok(world.run(lease(2, IP)).ok)
+  t.equal(world.allocation(lease(2, IP)).expiresMs, endOf(DAY))
 })
 
 t.test('a further MAC leaves its lease for the static address', async t => {
@@ -218,6 +219,12 @@ t.test("an import's edit is undone, and waits for the upgrade", async t => {
   }
 })
 
+t.test('an import from before the take-over changes no served host', async t => {
+  const world = served(t)
+  runImport(world, world, setHost(2, { otherMacs: [] }))
+  t.has(world.rows.allocation(2)?.details, LAPTOP)
+})
+
 t.test('a router that may be leased, or that lies outside, warns', async t => {
   const world = served(t)
   const router = (ip: string) => warningsOf(world, setHost(2, own({ router: ip })))
@@ -238,6 +245,10 @@ t.test('settings that do not fit warn, but tell nothing of a hidden scope', asyn
   const large = (code: number) => ({ options: [{ code, hex: '00'.repeat(200) }] })
   world.result(serve(1, { rangeIds: [1], ...large(224) }))
   t.strictSame(warningsOf(world, setHost(2, own(large(225)))), ['options-do-not-fit'])
+  world.result(serve(1))
+  t.strictSame(warningsOf(world, serve(1, { rangeIds: [1], ...large(224) })), [
+    'options-do-not-fit',
+  ])
   world.result(network('10.0.0.0/28'))
   world.result(grant(MIA, 'manage', '10.0.0.0/28'))
   const command = { ...allocate(2), facts: own({ ...large(225), dnsServers: ['10.0.0.105'] }) }

@@ -9,7 +9,7 @@ import {
   type SightingSource,
   verdictOf,
 } from '../../../../src/ledger/index.js'
-import { client, lease, serve, withMac } from '../../dhcp-commands.js'
+import { client, lease, serve, setHost, withMac } from '../../dhcp-commands.js'
 import { Caller, grant, JOE, MAX, MIA, worldOfMembers } from '../../granted.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'
 import { range } from '../../range-commands.js'
@@ -180,6 +180,8 @@ t.test('another MAC counts only if it was seen since the allocation', async t =>
   t.equal(verdict(world, A), 'seen')
   world.result(report([seen(A, MAC), seen(B)]))
   t.strictSame([verdict(world, A), verdict(world, B)], ['other-mac', 'seen'])
+  world.result(setHost(world.rows.lastId('allocation') - 1, { otherMacs: [MAC] }))
+  t.equal(verdict(world, A), 'seen', 'a further MAC is no conflict')
 })
 
 t.test('a day of scans without an answer is silence, and frees what was discovered', async t => {
