@@ -76,6 +76,18 @@ export function withPromises(
   return { ...claim, details }
 }
 
+/** A lease keeps what its address has promised to other MACs, as its own client cannot give that up. */
+export function withOthersPromises(
+  context: CommandContext,
+  lease: Allocation,
+  former: Allocation,
+): Allocation {
+  const others = promisesIn(context, former).filter(({ mac }) => mac !== lease.details?.mac)
+  return others.length === 0 || context.version < HOST_VERSION
+    ? lease
+    : withPromises(context, lease, others)
+}
+
 /** For a static address that changes or ends: what was only assumed is written down, so that no change shortens it. */
 export function keepingPromises(
   context: CommandContext,

@@ -21,7 +21,12 @@ import { converting } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
-import { isServed, promisesIn, withoutClient, withPromises } from '../../core/dhcp/dhcp-guards.js'
+import {
+  isServed,
+  promisesIn,
+  withOthersPromises,
+  withoutClient,
+} from '../../core/dhcp/dhcp-guards.js'
 import {
   claimsOfClient,
   DECLINED,
@@ -104,7 +109,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
 
 type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
 
-/** The client may miss the answer, and keep what it was told before. Its device's other MACs are not told at all. */
+/** The client may miss the answer, and keep what it was told before. */
 function leaseHeld(
   context: CommandContext,
   node: NetworkNode,
@@ -115,10 +120,8 @@ function leaseHeld(
   const ttlMs = Math.max(asked.ttlMs, (promises[0]?.untilMs ?? 0) - context.timeMs)
   endHold(context, held)
   const lease = create(context, node, held.first, asked, ttlMs)
-  const others = promises.filter(({ mac }) => mac !== asked.mac)
-  if (others.length === 0) return lease
-  const allocation = withPromises(context, lease, others)
-  context.rows.updateAllocation(allocation)
+  const allocation = withOthersPromises(context, lease, held)
+  if (allocation !== lease) context.rows.updateAllocation(allocation)
   return allocation
 }
 

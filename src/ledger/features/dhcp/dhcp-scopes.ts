@@ -8,7 +8,7 @@ import { checkRangeCount } from '../../core/claims/range-places.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
-import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
+import { promisesIn, withOthersPromises } from '../../core/dhcp/dhcp-guards.js'
 import {
   servedIn,
   warnOfNewOptions,
@@ -146,11 +146,12 @@ function takeOverLease(context: CommandContext, before: Allocation): void {
   const known = holdersOf(before).includes(holder)
   const [row] = known ? [] : rows.holders.named(holder, 'allocation', before.networkId)
   const other = row === undefined ? null : rows.allocation(row.id)
+  const after = withOthersPromises(context, lease, before)
   if (other !== null) {
     const yields = !isDhcpLease(other) || Number(other.expiresMs) >= Number(lease.expiresMs)
-    const [old, ended] = yields ? [before, lease] : [other, other]
+    const [old, ended] = yields ? [before, after] : [other, other]
     endClaim(context, old, { ...ended, status: 'released', heldUntilMs: ended.expiresMs })
     if (yields) return
   }
-  replaceAllocation(context, 'allocation.updated', before, lease)
+  replaceAllocation(context, 'allocation.updated', before, after)
 }

@@ -2,6 +2,7 @@
 import t, { type Test } from 'tap'
 import {
   type AllocationFacts,
+  COMMAND_VERSION,
   type Command,
   type ImportCommand,
   importStepVersion,
@@ -36,7 +37,7 @@ const UID = '000000000001'
 
 /** Network 1 serves range 1, from .100 to .109. Allocation 2 is the static address of clients 1 and 2. */
 function served(t: Test, world = mirrorToSqlite(t, new World(false))): World {
-  if (world.revision === 0) world.result(GENESIS)
+  if (world.revision === 0) world.apply(world.request(GENESIS, { version: COMMAND_VERSION }))
   world.result(network('10.0.0.0/24'))
   world.result(range(1, IP, '10.0.0.109'))
   world.result(serve(1, { rangeIds: [1] }))
@@ -214,7 +215,7 @@ t.test("an import's edit is undone, and waits for the upgrade", async t => {
     runImport(world, world, step)
     t.equal(world.rows.allocation(1)?.details?.mac, mac(version === 17 ? 3 : 1))
     world.result({ type: 'import.undo', uid: UID })
-    world.run({ type: 'import.advance', uid: UID, part: 0, step: 1 })
+    world.run({ type: 'import.advance', uid: UID, part: 1, step: 0 })
     t.strictSame(world.rows.allocation(1)?.details, details)
   }
 })
