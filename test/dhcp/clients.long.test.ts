@@ -27,7 +27,12 @@ t.test('real clients', needsLab(...PROGRAMS), async t => {
     routes: [{ cidr: '172.16.0.0/12', via: '10.1.0.2' }],
     options: [{ code: 26, hex: '0578' }],
   })
-  const b = await createScope(url, smallNetwork(2))
+  const b = await createScope(url, smallNetwork(2), {
+    router: '10.2.0.9',
+    boot: { server: '10.2.0.5', file: 'any.img' },
+    options: [{ name: 'root-path', value: '/srv/root' }],
+    always_send: ['root-path'],
+  })
   const far = await createScope(url, smallNetwork(3))
   await create(url, 'zones', { name: 'corp.example', networks: ['10.1.0.0/24'] })
   await create(url, 'zones', { name: '0.1.10.in-addr.arpa' })
@@ -66,7 +71,13 @@ t.test('real clients', needsLab(...PROGRAMS), async t => {
 
     await lab.move(client.host, 'b')
     const moved = client.dhclient(configuration)
-    const { ip } = await moved.bound()
+    const { ip, ...settings } = await moved.bound()
+    t.has(settings, {
+      routers: '10.2.0.9',
+      next_server: '10.2.0.5',
+      filename: 'any.img',
+      root_path: '/srv/root',
+    })
     t.match(ip, /^10\.2\.0\.1\d\d$/)
     t.match(moved.output(), /DHCPNAK from 10\.2\.0\.1[123]/)
     await moved.stop()

@@ -1,7 +1,9 @@
 // The options of a reply: their values, order and size; network boot; names.
 import t from 'tap'
-import { hostnameOf } from '../../src/dhcp/settings.js'
+import { hostnameOf, settingsFor } from '../../src/dhcp/settings.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
+import { DEFAULT_DHCP_SCOPE, type DhcpScope, dhcpOf, type Network } from '../../src/ledger/index.js'
+import { NO_BOOT, withHostSettings } from '../../src/lib/index.js'
 import { openDesk } from './desk.js'
 import { option, packet } from './messages.js'
 
@@ -92,6 +94,81 @@ t.test('a machine that boots from the network gets the file for its firmware', a
     hex: { 93: '0007', 94: '010201', 97: '0009' },
   })
   t.same((await ask(option(60, 'MSFT 5.0'), option(93, [0, 0])))?.siaddr, '0.0.0.0')
+})
+
+t.test('any other client gets the general file, and HTTP boot a URL with option 60', async t => {
+  const desk = await openDesk(t)
+  const [url, http] = ['http://boot/a.efi', 'HTTPClient:Arch:00016']
+  for (const [files, vendor, file, isHttp] of [
+    [{}, 'phone', 'any', false],
+    [{ http: url }, 'PXEClient', 'any', false],
+    [{ uefi: 'b.efi' }, http, 'any', false],
+    [{ uefi: url }, http, url, true],
+    [{ uefi: 'http://boot/other', http: url }, http, url, true],
+    [{ file: url }, http, url, true],
+    [{ file: url }, 'phone', url, false],
+  ] as const) {
+    desk.setScope({ boot: { ...NO_BOOT, server: '10.1.0.5', file: 'any', http: '', ...files } })
+    const answer = await desk.ask({
+      type: 'discover',
+      raw: [...option(60, vendor), ...option(93, [0, 16])],
+    })
+    t.strictSame(
+      [answer?.siaddr, answer?.file, answer?.hex[60]],
+      ['10.1.0.5', file, isHttp ? hexOf('HTTPClient') : undefined],
+    )
+  }
+})
+
+t.test('the router replaces the gateway, in routes too, and some options go unasked', async t => {
+  const routes = [{ cidr: '172.16.0.0/12', via: '10.1.0.2' }]
+  const desk = await openDesk(t, { routes, router: '10.1.0.9', alwaysSend: [3, 121, 200] })
+  const ask = () => desk.ask({ type: 'discover', raw: option(55, [3]) })
+  t.has((await ask())?.hex, { 3: '0a010009', 121: '0cac100a010002000a010009' })
+  desk.setScope({ routes, router: 'none' })
+  const answer = await ask()
+  t.strictSame([answer?.order.slice(5), answer?.hex[121]], [[1, 121], '0cac100a010002'])
+})
+
+t.test("a host's name wins over the scope's option 12, but not over its own", async t => {
+  const named = (name: string) => ({ options: [{ code: 12, hex: hexOf(name) }] })
+  const dhcp = JSON.stringify({ ...DEFAULT_DHCP_SCOPE, ...named('all'), sendHostname: true })
+  const network = { prefixLength: 24, subnet: null, dhcp } as Network
+  const request = readRequest(packet({ type: 'discover' })) as Request
+  for (const [host, name] of [
+    [{}, 'pc'],
+    [named('own'), 'own'],
+    [{ sendHostname: false }, 'all'],
+  ] as const) {
+    const scope = withHostSettings(dhcpOf(network) as DhcpScope, host)
+    const { options } = settingsFor(
+      request,
+      { network, scope },
+      { seconds: null, fqdn: null, hostname: 'pc' },
+    )
+    t.equal(String(new Map(options).get(12)), name)
+  }
+})
+
+t.test('renewal comes before rebinding, and that before the end, whatever is set', async t => {
+  const desk = await openDesk(t)
+  for (const [set, sent] of [
+    [{ 58: 600, 59: 900 }, [600, 900]],
+    [{ 58: 3600, 59: 7200 }, [1800, 2700]],
+    [{ 58: 3000 }, [3000, 3300]],
+    [{ 59: 600 }, [300, 600]],
+  ] as const) {
+    const options = Object.entries(set).map(([code, seconds]) => ({
+      code: Number(code),
+      hex: seconds.toString(16).padStart(8, '0'),
+    }))
+    desk.setScope({ leaseSeconds: 3600, options })
+    const answer = await desk.ask({ type: 'discover' })
+    t.strictSame(
+      [58, 59].map(code => Number(`0x${answer?.hex[code]}`)),
+      sent,
+    )
+  }
 })
 
 t.test('the name is the first label of option 81, else of 12', async t => {

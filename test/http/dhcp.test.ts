@@ -84,13 +84,26 @@ t.test('switching a scope off needs all nodes upgraded, but sending it back does
     harness.call(method, '/api/v1/networks/net-1/dhcp', body)
   const neededVersion = () =>
     Math.max(...gateway.submitsAsked.splice(0).map(({ command }) => commandVersionOf(command)))
-  const { json: shown } = await send('PUT', {})
+  const { json: shown } = await send('PUT', {
+    boot: { bios: 'a' },
+    options: [{ name: 'mtu', value: 1400 }],
+  })
   for (const method of ['PUT', 'PATCH']) {
     t.has((await send(method, shown)).json, { enabled: true, revision: shown.revision })
     t.equal(neededVersion(), 13)
   }
-  await send('PATCH', { enabled: false })
-  t.equal(neededVersion(), 17)
+  for (const body of [{ lease_time: 8 * 86_400 }, { options: [{ name: 't1', value: 60 }] }])
+    t.equal((await send('PATCH', body)).status, 400)
+  for (const body of [
+    { enabled: false },
+    { router: 'none' },
+    { send_hostname: true },
+    { always_send: [26] },
+    { boot: { file: 'a' } },
+  ]) {
+    await send('PUT', body)
+    t.equal(neededVersion(), 17)
+  }
 })
 
 t.test('a wrong setting is refused by the name that it has in the request', async t => {
@@ -106,6 +119,116 @@ t.test('a wrong setting is refused by the name that it has in the request', asyn
     const { json } = await admin(`PUT ${DHCP}`, body)
     t.match(json, { code: 400, field: new RegExp(`^${field}`) }, field)
   }
+})
+
+t.test('options are given by name or type, and can be sent back as they are shown', async t => {
+  const { admin } = await start(t)
+  const rows = [
+    [
+      { name: 'MTU', value: 1400 },
+      { code: 26, hex: '0578', name: 'interface-mtu', value: '1400' },
+    ],
+    [
+      { code: 2, type: 'i32', value: '-1' },
+      { code: 2, hex: 'ffffffff', name: 'time-offset', value: '-1' },
+    ],
+    [
+      { name: 'ip-forwarding', value: false },
+      { code: 19, hex: '00', name: 'ip-forwarding', value: 'false' },
+    ],
+    [
+      { name: 'v4-captive-portal', value: 'a,b' },
+      { code: 114, hex: '612c62', name: 'default-url', value: 'a,b' },
+    ],
+    [
+      { code: 224, type: 'ip', value: '10.0.0.1, 10.0.0.2' },
+      { code: 224, hex: '0a0000010a000002' },
+    ],
+    [
+      { name: 'wpad', value: '\n' },
+      { code: 252, hex: '0a', name: 'wpad' },
+    ],
+    [
+      { code: 7, hex: '0102' },
+      { code: 7, hex: '0102', name: 'log-servers' },
+    ],
+  ]
+  const { json } = await admin(`PUT ${DHCP}`, { options: rows.map(([given]) => given) })
+  t.strictSame(
+    json.options,
+    rows.map(([, shown]) => shown),
+  )
+  t.equal((await admin(`PUT ${DHCP}`, json)).json.revision, json.revision)
+  for (const [option, part, error] of [
+    [{ ...json.options[0], value: '1500' }, 'hex', '05dc'],
+    [{ ...json.options[0], code: 27 }, 'code', '26'],
+    [{ name: 'mtu', value: -1 }, 'value', 'such as 1400'],
+    [{ name: 'mtu', value: 65_536 }, 'value', 'such as 1400'],
+    [{ name: 'mtu' }, 'value', 'such as 1400'],
+    [{ name: 'time-offset', value: 2 ** 31 }, 'value', 'such as -3600'],
+    [{ name: 'mut', value: 1 }, 'name', 'such as mtu'],
+    [{ name: 'dns-server', value: '10.0.0.1' }, 'name', 'dns_servers'],
+    [{ code: 224, value: '1' }, 'code', 'u16'],
+    [{ code: 224, type: 'constructor', value: '1' }, 'type', 'u16'],
+    [{ code: 224, type: 'hex', value: 'abc' }, 'value', 'pairs'],
+    [{}, 'name', 'such as mtu'],
+  ])
+    t.match((await admin(`PUT ${DHCP}`, { options: [option] })).json, {
+      code: 400,
+      field: `options[0].${part}`,
+      error,
+    })
+})
+
+t.test('a PUT keeps the newer settings that it omits, and null removes them', async t => {
+  const { admin } = await start(t)
+  const newer = {
+    router: '10.1.2.9',
+    send_hostname: true,
+    always_send: [26, 252],
+    boot: { file: 'a', http: 'http://b/c' },
+  }
+  t.has(
+    (await admin(`PUT ${DHCP}`, { ...newer, always_send: ['wpad', 26], lease_time: 365 * 86_400 }))
+      .json,
+    newer,
+  )
+  for (const body of [{ boot: { bios: 'd' } }, {}])
+    t.has((await admin(`PUT ${DHCP}`, body)).json, newer)
+  const fewer = { router: null, boot: { file: null } }
+  t.has((await admin(`PUT ${DHCP}`, fewer)).json, {
+    router: null,
+    boot: { ...newer.boot, file: null },
+  })
+  t.equal((await admin(`PUT ${DHCP}`, { boot: null })).json.boot, null)
+})
+
+t.test('a router lies in the network, and stays there', async t => {
+  const { admin } = await start(t)
+  for (const router of ['10.1.3.1', '10.1.2.0', '10.1.2.255', 'gateway'])
+    t.has((await admin(`PATCH ${DHCP}`, { router })).json, { code: 400, field: 'router' })
+  const {
+    json: { id },
+  } = await admin('POST networks', { cidr: '192.0.2.0/24' })
+  const losses = async () => JSON.stringify((await admin(`GET networks/${id}/dhcp/take-over`)).json)
+  t.match(await losses(), 'no-router')
+  await admin(`PUT networks/${id}/dhcp`, { router: '192.0.2.200', enabled: false })
+  t.notMatch(await losses(), 'no-router')
+  t.has((await admin(`POST networks/${id}/resize`, { cidr: '192.0.2.0/25' })).json, {
+    code: 409,
+    obstacle: 'router',
+  })
+  await admin(`POST networks/${id}/split`, { prefix_length: 25 })
+  t.ok((await listed(admin, 'dhcp/scopes', 'cidr')).includes('192.0.2.128/25'))
+})
+
+t.test('options that do not fit a small reply warn once', async t => {
+  const { admin } = await start(t)
+  const options = [224, 252].map(code => ({ code, hex: '61'.repeat(200) }))
+  t.match((await admin(`PATCH ${DHCP}`, { options })).json.warnings, [
+    { code: 'options-do-not-fit', message: 'without: 252 (wpad).' },
+  ])
+  t.notOk((await admin(`PATCH ${DHCP}`, { lease_time: 600 })).json.warnings)
 })
 
 t.test('settings need manage, and leases view', async t => {

@@ -43,11 +43,19 @@ async function start(t: Test, commands: readonly Command[]) {
   return { harness, store, apply, undo, expiry, isOffered }
 }
 
+const withFile = setScope(1, [1], {
+  boot: { ...NO_BOOT, file: 'any', http: 'http://a/b' },
+  router: '10.0.0.9',
+  sendHostname: true,
+  alwaysSend: [26],
+})
 const disabled = setScope(1, [1], { enabled: false })
 const imported = allocate(1, { first: '10.0.0.50', last: '10.0.0.59' }, { tags: [IMPORTED_TAG] })
 const undone: Record<string, readonly [before: Command[], change: Command]> = {
   'a new scope': [[], everything],
   'an edit of every setting': [[setScope(1, [])], everything],
+  'a first router and boot file for any client': [[everything], withFile],
+  'deleting a scope with a router': [[withFile], off],
   'probing switched off': [
     [everything],
     { ...everything, scope: { ...everything.scope, pingCheck: false } },

@@ -87,9 +87,16 @@ t.test('a scope and its leases in exports', async t => {
     'host ip-10-0-0-5 { hardware ethernet 02:00:00:00:00:05; fixed-address 10.0.0.5; option host-name "a"; }\n'
   t.equal(await source.exported('dhcpd'), fixed, 'imported leases are no reservations')
   await source.scope({
-    ...{ take_over: true, options: [{ code: 150, hex: 'c0000209' }] },
+    ...{
+      take_over: true,
+      options: [
+        { code: 150, hex: 'c0000209' },
+        { name: 't1', value: 100 },
+      ],
+    },
+    ...{ router: '10.0.0.198', always_send: [150], send_hostname: true },
     routes: [{ cidr: '10.8.0.0/16', via: '10.0.0.2' }],
-    boot: { server: '192.0.2.9', bios: 'pxe.0', uefi: 'pxe.efi' },
+    boot: { server: '192.0.2.9', file: 'pxe.0', uefi: 'pxe.efi', http: 'http://a/b' },
   })
   const other = { entry: 'named-range', address: '10.0.0.20', last_address: '10.0.0.29' }
   t.same(await source.imported(JSON.stringify({ revision: 1, entries: [other] })), ['add'])
@@ -100,19 +107,24 @@ t.test('a scope and its leases in exports', async t => {
     subnet4: [subnet],
     'user-context': context,
   } = JSON.parse(kea).Dhcp4
-  t.same(subnet.pools, [{ pool: '10.0.0.100 - 10.0.0.199' }, { pool: '10.0.0.210 - 10.0.0.210' }])
+  t.same(subnet.pools, [
+    { pool: '10.0.0.100 - 10.0.0.197' },
+    { pool: '10.0.0.199 - 10.0.0.199' },
+    { pool: '10.0.0.210 - 10.0.0.210' },
+  ])
   t.equal(subnet.reservations.length, 1)
   t.match(subnet, {
     ...{ 'valid-lifetime': 600, 'next-server': '192.0.2.9', 'boot-file-name': 'pxe.0' },
+    'renew-timer': 100,
     'option-data': [
-      ...[{ data: '10.0.0.1' }, { data: '192.0.2.1' }, { data: 'old.example' }],
+      ...[{ data: '10.0.0.198' }, { data: '192.0.2.1' }, { data: 'old.example' }],
       ...[
-        { code: 150, data: 'c0000209' },
-        { code: 121, data: '100a080a000002000a000001' },
+        { code: 150, data: 'c0000209', 'always-send': true },
+        { code: 121, data: '100a080a000002000a0000c6' },
       ],
     ],
   })
-  t.match(context.warnings, [/pxe.efi is left out/])
+  t.match(context.warnings, [/pxe.efi is left out/, /a\/b is left out/])
   t.test('Kea accepts it', needs('kea-dhcp4'), async t => {
     const file = join(t.testdir({ kea }), 'kea')
     const { status, stdout, stderr } = spawnSync('kea-dhcp4', ['-t', file], { encoding: 'utf8' })

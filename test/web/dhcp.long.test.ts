@@ -76,12 +76,15 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await wrongField(page, 'dns_servers').waitFor()
     t.match(await page.locator('.panel').textContent(), 'nowhere')
     await field(page, 'dns_servers').fill('10.0.0.2, 10.0.0.3')
-    await page.locator('.panel summary').click()
+    for (const fold of await page.locator('.panel summary').all()) await fold.click()
     await field(page, 'routes').fill('10.9.0.0/16 via 10.0.0.2\n10.8.0.0/33 10.0.0.2')
-    await field(page, 'options').fill('26 05dc')
+    await field(page, 'options').fill('26 05dc\nwpad=http://a/b\n224:u8=1')
+    await field(page, 'always_send').fill('wpad')
+    await field(page, 'router').fill('10.0.0.9')
+    await field(page, 'boot.file').fill('any.img')
     await field(page, 'boot.server').fill('10.0.0.4')
     await field(page, 'boot.uefi').fill('ipxe.efi')
-    await page.locator('.panel summary').click()
+    for (const fold of await page.locator('.panel summary').all()) await fold.click()
     await button(page, 'Switch on').click()
     await wrongField(page, 'routes').waitFor()
     t.strictSame(await accessibilityViolations(page), [])
@@ -104,8 +107,10 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
       ping_check: false,
       dns_servers: ['10.0.0.2', '10.0.0.3'],
       routes: [{ cidr: '10.9.0.0/16', via: '10.0.0.2' }],
-      options: [{ code: 26, hex: '05dc' }],
-      boot: { server: '10.0.0.4', uefi: 'ipxe.efi' },
+      options: [{ code: 26, hex: '05dc' }, { value: 'http://a/b' }, { code: 224, hex: '01' }],
+      always_send: [252],
+      router: '10.0.0.9',
+      boot: { server: '10.0.0.4', uefi: 'ipxe.efi', file: 'any.img' },
     })
   })
 

@@ -13,7 +13,7 @@ import {
   type Network,
   PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
-import { IMPORTED_TAG } from '../../../src/lib/index.js'
+import { IMPORTED_TAG, NO_BOOT } from '../../../src/lib/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import { lease, setScope } from '../dhcp-scopes.js'
 import { HOUR_MS } from '../world.js'
@@ -44,6 +44,22 @@ export const dhcpGenerators = {
       }),
       ...(hasPromises(draw.reads) && draw.some({ pingCheck: draw.chance(0.5) })),
       ...(hasSwitch(draw) && draw.chance(0.6) && { enabled: draw.chance(0.8) }),
+      ...(hasSwitch(draw) &&
+        draw.chance(0.3) &&
+        draw.some({
+          leaseSeconds: draw.rarely(366, 30) * 86_400,
+          router: draw.oneOf('', 'none', draw.ipIn(network)),
+          sendHostname: draw.chance(0.5),
+          alwaysSend: [draw.rarely(0, 224)],
+          boot: {
+            ...NO_BOOT,
+            ...draw.some({ bios: 'a', file: draw.oneOf('', 'b'), http: 'http://c' }),
+          },
+          options: [
+            { code: 58, hex: draw.rarely('01', '0000003c') },
+            { code: 224, hex: 'ab'.repeat(250) },
+          ],
+        })),
     }
     return { ...setScope(network.id, rangeIds, settings), takeOver: draw.chance(0.4) }
   },

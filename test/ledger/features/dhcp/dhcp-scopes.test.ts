@@ -95,7 +95,7 @@ t.test('bad settings and unfit networks are refused by name', async t => {
   const option = (code: number, hex = '00') => ({ code, hex })
   const cases: [Partial<DhcpScope>, string][] = [
     [{ leaseSeconds: 119 }, 'lease_time'],
-    [{ leaseSeconds: 604_801 }, 'lease_time'],
+    [{ leaseSeconds: 365 * 86_400 + 1 }, 'lease_time'],
     [{ rangeIds: [2] }, 'ranges'],
     [{ dnsServers: ['fd00::1'] }, 'dns_servers'],
     [{ ntpServers: Array(33).fill('10.0.0.1') }, 'ntp_servers'],
