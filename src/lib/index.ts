@@ -30,7 +30,6 @@ export {
 } from './dhcp-options/option-bytes.js'
 export {
   codeOfOption,
-  OWN_OPTIONS,
   TIMER_OPTIONS,
   whyNotCode,
 } from './dhcp-options/option-codes.js'

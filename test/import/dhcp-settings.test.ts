@@ -13,6 +13,7 @@ function read(file: string, ...oldServer: string[]) {
   return {
     fields: items.flatMap(item => (item.type === 'network' ? [item.customFields] : [])),
     holders: items.map(item => ('holders' in item ? item.holders?.[0] : null)),
+    hosts: items.flatMap(item => (item.type === 'address' ? item : [])),
     gateways: items.flatMap(item => (item.type === 'network' ? [item.gateway] : [])),
     ranges: items.flatMap(item => (item.type === 'range' ? `${item.first}-${item.last}` : [])),
     losses: dhcp?.losses ?? [],
@@ -22,6 +23,7 @@ function read(file: string, ...oldServer: string[]) {
   }
 }
 const everyFile = (name: string) => ({
+  dhcp_boot_file: name,
   dhcp_boot_bios: name,
   dhcp_boot_uefi: name,
   dhcp_boot_arm64: name,
@@ -64,8 +66,7 @@ t.test('dhcpd: the innermost setting counts, and the rest is named', async t => 
   t.strictSame(leftOut, [
     'class "phones": option domain-name "voip" > some',
     'shared-network lan > wire',
-    'else: filename "undionly.kpxe" > some',
-    'else: filename "undionly.kpxe" > pxe-only',
+    'else: filename "undionly.kpxe" > uefi',
     'pool 10.0.0.10-10.0.0.20: deny unknown-clients > restriction',
     'subnet 10.0.1.0 netmask 255.255.255.0 > no-router',
     'option domain-name-servers ns.example > unknown-name',
@@ -106,7 +107,6 @@ t.test('Kea', async t => {
   ])
   t.strictSame(leftOut, [
     'subnet 10.0.0.0/24 > no-router',
-    'boot-file-name pxe.0 > pxe-only',
     'pool 10.0.0.64/26: client-class phones > restriction',
   ])
 })
@@ -132,13 +132,12 @@ dhcp-boot=pxe.0,boot,192.0.2.9`)
     'dnsmasq names itself as router > old-server',
     'dnsmasq names itself as DNS server > old-server',
     'dhcp-option=tag:red,6,192.0.2.2 > some',
-    'dhcp-boot=pxe.0,boot,192.0.2.9 > pxe-only',
     'dhcp-boot=pxe.0,boot,192.0.2.9 > unfit',
   ])
 })
 
 t.test("a setting for one host or tag does not become everybody's", async t => {
-  const { gateways, fields, leftOut } = read(
+  const { gateways, fields, hosts, leftOut } = read(
     `dhcp-range=10.0.0.10,10.0.0.20
 dhcp-option=tag:vpn,3,10.0.0.9
 dhcp-option=tag:!known,6,10.0.0.8
@@ -146,27 +145,51 @@ dhcp-host=02:00:00:00:00:01,set:vpn,10.0.0.5`,
     '10.0.0.1/24',
   )
   t.strictSame([gateways, fields[0]?.dhcp_dns_servers], [['10.0.0.1'], '10.0.0.1'])
-  t.strictSame(leftOut, [
-    'dhcp-option=tag:vpn,3,10.0.0.9 > host',
-    'dhcp-option=tag:!known,6,10.0.0.8 > some',
-  ])
+  t.strictSame(leftOut, ['dhcp-option=tag:!known,6,10.0.0.8 > some'])
+  t.strictSame(hosts[0]?.dhcpSettings, { dhcp_router: '10.0.0.9' })
   const grouped = read(`subnet 10.0.0.0 netmask 255.255.255.0 {
     group { option routers 10.0.0.9; host a { hardware ethernet 2:0:0:0:0:1; fixed-address 10.0.0.5; } } }`)
   t.strictSame(grouped.gateways, [null])
 })
 
-t.test('each of many hosts with a router of its own is named', async t => {
+t.test('each of many hosts whose router cannot be kept is named', async t => {
   const ips = Array.from({ length: 414 }, (_, n) => `10.0.${1 + (n >> 8)}.${n & 255}`)
   const hosts = ips.map(
     (ip, n) =>
       `host h${n} { hardware ethernet 2:0:0:0:${n >> 8}:${(n & 255).toString(16)}; fixed-address ${ip}; }`,
   )
   const { losses } = read(`subnet 10.0.0.0 netmask 255.255.0.0 { option routers 10.0.0.1; }
-    group { option routers 10.0.0.2; ${hosts.join('\n')} }`)
+    group { option routers 192.0.2.2; ${hosts.join('\n')} }`)
   t.strictSame(
     losses.flatMap(loss => loss.hosts.map(({ ip }) => ip)),
     ips,
   )
+})
+
+t.test('a host gets what differs, and a further MAC the settings of the first', async t => {
+  const { hosts, leftOut } = read(`subnet 10.0.0.0 netmask 255.255.255.0 { option routers 10.0.0.1;
+      pool { range 10.0.0.100 10.0.0.199; option ntp-servers 192.0.2.1; option time-offset 60; } }
+    group { use-host-decl-names on; filename "a.0"; next-server 192.0.2.9;
+      host wire { hardware ethernet 2:0:0:0:0:1; fixed-address 10.0.0.5; }
+      host air { hardware ethernet 2:0:0:0:0:2; fixed-address 10.0.0.5; } }`)
+  t.strictSame(
+    hosts.map(({ otherMacs, dhcpSettings }) => [otherMacs, dhcpSettings]),
+    [
+      [
+        ['02:00:00:00:00:02'],
+        {
+          dhcp_boot_file: 'a.0',
+          dhcp_boot_server: '192.0.2.9',
+          dhcp_ntp_servers: '',
+          dhcp_send_hostname: true,
+        },
+      ],
+    ],
+  )
+  t.strictSame(leftOut, [
+    'pool 10.0.0.100-10.0.0.199: option time-offset 60 > all',
+    'use-host-decl-names on > first-mac',
+  ])
 })
 
 t.test('a range to the broadcast address loses only that address', async t => {
@@ -179,6 +202,16 @@ t.test('a range to the broadcast address loses only that address', async t => {
     t.strictSame(ranges, ['10.0.0.100-10.0.0.254'], file)
     t.ok(leftOut?.includes('range 10.0.0.100-10.0.0.255 > range-end'))
   }
+})
+
+t.test('what the ledger would refuse is listed, and does not stop the take-over', async t => {
+  const { fields, leftOut } = read(
+    'subnet 10.0.0.0 netmask 255.0.0.0 { option routers 10.0.0.1; option dhcp-renewal-time 0; }',
+  )
+  t.strictSame(
+    [fields, leftOut],
+    [[{ dhcp_lease_time: 43_200 }], ['option dhcp-renewal-time 0 > unfit']],
+  )
 })
 
 t.test('no secret is quoted', async t => {
@@ -229,7 +262,7 @@ t.test("Windows: the server's and the scope's options arrive in both forms", asy
     ])
     t.strictSame(
       losses.map(({ kind, parts }) => `${kind} ${parts}`),
-      ['difference option-15', 'restriction address', 'difference boot'],
+      ['difference option-15', 'restriction address'],
     )
   }
 })

@@ -19,8 +19,8 @@ const examples: readonly Example[] = [
     [
       'network 10.8.0.0/24 customFields=dhcp_lease_time:43200,dhcp_option_28:0a0800ff',
       'range 10.8.0.50-10.8.0.150 description=DHCP tags=status=dhcp',
-      'address 10.8.0.60 hostname=fred mac=11:22:33:44:55:66 tags=status=reserved',
-      'address 10.8.0.10 hostname=nas mac=aa:22:33:44:55:66 tags=status=reserved',
+      'address 10.8.0.60 dhcpSettings=dhcp_lease_time:2700,dhcp_send_hostname:true hostname=fred mac=11:22:33:44:55:66 tags=status=reserved',
+      'address 10.8.0.10 dhcpSettings=dhcp_send_hostname:true hostname=nas mac=aa:22:33:44:55:66 tags=status=reserved',
     ],
   ],
   [
@@ -46,7 +46,7 @@ const examples: readonly Example[] = [
       'left-out ::100: its prefix comes from an interface, and is not in the file',
       'network 2001:db8::/64',
       'range 2001:db8::100-2001:db8::1ff description=DHCP tags=status=dhcp',
-      'address 10.0.1.5 hostname=nas mac=00:11:22:33:44:55 tags=status=reserved',
+      'address 10.0.1.5 dhcpSettings=dhcp_lease_time:31536000,dhcp_send_hostname:true hostname=nas mac=00:11:22:33:44:55 tags=status=reserved',
       'address 2001:db8::5 hostname=nas mac=00:11:22:33:44:55 tags=status=reserved',
       'left-out 00:11:22:33:44:56: it has no fixed address',
       'address 10.0.1.9 description=also a hostname=a.lan knownOnly=true',
@@ -56,7 +56,7 @@ const examples: readonly Example[] = [
     'a dhcp-hostsdir file',
     '00:11:22:33:44:55,10.0.0.5,nas\n00:11:22:33:44:56,[2001:db8::6]',
     [
-      'address 10.0.0.5 hostname=nas mac=00:11:22:33:44:55 tags=status=reserved',
+      'address 10.0.0.5 dhcpSettings=dhcp_send_hostname:true hostname=nas mac=00:11:22:33:44:55 tags=status=reserved',
       'address 2001:db8::6 mac=00:11:22:33:44:56 tags=status=reserved',
     ],
   ],
@@ -68,7 +68,9 @@ const examples: readonly Example[] = [
   [
     'a dhcpd host with a name of its own',
     'host ip-10-0-0-5 { hardware ethernet 00:11:22:33:44:55; fixed-address 10.0.0.5; option host-name "nas"; }',
-    ['address 10.0.0.5 hostname=nas mac=00:11:22:33:44:55 tags=status=reserved'],
+    [
+      'address 10.0.0.5 dhcpSettings=dhcp_send_hostname:true hostname=nas mac=00:11:22:33:44:55 tags=status=reserved',
+    ],
   ],
   [
     'Kea for IPv4',
@@ -80,7 +82,7 @@ const examples: readonly Example[] = [
     ].join('\n'),
     [
       'network 10.9.0.0/24 customFields=dhcp_lease_time:7200 gateway=10.9.0.1',
-      'address 10.9.0.20 hostname=x mac=1a:1b:1c:1d:1e:1f tags=status=reserved',
+      'address 10.9.0.20 dhcpSettings=dhcp_send_hostname:true,dhcp_always_send:12 hostname=x mac=1a:1b:1c:1d:1e:1f tags=status=reserved',
       'range 10.9.0.100-10.9.0.200 description=DHCP tags=status=dhcp',
     ],
   ],

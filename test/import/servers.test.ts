@@ -13,7 +13,7 @@ const DELEGATION = 'description=DHCPv6 prefix delegation'
 const SOA = 'IN SOA ns.example. root.example. ( 1 2 3 4 5 )'
 const MAC = '00:00:5e:00:53:11'
 const KEA_HOST = `{ "hw-address": "${MAC}", "ip-address": "10.0.0.11", "hostname": "ap" }`
-const KEA_HOST_ROW = `address 10.0.0.11 hostname=ap mac=${MAC} ${RESERVED}`
+const KEA_HOST_ROW = `address 10.0.0.11 dhcpSettings=dhcp_send_hostname:true,dhcp_always_send:12 hostname=ap mac=${MAC} ${RESERVED}`
 const KEA_SUBNET = '{ "subnet": "10.0.0.0/24", "pools": [{ "pool": "10.0.0.128/25" }] }'
 const KEA_SUBNET_ROWS = ['network 10.0.0.0/24', `range 10.0.0.128-10.0.0.254 ${DHCP}`]
 const keptBy = (cloud: string, length: number, ips: string[]) =>
@@ -179,7 +179,7 @@ ptrrecord,8.0.0.10.in-addr.arpa,c.example`,
     <IPRange><StartRange>10.0.0.20</StartRange><EndRange>10.0.0.29</EndRange></IPRange>
     </IPRanges></Policy></Policies></Scope><Scope><Prefix>2001:db8::</Prefix></Scope></DHCPServer>`,
     [
-      'network 10.0.0.0/24 customFields=dhcp_lease_time:604800',
+      'network 10.0.0.0/24 customFields=dhcp_lease_time:691200',
       `range 10.0.0.10-10.0.0.99 ${DHCP}`,
       'network 2001:db8::/64',
     ],
@@ -191,7 +191,7 @@ ptrrecord,8.0.0.10.in-addr.arpa,c.example`,
 Dhcp Server 10.9.9.9 Scope 10.0.0.0 Add iprange 10.0.0.1 10.0.0.99
 Dhcp Server 10.9.9.9 Scope 10.0.0.0 add excluderange 10.0.0.1 10.0.0.9`,
     [
-      'network 10.0.0.0/24 customFields=dhcp_lease_time:604800',
+      'network 10.0.0.0/24 customFields=dhcp_lease_time:691200',
       `range 10.0.0.10-10.0.0.99 ${DHCP}`,
     ],
   ],

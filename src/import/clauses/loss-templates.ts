@@ -1,7 +1,10 @@
 // What becomes of a DHCP server's statement that is not carried over.
 export const lossTemplates = {
-  'row-loss-host': 'a host gets the settings of its network, and none of its own',
-  'row-loss-host-name': 'a host is not told its name (option 12)',
+  'row-loss-host': 'the host gets the setting of its network instead',
+  'row-loss-first-mac': 'all MACs of an address get the settings of the first',
+  'row-further-mac': 'its MAC is taken as a further one of the device with {mac}',
+  'row-loss-no-boot-file': 'a boot server is named only together with a boot file',
+  'row-loss-second-mac': 'the address cannot have this MAC too, which gets another address',
   'row-loss-some': 'it holds only for some clients, who get the settings of their network instead',
   'row-loss-all': 'it will also hold for the clients that did not get it',
   'row-loss-restriction': 'every client gets an address, from any range of its network',
@@ -12,14 +15,12 @@ export const lossTemplates = {
   'row-loss-forced': 'only clients that ask for the option get it',
   'row-loss-default-route': 'a default route through the gateway is added',
   'row-loss-size': 'a client that asks for all options, and takes only 576 bytes, misses some',
-  'row-loss-pxe-only':
-    'only PXE clients with BIOS, x86-64 UEFI or ARM64 are told a boot file, and its server with it',
+  'row-loss-uefi': 'UEFI clients get the same boot file, whether they give architecture 7 or 9',
   'row-loss-boot-server': 'it names no boot server, and the nodes have no TFTP: set --boot-server',
   'row-loss-wire': 'only the network in which the node or relay has its address is served there',
   'row-loss-range-end': "{ip} is the network's own or broadcast address, and is not leased",
   'row-loss-no-mac': 'a static address needs a MAC, so this client gets a lease instead',
   'row-loss-client-id': 'the host is known only by its MAC',
-  'row-loss-second-mac': 'a static address has one MAC, so this one gets a lease instead',
   'row-loss-second-address': 'a MAC gets only one of its addresses in a network',
   'row-loss-unknown-name': 'the name {name} is not known here: import its zone or hosts file first',
   'row-loss-old-server': "it needs the old server's address and mask there: give --old-server",

@@ -59,6 +59,14 @@ const ALWAYS: readonly Rule[] = [
     holds: ({ old, ours }) => !old.file && !old['option-67'] && !ours.siaddr,
   },
   {
+    reason: "UEFI's HTTP boot gets option 60 with a URL, which it would otherwise ignore.",
+    fields: [60],
+    holds: ({ field, old, ours }) =>
+      old[field] === undefined &&
+      textIn(ours[field]) === 'HTTPClient' &&
+      /^https?:/.test(ours.file ?? ''),
+  },
+  {
     reason: 'Domain names are in lower case, without a last dot, and not compressed.',
     fields: [15, 119],
     holds: ({ field, old, ours }) => {

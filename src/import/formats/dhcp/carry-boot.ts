@@ -1,25 +1,12 @@
 // Finds a scope's boot files by trying the old server's statements on each kind of client.
-import { clause } from '../../clauses/clause.js'
+import { type Boot, bootFor, NO_BOOT } from '../../../lib/index.js'
+import { type Clause, clause } from '../../clauses/clause.js'
 import type { Fields } from '../../rows.js'
 import type { Client } from './conditions.js'
 import type { Lose } from './losses.js'
 import { hexOf } from './option-values.js'
 import { type Setting, type Settings, winnerOf } from './settings.js'
 
-type Firmware = 'bios' | 'uefi' | 'arm64'
-type Trial = {
-  readonly client: Client
-  readonly firmware?: Firmware | undefined
-  readonly isIpxe?: boolean
-}
-
-/** By option 93 (RFC 4578). */
-const firmwares: { readonly [architecture: number]: Firmware } = {
-  0: 'bios',
-  7: 'uefi',
-  9: 'uefi',
-  11: 'arm64',
-}
 /** A custom field keeps only single spaces. */
 const FILE = /^(?=.{1,127}$)[!-~]+(?: [!-~]+)*$/
 
@@ -28,62 +15,92 @@ function firmwareClient(vendor: string, architecture: number): Client {
   return { 60: hexOf(vendorClass), 93: hexOf([0, architecture]) }
 }
 
-const trials: readonly Trial[] = [
-  ...[0, 7, 9, 11, 6, 10].flatMap(architecture => {
-    const [client, firmware] = [firmwareClient('PXEClient', architecture), firmwares[architecture]]
-    return [
-      { client, firmware },
-      { client: { ...client, 77: hexOf('iPXE'), 175: '' }, firmware, isIpxe: true },
-    ]
-  }),
-  { client: firmwareClient('HTTPClient', 16) },
-  { client: { 60: hexOf('?'), 77: hexOf('?') } },
-  { client: {} },
+const pxe = (architecture: number) => firmwareClient('PXEClient', architecture)
+const withIpxe = (client: Client): Client => ({ ...client, 77: hexOf('iPXE'), 175: '' })
+/** By option 93 (RFC 4578): BIOS, x86-64 twice, ARM64, and two for which a scope has no file of their own. */
+const firmwares = [0, 7, 9, 11, 6, 10].map(pxe)
+const httpClient = firmwareClient('HTTPClient', 16)
+export const bootClients: readonly Client[] = [
+  ...firmwares,
+  ...firmwares.map(withIpxe),
+  httpClient,
+  firmwareClient('HTTPClient', 19),
+  { 60: hexOf('?'), 77: hexOf('?') },
+  {},
 ]
-export const bootClients: readonly Client[] = trials.map(({ client }) => client)
+const trials = bootClients.map(client => ({
+  client,
+  options: new Map(
+    Object.entries(client).map(([code, hex]) => [Number(code), Buffer.from(hex, 'hex')]),
+  ),
+}))
+
+type Kept = { readonly [Part in keyof Boot]-?: Setting | undefined }
 
 export const isBootKey = (key: Setting['key']): boolean => key === 'file' || key === 'next-server'
 
 export function carryBoot(settings: Settings, lose: Lose): Fields {
-  const [files, servers] = [settings.get('file'), settings.get('next-server')]
-  if (files === undefined && servers === undefined) return {}
-  const answers = trials.map(trial => ({
-    ...trial,
-    file: winnerOf(files, trial.client),
-    server: winnerOf(servers, trial.client),
-  }))
-  const booting = answers.filter(({ firmware, file }) => firmware && FILE.test(file?.value ?? ''))
-  const kept: { [Part in Firmware | 'ipxe' | 'server']?: Setting | undefined } = {}
-  for (const { firmware, isIpxe, file } of booting) if (firmware && !isIpxe) kept[firmware] ??= file
-  // Each trial with iPXE follows that of its firmware.
-  kept.ipxe = booting.find(
-    one => one.isIpxe && one.file?.value !== answers[answers.indexOf(one) - 1]?.file?.value,
-  )?.file
-  kept.server = (booting[0] ?? answers[0])?.server
-
-  for (const { firmware, isIpxe, file, server } of answers) {
-    const ours = (isIpxe ? kept.ipxe : undefined) ?? (firmware && kept[firmware])
-    const pairs = [
-      [file, ours],
-      [server, ours && kept.server],
-    ] as const
-    const [old, now] =
-      pairs.find(([a, b]) => !a?.lost && (a?.value ?? '') !== (b?.value ?? '')) ?? []
-    const blamed = old?.value ? old : now
-    if (blamed === undefined) continue
-    const isUnfit = blamed === file && !FILE.test(file.value ?? '')
-    const code = blamed === now ? 'row-loss-all' : ours ? 'row-loss-some' : 'row-loss-pxe-only'
-    const isForAll = !ours && (blamed === winnerOf(files) || blamed === winnerOf(servers))
-    const effect = clause(isUnfit ? 'row-loss-unfit' : code)
-    lose(blamed.source, { effect, parts: blamed.parts }, isForAll ? 'all' : 'some')
-  }
-  // Without a boot server, a client asks the DHCP server for the file.
-  const homeless = booting.find(({ file }) => !file?.value?.includes('://'))?.file
-  if (homeless && !kept.server?.value && !kept.server?.lost && !settings.has(66))
-    lose(homeless.source, { effect: clause('row-loss-boot-server'), parts: ['boot'] }, 'some')
-  return Object.fromEntries(
-    Object.entries(kept).flatMap(([part, one]) =>
-      one?.value ? [[`dhcp_boot_${part}`, one.value]] : [],
-    ),
+  if (!settings.has('file') && !settings.has('next-server')) return {}
+  const kept = choose(settings)
+  const values = Object.entries(kept).flatMap(([part, one]) =>
+    one?.value ? [[part, one.value] as const] : [],
   )
+  compare(settings, { kept, boot: { ...NO_BOOT, ...Object.fromEntries(values) } }, lose)
+  return Object.fromEntries(values.map(([part, value]) => [`dhcp_boot_${part}`, value]))
+}
+
+function choose(settings: Settings): Kept {
+  const fileOf = (client?: Client) => {
+    const one = client && winnerOf(settings.get('file'), client)
+    return FILE.test(one?.value ?? '') ? one : undefined
+  }
+  const differs = (one: Client, other: Client) =>
+    fileOf(one) && fileOf(one)?.value !== fileOf(other)?.value
+  const chainLoaded = firmwares.find(client => differs(withIpxe(client), client))
+  return {
+    bios: fileOf(pxe(0)),
+    uefi: fileOf(pxe(7)) ?? fileOf(pxe(9)),
+    arm64: fileOf(pxe(11)),
+    ipxe: chainLoaded && fileOf(withIpxe(chainLoaded)),
+    http: differs(httpClient, {}) ? fileOf(httpClient) : undefined,
+    file: fileOf({}),
+    server: winnerOf(settings.get('next-server'), bootClients.find(fileOf) ?? pxe(0)),
+  }
+}
+
+/** Lists each statement whose clients would be told something else. */
+function compare(settings: Settings, { kept, boot }: { kept: Kept; boot: Boot }, lose: Lose): void {
+  const list = (one: Setting, effect: Clause) =>
+    lose(
+      one.source,
+      { effect, parts: one.parts },
+      one === winnerOf(settings.get(one.key)) ? 'all' : 'some',
+    )
+  for (const { client, options } of trials) {
+    const [file, server] = [
+      winnerOf(settings.get('file'), client),
+      winnerOf(settings.get('next-server'), client),
+    ]
+    const choice = bootFor(boot, options)
+    const ours = choice === null ? undefined : kept[choice.part]
+    for (const [old, now] of [[file, ours], ...(ours ? [[server, kept.server]] : [])]) {
+      if (old?.lost || (old?.value ?? '') === (now?.value ?? '')) continue
+      const { source, parts } = (old?.value ? old : now) as Setting
+      const isTwin = client[93] === '0009' && choice?.part === 'uefi' && now === ours
+      const code = isTwin ? 'row-loss-uefi' : old?.value ? 'row-loss-some' : 'row-loss-all'
+      if (old?.value && !FILE.test(old.value)) list(old, clause('row-loss-unfit'))
+      else lose(source, { effect: clause(code), parts }, 'some')
+    }
+    if (!ours && server?.value && (settings.has(67) || !settings.has('file')))
+      list(server, clause('row-loss-no-boot-file'))
+    // Without a boot server, a client asks the DHCP server for the file.
+    if (
+      ours &&
+      !ours.value?.includes('://') &&
+      !boot.server &&
+      !server?.lost &&
+      !winnerOf(settings.get(66), client)
+    )
+      list(ours, clause('row-loss-boot-server'))
+  }
 }

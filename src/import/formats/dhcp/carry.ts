@@ -1,7 +1,12 @@
 // Turns what an ordinary client of a subnet gets into a gateway and the custom fields from which a take-over makes a
 // scope, and lists the rest.
-import { DHCP_LEASE_SECONDS, DHCP_LIST_MAX, dnsNameOf } from '../../../ledger/index.js'
-import { leaseTimeText, OWN_OPTIONS } from '../../../lib/index.js'
+import {
+  DHCP_LEASE_SECONDS,
+  DHCP_LIST_MAX,
+  dnsNameOf,
+  readHostTerms,
+} from '../../../ledger/index.js'
+import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText } from '../../../lib/index.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import { FIELD_VALUE_MAX } from '../../fitting.js'
 import type { Fields } from '../../rows.js'
@@ -12,7 +17,12 @@ import { addressesIn, namesIn, routesIn, textOf } from './option-values.js'
 import { isSameValue, type Setting, type Settings, type Source, winnerOf } from './settings.js'
 
 export type Carried = { readonly gateway: string | null; readonly customFields: Fields }
-type Place = { readonly source: Source; readonly lose: Lose; isUsable(ip: string): boolean }
+export type Place = {
+  readonly source: Source
+  readonly isHost?: true
+  readonly lose: Lose
+  isUsable(ip: string): boolean
+}
 type Result = { readonly fields?: Fields; readonly effect?: Clause | false }
 type Facts = {
   readonly gateway: string | null
@@ -20,13 +30,14 @@ type Facts = {
   readonly rawCount: number
 }
 
-const ROUTER = 3
+export const ROUTER = 3
+export const HOST_NAME = 12
 const DEFAULT_ROUTE = '0.0.0.0/0'
 /** What 576 bytes leave beside the headers, the mask, the times and a client's identifier. */
 const OPTION_BYTES_MAX = 265
 const UNFIT: Result = { effect: clause('row-loss-unfit') }
 
-export function carry(settings: Settings, { source, lose, isUsable }: Place): Carried {
+export function carry(settings: Settings, { source, lose, isUsable, isHost }: Place): Carried {
   const router = winnerOf(settings.get(ROUTER))
   const gateway =
     addressesIn(router?.value ?? '')
@@ -36,7 +47,7 @@ export function carry(settings: Settings, { source, lose, isUsable }: Place): Ca
     const effect = router?.lost?.effect ?? clause('row-loss-no-router')
     lose(router?.source ?? source, { kind: 'no-router', effect, parts: ['option-3'] })
   }
-  const { min, max } = DHCP_LEASE_SECONDS
+  const [{ min }, max] = [DHCP_LEASE_SECONDS, LONG_LEASE_SECONDS_MAX]
   const seconds = Math.min(Math.max(Number(winnerOf(settings.get('lease'))?.value), min), max)
   const customFields = carryBoot(settings, lose)
   const sent: Setting[] = []
@@ -45,11 +56,13 @@ export function carry(settings: Settings, { source, lose, isUsable }: Place): Ca
     loseOthers(chain, usual, lose)
     if (usual === undefined || usual.value === null || isBootKey(key)) continue
     const rawCount = Object.keys(customFields).filter(name => name.includes('_option_')).length
-    const { fields, effect } = fieldsOf(key, usual.value, { gateway, seconds, rawCount })
+    // In a scope, clients that have a name of their own would get this one too.
+    const { fields, effect } =
+      key === HOST_NAME && !isHost
+        ? UNFIT
+        : fieldsOf(key, usual.value, { gateway, seconds, rawCount })
     Object.assign(customFields, fields)
     if (effect) lose(usual.source, { effect, parts: usual.parts })
-    if (fields && usual.isForced)
-      lose(usual.source, { effect: clause('row-loss-forced'), parts: usual.parts })
     if (fields && typeof key === 'number') sent.push(usual)
   }
   for (const list of settings.get('other request-list') ?? []) {
@@ -62,7 +75,15 @@ export function carry(settings: Settings, { source, lose, isUsable }: Place): Ca
       { effect: clause('row-loss-size'), parts: sent.flatMap(({ parts }) => parts) },
       'some',
     )
-  return { gateway, customFields }
+  const forced = [...settings.values()]
+    .map(chain => winnerOf(chain))
+    .flatMap(one => (one?.isForced ? one.parts : []))
+  const codes = sent
+    .filter(({ key }) => forced.includes(`option-${Number(key)}`) && key !== 58 && key !== 59)
+    .map(({ key }) => String(key))
+  const { fields, effect } = listField('always_send', codes)
+  if (effect && codes.length > 0) lose(source, { effect: clause('row-loss-forced'), parts: forced })
+  return { gateway, customFields: { ...customFields, ...fields } }
 }
 
 /** Lists the settings of one key that could not be read, or that depend on the client. */
@@ -70,7 +91,8 @@ function loseOthers(chain: readonly Setting[], usual: Setting | undefined, lose:
   for (const one of chain) {
     const { key, source, parts, when, lost } = one
     if (lost) {
-      if (key !== ROUTER || one !== usual)
+      // `carry` deals with a missing router, and with a list of options to send unasked.
+      if (one !== usual || !(key === ROUTER || (one.isForced && typeof key === 'string')))
         lose(source, { ...lost, parts }, one === usual ? 'all' : 'some')
       continue
     }
@@ -105,18 +127,10 @@ function fieldsOf(
       return { fields: {}, effect: addressesIn(value).length > 1 && clause('row-loss-routers') }
     case 6:
       return listField('dns_servers', addressesIn(value))
-    // Clients that have a name of their own would get this one too.
-    case 12:
-      return UNFIT
     case 15:
       return listField('domain', [dnsNameOf(textOf(value))])
     case 42:
       return listField('ntp_servers', addressesIn(value))
-    case 58:
-    case 59: {
-      const ours = Math.floor(seconds * (key === 58 ? 1 / 2 : 3 / 4))
-      return { effect: Number.parseInt(value, 16) !== ours && clause('row-loss-timers') }
-    }
     case 119:
       return listField(
         'search',
@@ -125,7 +139,9 @@ function fieldsOf(
     case 121:
       return routesField(value, gateway)
     default: {
-      const isFree = typeof key === 'number' && key > 0 && key < 255 && !OWN_OPTIONS.includes(key)
+      const isFree =
+        typeof key === 'number' &&
+        !isFailure(readHostTerms({ options: [{ code: key, hex: value }] }))
       return isFree && rawCount < DHCP_LIST_MAX ? listField(`option_${key}`, [value]) : UNFIT
     }
   }

@@ -29,6 +29,8 @@ export const IPXE_FEATURE: Condition = { all: [{ option: 175 }, { not: 'few' }] 
 
 export function optionTest(test: OptionTest): Condition {
   if (test.option === 175 && test.hex !== undefined) return IPXE_FEATURE
+  // Every client asks for options.
+  if (test.option === 55 && test.hex === undefined) return true
   const isFrequent = test.hex === undefined && FREQUENT_OPTIONS.includes(test.option)
   return isFrequent || USUAL_OPTIONS.includes(test.option) ? 'unknown' : test
 }

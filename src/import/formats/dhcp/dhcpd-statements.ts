@@ -184,7 +184,12 @@ export class DhcpdStatements {
       const parts = [...Buffer.from(added, 'hex')].map(one => `option-${one}` as const)
       // A list that is not added to the client's replaces it.
       const name = text.includes('dhcp-parameter-request-list') ? source.statement : 'request-list'
-      return [lostSetting({ effect: clause('row-loss-forced'), parts }, source, name)]
+      return [
+        {
+          ...lostSetting({ effect: clause('row-loss-forced'), parts }, source, name),
+          isForced: true,
+        },
+      ]
     }
     return [
       { ...setting(definition.code, value || null, source), isForced: definition.code === 56 },

@@ -264,14 +264,11 @@ class DhcpdReader {
         site.later(() => rows.leaveOut(row, 'address', text, found))
         continue
       }
-      // An address that was found by its name keeps that name.
-      const hostname = written === null ? null : name
-      for (const ip of found)
-        site.later(
-          site.addHost({ name, mac, ip, source, settings })
-            ? () => rows.address(row, { ip, hostname, mac, tags })
-            : () => rows.leaveOut(row, 'address', ip, clause('row-loss-second-mac')),
-        )
+      const isLookedUp = written === null
+      for (const ip of found) {
+        site.addHost({ name, mac, ip, source, settings, isLookedUp })
+        site.later(() => rows.address(row, { ip, hostname: isLookedUp ? null : name, mac, tags }))
+      }
     }
   }
 

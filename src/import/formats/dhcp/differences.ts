@@ -5,8 +5,6 @@ import { isBootKey } from './carry-boot.js'
 import type { Lose } from './losses.js'
 import { isSameChain, isSameValue, type Settings, winnerOf } from './settings.js'
 
-const HOST_NAME = 12
-
 /**
  * The subnet's settings, with those on which all pools agree that are open to anybody. If there is no such pool, the
  * others only fill in what is missing, and only if the subnet has no hosts, which would get that too.
@@ -28,12 +26,13 @@ export function settingsOfScope(
   return new Map([...subnet, ...agreed])
 }
 
-/** Lists where a pool or host gets something else than the scope has. */
+/** Lists where a pool, or a host that cannot have settings, got something else than it will. */
 export function loseDifferences(
   own: Settings,
   scope: Settings,
   who: 'some' | LostHost,
   lose: Lose,
+  effect = clause(who === 'some' ? 'row-loss-some' : 'row-loss-host'),
 ): void {
   for (const key of new Set([...own.keys(), ...scope.keys()])) {
     const [chain = [], common = []] = [own.get(key), scope.get(key)]
@@ -46,10 +45,7 @@ export function loseDifferences(
         ? !isSameValue(one, ours) && (one.lost || one.value !== null || ours?.value)
         : !common.includes(one) && !listed.has(one.source),
     )
-    const code =
-      who === 'some' ? 'row-loss-some' : key === HOST_NAME ? 'row-loss-host-name' : 'row-loss-host'
-    for (const { source, parts, lost } of others)
-      lose(source, { effect: clause(code), ...lost, parts }, who)
+    for (const { source, parts, lost } of others) lose(source, { effect, ...lost, parts }, who)
     const gained = isBootKey(key) ? common.at(-1) : usual === undefined ? ours : undefined
     if (others.length === 0 && gained?.value)
       lose(gained.source, { effect: clause('row-loss-all'), parts: gained.parts }, who)

@@ -166,13 +166,10 @@ class DnsmasqReader {
       )
     }
     for (const ip of addresses) {
-      const [isFirst] = [mac, ...otherMacs].map(each => add(each, readAddress(ip) ?? ip))
-      const whyNot = ip.startsWith('[::')
-        ? uncoded('its prefix is not in the file')
-        : !isFirst && clause('row-loss-second-mac')
+      for (const each of [mac, ...otherMacs]) add(each, readAddress(ip) ?? ip)
       site.later(() =>
-        whyNot
-          ? rows.leaveOut(row, 'address', excerptOf(ip), whyNot)
+        ip.startsWith('[::')
+          ? rows.leaveOut(row, 'address', excerptOf(ip), uncoded('its prefix is not in the file'))
           : addReservation({ row, ip, mac, hostname: name, description: null }, rows),
       )
     }

@@ -144,12 +144,8 @@ class KeaReader {
           rows.leaveOut(row, 'address', hostname ?? mac ?? '', clause('row-no-fixed-address')),
         )
       }
-      return addresses.flatMap(ip => {
-        if (add(readAddress(ip) ?? ip))
-          return { row, ip, mac, hostname, description: commentOf(host) }
-        site.later(() => rows.leaveOut(row, 'address', ip, clause('row-loss-second-mac')))
-        return []
-      })
+      for (const ip of addresses) add(readAddress(ip) ?? ip)
+      return addresses.map(ip => ({ row, ip, mac, hostname, description: commentOf(host) }))
     })
   }
 }

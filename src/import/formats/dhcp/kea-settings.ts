@@ -1,9 +1,11 @@
 // What the members of Kea's objects mean for an answer, and which of them win.
 import { isIPv4 } from 'node:net'
+import { parseIpv4 } from '../../../ledger/index.js'
 import { cidrOf, contains } from '../../cidr-cell.js'
 import { clause } from '../../clauses/clause.js'
 import type { NameList } from '../../name-list.js'
 import { isFilled, type JsonObject, objectsIn, stringIn, stringsIn } from '../json-values.js'
+import { endsOfPool } from '../scopes.js'
 import { allOf, type Condition } from './conditions.js'
 import { builtInClass, keaCondition, keaOption } from './kea-options.js'
 import { encodeOption, hexOf, plainSpelling, UNREADABLE } from './option-values.js'
@@ -15,6 +17,8 @@ type Class = {
   readonly name: string
   readonly isOnRequest: boolean
   readonly settings: readonly Setting[]
+  /** The same without the test, for a host that is put into the class. */
+  readonly ofMembers: readonly Setting[]
 }
 
 const DEFAULT_LEASE = setting('lease', '7200', {
@@ -26,9 +30,10 @@ const MISSING_SERVER = lostSetting(harms.include, {
   statement: 'the "Dhcp4" around this part',
 })
 const HOST_NAME: Source = { row: null, statement: '"hostname" in a reservation' }
+const OF_CLASS: Harm = { effect: clause('row-loss-host'), parts: ['any'] }
 const IDENTIFIERS = ['hw-address', 'client-id', 'circuit-id', 'flex-id', 'duid']
 const READ_ELSEWHERE =
-  /^(?:id|name|comment|user-context|subnet4?|shared-networks|pools?|pool-id|reservations|option-def|ip-address|hw-address|(?:client|circuit|flex)-id|duid|(?:template-)?test|only-if-required|only-in-additional-list|require-client-classes|evaluate-additional-classes|reservation-mode|reservations-\S+|t[12]-percent|authoritative|(?:min|max)-valid-lifetime)$/
+  /^(?:id|name|comment|user-context|subnet4?|shared-networks|pools?|pool-id|reservations|option-def|ip-address|hw-address|hostname|(?:client|circuit|flex)-id|duid|(?:template-)?test|only-if-required|only-in-additional-list|require-client-classes|evaluate-additional-classes|reservation-mode|reservations-\S+|t[12]-percent|authoritative|(?:min|max)-valid-lifetime)$/
 const ABOUT_THE_SERVER =
   /^(?:interfaces?(?:-config)?|control-sockets?|lease-database|expired-leases-processing|loggers|multi-threading|sanity-checks|dhcp-queue-control|server-tag|statistic-\S+|store-extended-info|decline-probation-period|dhcp4o6-port|4o6-\S+|parked-packet-limit|host-reservation-identifiers|ip-reservations-unique|early-global-reservations-lookup|allocator|cache-\S+|offer-lifetime|stash-agent-options|ddns-\S+|hostname-char-\S+)$/
 /** Hooks that add commands, logs or a second server. */
@@ -47,15 +52,18 @@ export class KeaSettings {
   ) {}
 
   /** A class's options yield to those of a subnet, but its other settings win. Of two classes, the first wins. */
-  of(levels: Levels): Setting[] {
+  of(levels: Levels, memberOf: readonly string[] = []): Setting[] {
     const server = levels.at(-1) ?? {}
     const required = levels.flatMap(level =>
       stringsIn(level['require-client-classes'] ?? level['evaluate-additional-classes']),
     )
     const ofClasses = this.#classesOf(server)
-      .filter(({ name, isOnRequest }) => !isOnRequest || required.includes(name))
+      .filter(
+        ({ name, isOnRequest }) =>
+          !isOnRequest || required.includes(name) || memberOf.includes(name),
+      )
       .reverse()
-      .flatMap(({ settings }) => settings)
+      .flatMap(({ name, settings, ofMembers }) => (memberOf.includes(name) ? ofMembers : settings))
     return [
       this.isWhole ? DEFAULT_LEASE : MISSING_SERVER,
       ...this.#settingsIn(server, server),
@@ -71,14 +79,27 @@ export class KeaSettings {
   ofHost(host: JsonObject, levels: Levels | null, isGlobal: boolean): Setting[] {
     const [known = {}] = this.#classes.keys()
     const own = [...this.#settingsIn(host, levels?.at(-1) ?? known)]
+    const inherited = (name: string) => levels?.find(level => name in level)?.[name]
+    const name = stringIn(host.hostname)
+    const suffix = stringIn(
+      inherited('ddns-qualifying-suffix') ??
+        objectsIn(inherited('dhcp-ddns'))[0]?.['qualifying-suffix'],
+    )
+    if (name !== null)
+      own.push({ ...setting(12, hexOf(qualified(name, suffix)), HOST_NAME), isForced: true })
     if (levels === null) return own
-    const inherited = (name: string) => levels.find(level => name in level)?.[name]
     const mode = inherited('reservation-mode')
     const isUsed = isGlobal
       ? (inherited('reservations-global') ?? mode === 'global')
       : (inherited('reservations-in-subnet') ?? (mode !== 'global' && mode !== 'disabled'))
-    if (isUsed) return [...this.of(levels), ...own]
-    const harm: Harm = { effect: clause('row-loss-all'), parts: ['address'] }
+    const memberOf = stringsIn(host['client-classes'])
+    const pools = objectsIn(levels[0]?.pools).filter(pool => isInPool(host, pool))
+    if (isUsed || !this.isWhole)
+      return [
+        ...this.of([...pools, ...levels], memberOf),
+        ...own.filter(({ lost }) => lost?.effect !== OF_CLASS.effect),
+      ]
+    const harm: Harm = { effect: clause('row-loss-all'), parts: ['any'] }
     return [
       ...this.of(levels),
       lostSetting(harm, { row: null, statement: 'a reservation that Kea does not look up' }),
@@ -111,6 +132,7 @@ export class KeaSettings {
         return {
           name,
           settings,
+          ofMembers: own,
           isOnRequest: (entry['only-if-required'] ?? entry['only-in-additional-list']) === true,
         }
       })
@@ -179,14 +201,12 @@ export class KeaSettings {
         return [setting('file', text, source)]
       case 'server-hostname':
         return [setting('sname', text, source)]
-      case 'hostname':
-        return [setting(12, hexOf(text), HOST_NAME)]
       case 'client-class':
       case 'client-classes':
         if (text === '' || text === 'ALL') return []
         return lost(
           IDENTIFIERS.some(key => key in object) && !text.includes('DROP')
-            ? { effect: clause('row-loss-host'), parts: ['any'] }
+            ? OF_CLASS
             : harms.restriction,
         )
       case 'relay':
@@ -206,6 +226,19 @@ export class KeaSettings {
     this.ignored.add(name)
     return []
   }
+}
+
+function isInPool(host: JsonObject, { pool }: JsonObject): boolean {
+  const { first, last } = endsOfPool(0, stringIn(pool) ?? '', '0.0.0.0/0')
+  const ip = parseIpv4(stringIn(host['ip-address']) ?? '')
+  return ip > 0 && parseIpv4(first) <= ip && ip <= parseIpv4(last)
+}
+
+function qualified(name: string, suffix: string | null): string {
+  const [host = '', domain = ''] = [name, suffix ?? ''].map(text =>
+    text.replace(/\.$/, '').toLowerCase(),
+  )
+  return domain === '' || host.endsWith(`.${domain}`) ? host : `${host}.${domain}`
 }
 
 /** The relays of a subnet or shared network whose addresses lie outside it. */

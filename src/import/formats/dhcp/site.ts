@@ -7,16 +7,17 @@ import { cidrOf, contains } from '../../cidr-cell.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import { excerptOf } from '../../fitting.js'
 import { DHCP_SETTINGS_MAX } from '../../limits.js'
-import type { LostHost } from '../../loss.js'
 import { NameList } from '../../name-list.js'
 import { tooLarge } from '../../refusal.js'
 import type { RowEmitter } from '../../row-emitter.js'
+import type { Fields } from '../../rows.js'
 import { addScope, type RawRange, type Scope } from '../scopes.js'
 import { type Carried, carry } from './carry.js'
 import { loseDifferences, settingsOfScope } from './differences.js'
 import { type Lose, Losses } from './losses.js'
 import { hexOfAddress } from './option-values.js'
 import { type Setting, type Settings, type Source, settingsOf, winnerOf } from './settings.js'
+import { type FileHost, type Home, StaticAddresses } from './static-addresses.js'
 
 /** Each list of settings is complete, with the weakest first. */
 export type Subnet = {
@@ -28,8 +29,7 @@ export type Subnet = {
   /** It has no statements of its own. Without clients, it only tells the server of a wire. */
   readonly isBare?: boolean
 }
-export type Host<Of = Subnet> = LostHost & {
-  readonly source: Source
+export type Host<Of = Subnet> = FileHost & {
   /** @param subnet null if it has no address in any: then only what sets it apart */
   settings(subnet: Of | null): readonly Setting[]
 }
@@ -43,7 +43,7 @@ export class Site<Of extends Subnet = Subnet> {
   readonly #subnets = new Map<string, Of>()
   readonly #prefixLengths = new Set<number>()
   readonly #hosts: Host<Of>[] = []
-  readonly #macOfAddress = new Map<string, string>()
+  readonly #statics = new StaticAddresses()
   readonly #carried = new Map<Of, Partial<Scope>>()
   readonly #waiting: (() => void)[] = []
   #settingsRead = 0
@@ -78,14 +78,8 @@ export class Site<Of extends Subnet = Subnet> {
     return null
   }
 
-  /** @returns false if another MAC has its address, so that it needs no row of its own */
-  addHost(host: Host<Of>): boolean {
-    const { ip, mac } = host
-    if (ip?.includes(':')) return true
-    this.#hosts.push(host)
-    if (ip === null || mac === null) return true
-    if (!this.#macOfAddress.has(ip)) this.#macOfAddress.set(ip, mac)
-    return this.#macOfAddress.get(ip) === mac
+  addHost(host: Host<Of>): void {
+    if (!host.ip?.includes(':')) this.#hosts.push(host)
   }
 
   /** Of an address, or of a name in the ledger. */
@@ -119,10 +113,11 @@ export class Site<Of extends Subnet = Subnet> {
     }
     for (const host of hostsOf.get(null) ?? []) {
       const lose = this.losses.within(host.ip !== null && isIPv4(host.ip) ? `${host.ip}/32` : null)
-      this.#checkAddress(host, new Map(), lose)
-      loseDifferences(this.#read(host.settings(null)), new Map(), host, lose)
+      const none = { gateway: null, customFields: {}, settings: new Map(), cidr: null }
+      this.#carryHost(host, null, { ...none, lose, isUsable: () => true })
     }
-    for (const emit of this.#waiting) emit()
+    for (const emit of this.#waiting)
+      for (const row of this.rows.collect(emit)) this.rows.emit(this.#statics.complete(row))
     const networks = [...this.#subnets.keys()]
     this.rows.dhcp = { networks, losses: this.losses.list(networks) }
     if (this.rows.count > 0) this.rows.notes.push(...this.ignored.notes)
@@ -136,17 +131,18 @@ export class Site<Of extends Subnet = Subnet> {
     const pools = subnet.pools?.().map(pool => this.#read(pool, mask)) ?? []
     const settings = settingsOfScope(this.#read(subnet.settings(), mask), pools, hosts.length > 0)
     const isUsable = (ip: string) => contains(cidr, ip) && !unusable.includes(ip)
-    const carried = carry(settings, { source, lose, isUsable })
-    for (const pool of pools) loseDifferences(pool, settings, 'some', lose)
-    const addressOfMac = new Map<string, string>()
-    for (const host of hosts) {
-      this.#checkAddress(host, addressOfMac, lose)
-      loseDifferences(this.#read(host.settings(subnet), mask), settings, host, lose)
+    // What is listed for the network is not listed again for each of its hosts.
+    const told = new Set<string>()
+    const loseOnce: Lose = (from, harm, who) => {
+      const key = `${from.row} ${from.statement} ${harm.effect.text} ${harm.parts}`
+      if (typeof who !== 'object') told.add(key)
+      if (typeof who !== 'object' || !told.has(key)) lose(from, harm, who)
     }
-    // The addresses in these are kept, though as bytes.
-    for (const [key, chain] of settings)
-      if (`dhcp_option_${key}` in carried.customFields)
-        this.rows.irrelevant(winnerOf(chain)?.source.statement ?? '')
+    const carried = carry(settings, { source, lose: loseOnce, isUsable })
+    for (const pool of pools) loseDifferences(pool, settings, 'some', lose)
+    const home = { ...carried, settings, cidr, isUsable, lose: loseOnce }
+    for (const host of hosts) this.#carryHost(host, subnet, home, mask)
+    this.#markAsRead(settings, carried.customFields)
     return isIdle ? { ...carried, customFields: {} } : carried
   }
 
@@ -158,16 +154,18 @@ export class Site<Of extends Subnet = Subnet> {
     return settings
   }
 
-  #checkAddress(host: Host<Of>, addressOfMac: Map<string, string>, lose: Lose): void {
-    const { ip, mac, source } = host
-    if (ip === null) return
-    const flaw =
-      (!isIPv4(ip) && 'row-bad-address') ||
-      (mac === null && 'row-loss-no-mac') ||
-      (this.#macOfAddress.get(ip) !== mac && 'row-loss-second-mac') ||
-      ((addressOfMac.get(String(mac)) ?? ip) !== ip && 'row-loss-second-address')
-    if (flaw) lose(source, { effect: clause(flaw), parts: ['address'] }, host)
-    else addressOfMac.set(String(mac), ip)
+  #carryHost(host: Host<Of>, subnet: Of | null, home: Home, mask?: string): void {
+    const settings = () => this.#read(host.settings(subnet), mask)
+    const fields = this.#statics.add(host, settings, home)
+    if (Object.keys(fields).some(name => name.includes('_option_')))
+      this.#markAsRead(settings(), fields)
+  }
+
+  /** The addresses in options are kept, though as bytes. */
+  #markAsRead(settings: Settings, fields: Fields): void {
+    for (const [key, chain] of settings)
+      if (`dhcp_option_${key}` in fields)
+        this.rows.irrelevant(winnerOf(chain)?.source.statement ?? '')
   }
 
   #usablePart(range: RawRange, cidr: string): RawRange[] {

@@ -1,0 +1,90 @@
+// What the hosts of a DHCP server's file make of their addresses: the first gives its settings, the others their MACs.
+import { isIPv4 } from 'node:net'
+import { OTHER_MACS_MAX } from '../../../ledger/index.js'
+import { clause } from '../../clauses/clause.js'
+import { isHostname } from '../../fitting.js'
+import type { LostHost } from '../../loss.js'
+import type { Fields, ParsedRow } from '../../rows.js'
+import type { Place } from './carry.js'
+import { type CarriedScope, carryHost } from './carry-host.js'
+import { loseDifferences } from './differences.js'
+import type { Lose } from './losses.js'
+import type { Settings, Source } from './settings.js'
+
+export type FileHost = LostHost & {
+  readonly source: Source
+  /** Its address was found by a name, which it keeps. */
+  readonly isLookedUp?: boolean
+}
+/** The subnet of a host. */
+export type Home = CarriedScope & Omit<Place, 'source'> & { readonly cidr: string | null }
+type Static = {
+  readonly macs: string[]
+  readonly fields: Fields
+  /** Made again when needed, as a file may have a great many hosts. */
+  readonly settings: () => Settings
+}
+
+export class StaticAddresses {
+  readonly #byAddress = new Map<string, Static>()
+  /** By subnet and MAC. */
+  readonly #addresses = new Map<string, string>()
+
+  /** @returns the settings that its address gets by it */
+  add(host: FileHost, settings: () => Settings, home: Home): Fields {
+    const { name, ip, mac, source, isLookedUp } = host
+    const flaw = this.#flawOf(host, home.cidr)
+    if (flaw) home.lose(source, { effect: clause(flaw), parts: ['address'] }, host)
+    const first = this.#byAddress.get(ip ?? '')
+    if (flaw || ip === null || mac === null || first) {
+      if (first && !flaw && mac && !first.macs.includes(mac)) first.macs.push(mac)
+      const gets = first && !flaw ? first.settings() : home.settings
+      loseDifferences(
+        settings(),
+        gets,
+        host,
+        home.lose,
+        first && !flaw ? clause('row-loss-first-mac') : undefined,
+      )
+      return {}
+    }
+    const lose: Lose = (from, harm) => home.lose(from, harm, host)
+    const hostname = name !== null && !isLookedUp && isHostname(name) ? name : null
+    const fields = carryHost(settings(), home, { source, lose, hostname, isUsable: home.isUsable })
+    this.#byAddress.set(ip, { macs: [mac], fields, settings })
+    return fields
+  }
+
+  /** Adds settings and further MACs to a host's row, or leaves it out if another row has its MAC. */
+  complete(parsed: ParsedRow): ParsedRow {
+    if (!('item' in parsed) || parsed.item.type !== 'address') return parsed
+    const { item, row, sheet, cells } = parsed
+    const found = this.#byAddress.get(item.ip)
+    if (found === undefined || item.mac === null || !item.tags.includes('status=reserved'))
+      return parsed
+    const [mac = '', ...otherMacs] = found.macs
+    if (item.mac !== mac) {
+      const reason = [
+        otherMacs.includes(item.mac)
+          ? clause('row-further-mac', { mac })
+          : clause('row-loss-second-mac'),
+      ]
+      return { row, sheet, cells, result: 'left-out', type: 'address', value: item.ip, reason }
+    }
+    return {
+      ...parsed,
+      item: { ...item, dhcpSettings: found.fields, ...(otherMacs.length > 0 && { otherMacs }) },
+    }
+  }
+
+  #flawOf({ ip, mac }: FileHost, cidr: string | null) {
+    if (ip === null) return null
+    if (!isIPv4(ip)) return 'row-bad-address'
+    if (mac === null) return 'row-loss-no-mac'
+    const { macs = [] } = this.#byAddress.get(ip) ?? {}
+    if (macs.length > OTHER_MACS_MAX && !macs.includes(mac)) return 'row-loss-second-mac'
+    const key = `${cidr ?? ip} ${mac}`
+    if (!this.#addresses.has(key)) this.#addresses.set(key, ip)
+    return this.#addresses.get(key) === ip ? null : 'row-loss-second-address'
+  }
+}
