@@ -30,7 +30,7 @@ export type Format = {
   readonly kinds: readonly EntryKind[]
   /** The format cannot tell VRFs apart, so it holds only one. */
   readonly isSingleVrf?: true
-  /** Its reader hands out the addresses of ranges; see `ExportSelection`. */
+  /** Its reader is a DHCP server that needs free ranges or the network's settings; see `ExportSelection`. */
   readonly handsOutAddresses?: true
   open(context: ExportContext): Writer
 }

@@ -18,6 +18,9 @@ const messages = {
     `the boot file ${file} is left out, as Kea would need a client class for it`,
   nested: (outer: string) => `it lies inside ${outer}, which Kea may choose for its clients`,
   'scope-off': () => 'the pool is left out, as its DHCP scope is switched off',
+  'other-macs': () => 'Kea gives it to another of its MACs only after the running lease has ended',
+  'host-settings': (names: string) =>
+    `of its own settings and further MACs, this format cannot hold: ${names}`,
 }
 
 export type WarningCode = keyof typeof messages

@@ -35,9 +35,9 @@ const entries = [
 ]
 
 /** Imports `entries`. Of the functions returned, `text` fetches an export; `file` saves one and returns its path. */
-async function setUp(t: Test) {
+async function setUp(t: Test, plan: readonly object[] = entries) {
   const server = await startImportServer(t)
-  const { json } = await server.ask('POST', '', JSON.stringify({ revision: 1, entries }))
+  const { json } = await server.ask('POST', '', JSON.stringify({ revision: 1, entries: plan }))
   await server.ask('POST', `/${json.id}/apply`)
   const result = await server.finished(json.id)
   t.equal(result.summary.refused, 0)
@@ -100,6 +100,72 @@ t.test('exports for DHCP servers', async t => {
     )
     assertAccepts(t, 'kea-dhcp4', ['-t', path])
   })
+})
+
+t.test("a host's own settings and further MACs are carried, or warned of", async t => {
+  const [A, B, C] = ['0a', '0b', '0c'].map(last => `02:00:00:00:00:${last}`)
+  const settings = {
+    dhcp_lease_time: 600,
+    dhcp_dns_servers: '10.0.0.53, 10.0.0.54',
+    dhcp_domain: '',
+    dhcp_search: 'a.test, b.test',
+    dhcp_routes: '10.8.0.0/16 via 10.0.0.2',
+    dhcp_option_26: '0578',
+    dhcp_option_224: '0022ff',
+    dhcp_boot_server: '10.0.0.9',
+    dhcp_boot_file: 'boot\\"a".0',
+    dhcp_always_send: '26',
+  }
+  const none = { dhcp_router: 'none', dhcp_send_hostname: false }
+  const { text, file } = await setUp(t, [
+    { entry: 'network', network: '10.0.0.0/24', gateway: '10.0.0.1' },
+    ...[
+      { address: '10.0.0.5', hostname: 'laptop', mac: A, dhcp_host_settings: settings },
+      { address: '10.0.0.6', hostname: 'camera', mac: C, dhcp_host_settings: none },
+    ].map(host => ({ entry: 'address', other_macs: [B], ...host })),
+  ])
+  const servers = [
+    [
+      'dnsmasq',
+      'dnsmasq',
+      ['--test', '--conf-file=/dev/null', '--dhcp-hostsfile'],
+      [
+        `${A},${B},10.0.0.5,laptop,600\n`,
+        'hold: dns_servers, domain,',
+        `hold: router, send_hostname, ${B}\n${C},10.0.0.6`,
+      ],
+    ],
+    [
+      'dhcpd',
+      'dhcpd',
+      ['-t', '-4', '-cf'],
+      [
+        `${B}; fixed-address 10.0.0.5`,
+        'interface-mtu = "\\005x"',
+        'hold: always_send\n',
+        '10.0.0.6; option routers = null; }',
+      ],
+    ],
+    [
+      'kea',
+      'kea-dhcp4',
+      ['-t'],
+      [
+        `"${B}","ip-address":"10.0.0.5"`,
+        '"0578","always-send":true',
+        'hold: lease_time"',
+        '10.0.0.5: Kea gives it to another',
+        `hold: router, ${B}"`,
+        '"10.0.0.6"}',
+      ],
+    ],
+  ] as const
+  for (const [format, program, args, parts] of servers) {
+    for (const part of parts) t.match(await text(`format=${format}`), part)
+    t.test(program, skipUnlessInstalled(program), async t =>
+      assertAccepts(t, program, [...args, await file(format, `format=${format}`)]),
+    )
+  }
 })
 
 t.test('exports for DNS servers', skipUnlessInstalled('named-checkzone'), async t => {

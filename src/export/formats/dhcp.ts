@@ -4,8 +4,15 @@ import { addressesText, type Entry, publishedNameOf } from '../entry.js'
 import type { Format } from '../format.js'
 import { isDnsmasqName, isDnsName, withoutFinalDot } from '../host-names.js'
 import type { Warnings } from '../warnings.js'
+import { dhcpdStatements, dnsmasqParts, ownSettingsOf, withholdsName } from './host-settings.js'
 
-type StaticLease = { readonly ip: string; readonly mac: string; readonly hostname: string | null }
+export type StaticLease = {
+  readonly ip: string
+  readonly macs: readonly string[]
+  readonly hostname: string | null
+  /** Its further MACs that a lower address has. */
+  readonly takenMacs: readonly string[]
+}
 type Server = { readonly isName: (name: string) => boolean; readonly hasIpv6: boolean }
 /** What a server can take of an entry, and the warning about the rest. */
 type Checked = { readonly lease?: StaticLease; readonly warning?: string }
@@ -38,21 +45,39 @@ export function leaseChecker(server: Server, warnings: Warnings): (entry: Entry)
     network = entry.network
     const first = ipByMac.get(mac)
     if (first !== undefined) return { warning: warnings.add('same-mac', ip, first) }
-    ipByMac.set(mac, ip)
+    const others = (entry.other_macs ?? []) as readonly string[]
+    const takenMacs = others.filter(other => ipByMac.has(other))
+    const macs = [mac, ...others.filter(other => !ipByMac.has(other))]
+    for (const one of macs) ipByMac.set(one, ip)
     const name = publishedNameOf(entry)
     const hostname = name === null ? null : withoutFinalDot(name)
-    if (hostname === null || server.isName(hostname)) return { lease: { ip, mac, hostname } }
-    return { lease: { ip, mac, hostname: null }, warning: warnings.add('bad-name', ip, hostname) }
+    if (hostname === null || server.isName(hostname))
+      return { lease: { ip, macs, takenMacs, hostname } }
+    return {
+      lease: { ip, macs, takenMacs, hostname: null },
+      warning: warnings.add('bad-name', ip, hostname),
+    }
   }
 }
+
+/** @returns the warning, if anything of the host is left out */
+export function warnOfLeftOut(
+  warnings: Warnings,
+  { ip, takenMacs }: StaticLease,
+  settings: readonly string[] = [],
+): string | undefined {
+  const names = [...settings, ...takenMacs].join(', ')
+  return names === '' ? undefined : warnings.add('host-settings', ip, names)
+}
+
+type Lines = { readonly text: string; readonly leftOut: readonly string[] | undefined }
 
 function lineFormat(
   extension: string,
   server: Server,
-  lineOf: (lease: StaticLease) => string,
+  linesOf: (lease: StaticLease, entry: Entry) => Lines,
 ): Format {
-  const textOf = ({ lease, warning }: Checked) =>
-    (warning === undefined ? '' : `# ${warning}\n`) + (lease === undefined ? '' : lineOf(lease))
+  const comment = (warning: string | undefined) => (warning === undefined ? '' : `# ${warning}\n`)
   return {
     mediaType: 'text/plain; charset=utf-8',
     extension,
@@ -60,7 +85,13 @@ function lineFormat(
     isSingleVrf: true,
     open({ warnings }) {
       const check = leaseChecker(server, warnings)
-      return { head: '', write: entries => entries.map(check).map(textOf).join(''), end: '' }
+      const textOf = (entry: Entry): string => {
+        const { lease, warning } = check(entry)
+        if (lease === undefined) return comment(warning)
+        const { text, leftOut } = linesOf(lease, entry)
+        return comment(warning) + comment(warnOfLeftOut(warnings, lease, leftOut)) + text
+      }
+      return { head: '', write: entries => entries.map(textOf).join(''), end: '' }
     },
   }
 }
@@ -68,19 +99,37 @@ function lineFormat(
 /** ISC's dhcpd and Kea. IPv4 only, as DHCPv6 identifies hosts by DUID. */
 export const iscServer: Server = { isName: isDnsName, hasIpv6: false }
 
-/** For `include` in dhcpd.conf. */
-export const dhcpd = lineFormat('conf', iscServer, ({ ip, mac, hostname }) => {
-  const hostNameOption = hostname === null ? '' : ` option host-name "${hostname}";`
+/** For `include` in dhcpd.conf. A host's routes need its network's gateway. */
+export const dhcpd: Format = {
+  ...lineFormat('conf', iscServer, declarationsOf),
+  handsOutAddresses: true,
+}
+
+function declarationsOf({ ip, macs, hostname }: StaticLease, entry: Entry): Lines {
+  const own = ownSettingsOf(entry)
+  const settings = own && dhcpdStatements(entry, own)
+  const statements = [
+    `fixed-address ${ip}`,
+    ...(hostname === null || withholdsName(own) ? [] : [`option host-name "${hostname}"`]),
+    ...(settings?.carried ?? []),
+  ].join('; ')
   // Declarations are named after the IP, as they must be unique and host names may not be.
-  return `host ip-${ip.replaceAll('.', '-')} { hardware ethernet ${mac}; fixed-address ${ip};${hostNameOption} }\n`
-})
+  const name = `ip-${ip.replaceAll('.', '-')}`
+  const lines = macs.map(
+    (mac, at) =>
+      `host ${at === 0 ? name : `${name}-${at + 1}`} { hardware ethernet ${mac}; ${statements}; }\n`,
+  )
+  return { text: lines.join(''), leftOut: settings?.leftOut }
+}
 
 /** For --dhcp-hostsdir or --dhcp-hostsfile. */
 export const dnsmasq = lineFormat(
   'dhcp-hosts',
   { isName: isDnsmasqName, hasIpv6: true },
-  ({ ip, mac, hostname }) => {
-    const parts = [mac, isV6(ip) ? `[${ip}]` : ip, ...(hostname === null ? [] : [hostname])]
-    return `${parts.join(',')}\n`
+  ({ ip, macs, hostname }, entry) => {
+    const own = ownSettingsOf(entry)
+    const settings = own && dnsmasqParts(own)
+    const parts = macs.concat(isV6(ip) ? `[${ip}]` : ip, hostname ?? [], settings?.carried ?? [])
+    return { text: `${parts.join(',')}\n`, leftOut: settings?.leftOut }
   },
 )

@@ -3,7 +3,16 @@ import { type CustomFields, formatAddress, scopeOfFields } from '../../ledger/in
 import { addressesText, type Entry } from '../entry.js'
 import type { Format, Writer } from '../format.js'
 import type { Warnings } from '../warnings.js'
-import { hasDhcpTag, iscServer, isStatic, isV6, leaseChecker } from './dhcp.js'
+import {
+  hasDhcpTag,
+  iscServer,
+  isStatic,
+  isV6,
+  leaseChecker,
+  type StaticLease,
+  warnOfLeftOut,
+} from './dhcp.js'
+import { keaMembers, ownSettingsOf, withholdsName } from './host-settings.js'
 import { keaBoot, keaOptions, keaTimers } from './kea-settings.js'
 
 const SUBNET_ID_MAX = 2 ** 32 - 2
@@ -27,6 +36,7 @@ class KeaWriter implements Writer {
   #subnet: Subnet | null = null
   /** The last subnet that lies in no other. */
   #outermost = { cidr: '', end: 0 }
+  #repeatsAddress = false
 
   constructor(readonly warnings: Warnings) {
     this.#check = leaseChecker(iscServer, warnings)
@@ -41,7 +51,8 @@ class KeaWriter implements Writer {
     const { kept, total } = this.warnings
     const context = { warning_count: total, warnings: kept.map(({ message }) => message) }
     const rest = total === 0 ? '' : `,\n"user-context": ${JSON.stringify(context, null, 2)}`
-    return `${this.#closeSubnet('\n')}]${rest}}}\n`
+    const repeats = this.#repeatsAddress ? ',\n"ip-reservations-unique": false' : ''
+    return `${this.#closeSubnet('\n')}]${repeats}${rest}}}\n`
   }
 
   #textOf(entry: Entry): string {
@@ -63,11 +74,25 @@ class KeaWriter implements Writer {
     const subnet = this.#subnet as Subnet
     if (isPool) subnet.pools.push(...poolsOf(entry))
     if (lease === undefined) return opening
-    const { ip, mac, hostname } = lease
-    const reservation = { 'hw-address': mac, 'ip-address': ip, hostname: hostname ?? undefined }
     const separator = subnet.hasReservations ? ',' : ''
     subnet.hasReservations = true
-    return `${opening}${separator}\n    ${JSON.stringify(reservation)}`
+    return `${opening}${separator}${this.#reservationsOf(entry, lease)}`
+  }
+
+  /** One for each MAC. */
+  #reservationsOf(entry: Entry, lease: StaticLease): string {
+    const own = ownSettingsOf(entry)
+    const settings = own && keaMembers(entry, own, this.warnings)
+    warnOfLeftOut(this.warnings, lease, settings?.leftOut)
+    const hostname = withholdsName(own) ? undefined : (lease.hostname ?? undefined)
+    if (lease.macs.length > 1) {
+      this.#repeatsAddress = true
+      this.warnings.add('other-macs', lease.ip)
+    }
+    return lease.macs
+      .map(mac => ({ 'hw-address': mac, 'ip-address': lease.ip, hostname, ...settings?.carried }))
+      .map(reservation => `\n    ${JSON.stringify(reservation)}`)
+      .join()
   }
 
   #openSubnet(entry: Entry): string {

@@ -34,6 +34,8 @@ const textByCode = {
   'no-address': 'exportNoAddress',
   'scope-off': 'exportScopeOff',
   'boot-file': 'exportBootFile',
+  'host-settings': 'exportHostSettings',
+  'other-macs': 'exportOtherMacs',
   nested: 'exportNested',
 } as const
 
