@@ -1,5 +1,5 @@
 // Gives the service what the DHCP servers of this node and of its peers know.
-import { type DhcpServer, loadExplainer } from '../dhcp/index.js'
+import { type DhcpServer, explainOffer } from '../dhcp/index.js'
 import { PeerQuestions } from '../gateway/index.js'
 import { PROMISE_VERSION } from '../ledger/index.js'
 import { type RaftDriver, systemClock } from '../raft/index.js'
@@ -26,7 +26,7 @@ export function createDhcpDesk(
     wires: () => dhcp?.wires() ?? null,
     isLinked,
     unprobedOffers: networkId => dhcp?.unprobedOffers(networkId) ?? 0,
-    explainer: () => loadExplainer(dhcp),
+    explain: (client, state) => explainOffer(client, state, dhcp?.memory ?? null),
     async ask(nodeIds, question, timeoutMs) {
       const peerIds = nodeIds.filter(id => id !== config.nodeId && isLinked(id) && canAnswer(id))
       const answers = await questions.ask(peerIds, question, timeoutMs)

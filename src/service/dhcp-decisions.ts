@@ -1,7 +1,7 @@
 // What a node's DHCP server did with a packet, and why.
 import type { MemberDhcp } from '../ledger/index.js'
 import { type Access, AS_IT_IS } from './access.js'
-import type { OfferExplainer } from './dhcp-explanation.js'
+import type { ExplainedOffer, SupposedClient, SupposedState } from './dhcp-explanation.js'
 import { mayHaveFailed, type NodeDecision, PACKET_SPREAD_MS, packetsOf } from './dhcp-packets.js'
 
 /** Stands for the MAC of a packet that has none that can be read. */
@@ -74,7 +74,7 @@ export type DhcpDesk = {
   /** Of this node, since it started. */
   unprobedOffers(networkId: number): number
   /** Decides as this node's server does, with what that remembers. A node without one remembers nothing. */
-  explainer(): Promise<OfferExplainer>
+  explain(client: SupposedClient, state: SupposedState): ExplainedOffer
   /** The newest decisions of each node that answers in time, by its id. */
   ask(
     nodeIds: readonly number[],

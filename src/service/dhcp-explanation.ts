@@ -69,7 +69,6 @@ export type SupposedState = {
   readonly network: Network
   readonly nowMs: number
 }
-export type OfferExplainer = (client: SupposedClient, state: SupposedState) => ExplainedOffer
 
 export type DhcpExplanation = ExplainedOffer & {
   readonly mac: string
@@ -88,21 +87,20 @@ export function answeringNetwork(view: View, networkId: number): Network | null 
 
 /**
  * Call `read` first. Whoever sees a network sees all that its scope serves, so the whole state may be asked.
- * @param where `takeOver` defaults to whether the network waits for one and is not served meanwhile
+ * @param stored as `answeringNetwork` gives it
+ * @param takeOver defaults to whether the network waits for one and is not served meanwhile
  * @returns null if no scope would answer @throws Refused as the take-over would be
  */
-export async function explainClient(
+export function explainClient(
   access: Access,
   client: SupposedClient,
-  where: { readonly networkId: number; readonly takeOver: boolean | undefined },
-): Promise<DhcpExplanation | null> {
+  stored: Network,
+  takeOver: boolean | undefined,
+): DhcpExplanation | null {
   const { service } = access
   assert(service.internal.dhcp != null, 'a node that serves the API has a DHCP desk')
-  const explain = await service.internal.dhcp.explainer()
-  const stored = answeringNetwork(access.view, where.networkId)
-  if (stored === null) return null
   const [whole, nowMs] = [service.nodeView.reads, service.nowMs()]
-  const isAfterTakeOver = where.takeOver ?? (!isDhcpOn(stored) && waits(access.view, stored))
+  const isAfterTakeOver = takeOver ?? (!isDhcpOn(stored) && waits(access.view, stored))
   const after = isAfterTakeOver ? whole.plan.takenOver(stored.id, nowMs) : null
   if (after !== null && isFailure(after)) throw new Refused(access.refusalAsSeen(after.refusal))
   const network = after?.network ?? stored
@@ -114,6 +112,6 @@ export async function explainClient(
     network,
     isAfterTakeOver,
     notServed,
-    ...explain(client, { reads, network, nowMs }),
+    ...service.internal.dhcp.explain(client, { reads, network, nowMs }),
   }
 }

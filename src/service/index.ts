@@ -88,7 +88,6 @@ export {
   type ExplainedOption,
   type ExplainedReply,
   explainClient,
-  type OfferExplainer,
   type SettingSource,
   type SupposedClient,
   type SupposedState,

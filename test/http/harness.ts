@@ -15,7 +15,7 @@ import {
   VerifiedTokens,
 } from '../../src/auth/index.js'
 import { Decisions } from '../../src/dhcp/decisions.js'
-import { loadExplainer } from '../../src/dhcp/index.js'
+import { explainOffer } from '../../src/dhcp/index.js'
 import type { Responder } from '../../src/dhcp/responder.js'
 import {
   createHttpServer,
@@ -171,7 +171,7 @@ export class Harness {
         wires: () => gateway.store.reads.cluster()?.members[0]?.dhcp ?? null,
         isLinked: () => true,
         unprobedOffers: () => 0,
-        explainer: () => loadExplainer(this.dhcpServer),
+        explain: (client, state) => explainOffer(client, state, this.dhcpServer?.memory ?? null),
         ask: async (_, question) =>
           new Map(
             [[1, this.dhcpDecisions] as const, ...this.dhcpPeers].map(([id, node]) => [

@@ -81,8 +81,7 @@ export const explainDhcpClient = defineRoute({
       (sent.relay < network.first || sent.relay > lastAddress(network))
     )
       throw invalidValueError('relay', query.relay, `it is not in ${formatCidr(network)}`)
-    const where = { networkId: network.id, takeOver: query.take_over }
-    const explanation = await explainClient(call.access, { mac, ...sent }, where)
+    const explanation = explainClient(call.access, { mac, ...sent }, network, query.take_over)
     return { status: 200, body: Explanation.toJson(explanation ?? noScope(call, network)) }
   },
 })
