@@ -159,10 +159,10 @@ t.test('every setting of a scope comes back from dhcp_settings', async t => {
       http: 'http://boot.example/x.efi',
     },
     pingCheck: false,
+    enabled: false,
     router: 'none',
     sendHostname: true,
     alwaysSend: [26, 252],
-    enabled: false,
   }
   // The ranges are marked in their own entries.
   const scope = { rangeIds: [], ...settings }
