@@ -16,6 +16,8 @@ const host = (name: string, ip: string, more = '') => {
 }
 const DENY = 'deny unknown-clients;'
 const OWN_DNS = 'option domain-name-servers 192.0.2.9;'
+/** No host can have this. */
+const LOST = 'server-name "192.0.2.9";'
 
 function commandLine(folder: string, environment: Record<string, string>) {
   const run = (line: string) => ipam(line.split(' '), environment)
@@ -37,7 +39,7 @@ async function open(t: Test) {
 t.test('a long list is not cut, in any output', async t => {
   const { run, json, file } = await open(t)
   const hosts = Array.from({ length: 1500 }, (_, at) =>
-    host(`h${at}`, `10.0.${1 + (at >> 7)}.${at % 128}`, `option domain-name "d${at}.example";`),
+    host(`h${at}`, `10.0.${1 + (at >> 7)}.${at % 128}`, `server-name "d${at}.example";`),
   )
   const path = file(`subnet 10.0.0.0 netmask 255.255.0.0 { }\n${hosts.join('')}`)
   const countIn = (text: string) => new Set(text.match(/d\d+\.example/g)).size
@@ -91,7 +93,7 @@ t.test('what yields to the state here is listed', async t => {
 t.test('the newest applied file counts, with the files of hosts', async t => {
   const { run, load, file, listed, ask } = await open(t)
   await load(subnet('10.0.1', DENY))
-  await load(host('a', '10.0.1.5', OWN_DNS) + host('b', '10.0.9.5'), 'hosts.conf')
+  await load(host('a', '10.0.1.5', LOST) + host('b', '10.0.9.5'), 'hosts.conf')
   t.match(await listed(), /is not switched on\n.*10.0.9.0\/24/)
   await load(`${subnet('10.0.2')}subnet 10.0.1.0 netmask 255.255.255.0 { }`)
   await run(`import ${file(subnet('10.0.1'))} --dry-run`)
@@ -169,7 +171,7 @@ t.test("a member reads and replaces only her networks' list", async t => {
       IPAM_API_TOKEN: await office.token(name),
     })
   const [admin, anna] = [await as('admin'), await as('anna')]
-  const hosts = `group { ${OWN_DNS}\n${host('hers', '10.1.2.5')}${host('secret', '10.2.0.5')}}`
+  const hosts = `group { ${LOST}\n${host('hers', '10.1.2.5')}${host('secret', '10.2.0.5')}}`
   await admin.load(`${DENY}\n${subnet('10.1.2')}${subnet('10.2.0')}${hosts}`, 'secret.conf')
   const seen = JSON.stringify(await anna.json('dhcp set --all --take-over --dry-run'))
   for (const word of ['restriction', 'deny unknown', 'hers']) t.match(seen, word)
