@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
-import { startScoped } from '../http/scoped.js'
+import { inDefault, startScoped } from '../http/scoped.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
 import { Terminal } from '../support/terminal.js'
@@ -180,3 +180,39 @@ t.test("a member reads and replaces only her networks' list", async t => {
   t.notMatch(await admin.listed('10.1.2.0/24'), /deny/)
   t.match(await admin.listed('10.2.0.0/24'), /deny/)
 })
+
+t.test(
+  "a host's settings and name that yield to those here, or need manage, are listed",
+  async t => {
+    const { office, gateway, grant } = await startScoped(t)
+    grant(inDefault('10.2.0.0/24'), 'manage')
+    await startImportServer(t, gateway)
+    const folder = t.testdir()
+    const as = async (name: string) =>
+      commandLine(folder, {
+        IPAM_SERVER: office.harness.url,
+        IPAM_API_TOKEN: await office.token(name),
+      })
+    const [admin, anna] = [await as('admin'), await as('anna')]
+    const [named, dns] = ['option host-name "new";', 'option domain-name-servers 192.0.2.9;']
+    for (const last of [5, 6])
+      await admin.run(`allocate --ip 10.1.2.${last} --mac 02:00:0a:01:02:0${last} -H old-${last}`)
+    await admin.run('dhcp host old-5 --dns none --ntp 192.0.2.3 --other-macs 02:ff:00:00:00:01')
+    const conf = subnet('10.1.2') + host('new', '10.1.2.5', named + dns) + host('b', '10.1.2.6')
+    await admin.load(conf)
+    const text = await admin.listed()
+    t.match(text, /says; hostname is old-5 here and new/)
+    t.match(
+      text,
+      /says; dhcp_dns_servers is none here.*dhcp_ntp_servers is 192.0.2.3 here.*other_macs is 02:ff/,
+    )
+    t.notMatch(text, /old-6|this address/, 'a name that was never sent')
+
+    const hers = await anna.load(host('c', '10.1.2.7', dns))
+    t.match(hers.out, /says; it is added without dhcp_dns_servers/)
+    t.hasStrict(await anna.json('dhcp host c'), { ip: '10.1.2.7', dns_servers: null })
+    await admin.run('vrf add red')
+    const { out } = await admin.run(`import ${admin.file(conf)} --vrf red --dry-run -o csv`)
+    t.match(out, /added without dhcp_dns_servers.*only the VRF default/)
+  },
+)

@@ -147,6 +147,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await page.getByLabel('Lease time').selectOption({ label: '30 days' })
     await button(page, 'Save').click()
     await wrongField(page, 'other_macs').fill('02:00:00:00:01:65')
+    t.match(failures.pop(), /^400 .*dhcp$/)
     await button(page, 'Save').click()
     await button(page, 'Remove all').click()
     await page
