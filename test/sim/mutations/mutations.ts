@@ -339,14 +339,14 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'lease-without-a-margin',
-    foundAt: 15,
+    foundAt: 20,
     foundIn: 'dhcp',
     module: 'src/ledger/core/dhcp/scope',
     edits: [{ find: 'leaseSeconds * MARGIN.msPerSecond', replace: 'leaseSeconds * 1000 - 10000' }],
   },
   {
     name: 'heed-a-late-release',
-    foundAt: 2,
+    foundAt: 3,
     foundIn: 'dhcp',
     module: 'src/dhcp/endings',
     edits: [{ find: 'if (arrival.mayHaveWaited)', replace: 'if (false)' }],
