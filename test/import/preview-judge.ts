@@ -61,7 +61,11 @@ export function judgeRefusals(preview: Shown, bare: Shown, applied: Shown, fail:
 export function judgeState({ rows }: Shown, states: States, fail: Fail): void {
   const effects = effectsOf(states)
   const unclaimed = new Set(effects)
-  for (const row of rows.filter(({ result }) => result === 'add')) {
+  // Rows name no VRF, and a reservation or range may become an address. So the rows of addresses choose first.
+  const added = rows
+    .filter(({ result }) => result === 'add')
+    .sort((one, other) => Number(other.type === 'address') - Number(one.type === 'address'))
+  for (const row of added) {
     const own = [...unclaimed].filter(({ to }) => to !== undefined && isAbout(row, to))
     const effect = own.find(({ from }) => from === undefined) ?? own.find(replacesLease)
     if (effect === undefined) fail(`${row.type}: what is added is not there`, rowText(row))
@@ -115,8 +119,10 @@ function shows({ from = {}, to = {} }: Effect, change: Row['changes'][number]): 
   const differing = (one: Leaves, other: Leaves) =>
     [...one].filter(([path, value]) => !isDeepStrictEqual(other.get(path), value))
   if (change.to === '') return differing(old, now).length > 0
-  const texts = differing(now, old).map(([, value]) =>
-    [value].flat().join(', ').replace(/\s+/g, ' '),
+  const texts = differing(now, old).map(([path, value]) =>
+    value === '' && path.startsWith('dhcp_host_settings.')
+      ? 'none'
+      : [value].flat().join(', ').replace(/\s+/g, ' '),
   )
   const wanted = change.to.replace(/…$/, '').split(', ')
   return wanted.every(part => texts.some(text => text.includes(part.trim())))

@@ -162,6 +162,10 @@ const moveAllocation = defineRoute({
   conditional: true,
   body: schemas.HostMove,
   example: { network_id: 'net-1' },
+  links: {
+    setDhcpHost: { id: '$response.body#/id' },
+    updateDhcpHost: { id: '$response.body#/id' },
+  },
   answers: {
     200: { description: 'The new allocation, with a new id.', schema: views.Allocation.schema },
   },
