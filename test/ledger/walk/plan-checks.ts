@@ -68,6 +68,7 @@ function equipmentOf(ledger: Ledger, { id }: Network): AddressRange[] {
   if (scope === null || commandVersion < HINT_VERSION) return []
   const named = [
     ...scope.dnsServers,
+    ...(scope.router && scope.router !== 'none' ? [scope.router] : []),
     ...scope.routes.map(({ via }) => via),
     ...members.flatMap(({ dhcp }) => dhcp?.addresses ?? []),
   ]
