@@ -18,7 +18,7 @@ import { DEFAULT_DHCP_SCOPE, dhcpOf, isDhcpOn } from './scope.js'
 import { unfitOptions } from './scope-options.js'
 import { equipmentOf, servingNode } from './served.js'
 
-const HOSTS_READ_MAX = 4096
+const HOSTS_READ_MAX = 1000
 /** Encoding a host's options takes much longer than reading its row. */
 const READS_PER_HOST = 64
 
