@@ -24,7 +24,7 @@ import {
 import { isFree, isInRange } from './offers.js'
 import type { ProbeResult } from './probes.js'
 import type { Reason } from './reasons.js'
-import { hostnameOf, isPxeClient } from './settings.js'
+import { hostnameOf, isFirmware } from './settings.js'
 
 export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promise<Verdict> {
   const { request, arrival, client, nowMs } = exchange
@@ -165,7 +165,7 @@ async function lease(
     reason === 'still-used' ||
     equipmentAt(exchange, address) === 'server' ||
     (isHinted && request.ciaddr === address)
-  const isPxe = isPxeClient(request) && hasPlainKey(exchange)
+  const isPxe = isFirmware(request) && hasPlainKey(exchange)
   const facts = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
   const command = { type: 'dhcp.lease', ...asked, ...client, ...facts } as const
   const hints = isHinted && { own: ownOf(exchange), there: claimAt(exchange, address) }

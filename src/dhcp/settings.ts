@@ -127,6 +127,11 @@ function encodeFqdn(asked: number, name: string): Buffer {
   ])
 }
 
-export function isPxeClient({ options }: Pick<Request, 'options'>): boolean {
+/** Whether it boots from the network, by PXE or HTTP. */
+export function isFirmware({ options }: Pick<Request, 'options'>): boolean {
+  return /^(?:PXE|HTTP)Client/.test(options.get(codes.vendorClass)?.toString('latin1') ?? '')
+}
+
+function isPxeClient({ options }: Pick<Request, 'options'>): boolean {
   return options.get(codes.vendorClass)?.toString('latin1').startsWith('PXEClient') === true
 }

@@ -34,7 +34,12 @@ export type { HostWarning } from './core/dhcp/host-warnings.js'
 export * from './core/dhcp/leases.js'
 export * from './core/dhcp/promises.js'
 export * from './core/dhcp/scope.js'
-export { optionSizeOf, optionsOfScope, routerOf } from './core/dhcp/scope-options.js'
+export {
+  OPTION_ROOM_BYTES,
+  optionSizeOf,
+  optionsOfScope,
+  routerOf,
+} from './core/dhcp/scope-options.js'
 export { equipmentOf, isServer } from './core/dhcp/served.js'
 export * from './core/dhcp/unsure.js'
 export * from './core/entities.js'

@@ -130,3 +130,13 @@ t.test(
     t.same(await renewal(), ['ack', 16])
   },
 )
+
+t.test('the lease of an HTTP boot goes on to the system that it starts', async t => {
+  const machine = (await open(t)).addDevice(1, [255, 1])
+  machine.firmware = 'HTTPClient:Arch:00016'
+  for (const isBooting of [true, false]) {
+    machine.isBooting = isBooting
+    await machine.join(A)
+    t.equal(machine.address, A)
+  }
+})

@@ -126,31 +126,31 @@ t.test('options are given by name or type, and can be sent back as they are show
   const rows = [
     [
       { name: 'MTU', value: 1400 },
-      { code: 26, hex: '0578', name: 'interface-mtu', value: '1400' },
+      { code: 26, hex: '0578', text: 'interface-mtu=1400' },
     ],
     [
       { code: 2, type: 'i32', value: '-1' },
-      { code: 2, hex: 'ffffffff', name: 'time-offset', value: '-1' },
+      { code: 2, hex: 'ffffffff', text: 'time-offset=-1' },
     ],
     [
       { name: 'ip-forwarding', value: false },
-      { code: 19, hex: '00', name: 'ip-forwarding', value: 'false' },
+      { code: 19, hex: '00', text: 'ip-forwarding=false' },
     ],
     [
       { name: 'v4-captive-portal', value: 'a,b' },
-      { code: 114, hex: '612c62', name: 'default-url', value: 'a,b' },
+      { code: 114, hex: '612c62', text: 'default-url=a,b' },
     ],
     [
       { code: 224, type: 'ip', value: '10.0.0.1, 10.0.0.2' },
-      { code: 224, hex: '0a0000010a000002' },
+      { code: 224, hex: '0a0000010a000002', text: '224:hex=0a0000010a000002' },
     ],
     [
       { name: 'wpad', value: '\n' },
-      { code: 252, hex: '0a', name: 'wpad' },
+      { code: 252, hex: '0a', text: '252:hex=0a' },
     ],
     [
       { code: 7, hex: '0102' },
-      { code: 7, hex: '0102', name: 'log-servers' },
+      { code: 7, hex: '0102', text: '7:hex=0102' },
     ],
   ]
   const { json } = await admin(`PUT ${DHCP}`, { options: rows.map(([given]) => given) })
@@ -159,9 +159,15 @@ t.test('options are given by name or type, and can be sent back as they are show
     rows.map(([, shown]) => shown),
   )
   t.equal((await admin(`PUT ${DHCP}`, json)).json.revision, json.revision)
+  const edited = await admin(`PUT ${DHCP}`, { options: [{ ...json.options[0], hex: '05dc' }] })
+  t.match(
+    edited.json.options,
+    [{ text: 'interface-mtu=1500' }],
+    'as a program for 1.2.0 changes it',
+  )
   for (const [option, part, error] of [
-    [{ ...json.options[0], value: '1500' }, 'hex', '05dc'],
-    [{ ...json.options[0], code: 27 }, 'code', '26'],
+    [{ ...json.options[0], name: 'mtu', value: '1500' }, 'hex', '05dc'],
+    [{ name: 'mtu', code: 27 }, 'code', '26'],
     [{ name: 'mtu', value: -1 }, 'value', 'such as 1400'],
     [{ name: 'mtu', value: 65_536 }, 'value', 'such as 1400'],
     [{ name: 'mtu' }, 'value', 'such as 1400'],

@@ -42,14 +42,12 @@ export function textsOf(
       routes?.map(({ cidr, via }) => `${cidr} via ${via}`),
       '\n',
     ),
-    options:
-      options
-        ?.map(({ code, hex, name, value }) => (value ? `${name}=${value}` : `${code}:hex=${hex}`))
-        .join('\n') ?? '',
+    options: options?.map(({ code, hex, text }) => text ?? `${code}:hex=${hex}`).join('\n') ?? '',
     router: router ?? '',
     always_send:
-      always_send?.map(code => options?.find(one => one.code === code)?.name ?? code).join(', ') ??
-      '',
+      always_send
+        ?.map(code => options?.find(one => one.code === code)?.text?.replace(/[:=].*/, '') ?? code)
+        .join(', ') ?? '',
   }
 }
 

@@ -10,6 +10,7 @@ export class Device {
   remembered: string | undefined
   /** Its firmware asks, and sends no identifier. */
   isBooting = false
+  firmware = 'PXEClient:Arch:00000'
   #untilMs = 0
 
   constructor(
@@ -60,7 +61,7 @@ export class Device {
   }
 
   #send(message: Message): Promise<Reply | null> {
-    const raw = this.isBooting ? option(60, 'PXEClient:Arch:00000') : this.id && option(61, this.id)
+    const raw = this.isBooting ? option(60, this.firmware) : this.id && option(61, this.id)
     return this.site.ask({ ...message, client: this.number, ...(raw && { raw }) })
   }
 }

@@ -8,6 +8,7 @@ import {
   hostFrom,
   hostSettings,
   OPTION_TYPES,
+  optionText,
   type RawOption,
   readOption,
   type ScopeSetting,
@@ -15,7 +16,6 @@ import {
   scopeFrom,
   scopeSettings,
   settingIn,
-  shownOption,
 } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { idSchema, noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
@@ -26,6 +26,11 @@ type ByName = { readonly [name: string]: unknown }
 
 const word = singleLineOptions(1, 256)
 const long = { maxLength: 4096 }
+/** Not `name` and `value`, which would contradict a program that changes `hex` and sends the answer back. */
+const optionLine = Type.String({
+  maxLength: 8192,
+  description: 'For people, such as interface-mtu=1400. Ignored in a request.',
+})
 const shownSchemas = {
   flag: Type.Boolean(),
   integer: Type.Integer(),
@@ -37,8 +42,7 @@ const shownSchemas = {
     {
       code: Type.Integer(),
       hex: Type.String(long),
-      name: Type.Optional(Type.String({ description: 'If it has a usual one.' })),
-      value: Type.Optional(Type.String({ description: 'If the bytes have the usual type.' })),
+      text: Type.Optional(optionLine),
     },
     noExtraFields,
   ),
@@ -51,6 +55,7 @@ const givenSchemas: Schemas = {
     Type.Object({
       code: Type.Integer(),
       hex: Type.String(long),
+      text: optionLine,
       name: Type.String({ ...word, description: 'As in dhcpd, Kea or dnsmasq, or wpad.' }),
       type: Type.String({ ...word, description: `One of ${OPTION_TYPES}.` }),
       value: Type.Union([Type.String(long), Type.Number(), Type.Boolean()], {
@@ -79,8 +84,7 @@ type Conversions = { readonly [Shape in keyof Schemas]?: (value: never, field: s
 const toShown: Conversions = {
   range: (id: number) => formatId.other('range', id),
   blank: (text?: string) => text || null,
-  option: (option: RawOption) =>
-    Object.fromEntries(Object.entries(shownOption(option)).filter(([, part]) => part !== null)),
+  option: (option: RawOption) => ({ ...option, text: optionText(option) }),
 }
 const fromGiven: Conversions = {
   range: (id: string) => requireId('Range', id),

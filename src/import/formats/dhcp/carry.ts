@@ -4,6 +4,7 @@ import {
   DHCP_LEASE_SECONDS,
   DHCP_LIST_MAX,
   dnsNameOf,
+  OPTION_ROOM_BYTES,
   readHostTerms,
 } from '../../../ledger/index.js'
 import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText } from '../../../lib/index.js'
@@ -33,8 +34,8 @@ type Facts = {
 export const ROUTER = 3
 export const HOST_NAME = 12
 const DEFAULT_ROUTE = '0.0.0.0/0'
-/** What 576 bytes leave beside the headers, the mask, the times and a client's identifier. */
-const OPTION_BYTES_MAX = 265
+/** The mask takes the rest. */
+const OPTION_BYTES_MAX = OPTION_ROOM_BYTES - 6
 const UNFIT: Result = { effect: clause('row-loss-unfit') }
 
 export function carry(settings: Settings, { source, lose, isUsable, isHost }: Place): Carried {
@@ -139,6 +140,8 @@ function fieldsOf(
     case 121:
       return routesField(value, gateway)
     default: {
+      if ((key === 58 || key === 59) && Number.parseInt(value, 16) >= seconds)
+        return { effect: clause('row-loss-timers') }
       const isFree =
         typeof key === 'number' &&
         !isFailure(readHostTerms({ options: [{ code: key, hex: value }] }))

@@ -14,7 +14,7 @@ import { type DhcpScope, routeBytesOf } from './scope.js'
 
 const HOSTNAME = 12
 /** What 548 bytes leave beside the head, type, server, times and end (268), and a usual option 61 (9) and 82 (20). */
-const ROOM_BYTES = 251
+export const OPTION_ROOM_BYTES = 251
 const VALUE_BYTES_MAX = 255
 
 /** The router that clients are told. */
@@ -60,7 +60,7 @@ export function unfitOptions(
   if (scope.sendHostname && hostname && !options.some(({ code }) => code === HOSTNAME))
     options.push({ code: HOSTNAME, hex: hexOf(hostname) })
   const unfit: string[] = []
-  let room = ROOM_BYTES
+  let room = OPTION_ROOM_BYTES
   for (const { code, hex } of options) {
     const [size, name] = [optionSizeOf(hex.length / 2), usualOption(code)?.name]
     if (size <= room) room -= size
