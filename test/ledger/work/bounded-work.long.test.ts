@@ -3,7 +3,7 @@
 import t from 'tap'
 import { AccessTable } from '../../../src/ledger/core/access/access-table.js'
 import { Rights } from '../../../src/ledger/core/access/rights.js'
-import type { Command } from '../../../src/ledger/index.js'
+import { COMMAND_ROWS_MAX, type Command } from '../../../src/ledger/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { lease } from '../dhcp-scopes.js'
 import { move, resize, split } from '../reshaping.js'
@@ -66,7 +66,11 @@ const aimed: readonly Command[] = [
   ...[CROWDED, SEEN, BUSY].map(id => deleteNetwork(id)),
 ]
 
-type Work = { readonly reads: ReadonlyMap<string, number>; readonly writes: number }
+type Work = {
+  readonly reads: ReadonlyMap<string, number>
+  readonly writes: number
+  readonly isBlocked: boolean
+}
 
 t.setTimeout(600_000)
 
@@ -95,10 +99,11 @@ function measure(state: CountedLedger, command: Command, userId: number | null):
   const before = written()
   measured = state
   state.counter?.take()
-  state.execute(command, userId)
+  const outcome = state.execute(command, userId)
+  const isBlocked = !outcome.ok && outcome.refusal.code === 'claim-in-the-way'
   buildRights()
   measured = null
-  return { reads: state.counter?.take() ?? new Map(), writes: written() - before }
+  return { reads: state.counter?.take() ?? new Map(), writes: written() - before, isBlocked }
 }
 
 t.test('no command reads more on a larger state, unless it changes more', async t => {
@@ -111,6 +116,8 @@ t.test('no command reads more on a larger state, unless it changes more', async 
     for (const [source, rows] of large.reads) {
       const fewer = small.reads.get(source) ?? 0
       if (rows - fewer <= allowed) continue
+      // A new network's place may be empty in the smaller state. In the larger, it reads what it would take in.
+      if (large.isBlocked && fewer === 0 && rows <= COMMAND_ROWS_MAX) continue
       const cap = capped.find(([types, from]) => types.test(command.type) && from.test(source))
       if (cap !== undefined) usedCaps.add(cap)
       else grown.set(`${command.type}: ${source}`, `${fewer} to ${rows} rows, as user ${userId}`)
