@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import t from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { client, withMac } from '../ledger/dhcp-commands.js'
 import { lease, setScope } from '../ledger/dhcp-scopes.js'
 import { range } from '../ledger/range-commands.js'
 import { checkEnd } from '../ledger/walk/end-checks.js'
@@ -11,7 +12,6 @@ import { Episode } from '../ledger/walk/episode.js'
 import { GENESIS, network, START_MS } from '../ledger/world.js'
 import { checkDatabaseBytes } from '../sim/watch/state-check.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
-import { client, withMac } from '../ledger/dhcp-commands.js'
 
 /** A lease that was renewed twice, and a static address with a setting and a further MAC. */
 async function served(): Promise<Episode> {
@@ -20,7 +20,11 @@ async function served(): Promise<Episode> {
   const common = { origin, principal: null, idempotency: null, version: COMMAND_VERSION }
   const asked = lease(1, '10.0.0.10', 1, 'laptop')
   const scope = [network('10.0.0.0/24'), range(1, '10.0.0.10', '10.0.0.19'), setScope(1, [1])]
-  const facts = { mac: client(2).mac, otherMacs: [client(3).mac], dhcpSettings: '{"router":"none"}' }
+  const facts = {
+    mac: client(2).mac,
+    otherMacs: [client(3).mac],
+    dhcpSettings: '{"router":"none"}',
+  }
   const host = withMac(2, '10.0.0.5', { facts })
   for (const [at, command] of [GENESIS, ...scope, asked, asked, asked, host].entries()) {
     const place = { revision: at + 1, timeMs: START_MS + at * 60_000, lastIds: episode.lastIds }

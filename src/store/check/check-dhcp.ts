@@ -12,9 +12,9 @@ import { readAll } from '../ledger-image.js'
 import type { Database } from '../open.js'
 import { storedTables } from '../records/stored-tables.js'
 import { LEASE } from '../tables/dhcp-rows.js'
+import { checkHosts } from './check-hosts.js'
 import { type ColumnRule, invalidJsonSql } from './column-rule.js'
 import type { Findings } from './findings.js'
-import { checkHosts } from './check-hosts.js'
 
 const isNoList = (field: string) => `json_type(dhcp, '$.${field}') IS NOT 'array'`
 const LISTS = scopeSettings.flatMap(({ key, initial, added }) =>

@@ -2,7 +2,11 @@
 import { COMMAND_VERSION, checkHostTerms, readHostFacts } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
 import type { Database } from '../open.js'
-import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from '../tables/allocation-row.js'
+import {
+  ALLOCATION_COLUMNS,
+  type AllocationRaw,
+  allocationFromRaw,
+} from '../tables/allocation-row.js'
 import { HOST_SETTINGS, OTHER_MACS } from '../tables/dhcp-rows.js'
 import type { Findings } from './findings.js'
 
@@ -16,8 +20,14 @@ export function checkHosts(db: Database, findings: Findings): void {
   )
   for (const raw of hosts.raw().iterate()) {
     const claim = allocationFromRaw(raw)
-    if (checkHostTerms(claim.family, claim) !== null || isFailure(readHostFacts(claim.details ?? {}, COMMAND_VERSION)))
-      findings.add('columns', `Allocation ${claim.id} has DHCP settings or further MACs that it cannot have.`)
+    if (
+      checkHostTerms(claim.family, claim) !== null ||
+      isFailure(readHostFacts(claim.details ?? {}, COMMAND_VERSION))
+    )
+      findings.add(
+        'columns',
+        `Allocation ${claim.id} has DHCP settings or further MACs that it cannot have.`,
+      )
   }
   const report = (sql: string, problem: string) => {
     for (const { mac, id } of db.prepare<[], { mac: string; id: number }>(sql).iterate())

@@ -3,7 +3,7 @@
 import { foldCase } from '../../lib/index.js'
 import type { AddressQuery, SearchField } from '../finder-queries.js'
 import { FACT_TAG, type FactCodes, factSearchToken } from './fact-codes.js'
-import {otherMacParts, macQuery, wordQuery } from './full-text.js'
+import { macQuery, otherMacParts, wordQuery } from './full-text.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from './occupant.js'
 import { type AddressSpan, partialAddressRanges } from './partial-addresses.js'
 import { addressKey, FIRST_IPV6_ROW_ID, ipv4Id, lastRowIdOfAddress } from './row-keys.js'
@@ -182,7 +182,10 @@ function macCondition(word: string): Condition {
   const begins = sql('o.mac >= ? AND o.mac < ?', digits, digits + MAC_END)
   const ends = sql('substr(o.mac, ?) = ?', -digits.length, digits)
   const others = otherMacParts(digits).map(part => sql('instr(o.description, ?) > 0', part))
-  return { check: joinSql([begins, ends, ...others], ' OR ', '0'), sources: wordSources(macQuery(digits)) }
+  return {
+    check: joinSql([begins, ends, ...others], ' OR ', '0'),
+    sources: wordSources(macQuery(digits)),
+  }
 }
 
 function addressConditions(word: string, findEnclosing: FindEnclosing): Condition[] {

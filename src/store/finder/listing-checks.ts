@@ -3,10 +3,10 @@ import { type Cidr, lastAddress, parseAddress, parseCidr } from '../../ledger/in
 import { foldCase, isFailure } from '../../lib/index.js'
 import type { ListingFilter } from '../listing-queries.js'
 import { joinSql, type Sql, type SqlValue, sql } from './conditions.js'
+import { otherMacParts } from './full-text.js'
 import { fieldToken, listingKey, tagStart } from './listing-row.js'
 import { macDigits } from './occupant-words.js'
 import { beginningSpans } from './partial-addresses.js'
-import { otherMacParts } from './full-text.js'
 
 /** @param deletedNetworks their occupants may still be in the table */
 export function listingChecks(filter: ListingFilter, deletedNetworks: readonly number[]): Sql[] {

@@ -33,8 +33,8 @@ export class LossTable {
       if (change.entity !== 'allocation' || change.before === null) continue
       for (const field of hostFields) {
         const kept = liveKeysOf(change.after, field)
-        for (const key of liveKeysOf(change.before, field)) if (!kept.includes(key))
-          rows.push([key, packChangePosition(change)])
+        for (const key of liveKeysOf(change.before, field))
+          if (!kept.includes(key)) rows.push([key, packChangePosition(change)])
       }
     }
     this.#losses.insert(rows)

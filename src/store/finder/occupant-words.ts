@@ -3,6 +3,7 @@ import { formatAddress, parseAddress } from '../../ledger/index.js'
 import { foldCase, vlanMention } from '../../lib/index.js'
 import type { OtherVrfQuery } from '../finder-queries.js'
 import type { Occupant } from '../reads.js'
+import { otherMacParts } from './full-text.js'
 import {
   allocationOccupant,
   gatewayOccupant,
@@ -10,7 +11,6 @@ import {
   reservationOccupant,
 } from './occupant.js'
 import { beginningTest } from './partial-addresses.js'
-import { otherMacParts } from './full-text.js'
 
 const WORDS_MAX = 10
 /** Marks a word as one whole address, not the beginning of others. */

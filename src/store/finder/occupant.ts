@@ -11,8 +11,8 @@ import {
 } from '../../ledger/index.js'
 import { foldCase, searchableValues } from '../../lib/index.js'
 import type { ListingState } from '../listing-queries.js'
-import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './row-keys.js'
 import { otherMacLine } from './full-text.js'
+import { CODE_ADDRESS, CODE_GATEWAY, CODE_RESERVATION, CODE_RUN } from './row-keys.js'
 
 export const KIND_ALLOCATION = 0
 export const KIND_RESERVATION = 1
@@ -91,7 +91,7 @@ export function allocationOccupant(allocation: Allocation): IndexedOccupant {
       description ?? '',
       ...searchableValues(customFields),
       ...holdersOf(allocation),
-...(allocation.details?.otherMacs?.map(otherMacLine) ?? []),
+      ...(allocation.details?.otherMacs?.map(otherMacLine) ?? []),
     ),
     mac: mac?.replaceAll(':', '') ?? null,
     takenMs: allocation.allocatedMs,

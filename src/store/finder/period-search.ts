@@ -130,7 +130,8 @@ export class PeriodSearch {
     for (const earlier of this.#edits.all(...place, position, change.entityId)) {
       const edit = this.#chain.at(earlier)
       if (edit === null) return null
-      if (differsIn(edit, field, query.mac)) return this.#seen(query, edit)?.after ? edit.timeMs : null
+      if (differsIn(edit, field, query.mac))
+        return this.#seen(query, edit)?.after ? edit.timeMs : null
     }
     return null
   }
@@ -159,7 +160,11 @@ function liveKeyOf(image: Image | null, field: HostField, mac: string | null): s
   return liveKeysOf(image, field).find(key => field === 'hostname' || key === mac) ?? null
 }
 
-function differsIn({ before, after }: ChangeSubject, field: HostField, mac: string | null): boolean {
+function differsIn(
+  { before, after }: ChangeSubject,
+  field: HostField,
+  mac: string | null,
+): boolean {
   return liveKeyOf(before, field, mac) !== liveKeyOf(after, field, mac)
 }
 

@@ -1,6 +1,13 @@
 // GET /api/v1/addresses/{ip}/related: the DNS records that point to an address, and the other addresses of its host.
 import { Type } from '@sinclair/typebox'
-import {macsOf, shareMac, type Allocation, DEFAULT_VRF_ID, formatAddress, fqdnOf } from '../../../ledger/index.js'
+import {
+  type Allocation,
+  DEFAULT_VRF_ID,
+  formatAddress,
+  fqdnOf,
+  macsOf,
+  shareMac,
+} from '../../../ledger/index.js'
 import { idSchema, listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'

@@ -1,7 +1,7 @@
 // The list of allocations with exactly one host name or MAC address.
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
-import {hasMac, type Allocation, isDhcpLease, parseMac } from '../../../ledger/index.js'
+import { type Allocation, hasMac, isDhcpLease, parseMac } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import type { ListingPlace, ListingQuery } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'

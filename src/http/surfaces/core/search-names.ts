@@ -1,7 +1,9 @@
 // What /api/v1/search finds by name besides addresses: zones, records, and the addresses that a name or MAC once had.
-import {macsOf, macsOfImage,
+import {
   DamagedHistoryError,
   keyOfName,
+  macsOf,
+  macsOfImage,
   parseAddress,
   type DnsRecord as RecordRow,
 } from '../../../ledger/index.js'
@@ -90,7 +92,11 @@ function formerResults(reads: Reads, period: Period): Result[] {
   const [vrf, address] = [reads.vrf(Number(vrf_id)), parseAddress(String(ip))]
   const use = vrf && address && reads.plan.useOf(vrf.id, address)
   const now = use?.occupant?.kind === 'allocation' ? use.occupant.allocation : null
-  if (now !== null && now.hostname === hostname && macsOf(now).join() === macsOfImage(period.image).join())
+  if (
+    now !== null &&
+    now.hostname === hostname &&
+    macsOf(now).join() === macsOfImage(period.image).join()
+  )
     return []
   const fields = networkFields(use?.network ?? null, vrf)
   return [

@@ -1,7 +1,7 @@
 // How /api/v1 renders VRFs, networks and allocations. Each field is a pair of its schema and its getter.
 
 import { Type } from '@sinclair/typebox'
-import {macsOf,
+import {
   type Allocation as AllocationRow,
   allocationStatuses,
   dhcpOf,
@@ -12,6 +12,7 @@ import {macsOf,
   fqdnOf,
   isDhcpLease,
   isShared,
+  macsOf,
   type Network as NetworkRow,
   type NetworkStatistics,
   type Vrf as VrfRow,
@@ -328,7 +329,8 @@ export function rangeIdOf(allocation: AllocationRow, { plan }: Reads): string | 
 export function duplicatesOf(allocation: AllocationRow, reads: Reads): string[] | undefined {
   const { id, networkId, details, status } = allocation
   if (!details?.mac || status !== 'allocated') return undefined
-  const others = macsOf(allocation).flatMap(mac => reads.allocationsWithMac(networkId, mac, DUPLICATES_MAX + 1))
+  const others = macsOf(allocation)
+    .flatMap(mac => reads.allocationsWithMac(networkId, mac, DUPLICATES_MAX + 1))
     .filter(other => other.id !== id)
     .map(({ family, first }) => formatAddress(family, first))
   return others.length === 0 ? undefined : [...new Set(others)].slice(0, DUPLICATES_MAX)

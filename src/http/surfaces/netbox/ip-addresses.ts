@@ -2,7 +2,7 @@
 // "mask"), such as 10.20.0.7/24. Tenant, status and role are stored as tags; `shown…` helpers build response values.
 
 import { Type } from '@sinclair/typebox'
-import {macsOf,
+import {
   type Allocation,
   addressBits,
   type Command,
@@ -11,6 +11,7 @@ import {macsOf,
   formatAddress,
   formatCidr,
   isDhcpLease,
+  macsOf,
   type Network,
   type Refusal,
   rangeText,
