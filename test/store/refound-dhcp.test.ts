@@ -229,3 +229,14 @@ t.test('a static address is held although its scope is off and its network split
   for (const command of [stopServing(3), SPLIT, release(3)]) t.equal(ask(command), 'ok')
   t.equal(reads.allocation(3)?.heldUntilMs, RESTORE_MS + SHORT_MS)
 })
+
+t.test('a transaction that is refused makes no scope sure', async t => {
+  const { ask, leftMs } = await restored(t)
+  ask(network('10.0.4.0/24'))
+  // Without the second, no scope is left that is unsure by then.
+  const steps = [stopServing(2), serve(1, { leaseSeconds: 600 }), serve(9)]
+  const laterMs = RESTORE_MS + SHORT_MS
+  t.equal(ask({ type: 'transaction', steps }, laterMs), 'step-refused')
+  t.equal(ask({ type: 'effects.switch', on: true }, laterMs), 'ok')
+  t.same(leftMs(laterMs), [0, LONG_MS - SHORT_MS])
+})

@@ -6,7 +6,11 @@ import type { TagUses } from '../features/catalogue/tag-uses.js'
 import type { ChangeAction, EntityKind } from '../features/kinds.js'
 import type { CountryTable } from '../features/regions/country-table.js'
 import type { ZoneTable } from '../features/zones/zone-table.js'
-import { ACCESS_VERSION, PROMISE_VERSION } from '../records/command-versions.js'
+import {
+  ACCESS_VERSION,
+  CLUSTER_ROLLBACK_VERSION,
+  PROMISE_VERSION,
+} from '../records/command-versions.js'
 import type { Image } from '../records/image.js'
 import { TRANSACTION_ROWS_MAX } from '../records/limits.js'
 import type { EndedClaim } from '../space/free-space/block-choice.js'
@@ -209,7 +213,7 @@ export class CommandContext {
 
   /** Rolls back rows, memory and history if `run` returns false. */
   atomically(run: () => boolean): void {
-    const changeCount = this.changeCount
+    const [changeCount, { cluster }] = [this.changeCount, this.state]
     this.rows.atomically(() => {
       let committed = false
       this.state.undo.attempt(() => {
@@ -219,6 +223,7 @@ export class CommandContext {
         return committed
       })
       if (!committed) this.changeCount = changeCount
+      if (!committed && this.version >= CLUSTER_ROLLBACK_VERSION) this.state.cluster = cluster
       return committed
     })
   }
