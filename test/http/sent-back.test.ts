@@ -97,7 +97,12 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   const { id: served } = await manager('POST', '/api/v1/networks', { cidr: '192.168.8.0/24' })
   const dhcp = `/api/v1/networks/${served}/dhcp`
   await manager('PUT', dhcp, { domain: 'lab.example', boot: { server: '10.9.0.5', bios: 'a' } })
+  const { id: fixed } = await manager('POST', '/api/v1/allocations', { network_id: served })
+  const host = `/api/v1/allocations/${fixed}/dhcp`
+  await manager('PUT', host, { dns_servers: [], options: [{ name: 'mtu', value: 1400 }] })
   return [
+    { method: 'PUT', path: host, change: { lease_time: 600 }, fixed: 'ip' },
+    { method: 'PATCH', path: host, change: { router: 'none' }, fixed: 'ip' },
     { method: 'PUT', path: dhcp, change: { lease_time: 600 }, fixed: 'cidr' },
     { method: 'PATCH', path: dhcp, change: { enabled: false }, fixed: 'cidr' },
     { method: 'PATCH', path: '/api/v1/zones/lab.example', change: { ttl: 30 }, fixed: 'id' },

@@ -214,6 +214,20 @@ t.test('what the ledger would refuse is listed, and does not stop the take-over'
   )
 })
 
+t.test("a dnsmasq host may have its address from the machine's hosts file", async t => {
+  const file = 'dhcp-range=10.0.0.10,10.0.0.20\ndhcp-host=02:00:00:00:00:01,nas'
+  const partsOf = (text: string) => read(text, '10.0.0.1/24').losses.flatMap(({ parts }) => parts)
+  t.strictSame([file, `${file}\nno-hosts`].map(partsOf), [['option-12', 'address'], ['option-12']])
+})
+
+t.test('what does arrive is not listed', async t => {
+  const { leftOut } =
+    read(`subnet 10.0.0.0 netmask 255.0.0.0 { option routers 10.0.0.1; next-server 10.0.0.2;
+    pool { allow known-clients; allow unknown clients; range 10.0.0.10 10.0.0.20; }
+    if option pxe-system-type = 00:02 { filename "ia64"; } else { filename "pxe.0"; } }`)
+  t.strictSame(leftOut, ['if option pxe-system-type = 00:02: filename "ia64" > some'])
+})
+
 t.test('no secret is quoted', async t => {
   for (const file of [
     'key k { secret "hush"; } zone a. { key k; } subnet 10.0.0.0 netmask 255.0.0.0 { range 10.0.0.5; }',

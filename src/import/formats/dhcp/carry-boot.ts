@@ -17,8 +17,8 @@ function firmwareClient(vendor: string, architecture: number): Client {
 
 const pxe = (architecture: number) => firmwareClient('PXEClient', architecture)
 const withIpxe = (client: Client): Client => ({ ...client, 77: hexOf('iPXE'), 175: '' })
-/** By option 93 (RFC 4578): BIOS, x86-64 twice, ARM64, and two for which a scope has no file of their own. */
-const firmwares = [0, 7, 9, 11, 6, 10].map(pxe)
+/** By option 93 (RFC 4578): BIOS, x86-64 twice, ARM64, and others for which a scope has no file of their own. */
+const firmwares = [0, 7, 9, 11, 2, 6, 8, 10].map(pxe)
 const httpClient = firmwareClient('HTTPClient', 16)
 export const bootClients: readonly Client[] = [
   ...firmwares,

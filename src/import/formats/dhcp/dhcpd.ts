@@ -166,9 +166,13 @@ class DhcpdReader {
       return
     }
     const range = kind === 'pool' ? find(statement, 'range') : null
-    const head = range ? `pool ${range.words.slice(1).join('-')}` : source.statement
+    const head = range ? `pool ${range.words.slice(1).slice(-2).join('-')}` : source.statement
     const isClass = kind.endsWith('class')
-    this.read(inside, { ...place, path, lead: isClass || range ? `${head}: ` : place.lead })
+    this.read(kind === 'pool' ? withoutIdlePermits(inside) : inside, {
+      ...place,
+      path,
+      lead: isClass || range ? `${head}: ` : place.lead,
+    })
     if (isClass) this.#readClass(statement, path)
     if (kind === 'host') this.#readHost(statement, source, path)
   }
@@ -291,6 +295,15 @@ class DhcpdReader {
     const naming = all.findLast(({ key }) => key === DECLARED_NAMES)
     return naming?.parts.length ? [setting(12, hexOf(name), naming.source), ...all] : all
   }
+}
+
+/** A pool that allows both known and unknown clients is open to all. */
+function withoutIdlePermits(statements: readonly Statement[]): readonly Statement[] {
+  const allows = (whom: string) =>
+    statements.some(({ words }) => words.join('-').toLowerCase() === `allow-${whom}-clients`)
+  return allows('known') && allows('unknown')
+    ? statements.filter(({ words }) => words[0] !== 'allow')
+    : statements
 }
 
 /** One address, two in either order, a prefix, or `ADDRESS temporary`, which is a /64. */

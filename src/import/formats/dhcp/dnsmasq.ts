@@ -61,6 +61,8 @@ class DnsmasqReader {
   readonly #names: readonly NameRecord[]
   /** Of `host-record`, which gives a `dhcp-host` with that name its address. */
   readonly #addressOfName = new Map<string, string>()
+  /** Then a host may have its address from there, and the ledger stands in for that file. */
+  readonly #readsEtcHosts: boolean
 
   constructor(
     readonly lines: readonly Line[],
@@ -68,6 +70,8 @@ class DnsmasqReader {
   ) {
     this.#site = new Site(rows)
     this.#settings = new DnsmasqSettings(lines, this.#site)
+    const has = (wanted: string) => lines.some(({ name }) => name === wanted)
+    this.#readsEtcHosts = !has('no-hosts') || has('addn-hosts')
     this.#names = lines.flatMap(namesOf)
     for (const { name, ip } of lines.filter(line => line.name === 'host-record').flatMap(namesOf))
       if (isIPv4(ip)) this.#addressOfName.set(name.toLowerCase(), ip)
@@ -161,6 +165,10 @@ class DnsmasqReader {
       })
     if (addresses.length === 0) {
       for (const each of [mac, ...otherMacs]) add(each, null)
+      if (name !== null && this.#readsEtcHosts) {
+        const effect = clause('row-loss-unknown-name', { name: excerptOf(name) })
+        site.losses.within(null)(line, { effect, parts: ['address'] }, { name, mac, ip: null })
+      }
       site.later(() =>
         rows.leaveOut(row, 'address', excerptOf(name ?? mac ?? ''), clause('row-no-fixed-address')),
       )
@@ -177,7 +185,8 @@ class DnsmasqReader {
 
   #addressesOf(name: string): readonly string[] {
     const own = this.#addressOfName.get(name.toLowerCase())
-    return own === undefined ? this.rows.addressesOf(name).slice(0, 1) : [own]
+    if (own !== undefined) return [own]
+    return this.#readsEtcHosts ? this.rows.addressesOf(name).slice(0, 1) : []
   }
 }
 
