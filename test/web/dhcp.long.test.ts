@@ -107,7 +107,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
       ping_check: false,
       dns_servers: ['10.0.0.2', '10.0.0.3'],
       routes: [{ cidr: '10.9.0.0/16', via: '10.0.0.2' }],
-      options: [{ code: 26, hex: '05dc' }, { value: 'http://a/b' }, { code: 224, hex: '01' }],
+      options: [{ code: 26, hex: '05dc' }, { text: 'wpad=http://a/b' }, { code: 224, hex: '01' }],
       always_send: [252],
       router: '10.0.0.9',
       boot: { server: '10.0.0.4', uefi: 'ipxe.efi', file: 'any.img' },
