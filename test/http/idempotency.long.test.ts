@@ -214,6 +214,8 @@ t.test('every write of the OpenAPI document is replayed', async t => {
   })
   const staticPath = `/api/v1/allocations/${JSON.parse(run.text).id}/make-static`
   await retries.sendTwice({ route: 'makeStatic', method: 'POST', path: staticPath })
+  const hostPath = `/api/v1/allocations/${JSON.parse(run.text).id}/dhcp`
+  await retries.sendTwice({ route: 'deleteDhcpHost', method: 'DELETE', path: hostPath })
   const openPath = `/api/v1/allocations/${JSON.parse(run.text).id}/open`
   const opened = await retries.sendTwice({ route: 'openRun', method: 'POST', path: openPath })
   for (const { id } of [answers.createRange, JSON.parse(opened.text)])
