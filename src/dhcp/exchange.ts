@@ -7,6 +7,7 @@ import {
   deviceAt,
   dhcpOf,
   equipmentOf,
+  formatIpv4,
   fqdnOf,
   HINT_VERSION,
   hasMac,
@@ -98,7 +99,8 @@ export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'se
   const isRelay = request.giaddr !== 0 && (address === request.giaddr || address === arrival.source)
   if (isRelay || address === arrival.local || isEndOfWire(arrival, address)) return 'barred'
   const what = equipmentOf(network, reads.cluster()).get(address)
-  if (what === undefined) return null
+  if (what === undefined)
+    return reads.plan.isServerOfHost(network.id, formatIpv4(address)) ? 'server' : null
   // The rules of the versions in between refuse it.
   return isServer(what) && (!hasPromises(exchange) || knowsHints(exchange)) ? 'server' : 'barred'
 }

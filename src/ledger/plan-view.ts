@@ -187,6 +187,16 @@ export class PlanView extends RangeView {
     return takenOver(this.#context(null, 0, nowMs), networkId)
   }
 
+  /** Whether a host under that network's scope has the address as its own router or server. */
+  isServerOfHost(networkId: number, ip: string): boolean {
+    return this.rows.dhcp.networksNaming(ip).some(id => {
+      const { space } = this.state()
+      return (
+        servingNode(space.node(id), space.node(networkId) ?? undefined)?.network.id === networkId
+      )
+    })
+  }
+
   /** Whether it has an address, other than a lease, that a DHCP client would get or was promised. */
   hasClients(networkId: number): boolean {
     return this.rows.dhcp.withClients(networkId, 1).length > 0

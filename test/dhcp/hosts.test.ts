@@ -102,3 +102,19 @@ t.test('after a release by force, a further MAC is refused for its own lease tim
   t.has(await ask({ type: 'request', ciaddr: ip, client: 2 }), { type: 'nak' })
   t.equal(reason(), 'static-ended')
 })
+
+t.test("no new client gets the address of a host's own router or server", async t => {
+  const { ask, take, allocate, apply, gateway } = await openDesk(t)
+  const [router, server, leased] = ['10.1.0.105', '10.1.0.106', '10.1.0.107']
+  await take(leased, 3)
+  const dhcpSettings = JSON.stringify({ router, dnsServers: [server, leased] })
+  allocate('10.1.0.20', { mac: WIRED, dhcpSettings })
+  for (const requested of [router, server]) {
+    t.not((await ask({ type: 'discover', requested, client: 4 }))?.yiaddr ?? requested, requested)
+    t.has(await ask({ type: 'request', requested, server: US, client: 4 }), { type: 'nak' })
+  }
+  t.has(await ask({ type: 'request', ciaddr: leased, client: 3 }), { type: 'ack' }, 'its holder')
+  const id = gateway.store.reads.macPage(WIRED, null, 1)[0]?.id as number
+  apply({ type: 'allocation.release', id, ifRevision: null })
+  t.has(await take(router, 5), { type: 'ack', yiaddr: router }, 'once the host is gone')
+})

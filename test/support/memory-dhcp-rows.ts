@@ -5,11 +5,13 @@ import {
   type DhcpRows,
   hasMac,
   holdersOf,
+  hostSettingsOf,
   isClientNamed,
   isDhcpLease,
   isImportedLease,
   isImportedScope,
   publishedKeyOf,
+  serversOf,
 } from '../../src/ledger/index.js'
 
 const promisedUntilMs = ({ details }: Allocation) => details?.promises?.[0]?.untilMs ?? 0
@@ -31,7 +33,13 @@ export function memoryDhcpRows(
         .filter(claim => hasMac(claim, mac))
         .sort((a, b) => a.id - b.id)
         .slice(0, limit),
-    indexOtherMacs: () => {},
+    indexHost: () => {},
+    networksNaming: ip =>
+      Array.from(all())
+        .filter(
+          claim => claim.status === 'allocated' && serversOf(hostSettingsOf(claim)).includes(ip),
+        )
+        .map(({ networkId }) => networkId),
     clientNamed: (key, limit) =>
       Array.from(all())
         .filter(claim => claim.status === 'allocated' && isClientNamed(claim))

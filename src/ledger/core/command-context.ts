@@ -24,7 +24,7 @@ import type { Principal } from './access/identity.js'
 import type { Rights } from './access/rights.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
-import { indexOtherMacs } from './dhcp/other-mac-index.js'
+import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
 import type { Allocation, Origin } from './entities.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
@@ -169,7 +169,11 @@ export class CommandContext {
     if (entity === 'network') this.networkChanges.delete(revision)
     this.state.tagUses.changed(entity, before, after)
     indexHolders(this.rows.holders, change)
-    if (before?.other_macs || after?.other_macs) indexOtherMacs(this.rows.dhcp, change)
+    for (const name of INDEXED_HOST_FIELDS)
+      if (before?.[name] || after?.[name]) {
+        indexHost(this.rows.dhcp, change)
+        break
+      }
   }
 
   /** The allocation's latest Change; null if it was pruned. */

@@ -78,6 +78,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
     // Only the DHCP server asks.
     claimsOfClient: closed(sight),
+    isServerOfHost: closed(sight),
     takenOver: closed(sight),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(sight),

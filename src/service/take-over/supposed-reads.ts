@@ -8,7 +8,7 @@ export type DhcpReads = Pick<
 > & {
   readonly plan: Pick<
     PlanReads,
-    'claimsOfClient' | 'promisesOf' | 'servingNetwork' | 'sightings' | 'useOf'
+    'claimsOfClient' | 'isServerOfHost' | 'promisesOf' | 'servingNetwork' | 'sightings' | 'useOf'
   > & {
     range(id: number): AddressRange | null
   }
@@ -36,6 +36,7 @@ export function supposedReads(
     plan: {
       sightings: plan.sightings,
       claimsOfClient: (_, client) => claimsOfClient(client),
+      isServerOfHost: (id, ip) => plan.isServerOfHost(id, ip),
       promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
       servingNetwork: id => plan.servingNetwork(id),
       range: id => runs.find(run => run.id === id) ?? plan.range(id),

@@ -29,6 +29,7 @@ import { conflicts0015 } from './0015-conflicts.js'
 import { names0015 } from './0015-names.js'
 import { promises0015 } from './0015-promises.js'
 import { serials0015 } from './0015-serials.js'
+import { hostServers0016 } from './0016-host-servers.js'
 import { defineKeyBlock, keys0016 } from './0016-keys.js'
 import { leases0016 } from './0016-leases.js'
 import { otherMacs0016 } from './0016-other-macs.js'
@@ -52,7 +53,7 @@ const steps: readonly string[] = [
   `${access0013}${creators0013}${history0013}${holders0013}${zones0013}${dhcp0013}${sightings0013}`,
   blocks0014,
   `${promises0015}${names0015}${serials0015}${bounds0015}${conflicts0015}`,
-  `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}`,
+  `${troubles0016}${recordData0016}${keys0016}${leases0016}${otherMacs0016}${hostServers0016}`,
 ]
 
 export const SCHEMA_VERSION = steps.length

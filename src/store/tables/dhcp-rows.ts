@@ -44,6 +44,10 @@ export class SqliteDhcpRows implements DhcpRows {
   readonly #withAnyMac: Select<[MacQuery]>
   readonly #anywhereWithMac: Select<[MacQuery]>
   readonly #otherMacs: Record<'add' | 'remove', Statement<[string, number, number]>>
+  readonly #servers: Record<'add' | 'remove', Statement<[string, number, number]>>
+  readonly #networksNaming: Statement<[string], number>
+  /** Spares each lease a look-up while no host has any. It is never reset, so it needs no rollback. */
+  #mayHaveServers: boolean
   readonly #clientNamed: Select<[string, number]>
   readonly #withClients: Select<[number, number]>
   readonly #lastPromised: Select<[number]>
@@ -67,6 +71,15 @@ export class SqliteDhcpRows implements DhcpRows {
         'DELETE FROM other_macs WHERE other_mac = ? AND network_id = ? AND id = ?',
       ),
     }
+    this.#servers = {
+      add: db.prepare('INSERT OR IGNORE INTO host_servers VALUES (?, ?, ?)'),
+      remove: db.prepare('DELETE FROM host_servers WHERE ip = ? AND network_id = ? AND id = ?'),
+    }
+    this.#networksNaming = db
+      .prepare<[string], number>('SELECT DISTINCT network_id FROM host_servers WHERE ip = ?')
+      .pluck()
+    this.#mayHaveServers =
+      db.prepare(`SELECT 1 FROM host_servers WHERE ip > '' LIMIT 1`).get() !== undefined
     this.#clientNamed = select(
       `INDEXED BY claims_by_client_name WHERE status = 0 AND name_key = ? AND mac IS NOT NULL
          AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT +?`,
@@ -116,12 +129,18 @@ export class SqliteDhcpRows implements DhcpRows {
     return this.#withAnyMac.all({ networkId, mac, limit }).map(allocationFromRaw)
   }
 
-  indexOtherMacs(
+  indexHost(
     how: 'add' | 'remove',
     { id, networkId }: Pick<Allocation, 'id' | 'networkId'>,
-    macs: readonly string[],
+    { otherMacs, servers }: Record<'otherMacs' | 'servers', readonly string[]>,
   ): void {
-    for (const mac of macs) this.#otherMacs[how].run(mac, networkId, id)
+    for (const mac of otherMacs) this.#otherMacs[how].run(mac, networkId, id)
+    for (const ip of servers) this.#servers[how].run(ip, networkId, id)
+    this.#mayHaveServers ||= servers.length > 0
+  }
+
+  networksNaming(ip: string): number[] {
+    return this.#mayHaveServers ? this.#networksNaming.all(ip) : []
   }
 
   anywhereWithMac(mac: string, limit: number): Allocation[] {

@@ -12,7 +12,7 @@ import { claimText } from '../history/images.js'
 import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
 import { isServed } from './dhcp-guards.js'
 import { checkRouter } from './dhcp-terms.js'
-import { hostSettingsOf } from './host.js'
+import { hostSettingsOf, serversOf } from './host.js'
 import { isDhcpLease } from './leases.js'
 import { DEFAULT_DHCP_SCOPE, dhcpOf, isDhcpOn } from './scope.js'
 import { unfitOptions } from './scope-options.js'
@@ -87,21 +87,9 @@ function warnOfServers(
   host: Allocation,
   known: readonly AddressRange[],
 ): void {
-  const { router, routes = [], dnsServers = [], ntpServers = [], boot } = hostSettingsOf(host) ?? {}
-  const named = [
-    router,
-    ...routes.map(({ via }) => via),
-    ...dnsServers,
-    ...ntpServers,
-    boot?.server,
-  ]
-  for (const address of new Set(named)) {
-    const value = parseAddress(address ?? '')?.value
-    if (
-      !address ||
-      value === undefined ||
-      known.some(({ first, last }) => first <= value && value <= last)
-    )
+  for (const address of serversOf(hostSettingsOf(host))) {
+    const value = parseAddress(address)?.value
+    if (value === undefined || known.some(({ first, last }) => first <= value && value <= last))
       continue
     if (mayBeLeased(context, network, value))
       context.warn({ code: 'host-server-in-range', ip: claimText(host), address })

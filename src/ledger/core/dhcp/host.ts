@@ -1,6 +1,6 @@
 // What a static address may have beyond its MAC: DHCP settings of its own, and further MACs of the same device.
 
-import type { HostSettings } from '../../../lib/index.js'
+import { type HostSettings, NO_ROUTER } from '../../../lib/index.js'
 import type { CustomFields, Image } from '../../records/image.js'
 import type { AllocationDetails } from '../entities.js'
 import { hostOfFields } from './dhcp-fields.js'
@@ -20,6 +20,19 @@ export function hostSettingsOf({ details }: Host): HostSettings | null {
 export function hostSettingsOfImage(image: Image | null): HostSettings | null {
   const fields = Object.entries(image ?? {}).filter(([name]) => name.startsWith('dhcp_'))
   return fields.length === 0 ? null : hostOfFields(Object.fromEntries(fields) as CustomFields)
+}
+
+/** The addresses of the routers and servers that the settings name. */
+export function serversOf(settings: HostSettings | null): string[] {
+  const { router, routes = [], dnsServers = [], ntpServers = [], boot } = settings ?? {}
+  const named = [
+    router,
+    ...routes.map(({ via }) => via),
+    ...dnsServers,
+    ...ntpServers,
+    boot?.server,
+  ]
+  return [...new Set(named)].flatMap(ip => (ip && ip !== NO_ROUTER ? ip : []))
 }
 
 /** All MACs of its device, the first one first. */

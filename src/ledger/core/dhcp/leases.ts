@@ -25,12 +25,14 @@ export interface DhcpRows {
   withMac(networkId: number, mac: string, limit: number): Allocation[]
   /** Likewise, with those that have it as a further MAC. */
   withAnyMac(networkId: number, mac: string, limit: number): Allocation[]
-  /** Enters the further MACs of a live allocation into their index, or takes them out. */
-  indexOtherMacs(
+  /** Enters the further MACs and servers of a live allocation into their indexes, or takes them out. */
+  indexHost(
     how: 'add' | 'remove',
     claim: Pick<Allocation, 'id' | 'networkId'>,
-    macs: readonly string[],
+    named: Record<'otherMacs' | 'servers', readonly string[]>,
   ): void
+  /** The networks with a live allocation whose settings name that address as a router or server. */
+  networksNaming(ip: string): number[]
   /** Live allocations with that MAC, first or further, by network and id. */
   anywhereWithMac(mac: string, limit: number): Allocation[]
   /** Live leases for which `isClientNamed` is true, by the key of their published name, in id order. */
