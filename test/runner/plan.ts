@@ -19,6 +19,7 @@ export const RECORDINGS: readonly string[] = [
   'config/example',
   'config/options-page',
   'costs/costs.long',
+  'dhcp/sites/sites.long',
   'http/recorded-answers.long',
   'ledger/command-table',
   'shape/error-codes',
