@@ -14,7 +14,7 @@ export const sqliteDriver = Number(process.versions.napi) >= 10 ? SQLITE_13 : SQ
 /** Packages with native code, or with data files that they look for beside their code. */
 export const unbundledPackages = [
   ...['classic-level', 'msgpackr-extract', '@node-rs/argon2', '@node-rs/crc32'],
-  ...['pdfkit', 'fontkit'],
+  ...['pdfkit', 'fontkit', 'iconv-lite'],
 ]
 
 /** The names of the packages that the program needs at run time on this Node, without their own dependencies. */

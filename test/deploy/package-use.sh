@@ -5,6 +5,8 @@ get() { curl -sf -H "Authorization: Bearer $IPAM_API_TOKEN" "$IPAM_SERVER$1"; }
 script=$(get /ui/ | sed -n 's/.*<script type="module" src="\([^"]*\)".*/\1/p')
 get "/ui/$script" > console.js && echo 'console'
 for file in swagger-ui.css swagger-ui-bundle.js favicon-32x32.png; do get /docs/$file > $file || echo "no $file"; done
+# Only Express decodes this path.
+get /api/v1/vrfs/vrf%2D1 > vrf.json || echo 'no Express'
 
 printf 'hosts:\n  - ip: 10.0.0.77\n    hostname: from-yaml\n' > hosts.yaml
 ipam import hosts.yaml --yes >&2 && ipam list --hostname from-yaml | grep -o 10.0.0.77

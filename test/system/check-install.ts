@@ -46,6 +46,7 @@ export async function checkInstallAndRun(
   const network = await createNetwork(url, '10.0.0.0/24')
   t.match(await allocate(url, { network_id: network.id }), { ip: '10.0.0.1' })
   t.match((await call(url, '/version')).body, { commit })
+  t.match((await call(url, '/api/v1/vrfs/vrf%2D1')).body, { id: 'vrf-1' }, 'Express loads')
   t.same(readdirSync(empty), ['ipam-data'])
   daemon.kill('SIGTERM')
   t.equal(await ended, 0)

@@ -26,7 +26,8 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   const listed = (await runBash(`tar tzf '${file}'; stat -c %s '${file}'`)).printed
     .trim()
     .split('\n')
-  t.ok(Number(listed.pop()) < PACKAGE_BYTES_MAX, 'it is small')
+  const bytes = Number(listed.pop())
+  t.ok(bytes < PACKAGE_BYTES_MAX, `it is small: ${bytes} of ${PACKAGE_BYTES_MAX} bytes`)
   t.ok(listed.includes('package/LICENSE'))
   t.same(
     listed.filter(path => /\.map$|\.test\.|\/test\/|(?<!\.d)\.ts$/.test(path)),
