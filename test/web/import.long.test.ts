@@ -132,7 +132,21 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       await page.getByRole('button', { name: 'Review the take-over' }).click()
       await restriction.waitFor()
       t.same(await accessibilityViolations(page), [])
+
+      // Cancelled while the node does not answer, it must not go on when the node is back.
+      const write = /\/dhcp\?listed/
+      await page.route(write, route => route.abort())
+      await Promise.all([
+        page.waitForEvent('requestfailed', request => write.test(request.url())),
+        page.getByRole('button', { name: 'Take over all' }).click(),
+      ])
+      const ended = page.waitForResponse(/dhcp\/take-over/)
+      await page.getByRole('button', { name: 'Cancel' }).click()
+      await page.unroute(write)
+      await ended
       t.same(await world.get('api/v1/dhcp/scopes'), [])
+
+      await page.getByRole('button', { name: 'Review the take-over' }).click()
       await page.getByRole('button', { name: 'Take over all' }).click()
       await page.getByText('Networks taken over: 2.').waitFor()
       await page.getByRole('link', { name: '10.93.0.0/24' }).waitFor()
