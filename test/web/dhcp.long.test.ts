@@ -66,6 +66,20 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
   const page = await openAs('admin')
   const visit = (path: string) => page.goto(`${harness.url}/ui/${path}`)
 
+  await t.test('Cancel withdraws a switching on that the node has not answered', async () => {
+    const other = await openAs('admin')
+    const write = `${harness.url}/${scopePath}`
+    await dhcpLink(other).click()
+    await other.getByLabel('10.0.0.100–149 Laptops').check()
+    await other.route(write, () => {})
+    await Promise.all([other.waitForRequest(write), button(other, 'Switch on').click()])
+    await Promise.all([
+      other.waitForEvent('requestfailed', request => request.url() === write),
+      button(other, 'Cancel').click(),
+    ])
+    await other.close()
+  })
+
   await t.test('it is switched on, after two wrong values', async t => {
     await dhcpLink(page).click()
     await page.getByText('Stop any other DHCP server').waitFor()

@@ -135,14 +135,15 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
 
       // Cancelled while the node does not answer, it must not go on when the node is back.
       const write = /\/dhcp\?listed/
-      await page.route(write, route => route.abort())
+      let isDown = true
+      await page.route(write, route => (isDown ? route.abort() : route.continue()))
       await Promise.all([
         page.waitForEvent('requestfailed', request => write.test(request.url())),
         page.getByRole('button', { name: 'Take over all' }).click(),
       ])
       const ended = page.waitForResponse(/dhcp\/take-over/)
       await page.getByRole('button', { name: 'Cancel' }).click()
-      await page.unroute(write)
+      isDown = false
       await ended
       t.same(await world.get('api/v1/dhcp/scopes'), [])
 

@@ -29,12 +29,17 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
   const mayInherit = offersTakeOver && !scope
   const leaseTime = scope?.lease_time ?? USUAL_LEASE_SECONDS
   const choices = leaseTimeChoices(leaseTime)
-  const save = async (read: FieldReader, form: HTMLFormElement): Promise<void> => {
+  const save = async (
+    read: FieldReader,
+    form: HTMLFormElement,
+    signal: AbortSignal,
+  ): Promise<void> => {
     const body = bodyOf(read, form)
     await saveScope(
       network,
       { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
       scope,
+      signal,
     )
     onDone()
   }

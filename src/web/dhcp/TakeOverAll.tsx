@@ -1,6 +1,6 @@
 // Takes over every network that an import has prepared, after showing what is not carried over.
 import { Button } from '@mantine/core'
-import { type ReactNode, useCallback, useRef, useState } from 'react'
+import { type ReactNode, useCallback, useState } from 'react'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
@@ -15,21 +15,13 @@ export function TakeOverAll(): ReactNode {
   const takeOver = useTakeOver(null)
   const [isAsking, setAsking] = useState(false)
   const [refusals, setRefusals] = useState<readonly string[]>([])
-  const running = useRef<AbortController | null>(null)
   // The question takes the focus, so that a second Enter confirms nothing.
   const focus = useCallback((element: HTMLElement | null) => element?.focus(), [])
   if (!takeOver?.networks.length) return null
   const { networks, left_behind: entries } = takeOver
-  const send = async (): Promise<void> => {
-    running.current = new AbortController()
-    const { signal } = running.current
+  const send = async (_read: unknown, _form: unknown, signal: AbortSignal): Promise<void> => {
     setRefusals(await takeOverEach(networks, signal))
     if (!signal.aborted) setAsking(false)
-  }
-  // The user may now start the old server again, so no further network may be switched on.
-  const cancel = (): void => {
-    running.current?.abort()
-    setAsking(false)
   }
   return (
     <section className="dhcp-take-over">
@@ -40,7 +32,7 @@ export function TakeOverAll(): ReactNode {
         </p>
       ))}
       {isAsking ? (
-        <Form button={t('dhcpTakeOverAll')} onCancel={cancel} send={send}>
+        <Form button={t('dhcpTakeOverAll')} onCancel={() => setAsking(false)} send={send}>
           <p ref={focus} tabIndex={-1} className="dhcp-warning">
             {t('dhcpOtherServer')}
           </p>
@@ -66,6 +58,7 @@ async function takeOverEach(
     try {
       await call('PUT', `api/v1/networks/${id}/dhcp?listed=true`, { take_over: true }, { signal })
     } catch (error) {
+      // After Cancel, the user may start the old server again.
       if (signal.aborted) break
       if (!(error instanceof Refusal)) throw error
       refusals.push(`${cidr}: ${error.message}`)

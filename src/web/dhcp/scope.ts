@@ -74,8 +74,9 @@ export async function saveScope(
   network: Network,
   body: Readonly<Record<string, unknown>>,
   before: Scope | null,
+  signal: AbortSignal,
 ): Promise<void> {
-  const options = before ? { ifMatch: before.revision } : {}
+  const options = before ? { signal, ifMatch: before.revision } : { signal }
   const path = `api/v1/networks/${network.id}/dhcp`
   const { enabled } = await call<Scope>(
     'PUT',

@@ -14,8 +14,15 @@ import { FieldErrorContext, fieldErrorOf } from './field-error'
 export type FieldReader = (name: string) => string
 
 type Props = {
-  /** Handles the submission. If it throws a Refusal (an error response), the form shows the message. */
-  readonly send: (readField: FieldReader, form: HTMLFormElement) => Promise<unknown>
+  /**
+   * Handles the submission. If it throws a Refusal (an error response), the form shows the message.
+   * @param signal aborted by Cancel
+   */
+  readonly send: (
+    readField: FieldReader,
+    form: HTMLFormElement,
+    signal: AbortSignal,
+  ) => Promise<unknown>
   /** The submit button's label. */
   readonly button: string
   readonly onCancel?: () => void
@@ -27,13 +34,26 @@ type Props = {
 
 export function Form({ send, button, onCancel, className, others, children }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
+  const sending = useRef<AbortController>(null)
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
   const { refusal, isBusy, run } = useSubmit(async () => {})
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const element = event.currentTarget
     const data = new FormData(element)
-    void run(async () => void (await send(name => textOf(data, name), element)))
+    void run(async () => {
+      sending.current = new AbortController()
+      const { signal } = sending.current
+      try {
+        await send(name => textOf(data, name), element, signal)
+      } catch (error) {
+        if (!signal.aborted || error !== signal.reason) throw error
+      }
+    })
+  }
+  const cancel = (): void => {
+    sending.current?.abort()
+    onCancel?.()
   }
   const fieldError = fieldErrorOf(refusal, form.current)
   return (
@@ -44,7 +64,7 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
           {refusal.message}
         </p>
       )}
-      <FormButtons action={button} isBusy={isBusy} onCancel={onCancel}>
+      <FormButtons action={button} isBusy={isBusy} onCancel={onCancel && cancel}>
         {others}
       </FormButtons>
     </form>
