@@ -1,17 +1,23 @@
 // Sends the same clients to a node and to the server that it took over from, and finds where the answers differ.
 import { alwaysDiffers } from './always.js'
+import { type ClientClass, classesOf } from './classes.js'
+import { ADDRESS, RANGE } from './layout.js'
 import type { NewServer } from './new-server.js'
+import { type NodeVisit, visitNode } from './node-visits.js'
 import { withOldServer } from './old-server.js'
 import {
+  all,
   interfacesOf,
   isIn,
+  isInPool,
+  type Pool,
   readConfiguration,
   type Server,
   type Site,
   type Visitor,
 } from './site.js'
 import { type Fields, release, steps, type Visit, visit } from './visit.js'
-import { visitorsOf } from './visitors.js'
+import { visitorsByWire } from './visitors.js'
 
 export type Difference = {
   readonly visitor: Visitor
@@ -24,6 +30,7 @@ export type Difference = {
 
 export type Hearing = {
   readonly server: Server
+  readonly classes: readonly ClientClass[]
   readonly visitors: readonly Visitor[]
   /** Those whose ACKs were compared in full. */
   readonly served: readonly Visitor[]
@@ -32,23 +39,23 @@ export type Hearing = {
 
 type Visits = { readonly visitor: Visitor; readonly old: Visit; readonly ours: Visit }
 
-const NETWORKS_AT_ONCE = 32
-
 /**
  * Servers choose differently within a pool. So each client asks the old server for the address that the node gave it,
  * and the pools agree if it gets that one.
  */
 export async function hear(node: NewServer, site: Site): Promise<Hearing> {
   const configuration = readConfiguration(site.file)
-  const { server } = configuration
-  const visitors = visitorsOf(site, configuration)
-  const answers = await visitNode(node, visitors)
+  const { server, text } = configuration
+  const classes = classesOf(configuration)
+  const wires = visitorsByWire(site, configuration)
+  const visitors = wires.flat()
+  const answers = await visitNode(node, wires, all(text.replace(RANGE, ''), ADDRESS))
   const options = { ...configuration, site, visitors, directory: node.lab.directory }
   const visits: Visits[] = []
   await withOldServer(options, async line => {
     for (const visitor of visitors) {
-      const ours = answers.get(visitor) as Visit
-      const old = await visit(line, visitor, visitor.wish ?? ours.offer.address)
+      const { ours, wish } = answers.get(visitor) as NodeVisit
+      const old = await visit(line, visitor, wish)
       await release(line, visitor, old)
       visits.push({ visitor, old, ours })
     }
@@ -59,51 +66,35 @@ export async function hear(node: NewServer, site: Site): Promise<Hearing> {
         fieldsToCompare(visitor, { old: old.ack, ours: ours.ack }).length > 1,
     )
     .map(({ visitor }) => visitor)
-  return {
-    server,
-    visitors,
-    served,
-    differences: visits.flatMap(one => compare(server, site, one)),
-  }
+  const differences = visits.flatMap(one => [
+    ...compare(server, site, one),
+    ...comparePreference(one, visits),
+  ])
+  return { server, classes, visitors, served, differences }
 }
 
-async function visitNode(
-  node: NewServer,
-  visitors: readonly Visitor[],
-): Promise<Map<Visitor, Visit>> {
-  await node.addRelays(visitors)
-  const answers = new Map<Visitor, Visit>()
-  const networks = new Set(visitors.map(({ network }) => network)).values()
-  const work = async (): Promise<void> => {
-    for (const network of networks) {
-      const there = visitors.filter(one => one.network === network)
-      for (const [visitor, answer] of await visitNetwork(node, there)) answers.set(visitor, answer)
-    }
-  }
-  await Promise.all(Array.from({ length: NETWORKS_AT_ONCE }, work))
-  return answers
-}
-
-/** Leases are kept until the pool is full: whether a released address is offered again depends on the clock. */
-async function visitNetwork(
-  node: NewServer,
-  visitors: readonly Visitor[],
-): Promise<Map<Visitor, Visit>> {
-  const answers = new Map<Visitor, Visit>()
-  const held: [Visitor, Visit][] = []
-  for (const visitor of visitors.toSorted((a, b) => Number(!a.wish) - Number(!b.wish))) {
-    const { wish } = visitor
-    // Those with a wish are all alike, so one who got this address by chance stands for this one too.
-    const alike = wish && [...answers.values()].find(({ ack }) => ack.address === wish)
-    let answer = alike || (await visit(node, visitor, wish))
-    if (!answer.ack.address && held.length > 0) {
-      for (const lease of held.splice(0)) await release(node, ...lease)
-      answer = await visit(node, visitor, wish)
-    }
-    if (answer.ack.address) held.push([visitor, answer])
-    answers.set(visitor, answer)
-  }
-  return answers
+/**
+ * Any pool that admits a client will do. But if the old server prefers one that is closed to strangers, the node must
+ * not choose an open one.
+ */
+function comparePreference(
+  { visitor, old, ours }: Visits,
+  visits: readonly Visits[],
+): Difference[] {
+  const [before, now] = [old, ours].map(({ ack }) =>
+    visitor.choice?.find(pool => isInPool(pool, ack.address)),
+  )
+  if (!before || !now || before === now) return []
+  const isOpen = (pool: Pool): boolean =>
+    visits.some(
+      one =>
+        one.visitor.pool === pool &&
+        one.visitor.name.startsWith('stranger@') &&
+        isInPool(pool, one.old.ack.address),
+    )
+  if (isOpen(before) || !isOpen(now)) return []
+  const { address = '' } = old.ack
+  return [{ visitor, field: 'address', old: address, ours: ours.ack.address ?? '', address }]
 }
 
 /** One difference for each field, from the last step that shows it. */
@@ -132,10 +123,15 @@ function withBootServer(fields: Fields, sender: string): Fields {
 }
 
 function fieldsToCompare(
-  { wish, network }: Visitor,
+  { wish, network, pool, choice }: Visitor,
   { old, ours }: { old: Fields; ours: Fields },
 ): string[] {
   const addresses = [old.address, ours.address]
+  const admitted = addresses.filter(address => pool && isInPool(pool, address))
+  if (pool && admitted.length < 2) return admitted.length === 1 ? ['address'] : []
+  // Each server chose a pool. What a pool tells this kind of client is compared for those who ask for it.
+  if (addresses.every(address => choice?.some(one => isInPool(one, address)))) return []
+  if (pool) return Object.keys({ ...old, ...ours }).filter(field => field !== 'address')
   if (wish !== undefined && old.address !== ours.address)
     return addresses.includes(wish) ? ['address'] : []
   if (wish !== undefined && old.address !== wish) return []

@@ -79,7 +79,8 @@ export async function withOldServer<T>(
 ): Promise<T> {
   // Only dnsmasq answers its neighbours otherwise than it answers a relay.
   const own = options.server === 'dnsmasq' ? interfacesOf(options.site) : []
-  const wireOf = (visitor: Visitor) => own.find(({ address }) => isIn(visitor.network, address))
+  const wireOf = ({ network, relay }: Visitor) =>
+    own.find(({ address }) => (relay ? relay === address : isIn(network, address)))
   const relays = new Set(options.visitors.filter(visitor => !wireOf(visitor)).map(relayOf))
   const [machine, judge] = [await Host.open(), await Host.open()]
   let mailbox: Mailbox | undefined
@@ -88,10 +89,10 @@ export async function withOldServer<T>(
     for (const host of [machine, judge])
       await host.run(['sh', '-c', 'echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter'])
     await machine.ip(
-      ...wires.flatMap(({ device, cidr }) => [
-        `link add name ${device} up type veth peer name ${device} netns ${judge.pid}`,
-        `addr add ${cidr} broadcast + dev ${device}`,
-      ]),
+      ...[...new Set(wires.map(({ device }) => device))].map(
+        device => `link add name ${device} up type veth peer name ${device} netns ${judge.pid}`,
+      ),
+      ...wires.map(({ device, cidr }) => `addr add ${cidr} broadcast + dev ${device}`),
       `route add default via ${RELAY}`,
     )
     await judge.ip(

@@ -5,6 +5,8 @@ import { numberOf, textOf } from '../messages.js'
 
 export type Server = 'dhcpd' | 'kea' | 'dnsmasq'
 
+export type Pool = { readonly first: number; readonly last: number }
+
 export type Visitor = {
   readonly name: string
   /** The CIDR of the subnet in which it asks. */
@@ -18,6 +20,12 @@ export type Visitor = {
   readonly isWishTaken?: boolean
   /** By default the first address of its network. */
   readonly relay?: string
+  /** It asks for some free address of this pool. */
+  readonly pool?: Pool
+  /** The pools of its wire, if others of its kind ask for each of them. */
+  readonly choice?: readonly Pool[]
+  /** The file names its MAC or identifier. */
+  readonly isHost?: boolean
 }
 
 export type Site = {
@@ -26,8 +34,6 @@ export type Site = {
   readonly oldServer?: readonly string[]
   /** Addresses by full name, for the old server's resolver and for the ledger. */
   readonly names?: { readonly [name: string]: string }
-  /** Besides those that the patterns find. */
-  readonly visitors?: readonly Visitor[]
 }
 
 /** `text` has its includes pasted in, and no comments. */
@@ -60,10 +66,30 @@ export function boundsOf(cidr: string): { first: number; last: number } {
 }
 
 export function isIn(cidr: string, address: string): boolean {
-  const { first, last } = boundsOf(cidr)
-  return numberOf(address) >= first && numberOf(address) <= last
+  return isInPool(boundsOf(cidr), address)
 }
 
 export function relayOf({ relay, network }: Visitor): string {
   return relay ?? textOf(boundsOf(network).first + 1)
+}
+
+export function isInPool({ first, last }: Pool, address: string | undefined): boolean {
+  return address !== undefined && numberOf(address) >= first && numberOf(address) <= last
+}
+
+/** Of each match the first group that is not empty, or else the whole. */
+export function all(text: string, pattern: RegExp): string[] {
+  return [...text.matchAll(pattern)].map(match => match.slice(1).find(Boolean) ?? match[0])
+}
+
+/** @param head ends in an opening brace @returns each head with all up to its closing brace */
+export function blocksOf(text: string, head: RegExp): string[] {
+  return [...text.matchAll(head)].map(({ index }) => {
+    let depth = 0
+    for (const brace of text.slice(index).matchAll(/"[^"]*"|[{}]/g)) {
+      if (brace[0] === '{') depth++
+      if (brace[0] === '}' && --depth === 0) return text.slice(index, index + brace.index)
+    }
+    return text.slice(index)
+  })
 }

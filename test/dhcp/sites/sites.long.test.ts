@@ -39,12 +39,7 @@ const FURTHER_SITES: readonly Site[] = [
     file: beside('03-by-name.dhcpd.conf'),
     names: Object.fromEntries(MILL.map(([name, n]) => [`${name}.mill.example`, `10.76.1.${n}`])),
   },
-  {
-    file: beside('04-school.kea.json'),
-    visitors: [
-      { name: 'relayed', network: '10.74.2.0/24', mac: '06:00:00:00:00:01', relay: '10.74.9.1' },
-    ],
-  },
+  { file: beside('04-school.kea.json') },
   { file: beside('05-router.dnsmasq.conf'), oldServer: wires('10.75', 2) },
 ].filter(({ file }) => existsSync(file))
 
@@ -92,7 +87,7 @@ t.test('sites move to one node', needsLab('dhcpd', 'kea-dhcp4', 'dnsmasq'), asyn
   await t.test('planted differences are found, and only a fitting loss excuses one', async t => {
     t.same(describe(plantedHearing.differences, plantedHearing), [
       `${NETWORK} address: given -> refused for wants-10.100.1.200`,
-      `${NETWORK} address: silence -> an address for laptop, name=laptop`,
+      `${NETWORK} address: silence -> an address for name=laptop, laptop, ${MAC}+name=laptop`,
       `${NETWORK} file: till.0 -> none for ${MAC}, ${MAC}+bios`,
       `${NETWORK} option-26: 0578 -> none for all`,
       `${NETWORK} siaddr: the old server -> none for ${MAC}, ${MAC}+bios`,

@@ -1,7 +1,10 @@
 // Which differences the import has named, and the differences as text.
+import { textOf } from '../messages.js'
+import type { Trait } from './classes.js'
 import type { Difference, Hearing } from './judge.js'
+import { macOf } from './kinds.js'
 import type { NamedLoss } from './new-server.js'
-import { isIn } from './site.js'
+import { all, isIn, isInPool, type Visitor } from './site.js'
 
 export function silentDifferences(hearing: Hearing, losses: readonly NamedLoss[]): Difference[] {
   return hearing.differences.filter(one => !losses.some(loss => names(loss, one, hearing)))
@@ -10,7 +13,8 @@ export function silentDifferences(hearing: Hearing, losses: readonly NamedLoss[]
 export function names(loss: NamedLoss, difference: Difference, hearing: Hearing): boolean {
   const { visitor, address } = difference
   const isThere = (cidr: string): boolean =>
-    cidr === visitor.network || (address !== undefined && isIn(cidr, address))
+    cidr === visitor.network ||
+    [address, visitor.pool && textOf(visitor.pool.first)].some(one => one && isIn(cidr, one))
   return (
     (loss.networks?.some(isThere) ?? true) &&
     namesPart(loss, difference, hearing) &&
@@ -43,11 +47,26 @@ function namesClient(
     )
   // A restriction may keep out every client that was sent. Otherwise "some" is untrue if it hits all.
   if (loss.kind === 'restriction' && field === 'address') return true
+  if (field !== 'address' && isAboutOthers(loss, visitor, hearing)) return false
   const hit = hearing.differences.filter(one => one.field === field).map(one => one.visitor)
   const spared = hearing.visitors.filter(
-    one => one.network === visitor.network && !hit.includes(one),
+    one => one.network === visitor.network && !one.choice && !hit.includes(one),
   )
   return spared.some(one => one.name === 'stranger' || hearing.served.includes(one))
+}
+
+/** The statement is for the members of classes, and the client does not even send what these test. */
+function isAboutOthers({ statement }: NamedLoss, visitor: Visitor, { classes }: Hearing): boolean {
+  if (visitor.isHost || /\b(not|else|elsif|deny)\b|!/.test(statement)) return false
+  const labels = all(statement, /\bclass(?:es)?\W+([\w.-]+)|\b(?:tag|net):([\w.-]+)/g)
+  const meant = classes.filter(({ label }) => label !== undefined && labels.includes(label))
+  const couldBeIn = ({ subject, bytes }: Trait): boolean =>
+    subject === 'mac'
+      ? visitor.mac.startsWith(macOf(bytes))
+      : visitor.options?.[typeof subject === 'number' ? subject : 82] !== undefined
+  return (
+    meant.length > 0 && meant.every(one => one.isPlain && !one.alternatives.flat().some(couldBeIn))
+  )
 }
 
 /** A line for each network, field and pair of values, with its clients. It is the same in every run. */
@@ -70,6 +89,7 @@ function valuesOf({ field, old, ours, visitor }: Difference): string {
   if (field !== 'address') return `${readable(old)} -> ${readable(ours)}`
   if (visitor.wish !== undefined)
     return ours === visitor.wish ? 'refused -> given' : 'given -> refused'
+  if (visitor.pool) return isInPool(visitor.pool, ours) ? 'refused -> given' : 'given -> refused'
   if (old === 'none') return 'silence -> an address'
   return ours === 'none' ? 'an address -> silence' : 'another'
 }

@@ -20,18 +20,33 @@ const FEW = [1, 3, 6, 15]
 const PROTOCOL = [50, 52, 53, 55, 57, 61, 81, 82]
 const ALL = Array.from({ length: 254 }, (_, n) => n + 1).filter(code => !PROTOCOL.includes(code))
 const LARGE_REPLIES = option(57, [5, 220])
+const NO_VISIT: Visit = { 'short offer': {}, offer: {}, ack: {} }
 const at = { xid: 4, flags: 10, mac: 28, sname: 44 }
 
-/** Asks for few options, then for all, and takes the address. */
+/** Asks for few options, then for all, and takes the address. One who tries a pool asks for all at once. */
 export async function visit(line: Line, visitor: Visitor, wish?: string): Promise<Visit> {
   const discover = { type: 'discover', ...(wish && { requested: wish }) } as const
-  const short = await line.ask(visitor, { ...discover, raw: option(55, FEW) })
-  if (short.address === undefined) return { 'short offer': short, offer: {}, ack: {} }
   const raw = [...option(55, ALL), ...LARGE_REPLIES]
-  const offer = await line.ask(visitor, { type: 'discover', requested: short.address, raw })
-  const [requested, server] = [offer.address ?? short.address, serverOf(short)]
+  const first = await line.ask(visitor, { ...discover, raw: visitor.pool ? raw : option(55, FEW) })
+  if (first.address === undefined) return NO_VISIT
+  const offer = visitor.pool
+    ? first
+    : await line.ask(visitor, { type: 'discover', requested: first.address, raw })
+  const [requested, server] = [offer.address ?? first.address, serverOf(first)]
   const ack = await line.ask(visitor, { type: 'request', requested, server, raw })
-  return { 'short offer': short, offer, ack }
+  return { 'short offer': visitor.pool ? {} : first, offer, ack }
+}
+
+/** Requests another address than was offered on the earlier visit. Only the ACK tells whether it may have that. */
+export async function insist(
+  line: Line,
+  visitor: Visitor,
+  wish: string,
+  { offer }: Visit,
+): Promise<Visit> {
+  const request = { type: 'request', requested: wish, server: serverOf(offer) } as const
+  const { address } = await line.ask(visitor, request)
+  return address ? visit(line, visitor, address) : NO_VISIT
 }
 
 export async function release(line: Line, visitor: Visitor, { ack }: Visit): Promise<void> {

@@ -1,97 +1,73 @@
-// Finds by simple patterns which clients are worth sending. A wrong guess only costs a needless client.
+// Decides which clients are worth sending, and where. A wrong guess only costs a needless client.
 import { createHash } from 'node:crypto'
-import { numberOf, option, textOf } from '../messages.js'
+import { textOf } from '../messages.js'
+import { type ClientClass, classesOf } from './classes.js'
 import {
-  boundsOf,
-  type Configuration,
-  interfacesOf,
-  isIn,
-  type Site,
-  type Visitor,
-} from './site.js'
-
-/** `mac` may be only its beginning. */
-type Kind = Pick<Visitor, 'name' | 'options' | 'wish' | 'isWishTaken'> & { readonly mac?: string }
-
-const ADDRESS = /\b\d+\.\d+\.\d+\.\d+\b/g
-const MAC = /(?<![\w:])(?:[\da-f]{1,2}:){5}[\da-f]{1,2}(?![\w:])/gi
-const RANGE = /\brange\s[^;]+|"pool"\s*:\s*"[^"]+|dhcp-range\s*=.*/g
-/** A node answers one MAC only 20 times in ten seconds. */
-const NETWORKS_PER_HOST_MAX = 3
-
-const firmware = (name: string, architecture: number, vendor = 'PXEClient'): Kind => ({
-  name,
-  options: {
-    60: `${vendor}:Arch:${String(architecture).padStart(5, '0')}:UNDI:003016`,
-    93: [0, architecture],
-    94: [1, 3, 16],
-    97: Array.from({ length: 17 }, (_, n) => n),
-  },
-})
-const ipxe = ({ name, options }: Kind): Kind => ({
-  name: `ipxe-${name}`,
-  options: { ...options, 77: 'iPXE', 175: [19, 1, 1] },
-})
-const [BIOS, UEFI] = [firmware('bios', 0), firmware('uefi7', 7)]
-const EVERYWHERE: readonly Kind[] = [
-  { name: 'stranger' },
-  { name: 'laptop', options: { 12: 'laptop', 60: 'MSFT 5.0', 51: [0, 0, 14, 0] } },
   BIOS,
-]
-const FIRMWARES: readonly Kind[] = [
-  UEFI,
-  firmware('uefi9', 9),
-  firmware('arm64', 11),
-  firmware('uefi6', 6),
-  firmware('http', 16, 'HTTPClient'),
-  ipxe(BIOS),
-  ipxe(UEFI),
-]
+  both,
+  canBeBoth,
+  EVERYWHERE,
+  FIRMWARES,
+  isWholeMac,
+  type Kind,
+  macOf,
+  membersOf,
+  nearMissesOf,
+} from './kinds.js'
+import { ADDRESS, type Place, RANGE, spanOf, type Wire, wiresOf } from './layout.js'
+import { all, boundsOf, type Configuration, isIn, type Site, type Visitor } from './site.js'
 
-const CLASS_TESTS: readonly [string, RegExp, (value: string) => Omit<Kind, 'name'>][] = [
-  ['vendor', /vendor-?class|option\[60]|subclass|vendor:/, text => ({ options: { 60: text } })],
-  ['user', /user-?class|option\[77]/, text => ({ options: { 77: text } })],
-  ['circuit', /circuit-?id|relay4\[1]/, text => ({ options: { 82: option(1, text) } })],
-  ['remote', /remote-?id|relay4\[2]/, text => ({ options: { 82: option(2, text) } })],
-  ['name', /host-name.*=|option\[12]|name-match/, text => ({ options: { 12: text } })],
-]
+type Host = {
+  readonly kinds: readonly Kind[]
+  readonly addresses: readonly string[]
+  /** It stands for its like on every wire. */
+  readonly roams: boolean
+}
 
-const all = (text: string, pattern: RegExp): string[] =>
-  [...text.matchAll(pattern)].map(match => match.slice(1).find(Boolean) ?? match[0])
+const MAC = /(?<![\w:])(?:[\da-f]{1,2}:){5}[\da-f]{1,2}(?![\w:])/gi
+const PLACES_PER_HOST_MAX = 3
+const ROAMERS_WITHOUT_ADDRESS = 2
+
 const bytesOf = (text: string): number[] => text.split(':').map(pair => Number.parseInt(pair, 16))
 
 export function visitorsOf(site: Site, configuration: Configuration): Visitor[] {
+  return visitorsByWire(site, configuration).flat()
+}
+
+export function visitorsByWire(site: Site, configuration: Configuration): Visitor[][] {
   const { text } = configuration
-  const networks = networksOf(site, text)
+  const classes = classesOf(configuration)
+  const wires = wiresOf(site, configuration)
   const mayBoot = /boot|filename|next-server|pxe|tftp|arch|\b(93|67)\b/i.test(text)
-  const kinds = [...EVERYWHERE, ...(mayBoot ? FIRMWARES : []), ...classesOf(configuration)]
-  const visitors = [
-    ...networks.flatMap(network =>
-      [...kinds, ...edgesOf(text, network)].map(kind => place(kind, network)),
-    ),
-    ...hostsOf(configuration).flatMap(host => visitsOfHost(site, host, networks)),
-    ...(site.visitors ?? []),
-  ]
-  return [...new Map(visitors.map(one => [`${one.network} ${one.name}`, one])).values()]
-}
-
-function place(kind: Kind, network: string): Visitor {
-  const rest = createHash('sha256').update(`${network} ${kind.name}`).digest()
-  const bytes = [...bytesOf(kind.mac ?? '06'), ...rest].slice(0, 6)
-  return { ...kind, network, mac: bytes.map(byte => byte.toString(16).padStart(2, '0')).join(':') }
-}
-
-function networksOf(site: Site, text: string): string[] {
-  const own = interfacesOf(site).map(({ cidr }) => cidr)
-  const masked = all(text, /\bsubnet\s+\S+\s+netmask\s+\S+|dhcp-range\s*=.*/g).flatMap(line => {
-    const [first, ...others] = all(line, ADDRESS)
-    if (first === undefined) return []
-    const mask = others.find(address => address.startsWith('255.'))
-    if (mask !== undefined) return `${first}/${Math.clz32(~numberOf(mask))}`
-    return own.find(cidr => isIn(cidr, first)) ?? `${first}/24`
+  const members = membersOf(classes)
+  const [stranger, ...usual] = EVERYWHERE as [Kind, ...Kind[]]
+  const others = [...usual, ...(mayBoot ? FIRMWARES : []), ...nearMissesOf(classes)].filter(
+    ({ name }) => !members.some(member => member.name === name),
+  )
+  const hosts = hostsOf(site, configuration, classes).flatMap((host, turn) =>
+    visitsOfHost(host, { wires, members, turn }),
+  )
+  return wires.map(wire => {
+    const visitors = wire.places.flatMap(at => [
+      ...[stranger, ...members].flatMap(kind => tryPools(kind, wire)).map(kind => place(kind, at)),
+      ...[...others, ...(at.relay ? [] : edgesOf(text, at.network))].map(kind => place(kind, at)),
+      ...hosts.filter(one => one.at === at).map(({ kind }) => place(kind, at)),
+    ])
+    return [...new Map(visitors.map(one => [`${one.network} ${one.name}`, one])).values()]
   })
-  const cidrs = [...masked, ...all(text, /"subnet"\s*:\s*"([\d./]+)"/g)]
-  return [...new Set(cidrs.map(cidr => cidr.replace(/.*\//, `${textOf(boundsOf(cidr).first)}/`)))]
+}
+
+/** Where there are several pools, one client leaves the choice to the server, and one asks for each. */
+function tryPools(kind: Kind, { pools }: Wire): Kind[] {
+  if (pools.length < 2) return [kind]
+  const tries = pools.map(pool => ({ ...kind, name: `${kind.name}@${textOf(pool.first)}`, pool }))
+  return [{ ...kind, choice: pools }, ...tries]
+}
+
+function place(kind: Kind, at: Place): Visitor {
+  const name = at.relay ? `${kind.name} via ${at.relay}` : kind.name
+  const rest = createHash('sha256').update(`${at.network} ${name}`).digest()
+  return { ...kind, ...at, name, mac: macOf([...bytesOf(kind.mac ?? '06'), ...rest].slice(0, 6)) }
 }
 
 /** Strangers who ask for each end of each range, and for the address beyond it. */
@@ -99,37 +75,41 @@ function edgesOf(text: string, network: string): Kind[] {
   const bounds = boundsOf(network)
   const taken = all(text.replace(RANGE, ''), ADDRESS)
   return all(text, RANGE)
-    .flatMap(range => {
-      const [from = 0, to = from] = all(range, ADDRESS).map(numberOf)
-      const [cidr] = all(range, /\d+\.[\d.]+\/\d+/g)
-      const { first, last } = cidr === undefined ? { first: from, last: to } : boundsOf(cidr)
-      return [first - 1, first, last, last + 1]
-    })
+    .map(spanOf)
+    .flatMap(({ first, last }) => [first - 1, first, last, last + 1])
     .filter(address => address > bounds.first + 1 && address <= bounds.last)
     .map(textOf)
     .map(wish => ({ name: `wants-${wish}`, wish, isWishTaken: taken.includes(wish) }))
 }
 
-function classesOf({ server, text }: Configuration): Kind[] {
-  const value = {
-    dhcpd: /(?:[=~]|subclass\s+"[^"]+")\s*"([^"]+)"/g,
-    kea: /'([^']+)'/g,
-    dnsmasq: /vendor:([^,]+)|^dhcp-(?!option).*,"?([^,"*]+)/g,
-  }[server]
-  const kinds = text.split(/[\n;]/).flatMap(line =>
-    CLASS_TESTS.filter(([, test]) => test.test(line)).flatMap(([name, , kindOf]) =>
-      all(line, value)
-        .filter(found => !/^(PXEClient|HTTPClient|iPXE|\d{5}$)/.test(found))
-        .map(found => ({ name: `${name}=${found}`, ...kindOf(found) })),
-    ),
+function hostsOf(
+  { names = {} }: Site,
+  configuration: Configuration,
+  classes: readonly ClientClass[],
+): Host[] {
+  const declared = declarationsOf(configuration).map(host => ({
+    kinds: identitiesOf(host),
+    addresses: all(host, /[\w.-]+/g).flatMap(word => names[word] ?? all(word, ADDRESS)),
+  }))
+  const withMac = declared.filter(({ kinds }) => kinds.every(({ options }) => !options))
+  const roamers = [
+    withMac.find(({ addresses }) => addresses.length > 0),
+    ...withMac.filter(({ addresses }) => addresses.length === 0).slice(0, ROAMERS_WITHOUT_ADDRESS),
+  ]
+  const listed = classes.flatMap(({ alternatives }) =>
+    alternatives
+      .flat()
+      .filter(isWholeMac)
+      .map(({ bytes }, position) => {
+        const mac = macOf(bytes)
+        return { kinds: [{ name: mac, mac }], addresses: [], roams: position === 0 }
+      }),
   )
-  const makers = all(text, /hardware, *1, *\d\) *= *([\da-f:]+)|[=,]([\da-f:]+):\*/gi)
-  return [...kinds, ...makers.map(mac => ({ name: `${mac}:*`, mac }))]
+  return [...listed, ...declared.map(host => ({ ...host, roams: roamers.includes(host) }))]
 }
 
-/** The text of each declaration. */
-function hostsOf({ server, text }: Configuration): string[] {
-  if (server !== 'kea') return all(text, /\bhost\s+\S+\s*\{[^}]*|\bsubclass.*|dhcp-host\s*=.*/g)
+function declarationsOf({ server, text }: Configuration): string[] {
+  if (server !== 'kea') return all(text, /\bhost\s+\S+\s*\{[^}]*|dhcp-host\s*=.*/g)
   const hosts: string[] = []
   JSON.parse(text, (key, value) => {
     if (key === 'reservations') for (const host of value) hosts.push(JSON.stringify(host))
@@ -138,22 +118,49 @@ function hostsOf({ server, text }: Configuration): string[] {
   return hosts
 }
 
-/** A host asks at home, also as firmware, and in other networks. */
-function visitsOfHost({ names = {} }: Site, host: string, networks: readonly string[]): Visitor[] {
-  const addresses = all(host, /[\w.-]+/g).flatMap(word => names[word] ?? all(word, ADDRESS))
-  const homes = networks.filter(network => addresses.some(address => isIn(network, address)))
-  const visited = [...new Set([...homes, ...networks])].slice(0, NETWORKS_PER_HOST_MAX)
-  return identitiesOf(host).flatMap(kind => {
-    const options = { ...kind.options, ...BIOS.options }
-    const booting = { ...kind, name: `${kind.name}+bios`, options }
-    return visited.flatMap((network, position) =>
-      (position === 0 ? [kind, booting] : [kind]).map(one => place(one, network)),
-    )
+/**
+ * A host asks at home, also as firmware and as a member of a class, then from the rest of its wire, and on other
+ * wires. Hosts take turns with the classes and with the wires, of which those with several pools come first.
+ */
+function visitsOfHost(
+  { kinds, addresses, roams }: Host,
+  { wires, members, turn }: { wires: readonly Wire[]; members: readonly Kind[]; turn: number },
+): { kind: Kind; at: Place }[] {
+  const inTurn = <T>(list: readonly T[]): T[] =>
+    list.map((_, n) => list[(n + turn) % list.length] as T)
+  const isHome = ({ network }: Place): boolean => addresses.some(one => isIn(network, one))
+  const homeWires = wires.filter(({ places }) => places.some(isHome))
+  const near = homeWires.flatMap(({ places }) => places)
+  const far = [inTurn(wires.filter(({ pools }) => pools.length > 1)), inTurn(wires)]
+    .flat()
+    .flatMap(({ places }) => inTurn(places).slice(0, 1))
+  const visited = [
+    ...new Set([...near.filter(isHome), ...near.filter(at => !isHome(at)).slice(0, 1), ...far]),
+  ]
+  return kinds.flatMap(identity => {
+    const kind = { ...identity, isHost: true }
+    const member = inTurn(members).find(one => one.name !== BIOS.name && canBeBoth(kind, one))
+    const further = [BIOS, ...(member ? [member] : [])].map(one => both(kind, one))
+    const visits = visited
+      .slice(0, roams ? undefined : PLACES_PER_HOST_MAX)
+      .flatMap((at, position) => {
+        const wire = wires.find(({ places }) => places.includes(at)) as Wire
+        const plain = homeWires.includes(wire) ? [kind] : tryPools(kind, wire)
+        return [...plain, ...(position === 0 ? further : [])].map(kind => ({ kind, at }))
+      })
+    return visits.map(({ kind, at }, n) => ({ kind: n > 0 ? withOwnId(kind, n) : kind, at }))
   })
 }
 
+/** As many real hosts send one. A node answers one MAC with one identifier only 20 times in ten seconds. */
+function withOwnId(kind: Kind, number: number): Kind {
+  if (!kind.mac) return kind
+  const id = [0, ...Buffer.from(`${kind.mac}/${number}`)]
+  return { ...kind, options: { 61: id, ...kind.options } }
+}
+
 function identitiesOf(host: string): Kind[] {
-  const macs = all(host.replace(/(subclass.*\s)0?1:/, '$1'), MAC)
+  const macs = all(host, MAC)
   const ids = all(host, /(?:client-identifier\s+|"client-id":|\bid:)["']*([^"',;*]+)/g)
   const kinds = [
     ...macs.map(mac => ({ name: mac, mac })),
