@@ -25,6 +25,7 @@ import {
   type NumberClaim,
   type NumberPool,
   type Range,
+  type RangeLookup,
   type Reservation,
   type SubnetFacet,
   type Tag,
@@ -42,7 +43,12 @@ export function vrfEntry({ name, description, details }: Vrf): Entry {
   return { entry: 'vrf', vrf: name, description: nonEmpty(description), ...detailsOf(details) }
 }
 
-export function networkEntry(vrf: string, network: Network, vlan: Vlan | null): Entry {
+export function networkEntry(
+  vrf: string,
+  network: Network,
+  vlan: Vlan | null,
+  ranges: RangeLookup,
+): Entry {
   const { description, tags, holdHours, subnet, family } = network
   const gateway = subnet?.gateway ?? null
   const [scope, fields] = [dhcpOf(network), subnet ? portableFields(subnet, vlan) : {}]
@@ -60,7 +66,7 @@ export function networkEntry(vrf: string, network: Network, vlan: Vlan | null): 
     all_usable: network.allUsable || undefined,
     vlan_pool: vlan?.pool.name,
     holders: nonEmpty(holdersOf(network)),
-    dhcp_settings: nonEmpty(scope && fieldsOfScope(scope)),
+    dhcp_settings: nonEmpty(scope && fieldsOfScope(scope, ranges)),
   }
 }
 

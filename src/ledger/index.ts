@@ -25,7 +25,7 @@ export * from './core/claims/reservation.js'
 export { reservationText } from './core/claims/reservation-text.js'
 export * from './core/commands.js'
 export * from './core/dhcp/dhcp-fields.js'
-export { checkRouter, readDhcpTerms, readHostTerms } from './core/dhcp/dhcp-terms.js'
+export { checkRouter, readDhcpTerms, readHostTerms, readRuleTerms } from './core/dhcp/dhcp-terms.js'
 export { isHint } from './core/dhcp/hints.js'
 export * from './core/dhcp/host.js'
 export { readHostFacts } from './core/dhcp/host-facts.js'
@@ -33,6 +33,7 @@ export { checkHostTerms } from './core/dhcp/host-guards.js'
 export type { HostWarning } from './core/dhcp/host-warnings.js'
 export * from './core/dhcp/leases.js'
 export * from './core/dhcp/promises.js'
+export { fieldsOfRules, parseSpan, rulesOfFields, spanText } from './core/dhcp/rule-fields.js'
 export * from './core/dhcp/scope.js'
 export {
   OPTION_ROOM_BYTES,
@@ -41,6 +42,7 @@ export {
   routerOf,
 } from './core/dhcp/scope-options.js'
 export { equipmentOf, isServer } from './core/dhcp/served.js'
+export { SharedWires, type Wire as SharedWire, wirePlaceOf } from './core/dhcp/shared-wires.js'
 export * from './core/dhcp/unsure.js'
 export * from './core/entities.js'
 export * from './core/history/change.js'
@@ -91,6 +93,7 @@ export {
   msUntilInvitationsEnd,
 } from './features/cluster/invitations.js'
 export * from './features/dhcp/commands.js'
+export { SELECTIONS_MAX } from './features/dhcp/dhcp-wires.js'
 export * from './features/dhcp/fill.js'
 export type { TakenOver } from './features/dhcp/take-over-preview.js'
 export * from './features/failures/entities.js'

@@ -12,10 +12,17 @@ import { CommandContext } from './core/command-context.js'
 import type { Command, IdempotencyKey } from './core/commands.js'
 import type { Refused } from './core/decision.js'
 import { servedIn } from './core/dhcp/dhcp-scope-warnings.js'
-import { type ClientClaims, claimsOfClient, type DhcpClient } from './core/dhcp/leases.js'
+import {
+  type ClientClaims,
+  claimsOfClient,
+  type DhcpClient,
+  makesKnown,
+  WITH_MAC_MAX,
+} from './core/dhcp/leases.js'
 import { gapsIn, momentOf, openStretches, passedOver, without } from './core/dhcp/passed-over.js'
 import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
+import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
 import type { Allocation, Network, NumberClaim } from './core/entities.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
@@ -160,6 +167,21 @@ export class PlanView extends RangeView {
   /** The innermost network with a scope that is this one or lies around it. */
   servingNetwork(networkId: number): Network | null {
     return servingNode(this.state().space.node(networkId))?.network ?? null
+  }
+
+  /** The scopes that share a wire with that network's, itself too; null if it neither names a place nor is named. */
+  wireOf(networkId: number): Wire | null {
+    return sharedWiresOf(this.state().space).of(networkId)
+  }
+
+  /** For an address that no scope serves: the wire of the scopes that name it. */
+  wireNaming(address: number): Wire | null {
+    return sharedWiresOf(this.state().space).naming(address)
+  }
+
+  /** Whether the MAC has a static address in any IPv4 network that DHCP could serve. */
+  isKnownMac(mac: string, nowMs: number): boolean {
+    return this.rows.dhcp.anywhereWithMac(mac, WITH_MAC_MAX).some(claim => makesKnown(claim, nowMs))
   }
 
   /** The networks that have a scope, by address. */

@@ -132,12 +132,35 @@ export {
   SETTINGS_VERSION,
 } from './scope-settings/forms.js'
 export {
+  checkedHost,
   type HostSettings,
   hostFrom,
   hostSettings,
   withHostSettings,
 } from './scope-settings/host-settings.js'
-export { type SettingChecks, type SettingShape, STORED_OPTION } from './scope-settings/setting.js'
+export {
+  checkedRules,
+  type DhcpRule,
+  RULES_CHARACTERS_MAX,
+  RULES_MAX,
+  ruleSettingsOf,
+  rules as ruleForm,
+  settingsOfRule,
+} from './scope-settings/rule-form.js'
+export {
+  PATTERN_KEYS,
+  type PatternKey,
+  patternKeys,
+  patternOf,
+  type RuleMatch,
+  readPattern,
+} from './scope-settings/rule-match.js'
+export {
+  hasShape,
+  type SettingChecks,
+  type SettingShape,
+  STORED_OPTION,
+} from './scope-settings/setting.js'
 export {
   isAsIfAbsent,
   type ScopeSetting,

@@ -163,6 +163,16 @@ t.test('every setting of a scope comes back from dhcp_settings', async t => {
     router: 'none',
     sendHostname: true,
     alwaysSend: [26, 252],
+    rules: [
+      {
+        name: 'phones',
+        match: { vendor_class: ['Büro  phone*'], known: false },
+        settings: { lease_time: 7200 },
+        ranges: [7],
+        deny: false,
+      },
+    ],
+    sharesWireWith: ['10.0.1.0/24', '10.9.0.1/32'],
   }
   // The ranges are marked in their own entries.
   const scope = { rangeIds: [], ...settings }
@@ -170,5 +180,10 @@ t.test('every setting of a scope comes back from dhcp_settings', async t => {
     Object.keys(scope),
     ledger.DhcpScope.fields.map(([name]) => name),
   )
-  t.strictSame(ledger.scopeOfFields(ledger.fieldsOfScope(scope)), settings)
+  const fields = ledger.fieldsOfScope(scope, { range: () => ({ first: 20n, last: 29n }) })
+  const { rules, ...others } = settings
+  t.strictSame(ledger.scopeOfFields(fields), others)
+  t.strictSame(ledger.rulesOfFields(fields), {
+    rules: [{ ...rules[0], ranges: ['0.0.0.20-0.0.0.29'] }],
+  })
 })

@@ -3,6 +3,7 @@
 
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../ledger/index.js'
+import type { DhcpRule } from '../../lib/index.js'
 import { isForEveryone } from '../../service/index.js'
 import { stringOrNull } from '../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../answer/timestamps.js'
@@ -158,5 +159,10 @@ function presentField(change: Change, field: string, value: Image[string]): Imag
   }
   if (field === 'dhcp_ranges' && Array.isArray(value))
     return value.map(id => formatId.other('range', Number(id)))
+  if (field === 'dhcp_rules' && Array.isArray(value))
+    return value.map(text => {
+      const rule: DhcpRule = JSON.parse(text)
+      return JSON.stringify({ ...rule, ranges: rule.ranges.map(id => formatId.other('range', id)) })
+    })
   return typeof value === 'string' && timeFields.has(field) ? wholeSeconds(value) : value
 }

@@ -7,6 +7,7 @@ import {
   isOldVlanLink,
   type Network,
   type NetworkStep,
+  networkRange,
   type VlanLink,
 } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
@@ -118,7 +119,9 @@ export class NetworkRows {
     const storedId = known.subnet?.vlanId ?? null
     const vlanId = item.vlanId ?? (item.own && !gives(item, 'vlan') ? storedId : null)
     const link = this.numbers.linkOf({ ...item, vlanId })
-    const entry = networkEntry(vrf, known, this.state.vlanOf(known))
+    const entry = networkEntry(vrf, known, this.state.vlanOf(known), {
+      range: id => this.state.ranges(known, networkRange(known)).find(one => one.id === id) ?? null,
+    })
     const vlanPool = link.vlan?.pool ?? (item.own && item.vlan?.pool) ?? null
     // The VLAN comes only with its number.
     const getsNumber = (storedId ?? vlanId) === vlanId || this.merger.mode === 'overwrite'

@@ -321,6 +321,8 @@ export type MemberDhcp = {
   readonly canProbe: boolean
   /** The networks in which every address that it probes answers, so that probing tells nothing. */
   readonly allAnswer: readonly number[]
+  /** The places that relays have named by link or subnet selection, each with its relay: `10.4.0.0 10.3.0.1`. */
+  readonly selections?: readonly string[]
 }
 
 /** The caller, as recorded in history. `actor` is `system` if there is no named caller. */

@@ -5,6 +5,8 @@ export type SettingShape =
   | 'flag'
   | 'integer'
   | 'word'
+  /** May be empty, and longer than a word. */
+  | 'text'
   /** A code and its bytes. The API also has a name and a value. */
   | 'option'
   | 'range'
@@ -14,6 +16,8 @@ export type SettingShape =
   | 'code'
   /** A part that is newer than its setting, and may be omitted. */
   | { readonly added: SettingShape; readonly since: number }
+  /** A part that is left out unless it is set. In a request it may also be null. */
+  | { readonly optional: SettingShape; readonly description?: string }
   | { readonly list: SettingShape }
   | { readonly maybe: SettingShape }
   | { readonly parts: { readonly [name: string]: SettingShape } }
@@ -27,6 +31,8 @@ export type SettingChecks = {
   address(field: string, text: string): string
   dnsName(field: string, text: string): string
   cidr(field: string, text: string): string
+  /** A CIDR; an address becomes one. */
+  place(field: string, text: string): string
   refuse(field: string, value: unknown, reason: string): string
 }
 
@@ -72,4 +78,23 @@ export type Setting<Value> = {
   readonly flags: readonly SettingFlag[]
   /** Its line in `ipam dhcp show`, which is left out if the text is empty. */
   readonly line?: { readonly label: string; text(value: Value): string }
+}
+
+/** For JSON that people may have edited. A range is a text there. */
+export function hasShape(value: unknown, shape: SettingShape): boolean {
+  if (shape === 'flag') return typeof value === 'boolean'
+  if (shape === 'option') return hasShape(value, STORED_OPTION)
+  if (shape === 'integer' || shape === 'code') return typeof value === 'number'
+  if (typeof shape === 'string') return typeof value === 'string'
+  if ('added' in shape) return value === undefined || hasShape(value, shape.added)
+  if ('optional' in shape) return value === undefined || hasShape(value, shape.optional)
+  if ('maybe' in shape) return value == null || hasShape(value, shape.maybe)
+  if ('list' in shape)
+    return Array.isArray(value) && value.every(item => hasShape(item, shape.list))
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
+  const [given, parts] = [new Map(Object.entries(value)), Object.entries(shape.parts)]
+  // Where parts may be left out, a misspelled one would pass unnoticed.
+  const isStrict = parts.some(([, part]) => typeof part === 'object' && 'optional' in part)
+  if (isStrict && [...given.keys()].some(name => !Object.hasOwn(shape.parts, name))) return false
+  return parts.every(([name, part]) => hasShape(given.get(name), part))
 }

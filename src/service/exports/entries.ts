@@ -139,10 +139,12 @@ function* networks(
     const isWithin = cidr === null || contains(cidr, network)
     if (isWithin && !network.isOutside && filter.network(network, vrf))
       yield* [networkEntry, regionEntry, ipPoolEntry]
-        .map(entryOf => entryOf(vrf.name, network, reads.plan.vlanOf(network)))
+        .map(entryOf => entryOf(vrf.name, network, reads.plan.vlanOf(network), reads.plan))
         .filter(entry => entry !== null && kinds.has(entry.entry))
     const within = networkRange(isWithin ? network : cidr)
-    const own = selection.handsOutAddresses ? networkEntry(vrf.name, network, null) : null
+    const own = selection.handsOutAddresses
+      ? networkEntry(vrf.name, network, null, reads.plan)
+      : null
     const carried = own && { gateway: own.gateway, dhcp_settings: own.dhcp_settings }
     for (const contents of [namedRanges, allocations])
       for (const entry of contents(reads, vrf, network, within, selection))

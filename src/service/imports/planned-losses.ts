@@ -19,6 +19,7 @@ import {
   type Network,
   parseIpv4,
   RANGES_MAX,
+  type RangeLookup,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import type { View } from '../view.js'
@@ -166,7 +167,7 @@ export class PlannedLosses {
     const { exact, inside } = this.#state.surroundings(this.plan.vrf, cidr)
     if (exact !== null) this.#known.push({ row, sheet, network: exact })
     const inFile: CustomFields = { ...customFields, ...(gateway !== null && { gateway }) }
-    const onlyHere = (exact === null ? [] : settingsOf(exact))
+    const onlyHere = (exact === null ? [] : settingsOf(exact, this.#state.view.reads.plan))
       .filter(([field]) => !Object.hasOwn(inFile, field))
       .map(([field, stored]) => clause('row-empty-in-file', { field, stored: String(stored) }))
     const smaller = inside.map(formatCidr).filter(inner => !this.#subnets.has(inner))
@@ -179,11 +180,11 @@ export class PlannedLosses {
 }
 
 /** Those that are, or would be, in its clients' answers. */
-function settingsOf(network: Network): [string, unknown][] {
+function settingsOf(network: Network, ranges: RangeLookup): [string, unknown][] {
   const scope = dhcpOf(network)
   const { gateway = null, customFields = {} } = network.subnet ?? {}
-  const fields = Object.entries(scope === null ? customFields : fieldsOfScope(scope)).filter(
-    ([name]) => isDhcpField(name) && name !== 'dhcp_ping_check',
-  )
+  const fields = Object.entries(
+    scope === null ? customFields : fieldsOfScope(scope, ranges),
+  ).filter(([name]) => isDhcpField(name) && name !== 'dhcp_ping_check')
   return gateway === null ? fields : [['gateway', formatAddress(4, gateway)], ...fields]
 }

@@ -3,11 +3,14 @@
 import {
   type AddressRange,
   type AddressUse,
+  dhcpOf,
   intersectRanges,
   type Network,
   networkRange,
   type Occupant,
   type Range,
+  type SharedWire,
+  wirePlaceOf,
 } from '../../ledger/index.js'
 import type { PlanReads } from '../../store/index.js'
 import { occupantPages } from '../addresses.js'
@@ -20,6 +23,11 @@ export function scopedPlan(sight: Sight): PlanReads {
   const { plan } = whole
   const shown = (networks: readonly Network[]) => networks.filter(each => sight.showsNetwork(each))
   const rangeIfShown = (range: Range | null) => (range && sight.showsContent(range) ? range : null)
+  const wireAsSeen = (wire: SharedWire | null): SharedWire | null => {
+    const networks = shown(wire?.networks ?? [])
+    const named = networks.flatMap(network => dhcpOf(network)?.sharesWireWith ?? [])
+    return networks.length === 0 ? null : { networks, places: named.map(wirePlaceOf) }
+  }
   const useOf: PlanReads['useOf'] = (vrfId, address) => {
     const use = plan.useOf(vrfId, address)
     if (use.network !== null) return sight.showsNetwork(use.network) ? use : UNUSED
@@ -74,11 +82,14 @@ export function scopedPlan(sight: Sight): PlanReads {
     dhcpLeaseCount: ifShown(sight, plan.dhcpLeaseCount.bind(plan), 0),
     servingNetwork: id => shown([plan.servingNetwork(id) ?? []].flat())[0] ?? null,
     scopes: () => shown(plan.scopes()),
+    wireOf: ifShown(sight, (id: number) => wireAsSeen(plan.wireOf(id)), null),
+    wireNaming: address => wireAsSeen(plan.wireNaming(address)),
     // Asked only about an allocation that is visible.
     promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
     // Only the DHCP server asks.
     claimsOfClient: closed(sight),
     isServerOfHost: closed(sight),
+    isKnownMac: closed(sight),
     takenOver: closed(sight),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(sight),

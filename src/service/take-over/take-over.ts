@@ -58,7 +58,7 @@ function hasImported({ reads }: View, { id }: Network, what: 'scopes' | 'leases'
 function unusedSettings(view: View, network: Network): ListedLoss[] {
   const scope = dhcpOf(network)
   if (scope === null || !hasImported(view, network, 'scopes')) return []
-  const here = fieldsOfScope(scope)
+  const here = fieldsOfScope(scope, view.reads.plan)
   const why = Object.entries(network.subnet?.customFields ?? {})
     .map(([field, value]) => ({
       field,

@@ -55,5 +55,7 @@ function problemOfScope(network: Network, networkOfRange: (id: number) => unknow
     return 'is in a network that DHCP cannot serve'
   if (isFailure(readDhcpTerms(scope))) return 'has an invalid setting'
   const lost = scope.rangeIds.find(id => networkOfRange(id) !== network.id)
-  return lost === undefined ? null : `serves range ${lost}, which the network does not have`
+  if (lost !== undefined) return `serves range ${lost}, which the network does not have`
+  const stray = scope.rules?.find(({ ranges }) => ranges.some(id => !scope.rangeIds.includes(id)))
+  return stray === undefined ? null : `does not serve a range of its rule ${stray.name}`
 }

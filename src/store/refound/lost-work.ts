@@ -6,6 +6,7 @@ import {
   type ClusterIdentity,
   dhcpOf,
   type LostRange,
+  longestLeaseSeconds,
   networkRange,
   serialFromClock,
   serialOffsetOf,
@@ -33,7 +34,7 @@ function readScopes(db: Database): AckingScope[] {
     .map(network => ({
       networkId: network.id,
       ...networkRange({ ...network, family: 4, first: bytesToAddress(network.first) }),
-      leaseSeconds: dhcpOf(network)?.leaseSeconds ?? 0,
+      leaseSeconds: longestLeaseSeconds(dhcpOf(network)),
     }))
 }
 
@@ -57,7 +58,7 @@ function readServedRanges(db: Database, earlier: readonly LostRange[]): LostRang
       vrfId: row.vrfId,
       first: Number(bytesToAddress(row.first)),
       last: Number(bytesToAddress(row.last)),
-      leaseSeconds: dhcpOf(row)?.leaseSeconds ?? 0,
+      leaseSeconds: longestLeaseSeconds(dhcpOf(row)),
     }))
   return [...new Map([...earlier, ...served].map(one => [JSON.stringify(one), one])).values()]
 }

@@ -35,6 +35,7 @@ const shownSchemas = {
   flag: Type.Boolean(),
   integer: Type.Integer(),
   word: Type.String(word),
+  text: Type.String({ maxLength: 1024 }),
   blank: Type.String({ ...word, nullable: true }),
   code: Type.Integer(),
   range: idSchema('range-7'),
@@ -69,6 +70,11 @@ const givenSchemas: Schemas = {
 function schemaOf(shape: SettingShape, plain: Schemas, notes: SchemaOptions = {}): TSchema {
   if (typeof shape === 'string') return { ...plain[shape], ...notes }
   if ('added' in shape) return schemaOf(shape.added, plain, notes)
+  if ('optional' in shape) {
+    const { optional, ...about } = shape
+    const schema = schemaOf(optional, plain, about)
+    return Type.Optional(plain === givenSchemas ? { ...schema, nullable: true } : schema)
+  }
   if ('maybe' in shape) return schemaOf(shape.maybe, plain, { nullable: true, ...notes })
   if ('list' in shape) return Type.Array(schemaOf(shape.list, plain), { maxItems: 1000, ...notes })
   const parts = Object.entries(shape.parts).map(([name, part]) => {
@@ -104,6 +110,8 @@ const fromGiven: Conversions = {
 function converted(shape: SettingShape, value: unknown, by: Conversions, field: string): unknown {
   if (typeof shape === 'string') return by[shape] ? by[shape](value as never, field) : value
   if ('added' in shape) return converted(shape.added, value, by, field)
+  if ('optional' in shape)
+    return value == null ? undefined : converted(shape.optional, value, by, field)
   if ('maybe' in shape) return value == null ? null : converted(shape.maybe, value, by, field)
   if ('list' in shape)
     return (value as unknown[]).map((item, at) =>

@@ -108,6 +108,17 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
   ],
   // Last, so that no released column of a CSV moves.
   ...settingFields(PROMISE_VERSION + 1, Infinity),
+  wire: [
+    {
+      ...listOf(Type.String()),
+      readOnly: true,
+      description: 'The CIDRs of the other scopes on its wire, whichever names the other.',
+    },
+    (_, { call, network }) =>
+      (call.view.reads.plan.wireOf(network.id)?.networks ?? [])
+        .filter(({ id }) => id !== network.id)
+        .map(formatCidr),
+  ],
 })
 
 /** What `DhcpScope` needs beside the scope. */

@@ -12,12 +12,13 @@ import {
 import {
   bootAfter,
   isAsIfAbsent,
+  isFailure,
   NO_BOOT,
   SETTINGS_VERSION,
   scopeFrom,
   storedBoot,
 } from '../../../lib/index.js'
-import { planAndRetry, visitInSlices } from '../../../service/index.js'
+import { planAndRetry, Refused, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -63,7 +64,7 @@ const setDhcpScope = defineRoute({
   answers: { 200: theScope },
   handle: async (call, { body, query }) => {
     const { networkId, ifRevision } = await target(call)
-    const kept: Partial<Scope> = body.take_over ? await settingsToTakeOver(call) : {}
+    const kept: Partial<Scope> = body.take_over ? await settingsToTakeOver(call, body) : {}
     const given = { ...givenSettings(body) }
     if (given.boot) given.boot = bootAfter(kept.boot ?? null, given.boot)
     // Unlike null, an empty `boot` keeps the parts that older programs do not know.
@@ -213,9 +214,12 @@ function scopeToSend(call: Call, scope: Scope): Scope {
   })
 }
 
-async function settingsToTakeOver(call: Call) {
+async function settingsToTakeOver(call: Call, { rules }: DhcpSettings): Promise<Scope> {
   await call.awaitLinearizableRead()
-  return scopeToTakeOver(findRealNetwork(call))
+  const imports = rules === undefined ? call.view.reads.plan : null
+  const scope = scopeToTakeOver(findRealNetwork(call), imports)
+  if (isFailure(scope)) throw new Refused(scope.refusal)
+  return scope
 }
 
 /** @throws ApiError 404 */

@@ -5,19 +5,28 @@ import {
   type HostSettings,
   hostFrom,
   hostSettings,
+  IMPORTED_TAG,
   isAsIfAbsent,
+  isFailure,
   NO_ROUTER,
   type ScopeSetting,
+  SETTINGS_VERSION,
   scopeFrom,
   scopeSettings,
   settingIn,
 } from '../../../lib/index.js'
 import { COMMAND_VERSION, DHCP_VERSION } from '../../records/command-versions.js'
 import type { CustomFields } from '../../records/image.js'
-import type { Network } from '../entities.js'
+import type { AddressRange } from '../../space/address/range.js'
+import { RANGES_MAX, type Range } from '../claims/range.js'
+import type { Refused } from '../decision.js'
+import type { Allocation, Network } from '../entities.js'
+import { fieldsOfRules, RULE_FIELD, rulesToTakeOver, spanText } from './rule-fields.js'
 import { DEFAULT_DHCP_SCOPE, type DhcpScope, dhcpOf } from './scope.js'
 
 const PREFIX = 'dhcp_'
+
+export type RangeLookup = { range(id: number): AddressRange | null }
 
 /** The setting that a custom field's name belongs to, and from which command version. */
 const owners = scopeSettings.flatMap(({ key, name, fields, added }) =>
@@ -32,6 +41,7 @@ const owners = scopeSettings.flatMap(({ key, name, fields, added }) =>
   ),
 )
 
+owners.push({ key: 'rules', pattern: RULE_FIELD, since: SETTINGS_VERSION })
 const ownerOf = (name: string) =>
   name.startsWith(PREFIX) ? owners.find(({ pattern }) => pattern.test(name)) : undefined
 
@@ -46,19 +56,26 @@ export function withoutDhcpFields(fields: CustomFields): CustomFields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !isDhcpField(name)))
 }
 
-/** All but the ranges. */
-export function fieldsOfScope(scope: DhcpScope): CustomFields {
+/** All but its ranges. Those of its rules are looked up. */
+export function fieldsOfScope(scope: DhcpScope, lookup: RangeLookup): CustomFields {
   const fields = scopeSettings.flatMap(setting =>
     Object.entries(setting.fields?.write(settingIn(scope, setting), setting.name) ?? {}),
   )
-  return Object.fromEntries(fields.map(([name, value]) => [PREFIX + name, value]))
+  const rules = (scope.rules ?? []).map(rule => ({
+    ...rule,
+    ranges: rule.ranges.flatMap(id => lookup.range(id) ?? []).map(spanText),
+  }))
+  return {
+    ...Object.fromEntries(fields.map(([name, value]) => [PREFIX + name, value])),
+    ...fieldsOfRules(rules),
+  }
 }
 
-/** Users may have edited the fields, so the result is yet to be validated. */
+/** Without the rules. Users may have edited the fields, so the result is yet to be validated. */
 export function scopeOfFields(all: CustomFields): Partial<DhcpScope> {
   return scopeFrom(setting => {
     const value = setting.fields?.read(textsOf(all, setting), setting.name)
-    return setting.key === 'alwaysSend' && isAsIfAbsent(setting, value) ? undefined : value
+    return Array.isArray(value) && isAsIfAbsent(setting, value) ? undefined : value
   })
 }
 
@@ -94,8 +111,28 @@ function textsOf(all: CustomFields, { key }: ScopeSetting): Record<string, strin
   )
 }
 
-/** A take-over that is repeated keeps what the first has set. */
-export function scopeToTakeOver(network: Network): DhcpScope {
-  const kept = dhcpOf(network) ?? scopeOfFields(network.subnet?.customFields ?? {})
-  return { ...DEFAULT_DHCP_SCOPE, ...kept }
+type Imports = {
+  rangesOf(networkId: number): readonly Range[]
+  imported(networkId: number, what: 'scopes', limit: number): readonly Allocation[]
+}
+
+/**
+ * A take-over that is repeated keeps what the first has set.
+ * @param imports null if the caller has rules of its own
+ */
+export function scopeToTakeOver(network: Network, imports: Imports | null): DhcpScope | Refused {
+  const kept = dhcpOf(network)
+  if (kept !== null) return { ...DEFAULT_DHCP_SCOPE, ...kept }
+  const fields = network.subnet?.customFields ?? {}
+  const scope = { ...DEFAULT_DHCP_SCOPE, ...scopeOfFields(fields) }
+  if (imports === null) return scope
+  const { id } = network
+  const ranges = [...imports.rangesOf(id), ...imports.imported(id, 'scopes', RANGES_MAX)]
+  const read = rulesToTakeOver(fields, ranges)
+  if (isFailure(read) || read.rules.length === 0) return isFailure(read) ? read : scope
+  // A range that was here before the import has no tag, and would not be served.
+  const rangeIds = ranges.flatMap(({ id, tags }) =>
+    !tags.includes(IMPORTED_TAG) && read.rules.some(rule => rule.ranges.includes(id)) ? id : [],
+  )
+  return { ...scope, rangeIds, rules: read.rules }
 }

@@ -1,6 +1,6 @@
 // What may surprise somebody who has DHCP serve a range or a network.
 
-import { SETTINGS_VERSION } from '../../../lib/index.js'
+import { SETTINGS_VERSION, settingsOfRule, withHostSettings } from '../../../lib/index.js'
 import { HINT_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
@@ -82,11 +82,19 @@ export function warnOfReservations(context: CommandContext, { network, range }: 
 
 /** A change of other settings does not warn again. */
 export function warnOfNewOptions(context: CommandContext, before: Network, scope: DhcpScope): void {
-  const [old, now] = [dhcpOf(before), scope].map(
-    one => one && JSON.stringify(optionsOfScope(before, one)),
-  )
-  if (old === now || context.version < SETTINGS_VERSION) return
-  const options = unfitOptions(before, scope)
-  if (options !== '')
-    context.warn({ code: 'options-do-not-fit', subject: formatCidr(before), options })
+  if (context.version < SETTINGS_VERSION) return
+  const [old, cidr] = [dhcpOf(before), formatCidr(before)]
+  const textOf = (one: DhcpScope | null) => one && JSON.stringify(optionsOfScope(before, one))
+  const warn = (subject: string, was: DhcpScope | null, now: DhcpScope) => {
+    const options = textOf(was) === textOf(now) ? '' : unfitOptions(before, now)
+    if (options !== '') context.warn({ code: 'options-do-not-fit', subject, options })
+  }
+  warn(cidr, old, scope)
+  // Each rule would repeat the scope's warning.
+  if (scope.rules === undefined || unfitOptions(before, scope) !== '') return
+  for (const rule of scope.rules) {
+    const earlier = old?.rules?.find(({ name }) => name === rule.name)
+    const was = old && earlier ? withHostSettings(old, settingsOfRule(earlier)) : null
+    warn(`the rule ${rule.name} in ${cidr}`, was, withHostSettings(scope, settingsOfRule(rule)))
+  }
 }

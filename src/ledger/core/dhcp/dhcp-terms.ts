@@ -1,12 +1,15 @@
 // Checks the settings of a DHCP scope or a static address, and gives them in canonical form.
 import {
+  checkedHost,
+  checkedRules,
+  type DhcpRule,
   type HostSettings,
-  hostFrom,
   isAsIfAbsent,
   isFailure,
   SETTINGS_VERSION,
   type SettingChecks,
   scopeFrom,
+  settingsOfRule,
 } from '../../../lib/index.js'
 import { COMMAND_VERSION } from '../../records/command-versions.js'
 import { formatAddress, parseAddress } from '../../space/address/address-text.js'
@@ -33,20 +36,32 @@ export function readDhcpTerms(scope: DhcpScope, version = COMMAND_VERSION): Dhcp
 /** The result may be empty. Whether its router lies in the network is for `checkRouter`. */
 export function readHostTerms(host: HostSettings): HostSettings | Refused {
   const refusals: Refused[] = []
-  const checks = checksInto(refusals, SETTINGS_VERSION)
-  const terms = hostFrom(({ key, name, check }) => {
-    const value = host[key]
-    return value === undefined || value === '' || check === undefined
-      ? value
-      : check(value, name, checks)
-  })
+  const terms = checkedHost(host, checksInto(refusals, SETTINGS_VERSION))
   return refusals[0] ?? terms
+}
+
+/** Does not check their ranges and routers, which need the network. */
+export function readRuleTerms<Range>(
+  rules: readonly DhcpRule<Range>[],
+): { readonly rules: readonly DhcpRule<Range>[] } | Refused {
+  const refusals: Refused[] = []
+  const terms = checkedRules(rules, 'rules', checksInto(refusals, SETTINGS_VERSION))
+  return refusals[0] ?? { rules: terms }
+}
+
+/** Those of the scope and of its rules. */
+export function checkRouters(scope: Partial<DhcpScope>, network: Cidr): Refused | null {
+  const ofRules = (scope.rules ?? []).map((rule, at) =>
+    checkRouter(settingsOfRule(rule), network, `rules[${at}].settings.router`),
+  )
+  return checkRouter(scope, network) ?? ofRules.find(refused => refused !== null) ?? null
 }
 
 /** A client can only use a router on its own wire. @param network the one whose mask the client gets */
 export function checkRouter(
   { router }: Pick<HostSettings, 'router'>,
   network: Cidr,
+  field = 'router',
 ): Refused | null {
   const ip = parseAddress(router ?? '')?.value
   if (ip === undefined) return null
@@ -54,7 +69,7 @@ export function checkRouter(
   const isUsable = last - first > 1n ? first < ip && ip < last : first <= ip && ip <= last
   return isUsable
     ? null
-    : invalid('router', router, `must be the address of a host in ${formatCidr(network)}`)
+    : invalid(field, router, `must be the address of a host in ${formatCidr(network)}`)
 }
 
 function checksInto(refusals: Refused[], version: number): SettingChecks {
@@ -71,6 +86,11 @@ function checksInto(refusals: Refused[], version: number): SettingChecks {
       return refuse(field, text, 'must be an IPv4 address')
     },
     dnsName: (field, text) => dnsNameOf(text) ?? refuse(field, text, 'must be a DNS name'),
+    place(field, text) {
+      const parsed = parseCidr(text.includes('/') ? text : `${text}/32`)
+      if (!isFailure(parsed) && parsed.family === 4) return formatCidr(parsed)
+      return refuse(field, text, 'must be an IPv4 network or address, such as 10.0.1.0/24')
+    },
     cidr(field, text) {
       const parsed = parseCidr(text)
       if (isFailure(parsed)) return refuse(field, text, parsed.reason)

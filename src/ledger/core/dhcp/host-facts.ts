@@ -1,12 +1,6 @@
 // Checks the settings and further MACs that a command gives an address, and puts them in their stored form.
 
-import {
-  type HostSettings,
-  hostSettings,
-  isFailure,
-  type SettingShape,
-  STORED_OPTION,
-} from '../../../lib/index.js'
+import { type HostSettings, hasShape, hostSettings, isFailure } from '../../../lib/index.js'
 import { HOST_VERSION } from '../../records/command-versions.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import type { AllocationFacts } from '../allocation-facts.js'
@@ -56,20 +50,6 @@ function readSettings(json: string): Facts | Refused {
   const terms = readHostTerms(given as HostSettings)
   if (isFailure(terms)) return terms
   return { dhcpSettings: Object.keys(terms).length === 0 ? null : JSON.stringify(terms) }
-}
-
-function hasShape(value: unknown, shape: SettingShape): boolean {
-  if (shape === 'flag') return typeof value === 'boolean'
-  if (shape === 'option') return hasShape(value, STORED_OPTION)
-  if (shape === 'word' || shape === 'blank') return typeof value === 'string'
-  if (typeof shape === 'string') return typeof value === 'number'
-  if ('added' in shape) return value === undefined || hasShape(value, shape.added)
-  if ('maybe' in shape) return value == null || hasShape(value, shape.maybe)
-  if ('list' in shape)
-    return Array.isArray(value) && value.every(item => hasShape(item, shape.list))
-  return (
-    isObject(value) && Object.entries(shape.parts).every(([name, of]) => hasShape(value[name], of))
-  )
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

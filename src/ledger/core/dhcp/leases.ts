@@ -3,6 +3,7 @@
 import { IMPORTED_TAG } from '../../../lib/index.js'
 import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { type AddressRange, rangeContains } from '../../space/address/range.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation, Network } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
@@ -148,4 +149,12 @@ export function ownAddress(
     .filter(({ expiresMs }) => expiresMs === null || expiresMs > nowMs)
     .sort((a, b) => Number(a.first - b.first))
   return lowest ?? (lease && isInScope(network, lease.first, id => plan.range(id)) ? lease : null)
+}
+
+/** Whether a rule takes the MACs of this allocation for known. A lease of the old server does not count. */
+export function makesKnown(claim: Allocation, nowMs: number): boolean {
+  const { status, kind, family, vrfId, expiresMs } = claim
+  const isStatic = kind === 'address' && !isDhcpLease(claim) && !isImportedLease(claim)
+  const isLive = status === 'allocated' && (expiresMs === null || expiresMs > nowMs)
+  return isStatic && isLive && family === 4 && vrfId === DEFAULT_VRF_ID
 }

@@ -2,12 +2,14 @@
 
 import {
   assert,
+  type HostSettings,
   type ScopeSetting,
   type ScopeValues,
   type SettingShape,
   STORED_OPTION,
   scopeFrom,
   scopeSettings,
+  settingsOfRule,
 } from '../../../lib/index.js'
 import { since } from '../../records/command.js'
 import {
@@ -44,10 +46,12 @@ function fieldOf(shape: SettingShape): Field<unknown> {
       integer: number,
       range: number,
       word: text,
+      text,
       blank: text,
       code: number,
     }[shape]
   if ('added' in shape) return since(shape.since, optional(fieldOf(shape.added)))
+  if ('optional' in shape) return optional(fieldOf(shape.optional))
   if ('maybe' in shape) return maybe(fieldOf(shape.maybe))
   if ('parts' in shape)
     return part({ fields: Object.entries(shape.parts).map(([name, of]) => [name, fieldOf(of)]) })
@@ -62,7 +66,7 @@ export type ScopeWarning =
   | { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
   /** So many leases were in the ranges of `cidr`, and no longer are. */
   | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
-  /** A small reply to the clients of `subject`, a CIDR or an address, has no room for these `options`. */
+  /** A small reply to the clients of `subject`, a CIDR, a rule or an address, has no room for these `options`. */
   | { readonly code: 'options-do-not-fit'; readonly subject: string; readonly options: string }
   /** Given by the node, not by a rule. `list` is the path that lists what a take-over did not carry over. */
   | {
@@ -90,6 +94,18 @@ export function dhcpOf(network: { readonly dhcp?: string }): DhcpScope | null {
 export function isDhcpOn(network: { readonly dhcp?: string }): boolean {
   const scope = dhcpOf(network)
   return scope !== null && scope.enabled !== false
+}
+
+/** The scope's own settings, and then those of each rule. */
+export function settingLayersOf(
+  scope: Partial<DhcpScope>,
+): readonly (Partial<DhcpScope> | HostSettings)[] {
+  return [scope, ...(scope.rules ?? []).map(settingsOfRule)]
+}
+
+/** Of the scope and its rules. 0 without a scope. */
+export function longestLeaseSeconds(scope: DhcpScope | null): number {
+  return Math.max(...settingLayersOf(scope ?? {}).map(({ leaseSeconds = 0 }) => leaseSeconds))
 }
 
 /** The ledger keeps a lease 2 % and 10 s longer than the client is told, since the cluster's time may run 1 % fast. */

@@ -10,7 +10,7 @@ import type { Allocation, Network } from '../entities.js'
 import type { ClusterIdentity, LedgerRows } from '../ports.js'
 import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
 import type { Equipment } from './scope.js'
-import { dhcpOf } from './scope.js'
+import { dhcpOf, settingLayersOf } from './scope.js'
 
 /**
  * The innermost network with a scope that is this one or lies around it. A scope that is switched off counts, or
@@ -66,15 +66,20 @@ export function equipmentOf(
   const add = (what: Equipment, addresses: readonly string[] = []) => {
     for (const address of addresses) found.set(parseIpv4(address.split('/', 1)[0] ?? ''), what)
   }
-  const scope = dhcpOf(network)
-  add('boot-server', scope?.boot?.server ? [scope.boot.server] : [])
-  add('ntp-server', scope?.ntpServers)
-  add('dns-server', scope?.dnsServers)
-  add(
-    'router',
-    scope?.routes.map(({ via }) => via),
-  )
-  if (scope?.router && scope.router !== NO_ROUTER) add('router', [scope.router])
+  // Of two roles of one address the later counts, and a router's is the stricter.
+  const layers = settingLayersOf(dhcpOf(network) ?? {})
+  for (const { boot, ntpServers, dnsServers } of layers) {
+    add('boot-server', boot?.server ? [boot.server] : [])
+    add('ntp-server', ntpServers)
+    add('dns-server', dnsServers)
+  }
+  for (const { routes = [], router } of layers) {
+    add(
+      'router',
+      routes.map(({ via }) => via),
+    )
+    if (router && router !== NO_ROUTER) add('router', [router])
+  }
   for (const { dhcp } of members ?? []) add('node', dhcp?.addresses)
   const gateway = network.subnet?.gateway ?? null
   if (gateway !== null) found.set(Number(gateway), 'gateway')

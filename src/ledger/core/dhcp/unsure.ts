@@ -2,7 +2,7 @@
 
 import type { Network } from '../entities.js'
 import type { PromiseClock } from './promises.js'
-import { dhcpOf, leaseMsOf } from './scope.js'
+import { dhcpOf, leaseMsOf, longestLeaseSeconds } from './scope.js'
 
 /** IPv4 addresses that a scope served at the restore. Its clients keep them, whatever becomes of the scope. */
 export type LostRange = {
@@ -31,7 +31,7 @@ export function unsureUntilMs(network: Network, { cluster, nowMs }: PromiseClock
   const scope = lost && dhcpOf(network)
   if (!scope || lost.resumed.includes(network.id)) return null
   const [, thenSeconds = 0] = lost.scopes?.find(([id]) => id === network.id) ?? []
-  return lostUntilMs(Math.max(scope.leaseSeconds, thenSeconds), { cluster, nowMs })
+  return lostUntilMs(Math.max(longestLeaseSeconds(scope), thenSeconds), { cluster, nowMs })
 }
 
 /** When the last lost lease of this length ends; null if it has ended. */

@@ -33,6 +33,10 @@ export const dhcpCommands = {
     isOwn: since(16, optional(flag)),
     /** Firmware asks, with no identifier of its own. The lease goes on to the first one that its MAC sends. */
     isPxe: since(16, optional(flag)),
+    /** A rule's lease time, in place of the scope's. */
+    seconds: since(17, optional(count)),
+    /** The rules no longer allow the lease that it has. That ends, and is held for the rest of its time. */
+    isMoving: since(17, optional(flag)),
   }),
   /** The client gives its lease up. Refused if the lease no longer has that expiry. */
   'dhcp.end': command(255, 11, 'cluster', { id: count, expiresMs: number, declined: flag }),
@@ -48,6 +52,7 @@ export const dhcpCommands = {
     relays: texts,
     canProbe: flag,
     allAnswer: numbers,
+    selections: since(17, optional(texts)),
   }),
   /** The scope is no longer unsure; null means all scopes. */
   'dhcp.resume': command(275, 13, 'update', { networkId: maybe(count) }),

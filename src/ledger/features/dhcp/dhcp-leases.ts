@@ -1,6 +1,6 @@
 // Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
 
-import { IMPORTED_TAG, isFailure } from '../../../lib/index.js'
+import { IMPORTED_TAG, isFailure, LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
 import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
 import { newDetails, releasedDetails, withNaming } from '../../core/claims/allocation-details.js'
@@ -70,13 +70,16 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     !isServed(context, network, value)
   )
     return invalid('ip', ip, 'lies in no range that DHCP serves')
+  const { seconds: leaseSeconds = scope.leaseSeconds } = command
+  if (leaseSeconds < 1 || leaseSeconds > LONG_LEASE_SECONDS_MAX)
+    return invalid('seconds', leaseSeconds, `must be from 1 to ${LONG_LEASE_SECONDS_MAX}`)
   const { lease, withMac } = claimsOfClient(
     context.rows,
     network,
     { key, mac },
     context.rows.dhcp.withMac(networkId, mac, withMacMax(context.version)),
   )
-  const asked = { holder: leaseHolder(key), ttlMs: leaseMsOf(scope), ...command, mac }
+  const asked = { holder: leaseHolder(key), ttlMs: leaseMsOf({ leaseSeconds }), ...command, mac }
   if (isBarred(context, network, value, command.isOwn || lease?.first === value))
     return invalid('ip', ip, 'belongs to a server or router')
   const isHint = lease !== null && isHintNow(context, network, lease)
@@ -84,6 +87,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   if (
     lease !== null &&
     !isHint &&
+    !command.isMoving &&
     !lease.details?.isPxe &&
     isServed(context, network, lease.first) &&
     !isBarred(context, network, lease.first, true)

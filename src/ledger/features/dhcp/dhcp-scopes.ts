@@ -1,4 +1,5 @@
 // Switches DHCP on and off in a network, and takes over the scopes and leases that an import left there.
+
 import { assert, bootAfter, IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { endClaim, replaceAllocation } from '../../core/claims/allocations.js'
@@ -15,7 +16,7 @@ import {
   warnOfReservations,
   warnOfScopeChange,
 } from '../../core/dhcp/dhcp-scope-warnings.js'
-import { checkRouter, readDhcpTerms, scopeAfter } from '../../core/dhcp/dhcp-terms.js'
+import { checkRouters, readDhcpTerms, scopeAfter } from '../../core/dhcp/dhcp-terms.js'
 import { DHCP_HOLDER_PREFIX, holderOfMac, isDhcpLease } from '../../core/dhcp/leases.js'
 import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
 import type { Allocation } from '../../core/entities.js'
@@ -25,6 +26,7 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { saveNetwork } from '../networks/networks.js'
 import { checkRangePlace, openClaim } from '../ranges/ranges.js'
 import { forgetLostLeases } from './dhcp-resume.js'
+import { checkRuleRanges, checkWire } from './scope-links.js'
 
 /** With two changes for each at most, and those of the ranges, they fit into one transaction. */
 const LEASES_TAKEN_OVER_MAX = 500
@@ -66,7 +68,7 @@ export function prepareScope(
   const runs = tagged.filter(run => promisesIn(context, run).length === 0)
   const refused =
     checkServable(node) ??
-    checkRouter(terms, network) ??
+    checkRouters({ rules: dhcpOf(network)?.rules ?? [], ...terms }, network) ??
     checkRanges(context, node, terms.rangeIds, runs)
   if (refused !== null) return refused
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
@@ -76,7 +78,7 @@ export function prepareScope(
     .map(({ id }) => id)
   const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
   const scope = scopeAfter(dhcpOf(network), { ...terms, rangeIds }, context.version)
-  return { scope, runs }
+  return checkRuleRanges(scope) ?? checkWire(context, node, scope) ?? { scope, runs }
 }
 
 export function switchDhcpOff(context: CommandContext, command: Command<'dhcp.off'>): Decision {

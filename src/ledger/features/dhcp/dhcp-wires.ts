@@ -6,27 +6,35 @@ import { type Decision, done, invalid, refuse } from '../../core/decision.js'
 import { parseAddress } from '../../space/address/address-text.js'
 
 const ADDRESSES_MAX = 256
+export const SELECTIONS_MAX = 4096
 
 /** It is no part of history: nobody did anything. */
 export function recordWires(
   { rows, state }: CommandContext,
   command: Command<'dhcp.wires'>,
 ): Decision {
-  const { nodeId, addresses, wires, relays, canProbe, allAnswer } = command
+  const { nodeId, addresses, wires, relays, canProbe, allAnswer, selections = [] } = command
   const { cluster } = state
   if (!cluster?.members.some(member => member.nodeId === nodeId))
     return refuse({ code: 'member-not-found', nodeId })
   for (const [field, list] of Object.entries({ addresses, wires, relays, allAnswer }))
     if (list.length > ADDRESSES_MAX)
       return invalid(field, list.length, `must have at most ${ADDRESSES_MAX} entries`)
+  if (selections.length > SELECTIONS_MAX)
+    return invalid('selections', selections.length, `must have at most ${SELECTIONS_MAX} entries`)
   const isIpv4 = (text: string) => parseAddress(text.replace(/\/\d\d?$/, ''))?.family === 4
-  const wrong = [...addresses, ...wires].find(text => !isIpv4(text))
+  const wrong = [...addresses, ...wires, ...selections.flatMap(pair => pair.split(' '))].find(
+    text => !isIpv4(text),
+  )
   if (wrong !== undefined) return invalid('addresses', wrong, 'must be an IPv4 address')
   const isOff = addresses.length + wires.length + relays.length === 0
   const members = cluster.members.map(member => {
     if (member.nodeId !== nodeId) return member
     const { dhcp: _, ...plain } = member
-    return isOff ? plain : { ...plain, dhcp: { addresses, wires, relays, canProbe, allAnswer } }
+    const dhcp = { addresses, wires, relays, canProbe, allAnswer }
+    return isOff
+      ? plain
+      : { ...plain, dhcp: selections.length === 0 ? dhcp : { ...dhcp, selections } }
   })
   state.cluster = { ...cluster, members }
   rows.saveCluster(state.cluster)

@@ -27,10 +27,11 @@ export type TakenOver = {
 export function takenOver(context: CommandContext, id: number): TakenOver | Refused {
   const node = context.space.node(id)
   if (node === null) return refuse({ code: 'network-not-found', id })
-  const prepared = prepareScope(context, node, {
-    scope: scopeToTakeOver(node.network),
-    takeOver: true,
+  const scope = scopeToTakeOver(node.network, {
+    rangesOf: () => node.ranges?.overlapping(node.range) ?? [],
+    imported: (...question) => context.rows.dhcp.imported(...question),
   })
+  const prepared = isFailure(scope) ? scope : prepareScope(context, node, { scope, takeOver: true })
   if (isFailure(prepared)) return prepared
   const network = { ...node.network, dhcp: JSON.stringify(prepared.scope) }
   return {

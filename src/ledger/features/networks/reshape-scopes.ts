@@ -5,8 +5,8 @@ import { namedRange } from '../../core/claims/range-places.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import { checkDhcpOff, checkNoClients, promisesIn } from '../../core/dhcp/dhcp-guards.js'
-import { checkRouter } from '../../core/dhcp/dhcp-terms.js'
-import { dhcpOf, isDhcpOn } from '../../core/dhcp/scope.js'
+import { checkRouters } from '../../core/dhcp/dhcp-terms.js'
+import { dhcpOf, isDhcpOn, settingLayersOf } from '../../core/dhcp/scope.js'
 import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
 import type { Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
@@ -54,7 +54,7 @@ export function placeScope(
 }
 
 function reachesRouter(scoped: NetworkNode, heir: Network): boolean {
-  return checkRouter(dhcpOf(scoped.network) ?? {}, heir) === null
+  return checkRouters(dhcpOf(scoped.network) ?? {}, heir) === null
 }
 
 function inTheWay({ network }: NetworkNode, obstacle: ScopeObstacle): Refused {
@@ -121,6 +121,10 @@ export function warnOfNewMask(
   const cidr = formatCidr(after)
   const mask = formatIpv4(2 ** 32 - 2 ** (32 - after.prefixLength))
   if (isDhcpOn(after)) context.warn({ code: 'clients-learn-mask', cidr, mask })
-  if (dhcpOf(after)?.options.some(({ code }) => code === BROADCAST_OPTION))
+  if (
+    settingLayersOf(dhcpOf(after) ?? {}).some(({ options }) =>
+      options?.some(({ code }) => code === BROADCAST_OPTION),
+    )
+  )
     context.warn({ code: 'broadcast-option-stays', cidr })
 }

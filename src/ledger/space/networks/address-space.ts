@@ -32,6 +32,7 @@ import { RangeTable } from './range-table.js'
 import { RegionTable } from './region-table.js'
 import { freeReservedRange, takeReservedRange } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
+import { ScopedNetworks } from './scoped-networks.js'
 import { type ClaimRange, inAddressOrder, isLiveRangeClaim, SpaceFiller } from './space-filler.js'
 import { switchEdges } from './usable-edges.js'
 import { VlanUsers } from './vlan-users.js'
@@ -50,6 +51,7 @@ export class AddressSpace {
   /** Networks that are regions. */
   readonly regions = new RegionTable()
   readonly vlans = new VlanUsers()
+  readonly scoped = new ScopedNetworks()
   readonly index = new NetworkIndex()
   readonly ranges: RangeTable
   readonly outside: OutsideNetworks
@@ -198,10 +200,12 @@ export class AddressSpace {
       if (to.allUsable !== node.network.allUsable) switchEdges(node, to, edgesInBlocks)
       this.regions.delete(node)
       this.vlans.delete(node)
+      this.scoped.delete(node)
       this.index.delete(node)
       node.network = to
       this.regions.put(node)
       this.vlans.put(node)
+      this.scoped.put(node)
       this.index.put(node)
     }
     change(network)
@@ -341,6 +345,7 @@ export class AddressSpace {
     if (pool !== null) this.pools.set(pool.name, node)
     this.regions.put(node)
     this.vlans.put(node)
+    this.scoped.put(node)
     this.index.put(node)
   }
 
@@ -350,6 +355,7 @@ export class AddressSpace {
     if (pool !== null) this.pools.delete(pool.name)
     this.regions.delete(node)
     this.vlans.delete(node)
+    this.scoped.delete(node)
     this.index.delete(node)
     const remaining = this.networkCount(vrfId) - 1
     if (remaining > 0) this.countByVrf.set(vrfId, remaining)
