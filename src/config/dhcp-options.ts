@@ -3,8 +3,8 @@ import type { OptionValues } from './load.js'
 import type { OptionSpec } from './option-table.js'
 import { ConfigError } from './values.js'
 
-/** Each broadcast is handled once for each. */
-const INTERFACES_MAX = 8
+/** Where the system does not tell by which a broadcast came, it is handled once for each. */
+const INTERFACES_MAX = 64
 
 export const dhcpOptions = [
   {

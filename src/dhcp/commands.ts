@@ -1,8 +1,13 @@
 // Sends the responder's commands to the log, one at a time for each client, and gives the state after a wait.
+
 import type { Command, Outcome } from '../ledger/index.js'
 import { type Access, GatewayError, type Reads } from '../service/index.js'
-import { type Exchange, exchangeOf } from './exchange.js'
+import type { Exchange } from './exchange.js'
+import type { Arrival } from './limits.js'
+import { exchangesOf } from './places.js'
 import type { Reason } from './reasons.js'
+import { Senders } from './senders.js'
+import type { Request } from './wire.js'
 
 export type CommandDependencies = {
   readonly access: Pick<Access, 'submitUnchecked'> & { readonly view: { readonly reads: Reads } }
@@ -16,13 +21,22 @@ export const ACTOR = 'dhcp'
 export class Commands {
   /** The clients that have a command under way, in each network. */
   readonly #busy = new Set<string>()
+  readonly #senders = new Senders()
 
   constructor(private readonly dependencies: CommandDependencies) {}
 
-  /** The message in the ledger as that is now. null if it has no scope. */
-  look({ request, arrival }: Pick<Exchange, 'request' | 'arrival'>): Exchange | null {
+  /** The message in each scope of its wire, in the ledger as that is now. */
+  lookAtWire(request: Request, arrival: Arrival): Exchange[] {
     const { access, now } = this.dependencies
-    return exchangeOf(request, arrival, { reads: access.view.reads, nowMs: now() })
+    const state = { reads: access.view.reads, nowMs: now(), senders: this.#senders }
+    return exchangesOf(request, arrival, state)
+  }
+
+  /** The same exchange after a wait. null if its scope no longer answers there. */
+  look({ request, arrival, network, wire }: Exchange): Exchange | null {
+    const all = this.lookAtWire(request, arrival)
+    // A merge may have given the scope to another network.
+    return all.find(one => one.network.id === network.id) ?? (wire ? null : (all[0] ?? null))
   }
 
   /** @returns a reason if it was not sent, its outcome is unknown, or it met a bug */

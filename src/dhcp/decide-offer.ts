@@ -1,5 +1,5 @@
 // What a DISCOVER is answered, and why. It changes nothing, so the server and `ipam dhcp explain` both ask here.
-import { type Allocation, equipmentOf, isDhcpLease } from '../ledger/index.js'
+import { type Allocation, dhcpOf, equipmentOf, hasMac, isDhcpLease } from '../ledger/index.js'
 import type { Declines } from './declines.js'
 import { isInDoubt, isOnlyHint, isProbed, isUnsure } from './doubts.js'
 import {
@@ -7,15 +7,17 @@ import {
   type Exchange,
   equipmentAt,
   grant,
+  isDenied,
   isFormerAddress,
   isHeldForClient,
   leaseAt,
+  mustMove,
   ownOf,
   type Verdict,
 } from './exchange.js'
 import { isFree, isInRange, type Offers, seenWith } from './offers.js'
 import type { Probes } from './probes.js'
-import type { Reason } from './reasons.js'
+import { type Reason, reasons } from './reasons.js'
 import type { Spares } from './spares.js'
 
 /** What a node remembers of earlier packets. */
@@ -45,8 +47,11 @@ export type Step =
 
 export const NOT_PROBED: Probed = { tried: [], passed: null }
 const PROBES_PER_DISCOVER = 3
+/** Larger ranges can spare an address. */
+const OCCUPANTS_MAX = 256
 
 export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed }: Probed): Step {
+  if (isDenied(exchange)) return { type: 'answer', verdict: { reason: 'denied' } }
   const own = ownOf(exchange)
   if (own !== null && mustGo(memory, exchange, own)) return { type: 'end-lease', lease: own }
   if (own !== null && !isOnlyHint(exchange, own)) return offerOwn(exchange, own)
@@ -58,6 +63,12 @@ export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed 
   if (tried.length === PROBES_PER_DISCOVER)
     return { type: 'answer', verdict: { reason: 'all-in-use' } }
   return chooseKnown(memory, exchange, own, tried) ?? chooseFree(memory, exchange, tried)
+}
+
+/** Whether the next scope on the wire is asked after this verdict. */
+export function passesOn({ reason }: Verdict): boolean {
+  const { drop } = reasons[reason]
+  return drop === 'no-address' || drop === 'denied'
 }
 
 /** Whether the client gets no answer if the address cannot be probed. */
@@ -123,6 +134,7 @@ function chooseKnown(
     ...lost,
     Number(hint?.first ?? 0),
     ...seen,
+    ...(mustMove(exchange) ? heldInRanges(exchange) : []),
   ]) {
     if (!isAllowed(address)) continue
     if (!isFree(exchange, address) && !isInDoubt(exchange, address))
@@ -133,10 +145,22 @@ function chooseKnown(
   return null
 }
 
-function whyFull({ reads, ranges }: Exchange): Reason {
-  if (ranges.length === 0) return 'no-range'
+/** A machine whose firmware has other rules than its system moves at each start, and must not take new addresses each time. */
+function heldInRanges({ reads, network, ranges, client }: Exchange): number[] {
+  const limit = Math.ceil(OCCUPANTS_MAX / ranges.length)
+  return ranges
+    .flatMap(({ first, last }) => reads.plan.occupants(network.id, { first, last, limit }))
+    .flatMap(one =>
+      'allocation' in one && hasMac(one.allocation, client.mac) ? Number(one.allocation.first) : [],
+    )
+}
+
+function whyFull({ reads, network, ranges }: Exchange): Reason {
+  const isNarrowed = ranges.length < (dhcpOf(network)?.rangeIds.length ?? 0)
+  if (ranges.length === 0) return isNarrowed ? 'no-open-range' : 'no-range'
   if (reads.cluster()?.effects === 'off') return 'full-without-effects'
-  return reads.cluster()?.time?.keptMs ? 'full-after-outage' : 'range-full'
+  if (reads.cluster()?.time?.keptMs) return 'full-after-outage'
+  return isNarrowed ? 'its-range-full' : 'range-full'
 }
 
 function chooseFree(memory: Memory, exchange: Exchange, tried: readonly number[]): Step {

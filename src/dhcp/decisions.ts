@@ -1,4 +1,5 @@
 // The last decisions of this node, for an operator who asks why a client got nothing.
+
 import { formatIpv4 } from '../ledger/index.js'
 import {
   type DecisionQuestion,
@@ -6,6 +7,7 @@ import {
   matcherOf,
   plainHostname,
 } from '../service/index.js'
+import type { Exchange } from './exchange.js'
 import { hostnameOf } from './settings.js'
 import type { Heard } from './wire.js'
 
@@ -68,4 +70,13 @@ export function factsOf(
     hostname: (name && plainHostname(name)) || null,
     packetId: heard.packetId,
   }
+}
+
+/** Nothing if no rule matched. */
+export function ruleNamesOf(
+  exchange: Exchange | null,
+): Pick<DhcpDecision, 'rules' | 'rule'> | null {
+  const { matched = [], decider } = exchange?.ruling ?? {}
+  if (matched.length === 0) return null
+  return { rules: matched.map(({ name }) => name), ...(decider && { rule: decider.name }) }
 }

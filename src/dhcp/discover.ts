@@ -1,12 +1,20 @@
 // DISCOVER: does what `decideOffer` asks for, until that has the answer.
 
 import type { Commands } from './commands.js'
-import { type Answered, decideOffer, mustBeProbed, NOT_PROBED, offerNew } from './decide-offer.js'
+import {
+  type Answered,
+  decideOffer,
+  mustBeProbed,
+  NOT_PROBED,
+  offerNew,
+  passesOn,
+} from './decide-offer.js'
 import type { Declines } from './declines.js'
 import { isUnsure } from './doubts.js'
 import type { Endings } from './endings.js'
-import type { Exchange, Verdict } from './exchange.js'
+import type { Decided, Exchange, Verdict } from './exchange.js'
 import type { Offers } from './offers.js'
+import { inOrderOfOffer } from './places.js'
 import type { Probes } from './probes.js'
 import type { Spares } from './spares.js'
 
@@ -20,7 +28,22 @@ export type Parts = {
   readonly spares: Spares
 }
 
-export async function answerDiscover(parts: Parts, first: Exchange): Promise<Verdict> {
+/** @returns the first offer on the wire, or else why the first scope has none */
+export async function answerDiscover(
+  parts: Parts,
+  exchanges: readonly Exchange[],
+): Promise<Decided> {
+  const [first, ...others] = inOrderOfOffer(exchanges) as [Exchange, ...Exchange[]]
+  const decided = { exchange: first, verdict: await offerIn(parts, first) }
+  for (const other of passesOn(decided.verdict) ? others : []) {
+    const exchange = other.ranges.length === 0 ? null : parts.commands.look(other)
+    const verdict = exchange && (await offerIn(parts, exchange))
+    if (exchange && verdict && !passesOn(verdict)) return { exchange, verdict }
+  }
+  return decided
+}
+
+async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
   const { commands, declines, endings, offers, probes } = parts
   let exchange: Exchange | null = first
   let probed = NOT_PROBED

@@ -3,7 +3,15 @@ import { type Allocation, formatIpv4, isDhcpLease } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { Commands } from './commands.js'
 import type { Declines } from './declines.js'
-import { claimAt, type Exchange, hasPromises, isInNetwork, leaseAt, ownOf } from './exchange.js'
+import {
+  claimAt,
+  type Exchange,
+  hasPromises,
+  isInNetwork,
+  leaseAt,
+  namesUs,
+  ownOf,
+} from './exchange.js'
 import type { Reason } from './reasons.js'
 
 type Dependencies = {
@@ -26,7 +34,7 @@ export class Endings {
     const lease = leaseAt(exchange, address)
     if (isDecline) this.dependencies.declines.note(exchange, address, lease)
     // systemd-networkd and lwIP name no server.
-    if (request.serverId !== 0 && request.serverId !== arrival.local) return 'other-server'
+    if (request.serverId !== 0 && !namesUs(exchange)) return 'other-server'
     // The client may have been given the address again since.
     if (arrival.mayHaveWaited) return 'late'
     if (lease !== null) return this.endLease(exchange, lease, isDecline)

@@ -1,11 +1,11 @@
 // A DHCP message in the network that it is for, what the ledger knows about it there, and the verdicts that it can get.
+
 import {
   type Allocation,
   DECLINED,
   DEFAULT_VRF_ID,
   type DhcpScope,
   deviceAt,
-  dhcpOf,
   equipmentOf,
   formatIpv4,
   fqdnOf,
@@ -15,7 +15,7 @@ import {
   holdersOf,
   hostSettingsOf,
   isDhcpLease,
-  isDhcpOn,
+  isInScope,
   isServer,
   lastAddress,
   leaseHolder,
@@ -23,20 +23,28 @@ import {
   type Network,
   ownAddress,
   PROMISE_VERSION,
+  type SharedWire,
 } from '../ledger/index.js'
 import { IMPORTED_TAG, withHostSettings } from '../lib/index.js'
 import type { DhcpReads } from '../service/index.js'
 import type { Arrival } from './limits.js'
-import type { Supply } from './offers.js'
+import { isInRange, type Supply } from './offers.js'
 import type { Reason } from './reasons.js'
+import { serverIdIn } from './relay-options.js'
+import type { Ruling } from './ruling.js'
 import { settingsFor, type Terms } from './settings.js'
-import type { Reply, Request } from './wire.js'
+import { codes, type Reply, type Request } from './wire.js'
 
 /** All but the message itself is good only until the next await. */
 export type Exchange = Supply & {
   readonly request: Request
   readonly arrival: Arrival
+  /** As its rules leave it for this client. So are the `ranges`. */
   readonly scope: DhcpScope
+  /** null if the scope has no rules. */
+  readonly ruling: Ruling | null
+  /** null if the scope is alone on its wire. */
+  readonly wire: SharedWire | null
   readonly client: { readonly key: string; readonly mac: string }
   readonly nowMs: number
 }
@@ -49,35 +57,8 @@ export type Verdict = {
   readonly own?: Allocation | null
 }
 
-/** null if no scope serves the place from which the client asks. */
-export function exchangeOf(
-  request: Request,
-  arrival: Arrival,
-  state: Pick<Exchange, 'reads' | 'nowMs'>,
-): Exchange | null {
-  const network = servingAt(state.reads, placeOf(request, arrival))
-  const scope = network && dhcpOf(network)
-  if (network === null || scope === null || !isDhcpOn(network)) return null
-  return exchangeIn(network, scope, request, arrival, state)
-}
-
-export function exchangeIn(
-  network: Network,
-  scope: DhcpScope,
-  request: Request,
-  arrival: Arrival,
-  { reads, nowMs }: Pick<Exchange, 'reads' | 'nowMs'>,
-): Exchange {
-  const { mac, clientId } = request
-  const ranges = scope.rangeIds.flatMap(id => reads.plan.range(id) ?? [])
-  const key = clientId === null || scope.ignoreClientId ? `01${mac.replaceAll(':', '')}` : clientId
-  return { reads, network, ranges, request, arrival, scope, client: { key, mac }, nowMs }
-}
-
-/** An address in the network from which the client asks. Only a relay is trusted to name another network. */
-export function placeOf({ giaddr, link, ciaddr }: Request, arrival: Arrival): number {
-  return giaddr !== 0 ? link || giaddr : arrival.isBroadcast ? arrival.local : ciaddr
-}
+/** On a wire with several scopes, the one whose verdict counts. */
+export type Decided = { readonly exchange: Exchange; readonly verdict: Verdict }
 
 /** Its scope may be switched off. */
 export function servingAt(reads: DhcpReads, address: number): Network | null {
@@ -93,10 +74,49 @@ export function isInNetwork({ network }: Exchange, address: number): boolean {
   return address !== 0 && network.first <= address && address <= lastAddress(network)
 }
 
+/** Whether the address is in another network on the client's wire, or in a place there that has no scope. */
+export function isElsewhereOnWire({ wire, reads, network }: Exchange, address: number): boolean {
+  if (wire === null) return false
+  const there = servingAt(reads, address)
+  return there === null
+    ? wire.places.some(({ first, last }) => first <= address && address <= last)
+    : there.id !== network.id && wire.networks.some(({ id }) => id === there.id)
+}
+
+/** A relay may ask to be named in our place, and then gives all nodes the same identifier. */
+export function serverIdOf({ request, arrival }: Pick<Exchange, 'request' | 'arrival'>): number {
+  return (request.giaddr && serverIdIn(request.options.get(codes.relayAgent))) || arrival.local
+}
+
+/** Whether the message names this node. */
+export function namesUs(exchange: Exchange): boolean {
+  const { serverId } = exchange.request
+  return serverId === exchange.arrival.local || serverId === serverIdOf(exchange)
+}
+
+export function isDenied({ ruling }: Exchange): boolean {
+  return ruling?.decider?.deny === true
+}
+
+/** Whether the scope hands the address out, but its rules keep it from this client. */
+export function isRuledOut(exchange: Exchange, address: number): boolean {
+  const { ruling, network, reads } = exchange
+  if (ruling === null || isInRange(exchange, address)) return false
+  return isInScope(network, BigInt(address), id => reads.plan.range(id))
+}
+
+/** Whether the client has a lease that the rules no longer allow. */
+export function mustMove(exchange: Exchange): boolean {
+  const { ruling, reads, network, client } = exchange
+  const lease = ruling && reads.plan.claimsOfClient(network, client).lease
+  return lease !== null && isRuledOut(exchange, Number(lease.first))
+}
+
 /** A `server` may be a client, and only that client gets its address. Nobody gets one that is `barred`. */
 export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'server' | null {
   const { network, reads, request, arrival } = exchange
-  const isRelay = request.giaddr !== 0 && (address === request.giaddr || address === arrival.source)
+  const isRelay =
+    request.giaddr !== 0 && [request.giaddr, arrival.source, serverIdOf(exchange)].includes(address)
   if (isRelay || address === arrival.local || isEndOfWire(arrival, address)) return 'barred'
   const what = equipmentOf(network, reads.cluster()).get(address)
   if (what === undefined)
@@ -149,8 +169,11 @@ export function hasPromises({ reads }: Exchange): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
 }
 
-export function ownOf({ reads, network, client, nowMs }: Exchange): Allocation | null {
-  return ownAddress(reads, network, client, nowMs)
+export function ownOf(exchange: Exchange): Allocation | null {
+  const { reads, network, client, ruling, nowMs } = exchange
+  const own = ownAddress(reads, network, client, nowMs)
+  if (ruling === null || own === null || !isDhcpLease(own)) return own
+  return isInRange(exchange, Number(own.first)) ? own : null
 }
 
 export function leaseAt({ reads, network, client }: Exchange, address: number): Allocation | null {
@@ -200,8 +223,12 @@ export function settingsOf(
   { seconds, fqdn }: Pick<Terms, 'seconds' | 'fqdn'> = { seconds: null, fqdn: null },
 ): Pick<Reply, 'options' | 'boot'> {
   const host = own === null || isDhcpLease(own) ? null : own
-  const place = { network, scope: withHostSettings(scope, host && hostSettingsOf(host)) }
-  return settingsFor(request, place, { seconds, fqdn, hostname: host?.hostname ?? null })
+  const settings = host && hostSettingsOf(host)
+  const place = { network, scope: withHostSettings(scope, settings) }
+  // The name wins over an option 12 of the scope or a rule, but not over the host's.
+  const hasOption = settings?.options?.some(({ code }) => code === codes.hostname)
+  const hostname = hasOption ? null : (host?.hostname ?? null)
+  return settingsFor(request, place, { seconds, fqdn, hostname })
 }
 
 type Grant = {

@@ -1,27 +1,28 @@
 // Asks `decideOffer` about a DISCOVER that nobody has sent. Where the server would act, it supposes that all goes well.
+
 import {
   DHCP_HOLDER_PREFIX,
-  dhcpOf,
   holderOfMac,
   holdersOf,
   isDhcpLease,
   lastAddress,
   parseIpv4,
 } from '../ledger/index.js'
-import { assert } from '../lib/index.js'
 import {
   type ExplainedOffer,
   type SupposedClient,
   type SupposedState,
   supposedReads,
 } from '../service/index.js'
-import { decideOffer, type Memory, mustBeProbed, NOT_PROBED } from './decide-offer.js'
+import { decideOffer, type Memory, mustBeProbed, NOT_PROBED, passesOn } from './decide-offer.js'
 import { Declines } from './declines.js'
-import { type Exchange, exchangeIn, type Verdict } from './exchange.js'
+import type { Exchange, Verdict } from './exchange.js'
 import { explainReply } from './explain-reply.js'
 import type { Arrival } from './limits.js'
 import { isFree, Offers } from './offers.js'
+import { type Candidate, exchangesIn, inOrderOfOffer } from './places.js'
 import { type Reason, reasons } from './reasons.js'
+import { subOptions } from './relay-options.js'
 import { Spares } from './spares.js'
 import { codes, type Option, type Request } from './wire.js'
 
@@ -35,17 +36,17 @@ export function explainOffer(
   state: SupposedState,
   remembered: Memory | null,
 ): ExplainedOffer {
-  const scope = dhcpOf(state.network)
-  assert(scope !== null, 'only a network with a scope is explained')
-  const clientId = client.clientId === undefined ? recordedId(client, state) : client.clientId
-  const exchange = exchangeIn(
-    state.network,
-    scope,
-    discoverOf(client, clientId),
-    arrivalOf(client, state),
-    state,
-  )
-  const { verdict, isProbedFirst } = suppose(remembered ?? emptyMemory(state), exchange)
+  const { scopes, wire, nowMs } = state
+  const home = scopes[0] as Candidate
+  const recorded = () => scopes.map(one => recordedId(client, one)).find(id => id !== null) ?? null
+  const clientId = client.clientId === undefined ? recorded() : client.clientId
+  const [request, arrival] = [discoverOf(client, clientId), arrivalOf(client, home)]
+  const memory = remembered ?? emptyMemory(home)
+  const tried = inOrderOfOffer(
+    exchangesIn(scopes, { request, arrival, wire, nowMs, senders: null }),
+  ).map(exchange => ({ exchange, ...suppose(memory, exchange) }))
+  const { exchange, verdict, isProbedFirst } =
+    tried.find(one => !passesOn(one.verdict)) ?? (tried[0] as (typeof tried)[number])
   const { reason, reply, own = null } = verdict
   const address = reply?.yiaddr ?? null
   const range =
@@ -61,6 +62,9 @@ export function explainOffer(
     isProbedFirst,
     own,
     range: range ?? null,
+    network: exchange.network,
+    rules: exchange.ruling?.matched.map(({ name }) => name) ?? [],
+    rule: exchange.ruling?.decider?.name ?? null,
     ...explainReply(exchange, verdict),
   }
 }
@@ -88,11 +92,11 @@ function suppose(
 function withoutLease(exchange: Exchange): Exchange {
   const { reads, network, client } = exchange
   const claims = { ...reads.plan.claimsOfClient(network, client), lease: null }
-  return { ...exchange, reads: supposedReads(reads, { runs: [], claimsOfClient: () => claims }) }
+  return { ...exchange, reads: supposedReads(reads, { claimsOfClient: () => claims }) }
 }
 
 /** Until a node serves DHCP, it is taken to be able to probe. */
-function emptyMemory({ reads }: SupposedState): Memory {
+function emptyMemory({ reads }: Candidate): Memory {
   const servers = (reads.cluster()?.members ?? []).flatMap(({ dhcp }) => dhcp ?? [])
   const canProbe = servers.length === 0 || servers.some(server => server.canProbe)
   const probes = { canProbe, isInUse: () => false, isJustFound: () => false }
@@ -100,7 +104,7 @@ function emptyMemory({ reads }: SupposedState): Memory {
 }
 
 /** Few people know a client's identifier, and without it the client would not be given its own lease. */
-function recordedId({ mac }: SupposedClient, { reads, network }: SupposedState): string | null {
+function recordedId({ mac }: SupposedClient, { reads, network }: Candidate): string | null {
   const key = holderOfMac(mac).slice(DHCP_HOLDER_PREFIX.length)
   const { lease, withMac } = reads.plan.claimsOfClient(network, { key, mac })
   const [holder, ...others] = withMac.filter(isDhcpLease).flatMap(claim => holdersOf(claim))
@@ -112,6 +116,11 @@ function discoverOf(client: SupposedClient, clientId: string | null): Request {
   const { mac, requested = 0, relay: giaddr = 0 } = client
   const text = (value?: string) => value && Buffer.from(value)
   const short = (value?: number) => value !== undefined && Buffer.of(value >> 8, value)
+  const subOption = (code: number, value?: Buffer) => (value ? [code, value.length, ...value] : [])
+  const agent = [
+    ...subOption(subOptions.circuitId, client.circuitId),
+    ...subOption(subOptions.remoteId, client.remoteId),
+  ]
   const sent = [
     [codes.clientId, clientId && Buffer.from(clientId, 'hex')],
     [codes.hostname, text(client.hostname)],
@@ -120,6 +129,7 @@ function discoverOf(client: SupposedClient, clientId: string | null): Request {
     [codes.architecture, short(client.architecture)],
     [codes.sizeMax, short(client.sizeMax)],
     [codes.wanted, client.wanted && Buffer.from(client.wanted)],
+    [codes.relayAgent, agent.length > 0 && Buffer.from(agent)],
   ] as const
   const options = new Map(sent.flatMap(([code, value]): Option[] => (value ? [[code, value]] : [])))
   const unused = { packetId: 0, ciaddr: 0, link: 0, serverId: 0, bytes: Buffer.alloc(HEAD_BYTES) }
@@ -127,7 +137,7 @@ function discoverOf(client: SupposedClient, clientId: string | null): Request {
 }
 
 /** By a node's interface in the network, if there is one, as the ends of its wire are not leased. */
-function arrivalOf({ relay = 0 }: SupposedClient, { reads, network }: SupposedState): Arrival {
+function arrivalOf({ relay = 0 }: SupposedClient, { reads, network }: Candidate): Arrival {
   const wire = (reads.cluster()?.members ?? [])
     .flatMap(({ dhcp }) => dhcp?.wires ?? [])
     .map(text => text.split('/'))

@@ -15,6 +15,7 @@ export const dropReasons = [
   'no-address',
   'failed',
   'send-failed',
+  'denied',
 ] as const
 export type DropReason = (typeof dropReasons)[number]
 
@@ -27,6 +28,7 @@ export type Arrival = {
   /** The node stood still, so the packet may be old. */
   readonly mayHaveWaited?: boolean
   readonly source: number
+  readonly sourcePort?: number
   readonly isBroadcast: boolean
 }
 

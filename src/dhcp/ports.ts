@@ -1,15 +1,19 @@
 // Keeps a socket on each chosen interface that can be served, while interfaces come, go and change their addresses.
+
 import type { Socket } from 'node:dgram'
 import { formatIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
-import { bind, CannotServe, findWires, isBound, type Wire } from './sockets.js'
-import { BROADCAST } from './wire.js'
+import { Arrivals } from './arrivals.js'
+import { bind, CannotServe, findWires, isBound, isOnWire, type Wire } from './sockets.js'
+import { BROADCAST, type Heard } from './wire.js'
 
-export type Port = Wire & { readonly socket: Socket }
+/** `watcher` tells which broadcasts came by this interface. */
+export type Port = Wire & { readonly socket: Socket; readonly watcher: Socket | null }
 
 const LOOK_EVERY_MS = 2000
 
 export class Ports {
+  readonly arrivals = new Arrivals()
   /** Replaced when it changes. */
   open: readonly Port[] = []
   /** All IPv4 addresses of the interfaces that are up. */
@@ -47,6 +51,24 @@ export class Ports {
     this.#lookLater()
   }
 
+  /**
+   * Those by which a broadcast may have come. A client hears only the answer on its own wire, and the server that it
+   * names is there. A relay would hear them all.
+   * @param by the interface, if it is known
+   */
+  ofBroadcast(
+    { giaddr, serverId = 0 }: Heard & { readonly serverId?: number },
+    source: number,
+    by: string | null = null,
+  ): readonly Port[] {
+    const hint = giaddr === 0 ? serverId : source
+    const near = this.open.find(port =>
+      by === null ? hint !== 0 && isOnWire(port, hint) : port.name === by,
+    )
+    if (near !== undefined) return [near]
+    return giaddr === 0 ? this.open : this.open.slice(0, 1)
+  }
+
   has(socket: Socket): boolean {
     return this.open.some(port => port.socket === socket)
   }
@@ -76,7 +98,9 @@ export class Ports {
     const added: Port[] = []
     for (const wire of wires.filter(wire => !this.open.some(port => isSame(port, wire))))
       try {
-        const port = { ...wire, socket: await bind(wire.name, wire.address) }
+        const socket = await bind(wire.name, wire.address)
+        const watcher = this.interfaces.length > 1 ? await this.arrivals.watch(wire.name) : null
+        const port = { ...wire, socket, watcher }
         this.hear(port.socket, port)
         this.open = [...this.open, port]
         added.push(port)
@@ -90,6 +114,11 @@ export class Ports {
       const interfaces = added.map(({ name }) => name)
       const addresses = added.map(({ address }) => formatIpv4(address))
       this.log.info({ interfaces, addresses }, 'listening for DHCP clients')
+      if (this.interfaces.length > 1 && added.some(({ watcher }) => watcher === null))
+        this.log.warn(
+          { interfaces },
+          'this system does not tell by which interface a DHCP broadcast came, so each is answered on all',
+        )
     }
     return problems
   }
@@ -97,7 +126,10 @@ export class Ports {
   #closeAllBut(wires: readonly Wire[]): void {
     const gone = this.open.filter(port => !wires.some(wire => isSame(port, wire)))
     this.open = this.open.filter(port => !gone.includes(port))
-    for (const { socket } of gone) socket.close()
+    for (const { socket, watcher } of gone) {
+      socket.close()
+      watcher?.close()
+    }
   }
 
   /** Once for each change. */

@@ -23,6 +23,7 @@ const table = {
   taken: { sentence: 'The address is allocated, reserved or held, and not for this client.' },
   'static-ended': { sentence: "The address is no longer this client's static address." },
   'left-range': { sentence: "The client's lease is no longer in a range of the scope." },
+  'not-its-range': { sentence: "The scope's rules do not give this client that range." },
   equipment: { sentence: 'The address belongs to a node, relay, router or server.' },
   'in-use': { sentence: 'Another device answered a probe of the address.' },
   refused: { sentence: 'The ledger refused the address: it was taken or changed meanwhile.' },
@@ -48,6 +49,19 @@ const table = {
   'no-range': {
     sentence: 'The scope has no range, and the client no static address.',
     drop: 'no-address',
+  },
+  denied: { sentence: 'A rule of the scope denies this client.', drop: 'denied' },
+  'no-open-range': {
+    sentence: 'Every range belongs to a rule, and this client matches none of those.',
+    drop: 'no-address',
+  },
+  'its-range-full': {
+    sentence: 'The ranges that the rules leave this client have no free address.',
+    drop: 'no-address',
+  },
+  'port-unknown': {
+    sentence:
+      "Its settings depend on the relay's option 82, which a renewal lacks and this node has not heard. The client is answered when it asks all servers.",
   },
   'range-full': { sentence: "The scope's ranges have no free address.", drop: 'no-address' },
   'full-after-outage': {

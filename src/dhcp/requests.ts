@@ -1,5 +1,13 @@
 // REQUEST: whether a client may have the address that it asks for. An ACK goes out only when the log has it.
-import { type Allocation, type Command, formatIpv4, hasMac, isDhcpLease } from '../ledger/index.js'
+import {
+  type Allocation,
+  type Command,
+  dhcpOf,
+  formatIpv4,
+  hasMac,
+  isDhcpLease,
+  isDhcpOn,
+} from '../ledger/index.js'
 import { isKeptFor, isLastHolder } from './decide-offer.js'
 import type { Parts } from './discover.js'
 import { isInDoubt, isOnlyHint, isProbed, isUnsure, mayStillRun } from './doubts.js'
@@ -11,11 +19,16 @@ import {
   grant,
   hasPlainKey,
   hasPromises,
+  isDenied,
+  isElsewhereOnWire,
   isFormerAddress,
+  isRuledOut,
   knowsHints,
   leaseAt,
   leaseSecondsOf,
+  mustMove,
   nak,
+  namesUs,
   ownOf,
   secondsFor,
   servingAt,
@@ -27,7 +40,7 @@ import type { Reason } from './reasons.js'
 import { hostnameOf, isFirmware } from './settings.js'
 
 export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promise<Verdict> {
-  const { request, arrival, client, nowMs } = exchange
+  const { request, client, nowMs } = exchange
   const { ciaddr, requested, serverId } = request
   if (serverId === 0 || requested === 0)
     return ciaddr || requested
@@ -35,7 +48,7 @@ export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promi
       : { reason: 'damaged' }
   // Also if it chose another node, whose command we may not have seen when the next client asks.
   if (isInRange(exchange, requested)) parts.offers.put(exchange, client.key, requested, nowMs)
-  if (serverId === arrival.local) return decide(parts, exchange, requested)
+  if (namesUs(exchange)) return decide(parts, exchange, requested)
   parts.probes.noteChosen(exchange, requested)
   return { reason: 'other-server' }
 }
@@ -48,14 +61,18 @@ function decide(
   probed: ProbeResult | null = null,
 ): Verdict | Promise<Verdict> {
   const { reads, network } = exchange
-  if (servingAt(reads, address)?.id !== network.id) return nak('wrong-network')
+  if (servingAt(reads, address)?.id !== network.id) return refuseElsewhere(exchange, address)
+  if (isDenied(exchange)) return refuseDenied(exchange, address)
   const recorded = ownOf(exchange)
   // A system that renews another address does not need what its firmware has leased.
   const isLeftOver =
     recorded?.details?.isPxe && exchange.request.ciaddr !== 0 && Number(recorded.first) !== address
   const own = isLeftOver || isOnlyHint(exchange, recorded) ? null : recorded
   if (own !== null && Number(own.first) !== address) return nak('has-another')
+  if (exchange.ruling?.lacksRelay && !isRuledOut(exchange, address))
+    return { reason: 'port-unknown' }
   if (own !== null && !isDhcpLease(own)) return promise(parts, exchange, own)
+  if (isRuledOut(exchange, address)) return nak('not-its-range')
   if (!isInRange(exchange, address)) return refuseOutside(exchange, address)
   if (equipmentAt(exchange, address) === 'barred') return nak('equipment')
   return own === null
@@ -95,6 +112,19 @@ function decideUnleased(
   return lease(parts, exchange, address, reason)
 }
 
+/** On a shared wire, the address may be right for a network that another server has, or whose scope is switched off. */
+function refuseElsewhere(exchange: Exchange, address: number): Verdict {
+  if (!isElsewhereOnWire(exchange, address)) return nak('wrong-network')
+  const there = servingAt(exchange.reads, address)
+  return there !== null && isDhcpOn(there) ? nak('has-another') : { reason: 'not-ours' }
+}
+
+/** It must give up an address of ours, but may have its own from another server. */
+function refuseDenied(exchange: Exchange, address: number): Verdict {
+  const isOurs = isRuledOut(exchange, address) || ownOf(exchange)?.first === BigInt(address)
+  return isOurs ? nak('denied') : { reason: 'denied' }
+}
+
 /** Of an address that the ledger does not know for any client, nothing is said: it may be another server's to give. */
 function refuseOutside(exchange: Exchange, address: number): Verdict {
   const { reads, client, nowMs } = exchange
@@ -125,7 +155,8 @@ function needsProbe({ probes }: Parts, exchange: Exchange, address: number): boo
 /** All nodes decide the REQUEST of a client that restarts, so each looks for itself. */
 async function probeFirst(parts: Parts, before: Exchange, address: number): Promise<Verdict> {
   const { probes, commands, offers } = parts
-  const isSelecting = before.request.serverId !== 0
+  // Where a relay stands in for the server, all nodes decide, and another may have acknowledged it already.
+  const isSelecting = before.request.serverId === before.arrival.local
   const wasInUse = probes.isInUse(before, address)
   if (wasInUse && isSelecting) return nak('in-use')
   const result = await probes.check(before, address)
@@ -167,7 +198,11 @@ async function lease(
     (isHinted && request.ciaddr === address)
   const isPxe = isFirmware(request) && hasPlainKey(exchange)
   const facts = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
-  const command = { type: 'dhcp.lease', ...asked, ...client, ...facts } as const
+  const ruled = exchange.ruling && {
+    seconds: scope.leaseSeconds,
+    ...(reason !== 'own-lease' && mustMove(exchange) && { isMoving: true }),
+  }
+  const command = { type: 'dhcp.lease', ...asked, ...client, ...facts, ...ruled } as const
   const hints = isHinted && { own: ownOf(exchange), there: claimAt(exchange, address) }
   const verdict = await acknowledge(parts, exchange, command, {
     reason,
@@ -192,5 +227,14 @@ async function acknowledge(
   if (outcome.result.type !== 'allocation') return { reason: 'failed' }
   const own = outcome.result.allocation
   probes.noteAcknowledged(after, Number(own.first))
-  return grant(after, { type: 'ack', address: Number(own.first), own, ...terms })
+  // Without a time in the command, the ledger took the scope's, which may have been lowered meanwhile.
+  const recorded = command.seconds ?? dhcpOf(after.network)?.leaseSeconds ?? 0
+  const secondsMax = Math.min(terms.secondsMax, recorded)
+  return grant(after, {
+    type: 'ack',
+    address: Number(own.first),
+    own,
+    reason: terms.reason,
+    secondsMax,
+  })
 }

@@ -1,33 +1,40 @@
 // Decides what each DHCP message gets, and what it writes to the log. It has no socket and no clock of its own.
+
 import type { Registry } from 'prom-client'
 import { formatIpv4, isDhcpOn, type Network } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { DhcpDecision } from '../service/index.js'
 import { type CommandDependencies, Commands } from './commands.js'
 import type { Memory } from './decide-offer.js'
-import { factsOf } from './decisions.js'
+import { factsOf, ruleNamesOf } from './decisions.js'
 import { Declines } from './declines.js'
 import { answerDiscover, type Parts } from './discover.js'
 import { Endings } from './endings.js'
 import {
+  type Decided,
   type Exchange,
+  isDenied,
+  isElsewhereOnWire,
   isInNetwork,
   ownOf,
-  placeOf,
+  serverIdOf,
   servingAt,
   settingsOf,
   type Verdict,
 } from './exchange.js'
 import type { Arrival, DropReason } from './limits.js'
 import { Offers } from './offers.js'
+import { exchangeAbout, placeOf } from './places.js'
 import type { Prober } from './prober.js'
 import { Probes } from './probes.js'
 import { reasons } from './reasons.js'
+import { subOptionIn, subOptions } from './relay-options.js'
 import { answerRequest } from './requests.js'
 import { Spares } from './spares.js'
 import {
   BROADCAST,
   CLIENT_PORT,
+  codes,
   encodeReply,
   type Reply,
   type Request,
@@ -56,11 +63,17 @@ export type Answer = {
   readonly isAlsoBroadcast?: boolean
 }
 
+const NO_SCOPE: { exchange: null; verdict: Verdict } = {
+  exchange: null,
+  verdict: { reason: 'no-scope' },
+}
 const NO_PROBER: Prober = { canProbe: false, probe: async () => null, close: () => {} }
 
 export class Responder {
   readonly #prober: Prober
   readonly #parts: Parts
+  /** By network. */
+  readonly #selections = new Map<number, { readonly link: number; readonly giaddr: number }>()
 
   constructor(private readonly dependencies: ResponderDependencies) {
     const { log, now, registry, prober = NO_PROBER } = dependencies
@@ -91,6 +104,14 @@ export class Responder {
     return this.#parts.probes.allAnswer()
   }
 
+  /** As in `MemberDhcp`, since the node started. */
+  get selections(): string[] {
+    return Array.from(
+      this.#selections.values(),
+      ({ link, giaddr }) => `${formatIpv4(link)} ${formatIpv4(giaddr)}`,
+    )
+  }
+
   /** Since the node started. */
   unprobedOffers(networkId: number): number {
     return this.#parts.probes.unprobedOffers(networkId)
@@ -102,8 +123,8 @@ export class Responder {
 
   /** Call it right after a linearizable read. @returns null for silence */
   async handle(request: Request, arrival: Arrival): Promise<Answer | null> {
-    const exchange = this.#parts.commands.look({ request, arrival })
-    const verdict: Verdict = exchange ? await this.#answer(exchange) : { reason: 'no-scope' }
+    const exchanges = this.#parts.commands.lookAtWire(request, arrival)
+    const { exchange, verdict } = exchanges.length > 0 ? await this.#decide(exchanges) : NO_SCOPE
     const { reply, own } = verdict
     const off =
       verdict.reason === 'no-scope' ? this.#switchedOffAt(placeOf(request, arrival)) : null
@@ -119,12 +140,13 @@ export class Responder {
       ip: address === 0 ? null : formatIpv4(address),
       reason,
       sentence,
+      ...ruleNamesOf(exchange),
     }
     this.dependencies.decided?.(decision, arrival)
     if (exchange === null || reply === undefined) return null
     return {
       type: reply.type,
-      bytes: encodeReply(request, { serverId: arrival.local, ...reply }),
+      bytes: encodeReply(request, { serverId: serverIdOf(exchange), ...reply }),
       yiaddr: reply.yiaddr ?? 0,
       ...destinationOf(exchange, reply.type),
     }
@@ -135,23 +157,31 @@ export class Responder {
     return network === null || isDhcpOn(network) ? null : network
   }
 
+  async #decide(exchanges: readonly Exchange[]): Promise<Decided> {
+    const first = exchanges[0] as Exchange
+    for (const exchange of exchanges) this.#parts.probes.noteScope(exchange)
+    this.#noteSelection(first)
+    if (first.request.type === 'discover') return answerDiscover(this.#parts, exchanges)
+    const exchange = exchangeAbout(exchanges, addressIn(first.request))
+    return { exchange, verdict: await this.#answer(exchange) }
+  }
+
   #answer(exchange: Exchange): Verdict | Promise<Verdict> {
     const { request } = exchange
-    this.#parts.probes.noteScope(exchange)
-    switch (request.type) {
-      case 'discover':
-        return answerDiscover(this.#parts, exchange)
-      case 'request':
-        return answerRequest(this.#parts, exchange)
-      case 'decline':
-      case 'release':
-        return this.#parts.endings.end(exchange, addressIn(request)).then(reason => ({ reason }))
-      case 'inform': {
-        if (!isInNetwork(exchange, request.ciaddr)) return { reason: 'wrong-network' }
-        const own = ownOf(exchange)
-        return { reason: 'informed', reply: { type: 'ack', ...settingsOf(exchange, own) }, own }
-      }
-    }
+    if (request.type === 'request') return answerRequest(this.#parts, exchange)
+    if (request.type !== 'inform')
+      return this.#parts.endings.end(exchange, addressIn(request)).then(reason => ({ reason }))
+    if (!isInNetwork(exchange, request.ciaddr)) return { reason: 'wrong-network' }
+    if (isDenied(exchange)) return { reason: 'denied' }
+    const own = ownOf(exchange)
+    return { reason: 'informed', reply: { type: 'ack', ...settingsOf(exchange, own) }, own }
+  }
+
+  #noteSelection(exchange: Exchange): void {
+    const { request, network } = exchange
+    const { giaddr, link } = request
+    if (giaddr === 0 || link === 0 || isInNetwork(exchange, giaddr)) return
+    this.#selections.set(network.id, { link, giaddr })
   }
 }
 
@@ -166,14 +196,18 @@ function destinationOf(
   type: Reply['type'],
 ): Pick<Answer, 'address' | 'port' | 'isAlsoBroadcast'> {
   const { request, arrival } = exchange
-  if (request.giaddr !== 0 && request.type !== 'inform')
-    return { address: request.giaddr, port: SERVER_PORT }
+  if (request.giaddr !== 0 && request.type !== 'inform') {
+    const hasOwnPort = subOptionIn(request.options.get(codes.relayAgent), subOptions.sourcePort)
+    return { address: request.giaddr, port: (hasOwnPort && arrival.sourcePort) || SERVER_PORT }
+  }
   // Nobody may have us send to an address elsewhere.
   const isReachable =
     isInNetwork(exchange, request.ciaddr) && !(type === 'nak' && arrival.isBroadcast)
   if (!isReachable) return { address: BROADCAST, port: CLIENT_PORT }
-  // In a network that has outgrown the interface's mask, the system sends to a router what is for a neighbour.
+  // In a network that shares the interface's wire or has outgrown its mask, the system sends to a router what is for a neighbour.
   const isBeyondMask = ((arrival.local ^ request.ciaddr) & (arrival.mask ?? 0)) !== 0
-  const isAlsoBroadcast = isBeyondMask && isInNetwork(exchange, arrival.local)
+  const isAlsoBroadcast =
+    isBeyondMask &&
+    (isInNetwork(exchange, arrival.local) || isElsewhereOnWire(exchange, arrival.local))
   return { address: request.ciaddr, port: CLIENT_PORT, isAlsoBroadcast }
 }

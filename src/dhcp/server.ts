@@ -1,16 +1,16 @@
 // Takes packets from the sockets, lets them wait for a linearizable read, and sends what the responder answers.
-import type { Socket } from 'node:dgram'
+import type { RemoteInfo, Socket } from 'node:dgram'
 import type { Registry } from 'prom-client'
 import { formatIpv4, type MemberDhcp, parseIpv4 } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { addTally } from '../observe/index.js'
 import {
+  answeringIdAt,
   type DhcpDecision,
   ifOnWire,
   NOBODY,
   ReadQueue,
   type Service,
-  scopeIdAt,
 } from '../service/index.js'
 import { AckReports } from './ack-reports.js'
 import type { Memory } from './decide-offer.js'
@@ -21,7 +21,7 @@ import { PingProber } from './prober.js'
 import { reasons } from './reasons.js'
 import { type Answer, Responder } from './responder.js'
 import { type Cause, SilenceBudget, silenceOf } from './silences.js'
-import { deviceOf, isOnWire } from './sockets.js'
+import { deviceOf } from './sockets.js'
 import { STALL_MS, StallWatch } from './stall-watch.js'
 import {
   BROADCAST,
@@ -41,12 +41,16 @@ export type DhcpDependencies = { readonly log: Log; readonly registry: Registry 
 type Packet<Content = Request> = {
   readonly request: Content
   readonly source: number
+  readonly sourcePort: number
   readonly isBroadcast: boolean
   /** Those by which it may have come. */
   readonly ports: readonly Port[]
   readonly arrivedMs: number
   readonly mayHaveWaited: boolean
 }
+/** `port` is null for a broadcast, and `by` is then its interface, if that is known. */
+type Way = { readonly from: RemoteInfo; readonly port: Port | null; readonly by?: string | null }
+
 /** A packet as if it came by one interface, and what became of it there. */
 type Turn = {
   readonly packet: Packet
@@ -152,6 +156,7 @@ export class DhcpServer {
       relays: this.#options.relays,
       canProbe: this.#responder?.canProbe ?? false,
       allAnswer: this.#responder?.allAnswer ?? [],
+      selections: this.#responder?.selections ?? [],
     }
   }
 
@@ -181,38 +186,37 @@ export class DhcpServer {
   /** @param port null for the socket of broadcasts */
   #hear(socket: Socket, port: Port | null): void {
     socket.on('error', () => this.#drop('send-failed'))
-    socket.on('message', (bytes, { address }) => {
-      const source = parseIpv4(address)
-      try {
-        this.#receive(bytes, source, port)
-      } catch (error) {
-        this.#onBug(error)
-        this.#refuse(this.#packetOf(readHeard(bytes), source, port), { reason: 'failed' })
-      }
+    socket.on('message', (bytes, from) => {
+      if (port !== null || this.#options.interfaces.length === 1)
+        this.#receive(bytes, { from, port })
+      // By then the interface's own socket has heard it too.
+      else
+        setImmediate(() =>
+          this.#receive(bytes, { from, port, by: this.#ports.arrivals.take(bytes) }),
+        )
     })
   }
 
-  #receive(bytes: Buffer, source: number, port: Port | null): void {
-    const request = readRequest(bytes)
-    if ('flaw' in request) this.#refuse(this.#packetOf(request, source, port), request.flaw)
-    else {
-      const packet = this.#packetOf(request, source, port)
-      const cause = this.#admit(packet)
+  #receive(bytes: Buffer, way: Way): void {
+    try {
+      const request = readRequest(bytes)
+      const packet = this.#packetOf(request, way)
+      const cause = 'flaw' in request ? request.flaw : this.#admit(packet as Packet)
       if (cause !== null) this.#refuse(packet, cause)
+    } catch (error) {
+      this.#onBug(error)
+      this.#refuse(this.#packetOf(readHeard(bytes), way), { reason: 'failed' })
     }
   }
 
-  #packetOf<Content extends Heard>(
-    request: Content,
-    source: number,
-    port: Port | null,
-  ): Packet<Content> {
-    const arrivedMs = performance.now()
+  #packetOf<Content extends Heard>(request: Content, { from, port, by }: Way): Packet<Content> {
+    const [source, arrivedMs] = [parseIpv4(from.address), performance.now()]
     return {
       request,
       source,
+      sourcePort: from.port,
       isBroadcast: port === null,
-      ports: port ? [port] : this.#portsOfBroadcast(request, source),
+      ports: port ? [port] : this.#ports.ofBroadcast(request, source, by),
       arrivedMs,
       mayHaveWaited: this.#stalls?.mayHaveWaited(arrivedMs) ?? false,
     }
@@ -231,18 +235,6 @@ export class DhcpServer {
     return this.#queue.add(packet) ? null : CROWDED
   }
 
-  /** A client hears only the answer on its own wire, and the server that it names is there. A relay would hear them all. */
-  #portsOfBroadcast(
-    { giaddr, serverId = 0 }: Heard & { readonly serverId?: number },
-    source: number,
-  ): readonly Port[] {
-    const { open } = this.#ports
-    const hint = giaddr === 0 ? serverId : source
-    const near = hint === 0 ? undefined : open.find(port => isOnWire(port, hint))
-    if (near !== undefined) return [near]
-    return giaddr === 0 ? open : open.slice(0, 1)
-  }
-
   /** Counts the packet once, for however many interfaces it is handled. */
   async #answer(responder: Responder, packet: Packet): Promise<void> {
     const turns = packet.ports.map(
@@ -259,10 +251,18 @@ export class DhcpServer {
   }
 
   async #take(responder: Responder, turn: Turn): Promise<void> {
-    const { request, source, isBroadcast, arrivedMs } = turn.packet
+    const { request, source, sourcePort, isBroadcast, arrivedMs } = turn.packet
     const { name, address: local, mask, socket } = turn.port
     const mayHaveWaited = turn.packet.mayHaveWaited || performance.now() - arrivedMs > STALL_MS
-    const arrival = { local, name: deviceOf(name), mask, source, isBroadcast, mayHaveWaited }
+    const arrival = {
+      local,
+      name: deviceOf(name),
+      mask,
+      source,
+      sourcePort,
+      isBroadcast,
+      mayHaveWaited,
+    }
     this.#turns.set(arrival, turn)
     try {
       const answer = await responder.handle(request, arrival)
@@ -301,7 +301,7 @@ export class DhcpServer {
   #noteTurn(turn: Turn, decided: DhcpDecision): void {
     const decision = this.#announce(decided, turn.packet, turn.port)
     if (turn.noted !== null) this.decisions.replace(turn.noted, decision)
-    else if (['no-scope', 'scope-off', 'damaged'].includes(decision.reason))
+    else if (['no-scope', 'scope-off', 'damaged', 'denied'].includes(decision.reason))
       this.decisions.addUnserved(decision)
     else this.decisions.add(decision)
     turn.noted = decision
@@ -323,7 +323,7 @@ export class DhcpServer {
     const address = giaddr !== 0 ? link || giaddr : isBroadcast ? port?.address : ciaddr || source
     const service = this.#service
     try {
-      const networkId = service && address !== undefined ? scopeIdAt(service, address) : null
+      const networkId = service && address !== undefined ? answeringIdAt(service, address) : null
       return silenceOf(request, cause, { timeMs: service?.nowMs() ?? Date.now(), networkId })
     } catch (error) {
       this.#onBug(error)

@@ -1,7 +1,6 @@
 // What a reply tells a client besides its address: the scope's options, the file to boot, and its name.
 import {
   type DhcpScope,
-  dhcpOf,
   type Network,
   nameBytesOf,
   optionsOfScope,
@@ -45,7 +44,9 @@ export function settingsFor(
   const cached = encoded.get(scope)
   const known = cached?.network === network ? cached : encodeScope(place)
   const values =
-    hostname && scope.sendHostname ? withHostname(known, place, hostname) : known.values
+    hostname && scope.sendHostname
+      ? new Map(known.values).set(codes.hostname, Buffer.from(hostname))
+      : known.values
   const options = seconds === null ? [] : timesOf(seconds, known)
   const wanted = new Set([codes.mask, ...(request.options.get(codes.wanted) ?? values.keys())])
   if (scope.alwaysSend) for (const code of scope.alwaysSend) wanted.add(code)
@@ -66,17 +67,6 @@ export function settingsFor(
       ...echoesOf(request, [codes.architecture, codes.networkInterface, codes.machineId]),
     )
   return { options, boot: { server: boot.server ? parseIpv4(boot.server) : 0, file: boot.file } }
-}
-
-/** The name wins over an option 12 of the whole scope, but not over the host's. */
-function withHostname(
-  { values }: Encoded,
-  { network, scope }: Place,
-  hostname: string,
-): Encoded['values'] {
-  const option = scope.options.find(({ code }) => code === codes.hostname)
-  const isOfHost = option !== undefined && !dhcpOf(network)?.options.includes(option)
-  return isOfHost ? values : new Map(values).set(codes.hostname, Buffer.from(hostname))
 }
 
 /** The first label of the name that the client gives itself, or enough of it for the ledger to check. */

@@ -8,7 +8,7 @@ import { formatIpv4, parseIpv4 } from '../ledger/index.js'
 import { BROADCAST, SERVER_PORT, words } from './wire.js'
 
 /** Room for a burst while the node does something else. The system may grant less. */
-const RECEIVE_BUFFER_BYTES = 1 << 21
+export const RECEIVE_BUFFER_BYTES = 1 << 21
 
 export type Wire = { readonly name: string; readonly address: number; readonly mask: number }
 

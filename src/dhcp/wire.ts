@@ -2,6 +2,7 @@
 
 import { optionSizeOf } from '../ledger/index.js'
 import { NO_MAC } from '../service/index.js'
+import { areSubOptionsWhole, linkIn } from './relay-options.js'
 import type { Cause } from './silences.js'
 
 export const [SERVER_PORT, CLIENT_PORT] = [67, 68]
@@ -31,6 +32,7 @@ export const codes = {
   architecture: 93,
   networkInterface: 94,
   machineId: 97,
+  subnet: 118,
   search: 119,
   routes: 121,
 } as const
@@ -59,7 +61,7 @@ export type Heard = {
   /** As in `aa:bb:cc:dd:ee:ff`. */
   readonly mac: string
   readonly requested: number
-  /** The client's network, if option 82 names it (RFC 3527). */
+  /** The client's network, if option 82 or 118 names it. */
   readonly link: number
   readonly options: ReadonlyMap<number, Buffer>
 }
@@ -105,7 +107,6 @@ const ETHERNET_REPLY = 0x020106
 const COOKIE = 0x63825363
 const BROADCAST_FLAG = 0x8000
 const [PAD, END] = [0, 255]
-const LINK_SELECTION = 5
 const VALUE_BYTES_MAX = 255
 const IP_AND_UDP_BYTES = 28
 /** Relays may drop less (RFC 1542); every client takes `usual`; `max` fills an Ethernet frame. */
@@ -151,7 +152,7 @@ export function readHeard(bytes: Buffer, options: Heard['options'] = new Map()):
       ? bytes.toString('hex', at.chaddr, at.chaddr + MAC_BYTES).replace(/..\B/g, '$&:')
       : NO_MAC,
     requested: requested?.length === 4 ? requested.readUInt32BE() : 0,
-    link: readLink(options.get(codes.relayAgent)) ?? 0,
+    link: linkIn(options.get(codes.relayAgent), options.get(codes.subnet)),
     options,
   }
 }
@@ -218,7 +219,7 @@ function flawOfOptions(options: Heard['options']): Cause | null {
     const sentence = `Option 53 has the message type ${type}. Only DISCOVER, REQUEST, DECLINE, RELEASE and INFORM are served.`
     return { reason: 'unknown-message', sentence }
   }
-  if (readLink(options.get(codes.relayAgent)) !== null) return null
+  if (areSubOptionsWhole(options.get(codes.relayAgent))) return null
   return badOption(codes.relayAgent, '(relay agent information) has a sub-option of a wrong length')
 }
 
@@ -227,18 +228,9 @@ function badOption(option: number, what: string): Cause {
   return { reason: 'bad-option', sentence, option }
 }
 
-/** null if the sub-options are damaged. */
-function readLink(agent: Buffer | undefined): number | null {
-  let link = 0
-  for (let next = 0; agent !== undefined && next < agent.length; ) {
-    const length = agent[next + 1] ?? 0
-    const isLink = agent[next] === LINK_SELECTION
-    if (next + 2 + length > agent.length || (isLink && length !== 4)) return null
-    if (isLink) link = agent.readUInt32BE(next + 2)
-    next += 2 + length
-  }
-  return link
-}
+const ECHOES = [codes.clientId, codes.relayAgent]
+/** Option 118 counts only from a relay, and its echo says that it has counted. */
+const RELAYED_ECHOES = [codes.clientId, codes.subnet, codes.relayAgent]
 
 /** Echoes may exceed the size that the client takes, but not that of its request. */
 const scratch = Buffer.alloc(sizes.max + at.options)
@@ -263,8 +255,8 @@ export function encodeReply(request: Request, reply: Reply): Buffer {
 
 /** @returns where they end */
 function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
-  // These always go back (RFC 6842, RFC 3046), so they take their room first.
-  const echoes = echoesOf(request, [codes.clientId, codes.relayAgent])
+  // These always go back (RFC 6842, RFC 3011, RFC 3046), so they take their room first.
+  const echoes = echoesOf(request, request.giaddr === 0 ? ECHOES : RELAYED_ECHOES)
   const asked = (request.options.get(codes.sizeMax)?.readUInt16BE() ?? 0) - IP_AND_UDP_BYTES
   const size = Math.min(Math.max(asked, sizes.usual), sizes.max)
   const endMax = echoes.reduce((rest, option) => rest - sizeOf(option), size - 1)

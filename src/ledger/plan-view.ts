@@ -169,11 +169,6 @@ export class PlanView extends RangeView {
     return servingNode(this.state().space.node(networkId))?.network ?? null
   }
 
-  /** The scopes that share a wire with that network's, itself too; null if it neither names a place nor is named. */
-  wireOf(networkId: number): Wire | null {
-    return sharedWiresOf(this.state().space).of(networkId)
-  }
-
   /** For an address that no scope serves: the wire of the scopes that name it. */
   wireNaming(address: number): Wire | null {
     return sharedWiresOf(this.state().space).naming(address)

@@ -148,6 +148,7 @@ export {
   settingsOfRule,
 } from './scope-settings/rule-form.js'
 export {
+  bytesOfText,
   PATTERN_KEYS,
   type PatternKey,
   patternKeys,

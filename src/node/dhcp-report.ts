@@ -1,9 +1,15 @@
 // Keeps this node's entry in the ledger true: where it serves DHCP, or that it no longer does.
 import { isDeepStrictEqual } from 'node:util'
 import type { DhcpServer } from '../dhcp/index.js'
-import { type MemberDhcp, PROMISE_VERSION } from '../ledger/index.js'
-import type { Log } from '../lib/index.js'
-import { GatewayError, NOBODY, type Service } from '../service/index.js'
+import {
+  allowList,
+  type MemberDhcp,
+  PROMISE_VERSION,
+  parseIpv4,
+  SELECTIONS_MAX,
+} from '../ledger/index.js'
+import { type Log, SETTINGS_VERSION } from '../lib/index.js'
+import { answeringIdAt, GatewayError, NOBODY, type Service } from '../service/index.js'
 
 const CHECK_EVERY_MS = 1000
 const TIMEOUT_MS = 5000
@@ -28,7 +34,7 @@ export function startDhcpReport(service: Service, server: DhcpServer | null, log
   }
   const report = async (): Promise<void> => {
     const old = recorded()
-    const now = old && reportOf(server, old)
+    const now = old && reportOf(service, server, old)
     if (now === null || isDeepStrictEqual(now, old) || isDeepStrictEqual(now, refused)) return
     const outcome = await access.submitUnchecked({ type: 'dhcp.wires', nodeId, ...now })
     refused = outcome.ok ? null : now
@@ -58,18 +64,35 @@ export function startDhcpReport(service: Service, server: DhcpServer | null, log
   }
 }
 
-function reportOf(server: DhcpServer | null, old: MemberDhcp): MemberDhcp {
+function reportOf(service: Service, server: DhcpServer | null, old: MemberDhcp): MemberDhcp {
   if (server === null) return OFF
   const now = server.wires()
   // The system hides the addresses of an interface without carrier. They stay ours, and nobody may lease them.
   const kept = server.hasUnseenInterface ? old.addresses : []
   const addresses = [...new Set([...now.addresses, ...kept])].slice(0, ENTRIES_MAX).sort()
   if (addresses.length + now.relays.length === 0) return OFF
+  const selections = selectionsOf(service, old, now)
   return {
+    ...(selections.length > 0 && { selections }),
     addresses,
     wires: now.wires.slice(0, ENTRIES_MAX),
     relays: now.relays.slice(0, ENTRIES_MAX),
     canProbe: now.canProbe,
     allAnswer: now.allAnswer.toSorted((a, b) => a - b).slice(0, ENTRIES_MAX),
   }
+}
+
+/** One for each scope. Those from before a restart stay, while their relays are trusted. */
+function selectionsOf(service: Service, old: MemberDhcp, now: MemberDhcp): string[] {
+  const all = [...(old.selections ?? []), ...(now.selections ?? [])]
+  const version = service.nodeView.reads.cluster()?.commandVersion ?? 1
+  if (all.length === 0 || version < SETTINGS_VERSION) return []
+  const isRelay = allowList(now.relays)
+  const byScope = new Map<number, string>()
+  for (const pair of all) {
+    const [link = '', relay = ''] = pair.split(' ')
+    const id = answeringIdAt(service, parseIpv4(link))
+    if (id !== null && !byScope.has(id) && isRelay(relay)) byScope.set(id, pair)
+  }
+  return [...byScope.values()].slice(0, SELECTIONS_MAX)
 }

@@ -5,6 +5,7 @@ import {
   formatCidr,
   isDhcpOn,
   type Network,
+  tightestUse,
   unsureUntilMs,
   useOfScope,
 } from '../ledger/index.js'
@@ -33,7 +34,9 @@ export function addScopeGauges(
   add(
     'ipam_dhcp_scope_nearly_full',
     '1 while the scope is nearly full or full',
-    one => isDhcpOn(one) && fillOfScope(use(one)) !== 'ok',
+    one =>
+      isDhcpOn(one) &&
+      fillOfScope(tightestUse(store.reads.plan, one, store.reads.cluster())) !== 'ok',
   )
   add(
     'ipam_dhcp_scope_unsure',

@@ -31,6 +31,9 @@ export type DhcpDecision = {
   readonly packetId?: number
   /** The code of the option that is malformed. */
   readonly option?: number
+  /** The names of the rules that matched, and of the one that decided its ranges or denied it. */
+  readonly rules?: readonly string[]
+  readonly rule?: string
 }
 
 /** What a node is asked. null means any. A node of 1.2 ignores the optional fields. */

@@ -10,6 +10,7 @@ import {
   PROMISE_VERSION,
   parseIpv4,
   unsureUntilMs,
+  wirePlaceOf,
 } from '../ledger/index.js'
 import type { Access } from './access.js'
 import type { Service } from './service.js'
@@ -47,7 +48,8 @@ export type Serving = {
 const HAND_OVER_MS = 500
 
 type Asker = Pick<Access, 'service' | 'sight'>
-type Reported = MemberDhcp & { readonly nodeId: number }
+/** `links` are the places of its `selections`. */
+type Reported = MemberDhcp & { readonly nodeId: number; readonly links: readonly number[] }
 
 /** @param network has a scope, and the actor may see it */
 export function servingOf(access: Asker, network: Network): Serving {
@@ -115,40 +117,85 @@ export function isScopeServed(service: Service, network: Network): boolean {
 }
 
 /** The network whose scope serves that IPv4 address, by this node's state; null if there is none, or no state. */
-export function scopeIdAt(service: Service, address: number): number | null {
+function scopeIdAt(service: Service, address: number): number | null {
   const { store } = service.internal
   if (store.isLoading) return null
   const network = store.reads.networkAt(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
   return network && (store.reads.plan.servingNetwork(network.id)?.id ?? null)
 }
 
+/** Likewise, or else the first scope that names the address as a place on its wire. */
+export function answeringIdAt(service: Service, address: number): number | null {
+  const { store } = service.internal
+  if (store.isLoading) return null
+  return (
+    scopeIdAt(service, address) ?? store.reads.plan.wireNaming(address)?.networks[0]?.id ?? null
+  )
+}
+
 /** This node knows itself better than the ledger does. */
 function reportsOf({ nodeView, cluster, internal }: Service): Reported[] {
   return (nodeView.reads.cluster()?.members ?? []).flatMap(({ nodeId, dhcp }) => {
     const report = nodeId === cluster.nodeId && internal.dhcp ? internal.dhcp.wires() : dhcp
-    return report ? [{ ...report, nodeId }] : []
+    const links = [dhcp, report === dhcp ? null : report].flatMap(one => linksOf(one?.selections))
+    return report ? [{ ...report, nodeId, links }] : []
   })
+}
+
+/** A list of scopes asks for each. */
+const parsedLinks = new WeakMap<readonly string[], readonly number[]>()
+
+function linksOf(selections: readonly string[] | undefined): readonly number[] {
+  if (selections === undefined) return []
+  const links =
+    parsedLinks.get(selections) ?? selections.map(pair => parseIpv4(pair.replace(/ .*/, '')))
+  parsedLinks.set(selections, links)
+  return links
 }
 
 function serverOf(access: Asker, network: Network, report: Reported): ScopeServer | null {
   const { service, sight } = access
   const { nodeId, canProbe } = report
+  const { networks = [network], places = [] } = service.nodeView.reads.plan.wireOf(network.id) ?? {}
+  const spans = [...networks.map(one => wirePlaceOf(formatCidr(one))), ...places]
+  const isOnWire = (ip: number): boolean => {
+    if (!spans.some(({ first, last }) => first <= ip && ip <= last)) return false
+    const id = answeringIdAt(service, ip)
+    return networks.some(one => one.id === id)
+  }
   const addresses = report.wires.map(wire => wire.replace(/\/.*/, ''))
-  const onWire = addresses.find(text => scopeIdAt(service, parseIpv4(text)) === network.id)
-  if (onWire !== undefined) return { nodeId, address: onWire, via: 'wire', canProbe }
+  const onWire = addresses.find(text => isOnWire(parseIpv4(text)))
+  if (onWire !== undefined) {
+    const isShown = sight === null || scopeIdAt(service, parseIpv4(onWire)) === network.id
+    return { nodeId, address: isShown ? onWire : null, via: 'wire', canProbe }
+  }
+  const relays = report.relays.flatMap(relay => (relay.includes(':') ? [] : spanOfRelay(relay)))
+  const isRelayed =
+    report.links.some(isOnWire) ||
+    relays.some(
+      relay =>
+        networks.some(one => mayRelay(service, one, relay)) ||
+        places.some(
+          ({ first, last }) =>
+            relay.first <= last && first <= relay.last && isOnWire(Math.max(first, relay.first)),
+        ),
+    )
   const [address] = addresses
-  if (address === undefined || !report.relays.some(relay => mayRelay(service, network, relay)))
-    return null
+  if (address === undefined || !isRelayed) return null
   return { nodeId, address: sight === null ? address : null, via: 'relay', canProbe }
 }
 
+type Span = { readonly first: number; readonly last: number }
+
 /** @param relay an address or CIDR of `dhcp.relays` */
-function mayRelay(service: Service, network: Network, relay: string): boolean {
-  if (relay.includes(':')) return false
+function spanOfRelay(relay: string): Span {
   const [address = '', length = '32'] = relay.split('/')
   const size = 2 ** (32 - Number(length))
   const first = Math.floor(parseIpv4(address) / size) * size
-  const last = first + size - 1
+  return { first, last: first + size - 1 }
+}
+
+function mayRelay(service: Service, network: Network, { first, last }: Span): boolean {
   if (last < network.first || first > lastAddress(network)) return false
   if (first <= network.first && last >= lastAddress(network)) return true
   // It may lie in an inner network that has its own scope.

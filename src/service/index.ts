@@ -89,18 +89,20 @@ export {
   type ExplainedReply,
   explainClient,
   type SettingSource,
+  type Sourced,
   type SupposedClient,
   type SupposedState,
   settingSources,
+  supposedWires,
   type UnsentOption,
   unsentReasons,
 } from './dhcp-explanation.js'
 export { ifOnWire } from './dhcp-packets.js'
 export {
+  answeringIdAt,
   isScopeServed,
   notServedCodes,
   type Serving,
-  scopeIdAt,
   servingOf,
 } from './dhcp-serving.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'

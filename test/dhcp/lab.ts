@@ -56,6 +56,8 @@ export class Lab {
   readonly router: Host
   readonly #hosts: Host[]
   readonly #daemons: Daemon[] = []
+  /** The nodes that are started cannot tell by which interface a broadcast came, as on a system without IPv6. */
+  hidesArrivals = false
 
   private constructor(directory: string, [bridges, router]: readonly [Host, Host]) {
     this.directory = directory
@@ -122,6 +124,8 @@ export class Lab {
       await this.plug(host, 'b', 1, `10.2.0.${10 + id}/24`)
       await host.ip('route add default via 10.1.0.1')
       await host.forward(port)
+      if (this.hidesArrivals)
+        await host.run(['sh', '-c', 'echo 1 > /proc/sys/net/ipv6/ip_nonlocal_bind'])
       const dataDirectory = join(this.directory, `node-${id}`)
       const daemon = new Daemon({
         url: `http://127.0.0.1:${port}`,

@@ -62,7 +62,9 @@ t.test('options that cannot work are refused', async t => {
     loadConfig({ file: null, flags: {}, environment }).config.dhcp
   t.same(load({}), { interfaces: [], relays: [] })
   t.same(load({ IPAM_DHCP_INTERFACES: 'e0, e1,e0' }).interfaces, ['e0', 'e1'])
-  t.throws(() => load({ IPAM_DHCP_INTERFACES: 'a,b,c,d,e,f,g,h,i' }), /8 interfaces, not 9/)
+  const vlans = (length: number) => Array.from({ length }, (_, n) => `e0.${n}`).join()
+  t.equal(load({ IPAM_DHCP_INTERFACES: vlans(64) }).interfaces.length, 64)
+  t.throws(() => load({ IPAM_DHCP_INTERFACES: vlans(65) }), /64 interfaces, not 65/)
   t.throws(() => load({ IPAM_DHCP_RELAYS: 'fd00::/8' }), /dhcp.relays must be IPv4, not fd00::/)
   const platform = Object.getOwnPropertyDescriptor(process, 'platform') as PropertyDescriptor
   t.teardown(() => Object.defineProperty(process, 'platform', platform))

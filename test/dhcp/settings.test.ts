@@ -1,9 +1,10 @@
 // The options of a reply: their values, order and size; network boot; names.
+
 import t from 'tap'
-import { hostnameOf, settingsFor } from '../../src/dhcp/settings.js'
+import { hostnameOf } from '../../src/dhcp/settings.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
-import { DEFAULT_DHCP_SCOPE, type DhcpScope, dhcpOf, type Network } from '../../src/ledger/index.js'
-import { NO_BOOT, withHostSettings } from '../../src/lib/index.js'
+import { NO_BOOT } from '../../src/lib/index.js'
+import { createAllocation } from '../store/support.js'
 import { openDesk } from './desk.js'
 import { option, packet } from './messages.js'
 
@@ -132,21 +133,15 @@ t.test('the router replaces the gateway, in routes too, and some options go unas
 
 t.test("a host's name wins over the scope's option 12, but not over its own", async t => {
   const named = (name: string) => ({ options: [{ code: 12, hex: hexOf(name) }] })
-  const dhcp = JSON.stringify({ ...DEFAULT_DHCP_SCOPE, ...named('all'), sendHostname: true })
-  const network = { prefixLength: 24, subnet: null, dhcp } as Network
-  const request = readRequest(packet({ type: 'discover' })) as Request
-  for (const [host, name] of [
-    [{}, 'pc'],
-    [named('own'), 'own'],
-    [{ sendHostname: false }, 'all'],
+  const desk = await openDesk(t, { ...named('all'), sendHostname: true })
+  for (const [client, host, name] of [
+    [1, {}, 'pc'],
+    [2, named('own'), 'own'],
+    [3, { sendHostname: false }, 'all'],
   ] as const) {
-    const scope = withHostSettings(dhcpOf(network) as DhcpScope, host)
-    const { options } = settingsFor(
-      request,
-      { network, scope },
-      { seconds: null, fqdn: null, hostname: 'pc' },
-    )
-    t.equal(String(new Map(options).get(12)), name)
+    const facts = { mac: `02:00:00:00:00:0${client}`, dhcpSettings: JSON.stringify(host) }
+    desk.apply(createAllocation(1, { place: { ip: `10.1.0.2${client}` }, hostname: 'pc', facts }))
+    t.equal((await desk.ask({ type: 'discover', client }))?.hex[12], hexOf(name))
   }
 })
 

@@ -15,6 +15,7 @@ t.setTimeout(600_000)
 
 t.test('three nodes on wires that change', needsLab('busybox'), async t => {
   const lab = await openLab(t)
+  lab.hidesArrivals = true
   const environment = { IPAM_DHCP_INTERFACES: 'e0,e1,e7' }
   const nodes = await lab.startNodes(environment)
   const [one, two, three] = nodes as [LabNode, LabNode, LabNode]
@@ -72,6 +73,7 @@ t.test('three nodes on wires that change', needsLab('busybox'), async t => {
   await t.test('a broadcast is counted once, and its decisions name their wires', async t => {
     const naks = async () =>
       Number(/type="nak".*} (\d+)/.exec(String((await call(one.url, '/metrics')).body))?.[1])
+    t.match(log(), /does not tell by which interface/)
     const before = await naks()
     await send({ type: 'request', client: 1, requested: '10.99.0.5' })
     const { decisions } = await until('all nodes have decided', async () => {

@@ -1,4 +1,5 @@
 // ipam dhcp explain: what a client would be answered, and why.
+
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { leaseTimeText } from '../../lib/index.js'
@@ -6,9 +7,17 @@ import { isUnknownPath } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { resolveNetworkId } from '../names.js'
-import { type Column, formatCell, formatFields, type Output, show } from '../output.js'
-import { gatheredList, refuseArgument, wholeNumber } from '../parse.js'
+import {
+  type Column,
+  formatCell,
+  formatFields,
+  isHumanReadable,
+  type Output,
+  show,
+} from '../output.js'
+import { gatheredList, wholeNumber } from '../parse.js'
 import { table } from '../table.js'
+import { architectureOf, matchedText } from './dhcp-rule-text.js'
 
 type Options = {
   readonly [Name in
@@ -17,6 +26,8 @@ type Options = {
     | 'userClass'
     | 'hostname'
     | 'clientId'
+    | 'circuitId'
+    | 'remoteId'
     | 'requestedIp'
     | 'relay']?: string
 } & {
@@ -26,11 +37,11 @@ type Options = {
   readonly takeOver?: true
 }
 
-const architectures = new Map(Object.entries({ bios: 0, uefi: 7, arm64: 11, http: 16 }))
 const unsentWords: Record<Api.DhcpUnsentOption['reason'], string> = {
   'not-asked': 'not asked for',
   'does-not-fit': 'does not fit',
   'host-has-none': 'the host has none',
+  'rule-has-none': 'a rule has none',
 }
 
 export function explainCommand(io: ProcessIo): Command {
@@ -40,7 +51,7 @@ export function explainCommand(io: ProcessIo): Command {
     .option('-n, --network <id|cidr>', 'where it asks; default: where it has an address')
     .option('--vendor-class <text>', 'option 60, such as PXEClient')
     .option('--user-class <text>', 'option 77, such as iPXE')
-    .option('--arch <type>', 'option 93: bios, uefi, arm64, http or a number', architecture)
+    .option('--arch <type>', 'option 93: bios, uefi, arm64, http or a number', architectureOf)
     .option('--hostname <name>', 'option 12, as the client sends it')
     .option('--client-id <hex>', 'option 61, or none; default: that of its lease')
     .option(
@@ -51,6 +62,8 @@ export function explainCommand(io: ProcessIo): Command {
     .option('--max-size <bytes>', 'the largest reply that it takes; default: 576', wholeNumber)
     .option('--requested-ip <address>', 'the address that it asks for')
     .option('--relay <address>', "the relay's address in the network")
+    .option('--circuit-id <id>', 'of option 82: a text, or bytes such as 0x0004000a')
+    .option('--remote-id <id>', 'likewise')
     .option('--take-over', 'as after a take-over, although DHCP is on already')
   return command.action(async (who: string, options: Options) => {
     const { client, output } = contextOf(command, io)
@@ -64,6 +77,8 @@ export function explainCommand(io: ProcessIo): Command {
       request: options.request?.join(),
       max_size: options.maxSize,
       requested_ip: options.requestedIp,
+      circuit_id: options.circuitId,
+      remote_id: options.remoteId,
       take_over: options.takeOver,
       ...{ arch, hostname, relay },
     }
@@ -76,6 +91,8 @@ export function explainCommand(io: ProcessIo): Command {
       })
     const parts = [summaryOf(answer), ...(await optionTables(answer, output))]
     await show(output, answer, () => parts.join('\n\n'))
+    if (answer.only_own_networks && isHumanReadable(output))
+      io.stderr('Scopes and static addresses in networks that you may not see were not counted.\n')
     if (arch !== undefined && options.vendorClass === undefined)
       io.stderr(
         'Firmware also sends a vendor class: add --vendor-class PXEClient, or HTTPClient.\n',
@@ -83,22 +100,24 @@ export function explainCommand(io: ProcessIo): Command {
   })
 }
 
-function architecture(text: string): number {
-  if (/^\d+$/.test(text)) return Number(text)
-  return architectures.get(text) ?? refuseArgument('Give bios, uefi, arm64, http or a number.')
-}
+const sourceText = (source: string | null, rule: string | null) => (rule ? `rule ${rule}` : source)
 
 function summaryOf(answer: Api.DhcpExplanation): string {
   const { mac, hostname, cidr, ip, lease_time: seconds, not_served_reason: notServed } = answer
   const fields = Object.entries({
     why: answer.sentence,
+    rules: matchedText(answer),
     range: answer.range,
     probe:
       answer.probed_first && 'first; if a device answers there, the client gets another address',
     'client id': answer.client_id,
     'lease time': seconds && leaseTimeText(seconds),
-    'boot server': answer.boot_server && `${answer.boot_server} (${answer.boot_server_source})`,
-    'boot file': answer.boot_file && `${answer.boot_file} (${answer.boot_file_source})`,
+    'boot server':
+      answer.boot_server &&
+      `${answer.boot_server} (${sourceText(answer.boot_server_source, answer.boot_server_rule)})`,
+    'boot file':
+      answer.boot_file &&
+      `${answer.boot_file} (${sourceText(answer.boot_file_source, answer.boot_file_rule)})`,
   }).filter(([, value]) => value)
   const lines = [
     answer.after_take_over && `This holds after the take-over: ipam dhcp set ${cidr} --take-over`,
@@ -123,7 +142,7 @@ async function optionTables(
     const columns: Column<Row>[] = [
       { title, value: row => row.code },
       { title: 'NAME', value: row => row.name },
-      { title: 'FROM', value: row => row.source },
+      { title: 'FROM', value: row => sourceText(row.source, row.rule) },
       ...more,
       { title: 'VALUE', value: row => row.value },
     ]

@@ -1,27 +1,22 @@
 // ipam dhcp host, hosts: a static address's own DHCP settings and further MACs.
 import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
-import { hostSettings } from '../../lib/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
-import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { CommandError, exitCodes } from '../errors.js'
 import { resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, formatCell, formatFields, show, showList } from '../output.js'
 import { gatheredList } from '../parse.js'
-import { changedHostSettings, hostSettingLines, withHostSettingFlags } from './dhcp-settings.js'
+import {
+  changedHostSettings,
+  hostSettingLines,
+  settingsToUnset,
+  withHostSettingFlags,
+} from './dhcp-settings.js'
 import { withNetworkArgument } from './network-argument.js'
 
 type Options = { readonly otherMacs?: string[]; readonly unset?: readonly string[] }
 
 const path = '/api/v1/allocations/{id}/dhcp'
-
-/** By the words of `--unset`, what each sends. */
-const unsetting = new Map<string, object>([
-  ...hostSettings.map(({ name, flags: [flag, ...more] }) => {
-    const word = flag && more.length === 0 ? flag.usage.replace(/^--| .*/g, '') : name
-    return [word, { [name]: null }] as const
-  }),
-  ['other-macs', { other_macs: [] }],
-])
 
 export function hostCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('host'))
@@ -81,16 +76,8 @@ export async function readHostLines(client: Client, id: string): Promise<Record<
 
 /** @throws UsageError */
 function bodyToUnset(words: readonly string[]): object {
-  const known = [...unsetting.keys()]
-  const unknown = words.find(word => word !== 'all' && !unsetting.has(word))
-  if (unknown !== undefined)
-    throw new UsageError(
-      `--unset knows no ${formatCell(unknown)}; choose from: all, ${known.join(', ')}`,
-    )
-  return Object.assign(
-    {},
-    ...(words.includes('all') ? known : words).map(word => unsetting.get(word)),
-  )
+  const dropsMacs = words.includes('all') || words.includes('other-macs')
+  return { ...settingsToUnset(words, ['other-macs']), ...(dropsMacs && { other_macs: [] }) }
 }
 
 function describe(host: Api.DhcpHost): string {

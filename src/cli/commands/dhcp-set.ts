@@ -42,9 +42,19 @@ export function setCommand(io: ProcessIo): Command {
       throw new UsageError('--range is for one network, not for --all')
     if (options.all && (options.vrf ?? 'default') !== 'default')
       throw new UsageError('DHCP serves only the VRF default')
-    const run = { ...contextOf(command, io), io, options }
+    const context = contextOf(command, io)
+    const run = { ...context, io, options: await withWireCidrs(context.client, options) }
     await (name === undefined ? setAll(run) : setOne(run, name))
   })
+}
+
+/** The API takes only CIDRs and addresses. */
+async function withWireCidrs(client: Client, options: Options): Promise<Options> {
+  const names = options.sharesWireWith as readonly string[] | undefined
+  if (names === undefined) return options
+  const cidrOf = async (name: string) =>
+    /^net-\d+$/.test(name) ? (await readNetwork(client, name)).cidr : name
+  return { ...options, sharesWireWith: await Promise.all(names.map(cidrOf)) }
 }
 
 async function setOne(run: Run, name: string): Promise<void> {
@@ -169,8 +179,18 @@ async function setScope(
   // First, as it opens the ranges that --range may name.
   if (flags.takeOver) scope = await put({ take_over: true })
   if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
-  const wanted = await wantedRanges(client, id, flags.range, await servedRanges(client, scope))
-  return withRanges(client, id, wanted, ranges => put({ ranges }))
+  const open = (await servedRanges(client, scope)).filter(
+    ({ id }) => !rangesOfRules(scope).includes(id),
+  )
+  const wanted = await wantedRanges(client, id, flags.range, open)
+  return withRanges(client, id, wanted, ranges =>
+    put({ ranges: [...new Set([...ranges, ...rangesOfRules(scope)])] }),
+  )
+}
+
+/** `--range` is about the others. */
+function rangesOfRules(scope: Api.DhcpScope | null): string[] {
+  return scope?.rules?.flatMap(({ ranges }) => ranges) ?? []
 }
 
 async function previewScope(
@@ -178,10 +198,13 @@ async function previewScope(
   id: string,
   { range: names }: SettingOptions,
 ): Promise<Preview> {
-  const before = await servedRanges(client, await scopeOf(client, id))
+  const scope = await scopeOf(client, id)
+  const before = await servedRanges(client, scope)
+  const kept = before.filter(range => rangesOfRules(scope).includes(range.id))
+  const open = before.filter(range => !kept.includes(range))
   const after =
     names === undefined || before.length === 0
       ? before
-      : await wantedRanges(client, id, names, before)
+      : [...kept, ...(await wantedRanges(client, id, names, open))]
   return previewRanges(client, id, { before, after })
 }

@@ -1,7 +1,10 @@
 // The flags of `ipam dhcp set` and `host`, and what they change in a scope or a static address.
+
 import { type Command, Option } from 'commander'
 import type { Api } from '../../client/index.js'
 import { hostSettings, type RawOption, type ScopeSetting, scopeSettings } from '../../lib/index.js'
+import { UsageError } from '../errors.js'
+import { formatCell } from '../output.js'
 import { gatheredList, refuseArgument } from '../parse.js'
 import { changedOptions, type OptionChange, optionFlag } from './dhcp-option.js'
 
@@ -69,6 +72,27 @@ export function changedHostSettings(host: ByName, flags: ByName): ByName {
       return [setting.name, value === NONE && mayBeNone(setting) ? (setting.initial ?? '') : value]
     }),
   )
+}
+
+/**
+ * What to send for the words of `--unset`, which are the names of the flags, or `all`.
+ * @param others the words that the caller deals with @throws UsageError
+ */
+export function settingsToUnset(words: readonly string[], others: readonly string[]): ByName {
+  const names = new Map(
+    hostSettings.map(({ name, flags: [flag, ...more] }) => [
+      flag && more.length === 0 ? flag.usage.replace(/^--| .*/g, '') : name,
+      name,
+    ]),
+  )
+  const known = ['all', ...names.keys(), ...others]
+  const unknown = words.find(word => !known.includes(word))
+  if (unknown !== undefined)
+    throw new UsageError(
+      `--unset knows no ${formatCell(unknown)}; choose from: ${known.join(', ')}`,
+    )
+  const chosen = [...names].filter(([word]) => words.includes(word) || words.includes('all'))
+  return Object.fromEntries(chosen.map(([, name]) => [name, null]))
 }
 
 /** The scope's settings with the flags applied, but for `--range` and `--take-over`. */

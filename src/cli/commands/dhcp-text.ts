@@ -1,7 +1,7 @@
 // What `ipam dhcp set` and `show` say of a scope's state: who serves it, and what keeps clients from addresses.
 import type { Api, Client } from '../../client/index.js'
 import { rangeText } from '../names.js'
-import { formatFields } from '../output.js'
+import { formatCell, formatFields } from '../output.js'
 import { localTime } from '../times.js'
 import { servedRanges } from './dhcp-ranges.js'
 import { settingLines } from './dhcp-settings.js'
@@ -35,13 +35,16 @@ export function notesOf(scope: Api.DhcpScope): string[] {
   const { cidr, not_served_reason: reason, unsure_until: until, fill, free, probing } = scope
   const meanwhile =
     probing === 'on' ? 'new clients get only probed addresses' : 'new clients may have to wait'
+  const ranges = scope.fill_rule
+    ? `The ranges of the rule ${formatCell(scope.fill_rule)}`
+    : 'Its ranges'
   const service =
     scope.enabled === false
       ? [`Its settings are kept. To switch it on: ipam dhcp enable ${cidr}`]
       : [
           reason && `It is not served. ${reason}`,
-          fill === 'full' && 'Its ranges are full: a new client gets no address.',
-          fill === 'nearly-full' && `Its ranges are nearly full: ${free} left.`,
+          fill === 'full' && `${ranges} are full: a new client gets no address.`,
+          fill === 'nearly-full' && `${ranges} are nearly full: ${scope.fill_free ?? free} left.`,
         ]
   return [
     ...service,
@@ -60,6 +63,8 @@ export async function describe(client: Client, scope: Api.DhcpScope): Promise<st
     ranges: ranges.map(rangeText).join(', ') || 'none: only static addresses are served',
     leases: `${scope.lease_count - (scope.leases_outside_ranges ?? 0)}; ${free} of ${size} addresses are free`,
     ...settingLines(scope),
+    rules: scope.rules?.map(({ name }) => name).join(', '),
+    'on its wire': scope.wire?.join(', '),
     probing: probingText(scope),
     'served by': servedByText(scope),
   }).filter(([, value]) => value)

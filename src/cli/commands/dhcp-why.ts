@@ -1,4 +1,5 @@
 // ipam dhcp why: what the nodes answered a client, and why.
+
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
@@ -7,6 +8,7 @@ import { formatCell, isHumanReadable, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { sortRows } from '../sorting.js'
 import { localTime } from '../times.js'
+import { matchedText } from './dhcp-rule-text.js'
 
 const LIMIT = 20
 const PATH = '/api/v1/dhcp/decisions'
@@ -85,7 +87,9 @@ function textOf(decision: Api.DhcpDecision): string {
   const expectsNone = message === 'release' || message === 'decline'
   const outcome = expectsNone ? '' : ` -> ${answer?.toUpperCase() ?? 'no answer'}`
   const exchange = `${message.toUpperCase()}${outcome}${ip ? ` (${ip})` : ''}`
-  return `${localTime(time)}  ${who}  ${place}  ${exchange}\n  ${formatCell(sentence)}`
+  const rules = matchedText(decision)
+  const why = rules ? `${sentence} Rules: ${rules}.` : sentence
+  return `${localTime(time)}  ${who}  ${place}  ${exchange}\n  ${formatCell(why)}`
 }
 
 /** A server of 1.2 has no `node_ids`. */

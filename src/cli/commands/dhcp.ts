@@ -1,4 +1,5 @@
 // ipam dhcp: a network's DHCP scope and its leases.
+
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
@@ -9,6 +10,7 @@ import { type Column, formatCell, show, showList } from '../output.js'
 import { explainCommand } from './dhcp-explain.js'
 import { hostCommand, hostsCommand } from './dhcp-host.js'
 import { listCommand } from './dhcp-list.js'
+import { ruleCommand } from './dhcp-rule.js'
 import { setCommand } from './dhcp-set.js'
 import { describe, notesOf } from './dhcp-text.js'
 import { whyCommand } from './dhcp-why.js'
@@ -39,6 +41,7 @@ export function dhcpCommand(io: ProcessIo): Command {
     staticCommand,
     hostCommand,
     hostsCommand,
+    ruleCommand,
     whyCommand,
     explainCommand,
     resumeCommand,

@@ -46,13 +46,26 @@ export const rules: Form<readonly DhcpRule[]> = {
     list: {
       parts: {
         name: 'text',
-        match: { optional: matchShape, description: 'All of it must hold; {} matches everybody.' },
-        settings: { optional: settingsShape, description: 'As those of a static address.' },
+        match: {
+          optional: matchShape,
+          isFilled: true,
+          description: 'All of it must hold; {} matches everybody.',
+        },
+        settings: {
+          optional: settingsShape,
+          isFilled: true,
+          description: 'As those of a static address.',
+        },
         ranges: {
           optional: { list: 'range' },
+          isFilled: true,
           description: "Of the scope's. Its clients get only these, and other clients do not.",
         },
-        deny: { optional: 'flag', description: 'This scope does not answer its clients.' },
+        deny: {
+          optional: 'flag',
+          isFilled: true,
+          description: 'This scope does not answer its clients.',
+        },
       },
     },
   },

@@ -117,7 +117,7 @@ const ofBytes: Spelling = {
     const { core } = partsOf(text)
     const isHex = /^0x/i.test(core)
     const isValid = isHex ? BYTES.test(core) : /^[^\p{C}*]+$/u.test(core)
-    if (!isValid || bytesOf(core).length > VALUE_BYTES_MAX) return null
+    if (!isValid || bytesOfText(core).length > VALUE_BYTES_MAX) return null
     return isHex ? text.toLowerCase().replaceAll(':', '') : text
   },
 }
@@ -128,7 +128,8 @@ function partsOf(pattern: string): PatternEnds & { readonly core: string } {
   return { hasMoreBefore, hasMoreAfter, core }
 }
 
-function bytesOf(core: string): Buffer {
+/** After `0x`, it is in hex. */
+export function bytesOfText(core: string): Buffer {
   return /^0x/i.test(core)
     ? Buffer.from(core.slice(2).replaceAll(':', ''), 'hex')
     : Buffer.from(core)
@@ -141,8 +142,8 @@ export function readPattern(
 ): PatternEnds & { readonly texts: readonly string[] } {
   const { core, ...ends } = partsOf(pattern)
   if (key === 'mac') return { ...ends, texts: [core] }
-  const all = key === 'hostname' ? [Buffer.from(core)] : [bytesOf(core)]
-  if (BYTES_OR_TEXT.test(core)) all.push(bytesOf(`0x${core}`))
+  const all = key === 'hostname' ? [Buffer.from(core)] : [bytesOfText(core)]
+  if (BYTES_OR_TEXT.test(core)) all.push(bytesOfText(`0x${core}`))
   return { ...ends, texts: all.map(bytes => bytes.toString('latin1')) }
 }
 

@@ -8,16 +8,28 @@ export type DhcpReads = Pick<
 > & {
   readonly plan: Pick<
     PlanReads,
-    'claimsOfClient' | 'isServerOfHost' | 'promisesOf' | 'servingNetwork' | 'sightings' | 'useOf'
+    | 'claimsOfClient'
+    | 'isKnownMac'
+    | 'isServerOfHost'
+    | 'occupants'
+    | 'promisesOf'
+    | 'servingNetwork'
+    | 'sightings'
+    | 'useOf'
+    | 'wireNaming'
+    | 'wireOf'
   > & {
     range(id: number): AddressRange | null
   }
 }
 
-/** Only for questions about that network's clients. */
+/** What is taken to be otherwise. */
+type Supposed = Partial<Omit<TakenOver, 'network'> & Pick<PlanReads, 'isKnownMac'>>
+
+/** Only for questions about one network's clients. */
 export function supposedReads(
   reads: DhcpReads,
-  { runs, claimsOfClient }: Omit<TakenOver, 'network'>,
+  { runs = [], claimsOfClient, isKnownMac }: Supposed,
 ): DhcpReads {
   const { plan } = reads
   return {
@@ -35,7 +47,12 @@ export function supposedReads(
         .slice(0, limit),
     plan: {
       sightings: plan.sightings,
-      claimsOfClient: (_, client) => claimsOfClient(client),
+      claimsOfClient: (network, client) =>
+        claimsOfClient?.(client) ?? plan.claimsOfClient(network, client),
+      isKnownMac: isKnownMac ?? ((mac, nowMs) => plan.isKnownMac(mac, nowMs)),
+      occupants: (id, range) => plan.occupants(id, range),
+      wireNaming: address => plan.wireNaming(address),
+      wireOf: id => plan.wireOf(id),
       isServerOfHost: (id, ip) => plan.isServerOfHost(id, ip),
       promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
       servingNetwork: id => plan.servingNetwork(id),

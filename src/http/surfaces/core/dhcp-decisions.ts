@@ -62,6 +62,11 @@ const Decision = view<GatheredDecisions['decisions'][number], Call>('DhcpDecisio
     Type.Integer({ nullable: true, description: 'The option that is malformed.' }),
     ({ option }) => option ?? null,
   ],
+  rules: [
+    { ...listOf(Type.String()), description: "The scope's rules that matched." },
+    ({ rules }) => rules ?? [],
+  ],
+  rule: [text('The one of them that names ranges or denies.'), ({ rule }) => rule ?? null],
 })
 
 const Decisions = view<GatheredDecisions, Call>('DhcpDecisions', {

@@ -2,15 +2,22 @@
 import { type Static, Type } from '@sinclair/typebox'
 import {
   type Allocation,
+  DEFAULT_VRF_ID,
   formatCidr,
-  lastAddress,
   type Network,
   parseAddress,
   parseMac,
+  type SharedWires,
   WITH_MAC_MAX,
+  wirePlaceOf,
 } from '../../../ledger/index.js'
-import { codeOfOption, commaSeparated } from '../../../lib/index.js'
-import { answeringNetwork, explainClient, type SupposedClient } from '../../../service/index.js'
+import { bytesOfText, codeOfOption, commaSeparated } from '../../../lib/index.js'
+import {
+  answeringNetwork,
+  explainClient,
+  type SupposedClient,
+  supposedWires,
+} from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { idSchema } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -50,6 +57,8 @@ const Query = Type.Object({
   max_size: short('Option 57. Default: 576 bytes.'),
   requested_ip: text('Option 50.'),
   relay: text("The relay's address in the network."),
+  circuit_id: text('Of option 82: a text, or bytes such as 0x0004000a.', 256),
+  remote_id: text('Likewise.', 256),
   take_over: Type.Optional(
     Type.Boolean({
       description: 'Answer as after a take-over. Default: if one waits, and DHCP is not on there.',
@@ -75,13 +84,18 @@ export const explainDhcpClient = defineRoute({
   handle: async (call, { query }) => {
     const sent = sentBy(query)
     await call.awaitRead()
-    const { mac, network } = await findClient(call, query)
-    if (
-      sent.relay !== undefined &&
-      (sent.relay < network.first || sent.relay > lastAddress(network))
-    )
+    const wires = await supposedWires(call.access)
+    const { mac, network } = await findClient(call, query, wires)
+    const { relay } = sent
+    const wire = wires.of(network.id)
+    const spans = [
+      ...(wire?.networks ?? [network]).map(one => wirePlaceOf(formatCidr(one))),
+      ...(wire?.places ?? []),
+    ]
+    if (relay !== undefined && !spans.some(({ first, last }) => first <= relay && relay <= last))
       throw invalidValueError('relay', query.relay, `it is not in ${formatCidr(network)}`)
-    const explanation = explainClient(call.access, { mac, ...sent }, network, query.take_over)
+    const asked = { network, wire, takeOver: query.take_over }
+    const explanation = explainClient(call.access, { mac, ...sent }, asked)
     return { status: 200, body: Explanation.toJson(explanation ?? noScope(call, network)) }
   },
 })
@@ -104,7 +118,21 @@ function sentBy(query: Query): Omit<SupposedClient, 'mac'> {
     sizeMax: query.max_size,
     requested: address('requested_ip'),
     relay: address('relay'),
+    circuitId: relayIdOf('circuit_id', query.circuit_id),
+    remoteId: relayIdOf('remote_id', query.remote_id),
   }
+}
+
+function relayIdOf(field: string, given: string | undefined): Buffer | undefined {
+  if (given === undefined) return undefined
+  const bytes =
+    /^0x(?:[\da-f]{2}:?)+$/i.test(given) || !/^0x/i.test(given) ? bytesOfText(given) : null
+  if (bytes !== null && bytes.length <= 255) return bytes
+  throw invalidValueError(
+    field,
+    given,
+    'it must be a text such as port7, or bytes such as 0x0004000a',
+  )
 }
 
 function clientIdOf(given: string): string | null {
@@ -130,9 +158,13 @@ function codeOf(word: string): number {
 type Found = { readonly mac: string; readonly network: Network }
 
 /** Among what the caller may see. @throws ApiError 400, 404 */
-async function findClient(call: Call, { client, network_id: id }: Query): Promise<Found> {
+async function findClient(
+  call: Call,
+  { client, network_id: id }: Query,
+  wires: SharedWires,
+): Promise<Found> {
   const mac = parseMac(client.trim())
-  const asked = id === undefined ? null : networkToAsk(call, id)
+  const asked = id === undefined ? null : networkToAsk(call, id, wires)
   if (mac !== null && asked !== null) return { mac, network: asked }
   const rows: readonly Allocation[] =
     mac === null
@@ -161,9 +193,11 @@ async function findClient(call: Call, { client, network_id: id }: Query): Promis
   throw refuse(`it fits several, so name the MAC and the network: ${names.join(', ')}`)
 }
 
-function networkToAsk(call: Call, id: string): Network {
+function networkToAsk(call: Call, id: string, wires: SharedWires): Network {
   const network = call.view.reads.network(requireId('Network', id)) ?? notFound('Network', id)
-  return answeringNetwork(call.view, network.id) ?? noScope(call, network)
+  const isServable = network.family === 4 && network.vrfId === DEFAULT_VRF_ID
+  const [naming] = (isServable && wires.naming(Number(network.first))?.networks) || []
+  return answeringNetwork(call.view, network.id) ?? naming ?? noScope(call, network)
 }
 
 /** A member is told the same whether or not a hidden scope lies around her network. */

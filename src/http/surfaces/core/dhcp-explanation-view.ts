@@ -44,10 +44,14 @@ const optionFields: ViewFields<ExplainedOption> = {
     ({ source }) => source,
   ],
 }
-const Sent = view<ExplainedOption>('DhcpSentOption', optionFields)
+const ruleField: ViewFields<ExplainedOption> = {
+  rule: [text('Its name, if the source is a rule.'), ({ rule }) => rule ?? null],
+}
+const Sent = view<ExplainedOption>('DhcpSentOption', { ...optionFields, ...ruleField })
 const Unsent = view<UnsentOption>('DhcpUnsentOption', {
   ...optionFields,
   reason: [Type.String({ enum: [...unsentReasons] }), ({ reason }) => reason],
+  ...ruleField,
 })
 
 export const Explanation = view<DhcpExplanation>('DhcpExplanation', {
@@ -98,9 +102,12 @@ export const Explanation = view<DhcpExplanation>('DhcpExplanation', {
     },
   ],
   boot_server: [text('The field siaddr.'), ({ bootServer }) => bootServer?.value ?? null],
-  boot_server_source: [text('host or scope.'), ({ bootServer }) => bootServer?.source ?? null],
+  boot_server_source: [
+    text('host, rule or scope.'),
+    ({ bootServer }) => bootServer?.source ?? null,
+  ],
   boot_file: [text('The field file.'), ({ bootFile }) => bootFile?.value ?? null],
-  boot_file_source: [text('host or scope.'), ({ bootFile }) => bootFile?.source ?? null],
+  boot_file_source: [text('host, rule or scope.'), ({ bootFile }) => bootFile?.source ?? null],
   options: [
     { ...listOf(Sent.schema), description: 'As they are sent, but for 53 and 54.' },
     ({ options }) => options.map(option => Sent.toObject(option)),
@@ -109,5 +116,16 @@ export const Explanation = view<DhcpExplanation>('DhcpExplanation', {
   not_set: [
     { ...listOf(Type.Integer()), description: 'The requested options that have no value.' },
     ({ unset }) => unset,
+  ],
+  rules: [
+    { ...listOf(Type.String()), description: "The scope's rules that match." },
+    ({ rules }) => rules,
+  ],
+  rule: [text('The one of them that names ranges or denies.'), ({ rule }) => rule],
+  boot_server_rule: [stringOrNull, ({ bootServer }) => bootServer?.rule ?? null],
+  boot_file_rule: [stringOrNull, ({ bootFile }) => bootFile?.rule ?? null],
+  only_own_networks: [
+    flag('The caller is a member or has a narrowed token: hidden scopes and MACs do not count.'),
+    ({ isConfined }) => isConfined,
   ],
 })

@@ -71,9 +71,10 @@ function schemaOf(shape: SettingShape, plain: Schemas, notes: SchemaOptions = {}
   if (typeof shape === 'string') return { ...plain[shape], ...notes }
   if ('added' in shape) return schemaOf(shape.added, plain, notes)
   if ('optional' in shape) {
-    const { optional, ...about } = shape
+    const { optional, isFilled, ...about } = shape
     const schema = schemaOf(optional, plain, about)
-    return Type.Optional(plain === givenSchemas ? { ...schema, nullable: true } : schema)
+    if (plain === givenSchemas) return Type.Optional({ ...schema, nullable: true })
+    return isFilled ? schema : Type.Optional(schema)
   }
   if ('maybe' in shape) return schemaOf(shape.maybe, plain, { nullable: true, ...notes })
   if ('list' in shape) return Type.Array(schemaOf(shape.list, plain), { maxItems: 1000, ...notes })

@@ -7,6 +7,7 @@ import {
   PROMISE_VERSION,
   type DhcpScope as Scope,
   type ScopeUse,
+  tightestUse,
   useOfScope,
 } from '../../../ledger/index.js'
 import { notServedCodes, type Serving, servingOf } from '../../../service/index.js'
@@ -25,6 +26,7 @@ type Context = {
   readonly network: Network
   readonly serving: Serving
   readonly use: ScopeUse
+  readonly tightest: ReturnType<typeof tightestUse>
 }
 
 const oneOf = (words: readonly string[], description: string) =>
@@ -94,7 +96,10 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
     },
     (_, { serving }) => timestampOrNull(serving.unsureUntilMs),
   ],
-  fill: [oneOf(['ok', 'nearly-full', 'full'], 'Of its ranges.'), (_, { use }) => fillOfScope(use)],
+  fill: [
+    oneOf(['ok', 'nearly-full', 'full'], 'Of its ranges, for the clients that run out first.'),
+    (_, { tightest }) => fillOfScope(tightest),
+  ],
   leases_outside_ranges: [
     figure('Those of lease_count that lie in none of its ranges, and are not renewed.'),
     (_, { call, network }) => call.view.reads.plan.leasesOutsideRanges(network.id),
@@ -119,11 +124,24 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
         .filter(({ id }) => id !== network.id)
         .map(formatCidr),
   ],
+  fill_rule: [
+    {
+      ...stringOrNull,
+      readOnly: true,
+      description: 'The rule whose ranges fill is about, if any.',
+    },
+    (_, { tightest }) => tightest.rule,
+  ],
+  fill_free: [
+    figure('The addresses that are left for those clients.'),
+    (_, { tightest }) => tightest.free,
+  ],
 })
 
 /** What `DhcpScope` needs beside the scope. */
 export function scopeContext(call: Call, network: Network): Context {
   const { reads } = call.view
   const use = useOfScope(reads.plan, network, reads.cluster())
-  return { call, network, serving: servingOf(call.access, network), use }
+  const tightest = tightestUse(reads.plan, network, reads.cluster())
+  return { call, network, serving: servingOf(call.access, network), use, tightest }
 }

@@ -188,7 +188,7 @@ const listDhcpScopes = defineRoute({
       const scope = dhcpOf(network)
       if (scope === null) return
       const context = scopeContext(call, network)
-      const { size, free } = context.use
+      const { size, free } = context.tightest
       const json = DhcpScope.toJson(scope, context)
       listed.push({ json, freeShare: size === 0 ? 1 : free / size })
     })

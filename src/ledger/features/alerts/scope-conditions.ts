@@ -6,11 +6,11 @@ import { unsureUntilMs } from '../../core/dhcp/unsure.js'
 import type { Network } from '../../core/entities.js'
 import type { ClusterIdentity } from '../../core/ports.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
-import { fillOfScope, type ScopeUse, useOfScope } from '../dhcp/fill.js'
+import { fillOfScope, type ScopeUse, tightestUse } from '../dhcp/fill.js'
 import type { AlertCondition } from './alert-conditions.js'
 import type { Alert, AlertKind, AlertSeverity } from './entities.js'
 
-export type ScopePlan = Parameters<typeof useOfScope>[0]
+export type ScopePlan = Parameters<typeof tightestUse>[0]
 
 /** Leases come and go all day, so an alert outlasts its threshold until this much of the scope is free. */
 const CRITICAL_UNTIL_FREE_PERCENT = 5
@@ -31,7 +31,7 @@ export function scopeConditions(
   { plan, open, ...clock }: PromiseClock & { plan: ScopePlan; open: readonly Alert[] },
 ): AlertCondition[] {
   if (network.dhcp === undefined) return []
-  const use = useOfScope(plan, network, clock.cluster)
+  const use = tightestUse(plan, network, clock.cluster)
   const figure = use.size === 0 ? 0 : Math.floor(((use.size - use.free) * 10_000) / use.size)
   const { id: networkId, vrfId } = network
   const about = { networkId, vrfId, allocationId: null, subject: formatCidr(network), figure }

@@ -6,7 +6,7 @@ import { type Decision, done, invalid, refuse } from '../../core/decision.js'
 import { parseAddress } from '../../space/address/address-text.js'
 
 const ADDRESSES_MAX = 256
-export const SELECTIONS_MAX = 4096
+export const SELECTIONS_MAX = 1024
 
 /** It is no part of history: nobody did anything. */
 export function recordWires(

@@ -3,6 +3,7 @@
 import type { Range } from '../../core/claims/range.js'
 import { freeInRange } from '../../core/claims/range-places.js'
 import type { LedgerState } from '../../core/command-context.js'
+import { sharedWiresOf, type Wire } from '../../core/dhcp/shared-wires.js'
 import type { LedgerRows } from '../../core/ports.js'
 import { type AddressRange, rangeSize } from '../../space/address/range.js'
 
@@ -35,5 +36,10 @@ export class RangeView {
   freeInRange(id: number, from?: bigint): Iterable<AddressRange> {
     const place = this.state().space.ranges.get(id)
     return place === null ? [] : freeInRange({ rows: this.rows }, place, from)
+  }
+
+  /** The scopes that share a wire with that network's, itself too; null if it neither names a place nor is named. */
+  wireOf(networkId: number): Wire | null {
+    return sharedWiresOf(this.state().space).of(networkId)
   }
 }
