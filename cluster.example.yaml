@@ -199,7 +199,7 @@ dns:
   stale_for: 6h
 
 # dhcp:
-#   # Interfaces on which this node serves DHCP, such as eth0: up to 8, each on another wire and with an IPv4 address.
+#   # Interfaces on which this node serves DHCP, such as eth0: up to 64, each on another wire and with an IPv4 address.
 #   # One that is missing or down is served when it comes. Linux only. Default: no DHCP server.
 #   interfaces: [eth0]
 #   # Addresses and CIDRs of DHCP relays: both those that they send from, and those that they have in the clients'
