@@ -115,6 +115,9 @@ function tagsOf(text: string): ClientClass[] {
     const [vendor] = all(line, /\bvendor:([^,]+)/g)
     if (vendor !== undefined)
       return { label: undefined, trait: { subject: 60, bytes: unescaped(vendor) } }
+    const [maker] = all(line, /^dhcp-host\s*=.*?\b((?:[\da-f]{1,2}:)+)\*/gi)
+    if (maker !== undefined)
+      return { label: undefined, trait: { subject: 'mac' as const, bytes: bytesOf(maker) } }
     if (!isTest) return { label: all(line, /\bset:([^,\s]+)/g)[0], trait: undefined }
     const label = head.replace(/.*[=:]\s*/, '')
     const key = head.startsWith('dhcp-match') ? (values.shift() ?? '') : head.replace(/=.*/, '')
@@ -124,11 +127,18 @@ function tagsOf(text: string): ClientClass[] {
     const bytes = isBytes ? bytesOf(subject === 'mac' ? `${value}:` : value) : unescaped(value)
     return { label, trait: subject && bytes.length > 0 ? { subject, bytes } : undefined }
   })
-  return [...new Set(found.map(({ label }) => label))].map(label => {
+  const tags = [...new Set(found.map(({ label }) => label))].map(label => {
     const traits = found.filter(one => one.label === label).map(({ trait }) => trait)
     const alternatives = traits.flatMap(trait => (trait ? [[trait]] : []))
     return { label, alternatives, isPlain: alternatives.length === traits.length }
   })
+  const together = lines
+    .map(line => all(line, /\b(?:tag|net):([\w.-]+)/g))
+    .map(labels =>
+      labels.flatMap(label => tags.find(one => one.label === label)?.alternatives[0] ?? []),
+    )
+    .filter(traits => traits.length > 1)
+  return [...tags, { label: undefined, alternatives: together, isPlain: false }]
 }
 
 function subjectOf(words: string, code: string | undefined): Subject | undefined {

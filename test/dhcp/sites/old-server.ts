@@ -26,6 +26,8 @@ const COMMANDS: { readonly [server in Server]: string } = {
   kea: 'env KEA_PIDFILE_DIR=. KEA_LOCKFILE_DIR=. kea-dhcp4 -c conf',
   dnsmasq: 'dnsmasq -d -C conf --no-ping --no-resolv --dhcp-leasefile=leases',
 }
+const DHCPD_MACHINE =
+  /(?<![\w"-])(ping-check|(lease|pid)-file-name|local-address|interface)\s[^;{]*;/g
 const KEA_MACHINE =
   /^(interface|hooks-libraries|control-socket|loggers|hosts-databases?|config-control)$/
 const DNSMASQ_MACHINE =
@@ -35,7 +37,7 @@ const DNSMASQ_MACHINE =
 const adapt: { readonly [server in Server]: (text: string) => string } = {
   dhcpd: text => {
     if (/\bexecute\s*\(/i.test(text)) throw new Error('remove "execute" from the file first')
-    return `ping-check false; ${text.replace(/\b(ping-check|(lease|pid)-file-name|local-address)\s[^;]*;/g, '')}
+    return `ping-check false; ${text.replace(DHCPD_MACHINE, '')}
       subnet 198.18.0.0 netmask 255.255.255.0 {}
       host witness { hardware ethernet ${WITNESS.mac}; fixed-address ${WITNESS_ADDRESS}; allow booting; }`
   },
@@ -58,6 +60,9 @@ const adapt: { readonly [server in Server]: (text: string) => string } = {
       'multi-threading': { 'enable-multi-threading': false },
       loggers: [{ name: 'kea-dhcp4', severity: 'ERROR', output_options: [{ output: 'stderr' }] }],
     }
+    // The judge's clients must be able to give their addresses back.
+    for (const one of Dhcp4['client-classes'] ?? [])
+      if (one.name === 'DROP' && one.test) one.test = `(${one.test}) and not (pkt4.msgtype == 7)`
     const subnet4 = [...(Dhcp4.subnet4 ?? []), subnet]
     return JSON.stringify({ Dhcp4: { ...Dhcp4, ...machine, subnet4 } })
   },

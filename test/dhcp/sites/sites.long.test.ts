@@ -44,9 +44,14 @@ const FURTHER_SITES: readonly Site[] = [
 ].filter(({ file }) => existsSync(file))
 
 const [NETWORK, MAC] = ['10.100.1.0/24', '02:00:00:64:00:01']
-const plainSite = ({ subnet = '', host = '', last = 199 }): string => `
+const plainSite = ({ subnet = '', host = '', last = 199, pool = '' }): string => `
 subnet 10.100.1.0 netmask 255.255.255.0 { option routers 10.100.1.1; range 10.100.1.100 10.100.1.${last}; ${subnet} }
 host till { hardware ethernet ${MAC}; fixed-address 10.100.1.10; ${host} }
+subnet 10.100.2.0 netmask 255.255.255.0 {
+  option routers 10.100.2.1;
+  pool { range 10.100.2.2 10.100.2.2; ${pool} }
+  pool { range 10.100.2.100 10.100.2.199; }
+}
 `
 
 t.test('sites move to one node', needsLab('dhcpd', 'kea-dhcp4', 'dnsmasq'), async t => {
@@ -58,7 +63,13 @@ t.test('sites move to one node', needsLab('dhcpd', 'kea-dhcp4', 'dnsmasq'), asyn
   await node.import(planted)
   // The old server gets statements that the import never saw.
   const subnet = 'option interface-mtu 1400; if option host-name = "laptop" { deny booting; }'
-  writeFileSync(planted.file, plainSite({ subnet, host: 'filename "till.0";', last: 200 }))
+  const pool = 'allow members of "phones"; option time-offset 1;'
+  const classes = `class "phones" { match if substring(hardware, 1, 3) = 02:64:aa; }
+    class "tills" { match if option user-class = "till"; }`
+  writeFileSync(
+    planted.file,
+    classes + plainSite({ subnet, host: 'filename "till.0";', last: 200, pool }),
+  )
 
   const imported: { site: Site; losses: NamedLoss[] }[] = []
   for (const site of [...SITES, ...FURTHER_SITES])
@@ -87,14 +98,18 @@ t.test('sites move to one node', needsLab('dhcpd', 'kea-dhcp4', 'dnsmasq'), asyn
   await t.test('planted differences are found, and only a fitting loss excuses one', async t => {
     t.same(describe(plantedHearing.differences, plantedHearing), [
       `${NETWORK} address: given -> refused for wants-10.100.1.200`,
-      `${NETWORK} address: silence -> an address for name=laptop, laptop, ${MAC}+name=laptop`,
-      `${NETWORK} file: till.0 -> none for ${MAC}, ${MAC}+bios`,
+      `${NETWORK} address: silence -> an address for name=laptop, user=till+name=laptop, laptop`,
+      `${NETWORK} file: till.0 -> none for ${MAC}, ${MAC}+bios, ${MAC}+user=till`,
       `${NETWORK} option-26: 0578 -> none for all`,
-      `${NETWORK} siaddr: the old server -> none for ${MAC}, ${MAC}+bios`,
+      `${NETWORK} siaddr: the old server -> none for ${MAC}, ${MAC}+bios, ${MAC}+user=till`,
+      '10.100.2.0/24 address: another for 02:64:aa:*',
+      `10.100.2.0/24 address: refused -> given for stranger@10.100.2.2, user=till@10.100.2.2, name=laptop@10.100.2.2, user=till+name=laptop@10.100.2.2, wants-10.100.2.2, ${MAC}@10.100.2.2`,
+      '10.100.2.0/24 option-2: 00000001 -> none for 02:64:aa:*@10.100.2.2, 02:64:aa:*+user=till@10.100.2.2',
     ])
     const base = { kind: 'difference', file: null, row: null, statement: '' } as const
     const only = (mac: string) =>
       ({ clients: 'hosts', hosts: [{ name: null, ip: null, mac }] }) as const
+    const second = { networks: ['10.100.2.0/24'], clients: 'some', parts: ['option-2'] } as const
     const rows: [string, Partial<NamedLoss>, boolean][] = [
       ['option-26', {}, true],
       ['option-26', { networks: ['10.100.2.0/24'] }, false],
@@ -102,6 +117,8 @@ t.test('sites move to one node', needsLab('dhcpd', 'kea-dhcp4', 'dnsmasq'), asyn
       ['option-26', { parts: ['any'] }, false],
       ['option-26', { clients: 'some' }, false],
       ['option-26', only(MAC), false],
+      ['option-2', { ...second, statement: 'class "phones" { option time-offset 1 }' }, true],
+      ['option-2', { ...second, statement: 'class "tills" { option time-offset 1 }' }, false],
       ['file', { parts: ['boot'], ...only(MAC) }, true],
       ['file', { parts: ['boot'], ...only('02:00:00:64:00:02') }, false],
     ]

@@ -49,10 +49,11 @@ function namesClient(
   if (loss.kind === 'restriction' && field === 'address') return true
   if (field !== 'address' && isAboutOthers(loss, visitor, hearing)) return false
   const hit = hearing.differences.filter(one => one.field === field).map(one => one.visitor)
-  const spared = hearing.visitors.filter(
-    one => one.network === visitor.network && !one.choice && !hit.includes(one),
+  const isThere = ({ network }: Visitor): boolean => network === visitor.network
+  return (
+    !hit.some(one => isThere(one) && one.name.startsWith('stranger')) ||
+    hearing.served.some(one => isThere(one) && !hit.includes(one))
   )
-  return spared.some(one => one.name === 'stranger' || hearing.served.includes(one))
 }
 
 /** The statement is for the members of classes, and the client does not even send what these test. */
@@ -89,7 +90,8 @@ function valuesOf({ field, old, ours, visitor }: Difference): string {
   if (field !== 'address') return `${readable(old)} -> ${readable(ours)}`
   if (visitor.wish !== undefined)
     return ours === visitor.wish ? 'refused -> given' : 'given -> refused'
-  if (visitor.pool) return isInPool(visitor.pool, ours) ? 'refused -> given' : 'given -> refused'
+  if (visitor.pool)
+    return ours !== 'none' && isInPool(visitor.pool, ours) ? 'refused -> given' : 'given -> refused'
   if (old === 'none') return 'silence -> an address'
   return ours === 'none' ? 'an address -> silence' : 'another'
 }

@@ -26,6 +26,8 @@ type Host = {
 
 const MAC = /(?<![\w:])(?:[\da-f]{1,2}:){5}[\da-f]{1,2}(?![\w:])/gi
 const PLACES_PER_HOST_MAX = 3
+/** Of a long list, the rest only ask once. */
+const THOROUGH_HOSTS_MAX = 40
 const ROAMERS_WITHOUT_ADDRESS = 2
 
 const bytesOf = (text: string): number[] => text.split(':').map(pair => Number.parseInt(pair, 16))
@@ -139,6 +141,7 @@ function visitsOfHost(
   ]
   return kinds.flatMap(identity => {
     const kind = { ...identity, isHost: true }
+    if (!roams && turn >= THOROUGH_HOSTS_MAX) return visited.slice(0, 1).map(at => ({ kind, at }))
     const member = inTurn(members).find(one => one.name !== BIOS.name && canBeBoth(kind, one))
     const further = [BIOS, ...(member ? [member] : [])].map(one => both(kind, one))
     const visits = visited
