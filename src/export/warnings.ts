@@ -21,6 +21,9 @@ const messages = {
   'other-macs': () => 'Kea gives it to another of its MACs only after the running lease has ended',
   'host-settings': (names: string) =>
     `of its own settings and further MACs, this format cannot hold: ${names}`,
+  rules: (names: string) =>
+    `its DHCP rules are left out, so their ranges are open to everybody, their settings are not sent and nobody is denied: ${names}`,
+  'shared-wire': (places: string) => `the file does not say that it shares its wire with ${places}`,
 }
 
 export type WarningCode = keyof typeof messages

@@ -8,6 +8,7 @@ import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import t, { type Test } from 'tap'
 import { type Entry, type FormatName, formats, Warnings } from '../../src/export/index.js'
+import type { Warning } from '../../src/export/warnings.js'
 import { numberFormats } from '../http/openapi-validator.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
@@ -233,6 +234,29 @@ t.test("NetBox's files have the VLANs that prefixes name, and no formula", async
   }
   t.match(await text('format=netbox-prefixes'), "10.0.0.0/24,active,,'=1+1,,false,west,30\r\n")
   t.match(await text('format=netbox-vlans'), "west,30,'-office,active,,")
+})
+
+t.test('the files of DHCP servers warn once of the rules and the wire of a scope', async t => {
+  const { harness, text } = await serverWith(t, [network, host(10, 'a'), host(11, 'b')])
+  const rules = [{ name: 'phones "1"' }, { name: 'strangers', match: { known: false }, deny: true }]
+  const [{ id }] = (await harness.call('GET', '/api/v1/networks')).json
+  const body = { rules, shares_wire_with: ['10.0.1.0/24', '10.0.2.1'] }
+  t.equal((await harness.call('PUT', `/api/v1/networks/${id}/dhcp`, body)).status, 200)
+  for (const format of ['kea', 'dhcpd', 'dnsmasq'] as const) {
+    const { warnings } = (await harness.call('GET', `/api/v1/export/warnings?format=${format}`))
+      .json
+    t.same(
+      warnings.map(({ code, subject, value }: Warning) => [code, subject, value]),
+      [
+        ['rules', lan.network, 'phones "1", strangers'],
+        ['shared-wire', lan.network, '10.0.1.0/24, 10.0.2.1/32'],
+      ],
+      format,
+    )
+    const file = await text(`format=${format}`)
+    t.match(file, /ranges are open to everybody.* nobody is denied: phones/)
+    await testLoads(t, format, [file])
+  }
 })
 
 t.test('the API and the command line give the warnings', async t => {

@@ -1,5 +1,6 @@
 // Exports addresses that have a MAC as static DHCP reservations.
-import { IMPORTED_TAG } from '../../lib/index.js'
+import { type CustomFields, rulesOfFields, scopeOfFields } from '../../ledger/index.js'
+import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
 import { addressesText, type Entry, publishedNameOf } from '../entry.js'
 import type { Format } from '../format.js'
 import { isDnsmasqName, isDnsName, withoutFinalDot } from '../host-names.js'
@@ -70,6 +71,22 @@ export function warnOfLeftOut(
   return names === '' ? undefined : warnings.add('host-settings', ip, names)
 }
 
+/** No format of another server has a scope's rules or its shared wire. @returns the warnings about the entry's network */
+export function warnOfScope(
+  warnings: Warnings,
+  { network, dhcp_settings: settings }: Entry,
+): string[] {
+  if (settings === undefined) return []
+  const read = rulesOfFields(settings as CustomFields)
+  const leftOut = [
+    ['rules', isFailure(read) ? ['dhcp_rules'] : read.rules.map(({ name }) => name)],
+    ['shared-wire', scopeOfFields(settings as CustomFields).sharesWireWith ?? []],
+  ] as const
+  return leftOut
+    .filter(([, names]) => names.length > 0)
+    .map(([code, names]) => warnings.add(code, String(network), names.join(', ')))
+}
+
 type Lines = { readonly text: string; readonly leftOut: readonly string[] | undefined }
 
 function lineFormat(
@@ -83,13 +100,18 @@ function lineFormat(
     extension,
     kinds: ['address', 'range'],
     isSingleVrf: true,
+    handsOutAddresses: true,
     open({ warnings }) {
       const check = leaseChecker(server, warnings)
+      let network: Entry['network']
       const textOf = (entry: Entry): string => {
         const { lease, warning } = check(entry)
         if (lease === undefined) return comment(warning)
         const { text, leftOut } = linesOf(lease, entry)
-        return comment(warning) + comment(warnOfLeftOut(warnings, lease, leftOut)) + text
+        const ofScope = entry.network === network ? [] : warnOfScope(warnings, entry)
+        network = entry.network
+        const all = [...ofScope, warning, warnOfLeftOut(warnings, lease, leftOut)]
+        return all.map(comment).join('') + text
       }
       return { head: '', write: entries => entries.map(textOf).join(''), end: '' }
     },
@@ -100,10 +122,7 @@ function lineFormat(
 export const iscServer: Server = { isName: isDnsName, hasIpv6: false }
 
 /** For `include` in dhcpd.conf. A host's routes need its network's gateway. */
-export const dhcpd: Format = {
-  ...lineFormat('conf', iscServer, declarationsOf),
-  handsOutAddresses: true,
-}
+export const dhcpd = lineFormat('conf', iscServer, declarationsOf)
 
 function declarationsOf({ ip, macs, hostname }: StaticLease, entry: Entry): Lines {
   const own = ownSettingsOf(entry)

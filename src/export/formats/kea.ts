@@ -11,6 +11,7 @@ import {
   leaseChecker,
   type StaticLease,
   warnOfLeftOut,
+  warnOfScope,
 } from './dhcp.js'
 import { keaMembers, ownSettingsOf, withholdsName } from './host-settings.js'
 import { keaBoot, keaOptions, keaTimers } from './kea-settings.js'
@@ -108,6 +109,7 @@ class KeaWriter implements Writer {
     let id = first + Math.floor(size / 2)
     while (this.#ids.has(id) || id < 1 || id > SUBNET_ID_MAX) id = (id % SUBNET_ID_MAX) + 1
     this.#ids.add(id)
+    warnOfScope(this.warnings, entry)
     const members = Object.entries(settingsOf(entry, this.warnings))
       .filter(([, value]) => value !== undefined)
       .map(([name, value]) => `"${name}": ${JSON.stringify(value)}, `)
