@@ -40,7 +40,8 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
   await create(url, 'networks', { cidr: '2001:db8::/48', description: 'Company' })
   await createScope(url, smallNetwork(3))
   await createScope(url, smallNetwork(9), { ping_check: false })
-  const office = await createScope(url, { ...smallNetwork(1), last: '10.1.0.100' })
+  const rules = [{ name: 'laptops', match: { hostname: ['laptop-*'] } }]
+  const office = await createScope(url, { ...smallNetwork(1), last: '10.1.0.100' }, { rules })
   const lucky = (await Client.plug(lab, 'a', LUCKY)).udhcpc(PATIENT, '-x hostname:laptop-1')
   await lucky.bound()
   await lucky.stop()
@@ -122,6 +123,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     await visit('dhcp/why?mac=Laptop-1.example.com')
     await row(page, 'REQUEST → ACK').waitFor()
     t.match(await row(page, 'REQUEST').allTextContents(), [`${LUCKY}laptop-1`])
+    t.match(await row(page, 'REQUEST').textContent(), 'Rule: laptops')
     t.equal(await row(page, 'no answer').count(), 0, 'the nodes that kept silent have no lines')
     t.equal(await row(page, LATE).count(), 0)
     await page.getByLabel('Only failures').check()

@@ -6,6 +6,7 @@ import { Harness } from '../http/harness.js'
 import { rotateKey } from '../http/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { accessibilityViolations } from './axe.js'
+import { testRules } from './dhcp-rules.js'
 import { CalledEndpoints } from './endpoints.js'
 import { keyboardAccessProblems } from './keyboard-access.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
@@ -254,6 +255,8 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
       .waitFor()
     t.equal(await page.locator('#leases').count(), 0)
   })
+
+  await testRules(t, { world, page, failures })
 
   await t.test('IPv6 has no DHCP, and no request failed', async t => {
     await visit(`networks/${six.id}?dhcp`)

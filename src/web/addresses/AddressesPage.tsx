@@ -295,7 +295,12 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
           />
         )}
         {showsDhcp && !showsPanel && !shownRange && (
-          <DhcpPanel network={network} ranges={ranges} onClose={() => selectAddress(undefined)} />
+          <DhcpPanel
+            key={network.id}
+            network={network}
+            ranges={ranges}
+            onClose={() => selectAddress(undefined)}
+          />
         )}
         {showsPanel && (
           <AddressPanel

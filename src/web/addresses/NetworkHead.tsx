@@ -3,6 +3,7 @@ import { WhoHasAccess } from '../access/WhoHasAccess'
 import { exportUrl } from '../api/call'
 import { useSession } from '../api/session'
 import { DhcpLink } from '../dhcp/DhcpPanel'
+import { withRuleNames } from '../dhcp/imported-rules'
 import { canHaveScope } from '../dhcp/scope'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -44,7 +45,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
   } = branch.network
   const { data: details } = useNetworkDetails(branch.network.id)
   const isAdmin = useSession()?.user?.role === 'admin'
-  const customValues = details?.custom_fields ?? {}
+  const customValues = withRuleNames(details?.custom_fields ?? {})
   return (
     <header className="network-head">
       <nav aria-label={t('breadcrumbs')}>

@@ -10,11 +10,13 @@ import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
+import { RuleForm } from './RuleForm'
+import { RuleList } from './RuleList'
 import { ScopeForm } from './ScopeForm'
 import { fillClasses, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { SettingsFacts } from './SettingsFacts'
 import { deleteScope, switchScope, useScope } from './scope'
-import type { Scope } from './scopes'
+import { panelOf, type Scope, useScopes } from './scopes'
 import './dhcp.css'
 
 export function DhcpLink({ network }: { readonly network: Network }): ReactNode {
@@ -25,6 +27,11 @@ export function DhcpLink({ network }: { readonly network: Network }): ReactNode 
       DHCP {scope?.enabled === false && <span className="quiet">{t('dhcpOff')}</span>}
       {scope?.enabled && (
         <span className={`dhcp-usage ${fillClasses[scope.fill] || 'quiet'}`}>{usageOf(scope)}</span>
+      )}
+      {scope?.enabled && scope.fill !== 'ok' && scope.fill_free < scope.free && (
+        <span className="dhcp-usage">
+          · <Room scope={scope} />
+        </span>
       )}
     </Link>
   )
@@ -39,6 +46,13 @@ type Props = {
 export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
   const [scope, mayEdit] = [useScope(network), useMayChange(network.id)]
   const [isEditing, setEditing] = useState(false)
+  // With the scope as it was when the form opened, so that saving does not revert what others changed meanwhile.
+  const [rule, setRule] = useState<{ readonly at: number; readonly scope: Scope | null }>()
+  const showsFacts = !isEditing && !rule?.scope
+  const edit = (): void => {
+    setRule(undefined)
+    setEditing(true)
+  }
   const form = { network, ranges, onDone: () => setEditing(false) }
   return (
     <aside className="panel dhcp-panel" aria-label="DHCP">
@@ -51,10 +65,19 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
       {scope === null && <p>{t('dhcpIsOff', { cidr: network.cidr })}</p>}
       {scope === null && mayEdit && <ScopeForm {...form} scope={null} onCancel={onClose} />}
       {scope && isEditing && <ScopeForm {...form} scope={scope} onCancel={form.onDone} />}
-      {scope && !isEditing && <ScopeFacts network={network} ranges={ranges} scope={scope} />}
-      {scope && !isEditing && mayEdit && (
+      {scope && rule?.scope && (
+        <RuleForm
+          network={network}
+          ranges={ranges}
+          scope={rule.scope}
+          at={rule.at}
+          onClose={() => setRule({ ...rule, scope: null })}
+        />
+      )}
+      {scope && showsFacts && <ScopeFacts network={network} ranges={ranges} scope={scope} />}
+      {scope && showsFacts && mayEdit && (
         <div className="buttons">
-          <Button variant="default" onClick={() => setEditing(true)}>
+          <Button variant="default" onClick={edit}>
             {t('edit')}
           </Button>
           <AskFirst
@@ -68,6 +91,15 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
             work={() => deleteScope(network).then(onClose)}
           />
         </div>
+      )}
+      {scope && showsFacts && (
+        <RuleList
+          network={network}
+          ranges={ranges}
+          scope={scope}
+          editedAt={rule?.at}
+          onEdit={mayEdit ? at => setRule({ at, scope }) : null}
+        />
       )}
     </aside>
   )
@@ -96,6 +128,12 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
         </Fact>
         <SettingsFacts settings={scope} />
         <Fact name={t('dhcpByMac')}>{scope.ignore_client_id && t('yes')}</Fact>
+        <Fact name={t('dhcpSharesWire')} isMono>
+          {scope.shares_wire_with?.join('\n')}
+        </Fact>
+        <Fact name={t('dhcpWire')} isMono>
+          {scope.wire?.length > 0 && <WireLinks cidrs={scope.wire} />}
+        </Fact>
       </dl>
       <p>
         <Link to={`dhcp/why?network=${network.id}`} className="other-view">
@@ -104,4 +142,12 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
       </p>
     </>
   )
+}
+
+function WireLinks({ cidrs }: { readonly cidrs: readonly string[] }): ReactNode {
+  const scopes = useScopes()
+  return cidrs.map(cidr => {
+    const scope = scopes?.find(each => each.cidr === cidr)
+    return <div key={cidr}>{scope ? <Link to={panelOf(scope)}>{cidr}</Link> : cidr}</div>
+  })
 }

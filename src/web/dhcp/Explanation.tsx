@@ -4,15 +4,19 @@ import type { Api } from '../api/types'
 import { useSentences } from '../errors/useSentences'
 import { t } from '../look/i18n'
 import { type Column, List } from '../parts/List'
+import { matchedText } from './rules'
 import { NotServed } from './ScopeState'
 import { formatLeaseTime } from './scope'
 
 /** An option, or a boot field, which has no code. */
-type Row = Pick<Api.DhcpSentOption, 'name' | 'value' | 'source'> & { readonly code?: number }
+type Row = Pick<Api.DhcpSentOption, 'name' | 'value' | 'source' | 'rule'> & {
+  readonly code?: number
+}
 
 const TIME_CODES = [51, 58, 59]
 const sourceTexts = {
   host: 'dhcpFromHost',
+  rule: 'dhcpFromRule',
   scope: 'dhcpFromScope',
   network: 'dhcpFromNetwork',
   default: 'dhcpFromDefault',
@@ -23,15 +27,22 @@ const reasonTexts = {
   'not-asked': 'dhcpNotAskedFor',
   'does-not-fit': 'dhcpDoesNotFit',
   'host-has-none': 'dhcpHostHasNone',
+  'rule-has-none': 'dhcpRuleHasNone',
 } as const
 
 export function Explanation({ answer }: { readonly answer: Api.DhcpExplanation }): ReactNode {
   const word = useSentences()
   const { mac, hostname, ip, cidr, reason, range, not_served_code: notServed } = answer
   const client = hostname ? `${mac} (${hostname})` : mac
+  const matched = matchedText(answer)
   const sent = [
-    ...bootRow(t('dhcpBootServer'), answer.boot_server, answer.boot_server_source),
-    ...bootRow(t('dhcpSentFile'), answer.boot_file, answer.boot_file_source),
+    ...bootRow(
+      t('dhcpBootServer'),
+      answer.boot_server,
+      answer.boot_server_source,
+      answer.boot_server_rule,
+    ),
+    ...bootRow(t('dhcpSentFile'), answer.boot_file, answer.boot_file_source, answer.boot_file_rule),
     ...answer.options,
   ]
   const why: Column<Api.DhcpUnsentOption> = {
@@ -56,6 +67,8 @@ export function Explanation({ answer }: { readonly answer: Api.DhcpExplanation }
           : word(`decision.${reason}`, {}, answer.sentence)}{' '}
         {answer.probed_first && t('dhcpProbedFirst')}
       </p>
+      {matched && <p className="dhcp-note">{matched}</p>}
+      {answer.only_own_networks && <p className="dhcp-note quiet">{t('dhcpExplainOwnNetworks')}</p>}
       <Options title={t('dhcpSent')} rows={sent} more={[]} />
       <Options title={t('dhcpNotSent')} rows={answer.not_sent} more={[why]} />
       {answer.not_set.length > 0 && (
@@ -65,8 +78,13 @@ export function Explanation({ answer }: { readonly answer: Api.DhcpExplanation }
   )
 }
 
-function bootRow(name: string, value: string | null, source: string | null): Row[] {
-  return value === null ? [] : [{ name, value, source: source as Row['source'] }]
+function bootRow(
+  name: string,
+  value: string | null,
+  source: string | null,
+  rule: string | null,
+): Row[] {
+  return value === null ? [] : [{ name, value, rule, source: source as Row['source'] }]
 }
 
 type Props<Shown> = {
@@ -91,7 +109,7 @@ function Options<Shown extends Row>({ title, rows, more }: Props<Shown>): ReactN
     {
       title: t('dhcpComesFrom'),
       cellClass: 'titled',
-      cell: ({ source }) => t(sourceTexts[source]),
+      cell: ({ source, rule }) => t(sourceTexts[source], { name: rule ?? '' }),
     },
     ...more,
   ]

@@ -1,10 +1,14 @@
+import { Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { formatSpan, type NamedRange } from '../addresses/ranges'
+import { formatSpan, type NamedRange, spanOf } from '../addresses/ranges'
 import { useMayManageAll } from '../api/rights'
+import type { CustomValues } from '../api/types'
 import { LeftBehind } from '../import/LeftBehind'
 import { t } from '../look/i18n'
 import type { Network } from '../networks/tree'
-import { CheckboxField, type FieldReader, Form, SelectField } from '../parts/Form'
+import { useCustomValues } from '../networks/useCustomValues'
+import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
+import { importedRules } from './imported-rules'
 import { leaseTimeChoices, RareFields, UsualFields } from './SettingsFields'
 import { saveScope, useTakeOver } from './scope'
 import type { Scope } from './scopes'
@@ -27,6 +31,11 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
   const takeOver = useTakeOver(network)
   const offersTakeOver = useMayManageAll(network) && takeOver?.networks.length === 1
   const mayInherit = offersTakeOver && !scope
+  const [takesOver, setTakesOver] = useState(!scope)
+  const customValues = useCustomValues(network.id)
+  const ruled = scope
+    ? (scope.rules ?? []).flatMap(rule => rule.ranges)
+    : importedRuleRanges((mayInherit && takesOver && customValues) || {}, ranges)
   const leaseTime = scope?.lease_time ?? USUAL_LEASE_SECONDS
   const choices = leaseTimeChoices(leaseTime)
   const save = async (
@@ -34,7 +43,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
     form: HTMLFormElement,
     signal: AbortSignal,
   ): Promise<void> => {
-    const body = bodyOf(read, form)
+    const body = bodyOf(read, form, ruled)
     await saveScope(
       network,
       { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
@@ -48,17 +57,22 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
       {!scope && <p className="dhcp-warning">{t('dhcpOtherServer')}</p>}
       <fieldset>
         <legend>{t('dhcpLeaseFrom')}</legend>
-        {ranges.map(({ record, ...span }) => (
-          <CheckboxField
-            key={record.id}
-            name="range"
-            value={record.id}
-            label={`${formatSpan(network, span)} ${record.name ?? ''}`}
-            isOn={scope ? scope.ranges.includes(record.id) : /dhcp/i.test(record.name ?? '')}
-          />
-        ))}
+        {ranges.map(({ record: { id, name }, ...span }) => {
+          const label = `${formatSpan(network, span)} ${name ?? ''}`
+          const isOn = scope ? scope.ranges.includes(id) : /dhcp/i.test(name ?? '')
+          return ruled.includes(id) ? (
+            <Checkbox key={id} label={label} description={t('dhcpRangeOfRule')} checked disabled />
+          ) : (
+            <CheckboxField key={id} name="range" value={id} label={label} isOn={isOn} />
+          )
+        })}
         {offersTakeOver && (
-          <CheckboxField name="take_over" label={t('dhcpTakeOver')} isOn={!scope} />
+          <Checkbox
+            name="take_over"
+            label={t('dhcpTakeOver')}
+            checked={takesOver}
+            onChange={event => setTakesOver(event.currentTarget.checked)}
+          />
         )}
         <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
       </fieldset>
@@ -75,6 +89,12 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         name="ping_check"
         label={t('dhcpPingCheck')}
         isOn={scope?.ping_check ?? true}
+      />
+      <Field
+        name="shares_wire_with"
+        label={t('dhcpSharesWire')}
+        description={t('dhcpSharesWireHint')}
+        defaultValue={scope?.shares_wire_with?.join(', ')}
       />
       <RareFields settings={scope}>
         <CheckboxField
@@ -96,9 +116,24 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
 const withoutEmpty = (body: object): object =>
   Object.fromEntries(Object.entries(body).filter(([, value]) => value && value.length !== 0))
 
-function bodyOf(read: FieldReader, form: HTMLFormElement): object {
+/** The ids of the ranges that a take-over gives to the imported rules. */
+function importedRuleRanges(values: CustomValues, ranges: readonly NamedRange[]): string[] {
+  const spans = (importedRules(values) ?? [])
+    .flatMap(rule => rule.ranges ?? [])
+    .map(text => {
+      const [first = '', last = first] = text.split('-')
+      return spanOf({ first, last })
+    })
+  return ranges
+    .filter(({ first, last }) => spans.some(span => first <= span.last && span.first <= last))
+    .map(({ record }) => record.id)
+}
+
+/** Without the rules, which then stay. @param ruled the ranges that rules name */
+function bodyOf(read: FieldReader, form: HTMLFormElement, ruled: readonly string[]): object {
   return {
-    ranges: new FormData(form).getAll('range'),
+    ranges: [...new Set([...new FormData(form).getAll('range'), ...ruled])],
+    shares_wire_with: read('shares_wire_with').match(/[^\s,，]+/g) ?? [],
     ...settingsOfForm(read),
     ignore_client_id: read('ignore_client_id') !== '',
     take_over: read('take_over') !== '',

@@ -35,7 +35,11 @@ export function ScopeMark({ network, isFolded }: Props): ReactNode {
     <Link
       to={panelOf(scope)}
       className={`scope-mark ${className}`}
-      title={scope.cidr}
+      title={
+        scope.fill !== 'ok' && scope.served && scope.fill_rule
+          ? `${scope.cidr} ${t('dhcpForRule', { name: scope.fill_rule })}`
+          : scope.cidr
+      }
       tabIndex={-1}
     >
       {firstWord}

@@ -21,11 +21,15 @@ export function usageOf({
 
 export const fillClasses = { ok: '', 'nearly-full': 'soon-word', full: 'wrong-word' } as const
 
-export function Room({ scope: { enabled, fill, free, size } }: Props): ReactNode {
+/** A scope is full or nearly full for the clients that run out first, which may be those of a rule. */
+export function Room({ scope }: Props): ReactNode {
+  const { enabled, fill, free, size, fill_free: left = free, fill_rule: rule } = scope
   if (size === 0) return null
+  const whose = rule ? t('dhcpForRule', { name: rule }) : left < free && t('dhcpForOthers')
   return (
     <span className={`num ${enabled ? fillClasses[fill] : ''}`}>
-      {fill === 'full' ? t('dhcpFull') : t('nLeft', { n: free })}
+      {fill === 'full' ? t('dhcpFull') : t('nLeft', { n: fill === 'ok' ? free : left })}
+      {fill !== 'ok' && whose && <span className="dhcp-room-rule"> {whose}</span>}
     </span>
   )
 }

@@ -9,6 +9,7 @@ import { useQueryParam } from '../look/route'
 import { SelectField } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { hostnameIn, macIn } from './mac'
+import { matchedText } from './rules'
 import { DECISIONS_MAX, type Decision, type Scope, useDecisions } from './scopes'
 
 /** What the API gives for a packet that has no readable MAC. */
@@ -185,7 +186,12 @@ const columnsFor = (word: Wording): Column<Decision>[] => [
   {
     title: t('why'),
     cellClass: 'sentence',
-    cell: decision => reasonOf(decision, word),
+    cell: decision => (
+      <>
+        {reasonOf(decision, word)}
+        <div className="quiet small">{matchedText(decision)}</div>
+      </>
+    ),
   },
   {
     title: t('network'),

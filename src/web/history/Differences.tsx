@@ -7,6 +7,7 @@ import { formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { useNetworkTree } from '../networks/tree-query'
 import { useData } from '../parts/useData'
 import { type Difference, differencesOf, type Entry } from './entry'
+import { ruleDifferences } from './rule-differences'
 
 /** Labels used elsewhere in the console. Other fields are shown under their API names. */
 const fieldLabels: { readonly [field: string]: TextKey } = {
@@ -63,6 +64,7 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   dhcp_boot_file: 'dhcpBootAny',
   dhcp_boot: 'dhcpBoot',
   dhcp_ignore_client_id: 'dhcpByMac',
+  dhcp_shares_wire_with: 'dhcpSharesWire',
 }
 const ISO_TIME = /^\d{4}-\d\d-\d\dT/
 
@@ -80,7 +82,7 @@ export function Differences({ entry, fieldsMax }: Props): ReactNode {
   return shown.map(difference =>
     difference.field === 'vrf_id' ? (
       <VrfLine key={difference.field} {...difference} />
-    ) : difference.field === 'dhcp_ranges' ? (
+    ) : difference.field === 'dhcp_ranges' || difference.field === 'dhcp_rules' ? (
       <RangesLine key={difference.field} networkId={`net-${entry.entity_id}`} {...difference} />
     ) : (
       <Line key={difference.field} {...difference} />
@@ -95,6 +97,7 @@ function VrfLine({ field, before, after }: Difference): ReactNode {
   return vrfs && <Line field={field} before={nameOf(before)} after={nameOf(after)} />
 }
 
+/** For the fields that have the ids of ranges. */
 function RangesLine(props: Difference & { readonly networkId: string }): ReactNode {
   const { networkId: id, field, before, after } = props
   const exists = useNetworkTree()?.byId.has(id) ?? false
@@ -105,6 +108,10 @@ function RangesLine(props: Difference & { readonly networkId: string }): ReactNo
       const range = ranges?.find(each => each.id === `range-${number}`)
       return range ? nameOfRange(range) : `range-${number}`
     })
+  if (field === 'dhcp_rules')
+    return ruleDifferences(props, range => named(String(range).replace('range-', ''))).map(one => (
+      <Line key={one.field} {...one} label={one.field} />
+    ))
   return <Line field={field} before={named(before)} after={named(after)} />
 }
 
@@ -117,14 +124,15 @@ function labelOf(field: string): string {
   return code ? `${t('dhcpOptions')} (${code})` : field.replaceAll('_', ' ')
 }
 
-export function Line({ field, before, after }: Difference): ReactNode {
+export function Line(props: Difference & { readonly label?: string }): ReactNode {
+  const { field, before, after, label = labelOf(field) } = props
   const format = (value: string): string => {
     if (field === 'dhcp_lease_time') return formatLeaseTime(Number(value))
     return ISO_TIME.test(value) ? formatRelativeTime(value) : value
   }
   return (
     <span className="difference">
-      <span className="quiet">{labelOf(field)} </span>
+      <span className="quiet">{label} </span>
       {before && <del>{format(before)}</del>} {after && <ins>{format(after)}</ins>}
     </span>
   )

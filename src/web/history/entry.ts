@@ -1,5 +1,6 @@
 // Audit log entries, and how to group and label them. The `did…` and `kind…` strings are translation keys.
 import type { Api } from '../api/types'
+import { withRuleNames } from '../dhcp/imported-rules'
 import { isDeclined, isHostField } from '../dhcp/scope'
 import { type TextKey, t } from '../look/i18n'
 
@@ -340,6 +341,7 @@ export function differencesOf({
 
 /** History has `dhcp_enabled` only while a scope is switched off. A host's empty setting sends none. */
 function valueIn(values: Values | null, name: string): unknown {
+  if (name === 'custom_fields' && values?.[name]) return withRuleNames(values[name] as Values)
   if (isHostField(name) && values?.[name] === '' && !('dhcp_ranges' in values)) return t('none')
   return name === 'dhcp_enabled' && values?.dhcp_lease_time ? isDhcp(values) : values?.[name]
 }

@@ -37,6 +37,8 @@ const textByCode = {
   'host-settings': 'exportHostSettings',
   'other-macs': 'exportOtherMacs',
   nested: 'exportNested',
+  rules: 'exportRules',
+  'shared-wire': 'exportSharedWire',
 } as const
 
 const WARNINGS_SHOWN_MAX = 20

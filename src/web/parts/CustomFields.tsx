@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
 import type { Api, CustomValues } from '../api/types'
+import { importedRules, isRulePiece } from '../dhcp/imported-rules'
 import { t } from '../look/i18n'
 import { type CustomValue, PREFIX } from './customValues'
 import { Field, SelectField } from './Form'
@@ -28,7 +29,10 @@ export function CustomFields({ of, values = {}, onlyRequired = false }: Props): 
   const names = new Set(definitions?.map(({ field_name }) => field_name))
   const withoutDefinition = Object.entries(values).filter(([name]) => !names.has(name))
   const all = [...(definitions ?? []), ...withoutDefinition.map(inferDefinition)]
+  // Imported DHCP rules are JSON in pieces, which one stray key would spoil.
+  const hasRules = importedRules(values) !== null
   return all
+    .filter(({ field_name: name }) => !(hasRules && isRulePiece(name)))
     .filter(({ is_required }) => is_required || !onlyRequired)
     .map(
       ({ field_name: name, field_type: kind, field_options: options, is_required: required }) => {

@@ -1,0 +1,100 @@
+import { Checkbox } from '@mantine/core'
+import { type ReactNode, useContext, useState } from 'react'
+import { formatSpan, type NamedRange } from '../addresses/ranges'
+import { t } from '../look/i18n'
+import { showNotice } from '../look/Notice'
+import type { Network } from '../networks/tree'
+import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
+import { FieldErrorContext } from '../parts/field-error'
+import { MatchFields } from './MatchFields'
+import { atOwnField, ruleOfForm } from './rule-of-form'
+import { type Rule, saveRules, withNewRange } from './rules'
+import { HostSettingsFields } from './SettingsFields'
+import type { Scope } from './scopes'
+
+const NEW_RULE: Rule = { name: '', match: {}, settings: {}, ranges: [], deny: false }
+
+type Props = {
+  readonly network: Network
+  readonly ranges: readonly NamedRange[]
+  /** As it was when the form opened. */
+  readonly scope: Scope
+  /** The rule's index. The one after the last adds a rule. */
+  readonly at: number
+  readonly onClose: () => void
+}
+
+export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactNode {
+  const before = scope.rules[at] ?? NEW_RULE
+  const [denies, setDenies] = useState(before.deny)
+  const save = async (read: FieldReader, form: HTMLFormElement, signal: AbortSignal) => {
+    const rule = ruleOfForm(read, new FormData(form), before)
+    const send = (...added: string[]): Promise<void> => {
+      const edited = { ...rule, ranges: [...rule.ranges, ...added] }
+      const rules = [...scope.rules.slice(0, at), edited, ...scope.rules.slice(at + 1)]
+      return saveRules(scope, { rules, ranges: [...scope.ranges, ...added] }, signal)
+    }
+    const [first, last] = [read('first') || read('last'), read('last') || read('first')]
+    try {
+      if (first === '') await send()
+      else await withNewRange({ network_id: network.id, first, last }, send)
+    } catch (error) {
+      throw atOwnField(error, at)
+    }
+    showNotice(t('itemSaved', { name: rule.name }))
+    onClose()
+  }
+  return (
+    <Form button={t('save')} onCancel={onClose} send={save}>
+      <h3>{t(before === NEW_RULE ? 'dhcpAddRule' : 'dhcpEditRule', { name: before.name })}</h3>
+      <Field name="name" label={t('name')} defaultValue={before.name} required autoFocus />
+      <MatchFields match={before.match} />
+      <Checkbox
+        name="deny"
+        label={t('dhcpDeny')}
+        description={denies && t('dhcpDenyHint')}
+        checked={denies}
+        onChange={event => setDenies(event.currentTarget.checked)}
+      />
+      <fieldset disabled={denies} hidden={denies}>
+        <legend>{t('dhcpLeaseFrom')}</legend>
+        {ranges
+          .filter(({ record }) => scope.ranges.includes(record.id))
+          .map(({ record, ...span }) => (
+            <CheckboxField
+              key={record.id}
+              name="ranges"
+              value={record.id}
+              label={`${formatSpan(network, span)} ${record.name ?? ''}`}
+              isOn={before.ranges.includes(record.id)}
+            />
+          ))}
+        <RangesError />
+        <p className="quiet small">{t('dhcpRuleRangesHint')}</p>
+        <fieldset className="dhcp-new-range">
+          <legend>{t('newAddressRange')}</legend>
+          <Field name="first" label={t('rangeFirst')} />
+          <Field name="last" label={t('rangeLast')} />
+        </fieldset>
+      </fieldset>
+      <div className="edit" hidden={denies}>
+        <HostSettingsFields settings={before.settings} />
+      </div>
+    </Form>
+  )
+}
+
+/** Check boxes show no refusal, so this stands in for them. */
+function RangesError(): ReactNode {
+  const error = useContext(FieldErrorContext)
+  return (
+    <>
+      <input type="hidden" name="ranges" data-shows-error disabled />
+      {error?.field === 'ranges' && (
+        <p className="wrong-word" role="alert">
+          {error.message}
+        </p>
+      )}
+    </>
+  )
+}
