@@ -6,7 +6,7 @@ import t from 'tap'
 import { FileRefused, noChoices } from '../../src/import/index.js'
 import type { Item } from '../../src/import/rows.js'
 import { readHostTerms } from '../../src/ledger/core/dhcp/dhcp-terms.js'
-import { hostOfFields } from '../../src/ledger/index.js'
+import { hostOfFields, rulesOfFields } from '../../src/ledger/index.js'
 import { isFailure } from '../../src/lib/index.js'
 import { projectRoot } from '../support/processes.js'
 import { parseImportFile } from './read.js'
@@ -26,7 +26,7 @@ const ODD_WORDS = [
   '0.0.0.0',
   '__proto__',
 ]
-const oldServer = ['10.121.1.1/24', '10.122.1.1/24', '10.123.1.1/24']
+const oldServer = ['10.121.1.1/24', '10.122.1.1/24', '10.123.1.1/24', '10.125.1.1/24']
 
 function itemsOf(text: string): Item[] {
   try {
@@ -60,4 +60,5 @@ for (const name of readdirSync(folder).filter(name => name.endsWith('.conf')))
     )
     t.ok(fields.some(one => 'dhcp_lease_time' in one))
     t.strictSame(fields.map(one => readHostTerms(hostOfFields(one))).filter(isFailure), [])
+    t.strictSame(fields.map(rulesOfFields).filter(isFailure), [])
   })

@@ -10,8 +10,10 @@ function read(file: string, ...oldServer: string[]) {
     oldServer,
   })
   const items = rows.flatMap(row => ('item' in row ? [row.item] : []))
+  const networks = items.filter(item => item.type === 'network')
   return {
-    fields: items.flatMap(item => (item.type === 'network' ? [item.customFields] : [])),
+    fields: networks.map(({ customFields: { dhcp_rules: _, ...others } }) => others),
+    rules: networks.map(({ customFields }) => JSON.parse(String(customFields.dhcp_rules ?? '[]'))),
     holders: items.map(item => ('holders' in item ? item.holders?.[0] : null)),
     hosts: items.flatMap(item => (item.type === 'address' ? item : [])),
     gateways: items.flatMap(item => (item.type === 'network' ? [item.gateway] : [])),
@@ -30,7 +32,8 @@ const everyFile = (name: string) => ({
 })
 
 t.test('dhcpd: the innermost setting counts, and the rest is named', async t => {
-  const { fields, leftOut } = read(`authoritative; default-lease-time 600; option time-offset 3600;
+  const { fields, rules, leftOut } =
+    read(`authoritative; default-lease-time 600; option time-offset 3600;
     option arch code 93 = unsigned integer 16;
     option domain-name-servers 192.0.2.1, 192.0.2.2;
     class "phones" { match if option vendor-class-identifier = "x"; option domain-name "voip"; }
@@ -61,17 +64,26 @@ t.test('dhcpd: the innermost setting counts, and the rest is named', async t => 
       dhcp_option_2: '00000e10',
       dhcp_domain: 'lan.example',
       dhcp_ignore_client_id: true,
+      dhcp_shares_wire_with: '10.0.0.0/24',
     },
   ])
+  const phones = { match: { vendor_class: ['x'] }, settings: { domain: 'voip' } }
+  t.match(rules, [
+    [
+      { match: { client_id: ['a'] }, ranges: ['10.0.0.5-10.0.0.5'] },
+      { match: { known: true }, ranges: ['10.0.0.10-10.0.0.20'] },
+      { match: { client_id: ['a'] }, ranges: ['10.0.0.10-10.0.0.20'] },
+      phones,
+      {
+        match: { arch: [9], not_user_class: ['iPXE'] },
+        settings: { boot: { file: 'undionly.kpxe' } },
+      },
+    ],
+    [phones],
+  ])
   t.strictSame(leftOut, [
-    'class "phones": option domain-name "voip" > some',
-    'shared-network lan > wire',
-    'else: filename "undionly.kpxe" > uefi',
-    'pool 10.0.0.10-10.0.0.20: deny unknown-clients > restriction',
     'subnet 10.0.1.0 netmask 255.255.255.0 > no-router',
     'option domain-name-servers ns.example > unknown-name',
-    'host a > no-mac',
-    'option dhcp-client-identifier "a" > client-id',
   ])
 })
 
@@ -106,8 +118,8 @@ t.test('Kea', async t => {
     },
   ])
   t.strictSame(leftOut, [
-    'subnet 10.0.0.0/24 > no-router',
     'pool 10.0.0.64/26: client-class phones > restriction',
+    'subnet 10.0.0.0/24 > no-router',
   ])
 })
 
@@ -137,15 +149,16 @@ dhcp-boot=pxe.0,boot,192.0.2.9`)
 })
 
 t.test("a setting for one host or tag does not become everybody's", async t => {
-  const { gateways, fields, hosts, leftOut } = read(
+  const { gateways, fields, rules, hosts, leftOut } = read(
     `dhcp-range=10.0.0.10,10.0.0.20
 dhcp-option=tag:vpn,3,10.0.0.9
 dhcp-option=tag:!known,6,10.0.0.8
 dhcp-host=02:00:00:00:00:01,set:vpn,10.0.0.5`,
     '10.0.0.1/24',
   )
-  t.strictSame([gateways, fields[0]?.dhcp_dns_servers], [['10.0.0.1'], '10.0.0.1'])
-  t.strictSame(leftOut, ['dhcp-option=tag:!known,6,10.0.0.8 > some'])
+  t.strictSame([gateways, fields[0]?.dhcp_dns_servers], [['10.0.0.1'], '10.0.0.8'])
+  const known = { name: 'static', match: { static: true }, settings: { dns_servers: ['10.0.0.1'] } }
+  t.strictSame([rules, leftOut], [[[known]], []])
   t.strictSame(hosts[0]?.dhcpSettings, { dhcp_router: '10.0.0.9' })
   const grouped = read(`subnet 10.0.0.0 netmask 255.255.255.0 {
     group { option routers 10.0.0.9; host a { hardware ethernet 2:0:0:0:0:1; fixed-address 10.0.0.5; } } }`)
@@ -217,15 +230,16 @@ t.test('what the ledger would refuse is listed, and does not stop the take-over'
 t.test("a dnsmasq host may have its address from the machine's hosts file", async t => {
   const file = 'dhcp-range=10.0.0.10,10.0.0.20\ndhcp-host=02:00:00:00:00:01,nas'
   const partsOf = (text: string) => read(text, '10.0.0.1/24').losses.flatMap(({ parts }) => parts)
-  t.strictSame([file, `${file}\nno-hosts`].map(partsOf), [['option-12', 'address'], ['option-12']])
+  t.strictSame([file, `${file}\nno-hosts`].map(partsOf), [['address'], []])
 })
 
 t.test('what does arrive is not listed', async t => {
-  const { leftOut } =
+  const { rules, leftOut } =
     read(`subnet 10.0.0.0 netmask 255.0.0.0 { option routers 10.0.0.1; next-server 10.0.0.2;
     pool { allow known-clients; allow unknown clients; range 10.0.0.10 10.0.0.20; }
     if option pxe-system-type = 00:02 { filename "ia64"; } else { filename "pxe.0"; } }`)
-  t.strictSame(leftOut, ['if option pxe-system-type = 00:02: filename "ia64" > some'])
+  t.strictSame(leftOut, [])
+  t.match(rules, [{ length: 1, 0: { match: { arch: [2] }, settings: { boot: { file: 'ia64' } } } }])
 })
 
 t.test('no secret is quoted', async t => {

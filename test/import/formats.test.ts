@@ -42,7 +42,7 @@ const examples: readonly Example[] = [
     ].join('\n'),
     [
       'range 10.0.0.50-10.0.0.99 description=DHCP tags=status=dhcp',
-      'network 10.0.1.0/24 customFields=dhcp_lease_time:3600,dhcp_option_28:0a0001ff',
+      'network 10.0.1.0/24 customFields=dhcp_lease_time:3600,dhcp_option_28:0a0001ff,dhcp_rules:[{"name":"00:11:22:33:44:56","match":{"mac":["00:11:22:33:44:56"]},"deny":true}]',
       'left-out ::100: its prefix comes from an interface, and is not in the file',
       'network 2001:db8::/64',
       'range 2001:db8::100-2001:db8::1ff description=DHCP tags=status=dhcp',

@@ -32,7 +32,7 @@ const cases: readonly Case[] = [
     [
       'network 10.0.0.0/24 customFields=dhcp_lease_time:43200 gateway=10.0.0.1',
       `range 10.0.0.20-10.0.0.250 ${DHCP}`,
-      'network 10.0.1.0/24 customFields=dhcp_lease_time:43200 gateway=10.0.1.1',
+      'network 10.0.1.0/24 customFields=dhcp_lease_time:43200,dhcp_shares_wire_with:10.0.0.0/24 gateway=10.0.1.1',
       `range 10.0.1.5-10.0.1.9 ${DHCP}`,
       `address 10.0.0.5 hostname=b mac=00:01:02:03:04:06 ${RESERVED}`,
       `address 10.0.1.15 hostname=b mac=00:01:02:03:04:06 ${RESERVED}`,
@@ -180,10 +180,11 @@ ptrrecord,8.0.0.10.in-addr.arpa,c.example`,
     </IPRanges></Policy></Policies></Scope><Scope><Prefix>2001:db8::</Prefix></Scope></DHCPServer>`,
     [
       'network 10.0.0.0/24 customFields=dhcp_lease_time:691200',
-      `range 10.0.0.10-10.0.0.99 ${DHCP}`,
+      `range 10.0.0.10-10.0.0.19 ${DHCP}`,
+      `range 10.0.0.20-10.0.0.29 ${DHCP}`,
+      `range 10.0.0.30-10.0.0.99 ${DHCP}`,
       'network 2001:db8::/64',
     ],
-    [3],
   ],
   [
     'netsh: a server that is named by its address',

@@ -71,6 +71,11 @@ export function addScope(scope: Scope, rows: RowEmitter): void {
 /** The valid ones, in ascending order. */
 export function holesOf(ranges: readonly RawRange[], rows: RowEmitter): ParsedRange[] {
   for (const hole of ranges) if (parseRange(hole)) rows.irrelevant(`${hole.first} ${hole.last}`)
+  return asHoles(ranges)
+}
+
+/** Without those that are no range. */
+export function asHoles(ranges: readonly RawRange[]): ParsedRange[] {
   return ranges
     .flatMap(hole => parseRange(hole) ?? [])
     .sort((one, other) => (one.first < other.first ? -1 : 1))
@@ -150,8 +155,7 @@ export function addDynamicRange(
   holes: readonly ParsedRange[] = [],
   fields: Partial<Pick<RangeItem, 'vrf' | 'description' | 'tags'>> = {},
 ): void {
-  const whole = parseRange(range)
-  if (whole === null) {
+  if (parseRange(range) === null) {
     rows.refuse(
       range.row,
       'range',
@@ -161,19 +165,30 @@ export function addDynamicRange(
     return
   }
   rows.irrelevant(`${range.first} ${range.last}`)
-  let from = whole.first
-  const { family } = whole
   const common = { description: 'DHCP', tags: [IMPORTED_TAG], ...fields }
+  for (const { first, last } of piecesOf(range, holes))
+    if (first === last) rows.address(range.row, { ip: first, ...common })
+    else rows.range(range.row, { first, last, ...common })
+}
+
+/** What is left of a range. @param holes in ascending order */
+export function piecesOf(range: RawRange, holes: readonly ParsedRange[]): RawRange[] {
+  const whole = parseRange(range)
+  if (whole === null) return []
+  const [{ family }, pieces]: [ParsedRange, RawRange[]] = [whole, []]
+  let from = whole.first
   // An extra hole just past the end closes the last piece.
   for (const hole of [...holes, { first: whole.last + 1n, last: whole.last + 1n }]) {
     const last = hole.first - 1n < whole.last ? hole.first - 1n : whole.last
-    if (last === from) rows.address(range.row, { ip: formatAddress(family, from), ...common })
-    else if (last > from) {
-      const ends = { first: formatAddress(family, from), last: formatAddress(family, last) }
-      rows.range(range.row, { ...ends, ...common })
-    }
+    if (last >= from)
+      pieces.push({
+        ...range,
+        first: formatAddress(family, from),
+        last: formatAddress(family, last),
+      })
     if (hole.last >= from) from = hole.last + 1n
   }
+  return pieces
 }
 
 function parseRange({ first, last }: RawRange): ParsedRange | null {

@@ -19,6 +19,8 @@ type Subject = {
   readonly isWhole: boolean
 }
 
+const isRulePiece = (name: string) => /^dhcp_rules(?:_\d+)?$/.test(name)
+
 export class Comparison {
   readonly set: { [name: string]: unknown } = {}
   readonly changes: FieldChange[] = []
@@ -81,14 +83,19 @@ export class Comparison {
 
   #fields(subject: Subject, here: Fields = {}, there: Fields = {}): void {
     const patch = new Map<string, Value | null>()
-    for (const name of Object.keys(subject.isWhole ? { ...here, ...there } : there)) {
+    // The rules of a DHCP scope are one text in several fields, so they are replaced or kept as a whole.
+    const pieces = 'dhcp_rules' in there ? Object.keys(here).filter(isRulePiece) : []
+    const ofRules = { ...subject, rule: { ...subject.rule, isNeverFilled: true as const } }
+    const names = Object.keys(subject.isWhole ? { ...here, ...there } : there)
+    for (const name of new Set([...names, ...pieces])) {
       const [old, value] = [here, there].map(one =>
         Object.hasOwn(one, name) ? one[name] : undefined,
       )
       // The cells of other people's tables have no types.
       const isSame =
         old === value || (!this.item.own && old !== undefined && `${old}` === `${value}`)
-      if (!isSame && this.#decide(subject, name, old, value)) patch.set(name, value ?? null)
+      const of = pieces.length > 0 && isRulePiece(name) ? ofRules : subject
+      if (!isSame && this.#decide(of, name, old, value)) patch.set(name, value ?? null)
     }
     if (patch.size > 0) this.#write(subject, Object.fromEntries(patch))
   }

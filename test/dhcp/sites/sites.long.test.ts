@@ -22,12 +22,15 @@ const SITES: readonly Site[] = [
   { file: own('values.dhcpd.conf'), names: { 'clock.values.example': '10.102.6.23' } },
   { file: own('precedence.dhcpd.conf') },
   { file: own('boot.dhcpd.conf') },
+  { file: own('classes.dhcpd.conf') },
   { file: own('options.kea.conf') },
   { file: own('values.kea.conf') },
   { file: own('precedence.kea.conf') },
+  { file: own('classes.kea.conf') },
   { file: own('options.dnsmasq.conf'), oldServer: wires('10.121', 3) },
   { file: own('values.dnsmasq.conf'), oldServer: wires('10.122', 2) },
   { file: own('precedence.dnsmasq.conf'), oldServer: wires('10.123', 4) },
+  { file: own('classes.dnsmasq.conf'), oldServer: wires('10.125', 1) },
 ]
 
 const MILL = Object.entries({ gate: 1, ns: 53, clock: 53, store: 11, scales: 12 })

@@ -2,7 +2,7 @@
 import { NO_ROUTER } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import type { Fields } from '../../rows.js'
-import { type Carried, carry, HOST_NAME, type Place, ROUTER } from './carry.js'
+import { type Carried, carry, HOST_NAME, LISTS, type Place, ROUTER } from './carry.js'
 import type { Lose } from './losses.js'
 import { hexOf } from './option-values.js'
 import { isSameChain, type Setting, type Settings, winnerOf } from './settings.js'
@@ -13,14 +13,6 @@ type HostPlace = Place & { readonly hostname: string | null }
 const BOOT_FILE = /^dhcp_boot_(?!server)/
 /** A host cannot have these, and they do not change what a static address is told. */
 const OF_SCOPES = /^dhcp_(?:ignore_client_id|ping_check|scope_enabled)$/
-/** With the option of each. A host that has one empty is sent none. */
-const LISTS = {
-  dhcp_dns_servers: 6,
-  dhcp_domain: 15,
-  dhcp_ntp_servers: 42,
-  dhcp_search: 119,
-  dhcp_routes: 121,
-}
 
 export function carryHost(own: Settings, scope: CarriedScope, place: HostPlace): Fields {
   const name = winnerOf(own.get(HOST_NAME))

@@ -7,12 +7,13 @@ import {
   OPTION_ROOM_BYTES,
   readHostTerms,
 } from '../../../ledger/index.js'
-import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText } from '../../../lib/index.js'
-import { type Clause, clause } from '../../clauses/clause.js'
+import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText, NO_ROUTER } from '../../../lib/index.js'
+import { clause } from '../../clauses/clause.js'
 import { FIELD_VALUE_MAX } from '../../fitting.js'
 import type { Fields } from '../../rows.js'
-import { bootClients, carryBoot, isBootKey } from './carry-boot.js'
+import { bootClients, carryBoot, FILE, isBootKey } from './carry-boot.js'
 import { isShownBy } from './conditions.js'
+import type { Given } from './grants.js'
 import type { Lose } from './losses.js'
 import { addressesIn, namesIn, routesIn, textOf } from './option-values.js'
 import { isSameValue, type Setting, type Settings, type Source, winnerOf } from './settings.js'
@@ -22,9 +23,10 @@ export type Place = {
   readonly source: Source
   readonly isHost?: true
   readonly lose: Lose
+  /** What the scope's rules give. */
+  readonly granted?: ReadonlySet<Setting>
   isUsable(ip: string): boolean
 }
-type Result = { readonly fields?: Fields; readonly effect?: Clause | false }
 type Facts = {
   readonly gateway: string | null
   readonly seconds: number
@@ -33,12 +35,21 @@ type Facts = {
 
 export const ROUTER = 3
 export const HOST_NAME = 12
+/** With the option of each. A host or rule that has one empty sends none. */
+export const LISTS = {
+  dhcp_dns_servers: 6,
+  dhcp_domain: 15,
+  dhcp_ntp_servers: 42,
+  dhcp_search: 119,
+  dhcp_routes: 121,
+}
 const DEFAULT_ROUTE = '0.0.0.0/0'
 /** The mask takes the rest. */
 const OPTION_BYTES_MAX = OPTION_ROOM_BYTES - 6
-const UNFIT: Result = { effect: clause('row-loss-unfit') }
+const UNFIT: Given = { effect: clause('row-loss-unfit') }
 
-export function carry(settings: Settings, { source, lose, isUsable, isHost }: Place): Carried {
+export function carry(settings: Settings, place: Place): Carried {
+  const { source, lose, isUsable, isHost, granted } = place
   const router = winnerOf(settings.get(ROUTER))
   const gateway =
     addressesIn(router?.value ?? '')
@@ -48,9 +59,8 @@ export function carry(settings: Settings, { source, lose, isUsable, isHost }: Pl
     const effect = router?.lost?.effect ?? clause('row-loss-no-router')
     lose(router?.source ?? source, { kind: 'no-router', effect, parts: ['option-3'] })
   }
-  const [{ min }, max] = [DHCP_LEASE_SECONDS, LONG_LEASE_SECONDS_MAX]
-  const seconds = Math.min(Math.max(Number(winnerOf(settings.get('lease'))?.value), min), max)
-  const customFields = carryBoot(settings, lose)
+  const seconds = leaseSecondsOf(winnerOf(settings.get('lease'))?.value)
+  const customFields = carryBoot(settings, lose, granted)
   const sent: Setting[] = []
   for (const [key, chain] of settings) {
     const usual = winnerOf(chain)
@@ -66,8 +76,11 @@ export function carry(settings: Settings, { source, lose, isUsable, isHost }: Pl
     if (effect) lose(usual.source, { effect, parts: usual.parts })
     if (fields && typeof key === 'number') sent.push(usual)
   }
+  const ofRules = [...(granted ?? [])].filter(({ key, value }) => typeof key === 'number' && value)
   for (const list of settings.get('other request-list') ?? []) {
-    const parts = sent.flatMap(one => one.parts).filter(part => !list.parts.includes(part))
+    const parts = [...sent, ...ofRules]
+      .flatMap(one => one.parts)
+      .filter(part => !list.parts.includes(part))
     if (parts.length > 0) lose(list.source, { effect: clause('row-loss-all'), parts })
   }
   if (sent.reduce((sum, { value }) => sum + 2 + String(value).length / 2, 0) > OPTION_BYTES_MAX)
@@ -76,15 +89,63 @@ export function carry(settings: Settings, { source, lose, isUsable, isHost }: Pl
       { effect: clause('row-loss-size'), parts: sent.flatMap(({ parts }) => parts) },
       'some',
     )
-  const forced = [...settings.values()]
-    .map(chain => winnerOf(chain))
-    .flatMap(one => (one?.isForced ? one.parts : []))
-  const codes = sent
-    .filter(({ key }) => forced.includes(`option-${Number(key)}`) && key !== 58 && key !== 59)
-    .map(({ key }) => String(key))
-  const { fields, effect } = listField('always_send', codes)
-  if (effect && codes.length > 0) lose(source, { effect: clause('row-loss-forced'), parts: forced })
-  return { gateway, customFields: { ...customFields, ...fields } }
+  const forced = forcedField(settings, { sent, ofRules }, place)
+  return { gateway, customFields: { ...customFields, ...forced } }
+}
+
+function leaseSecondsOf(value: string | null | undefined): number {
+  return Math.min(Math.max(Number(value), DHCP_LEASE_SECONDS.min), LONG_LEASE_SECONDS_MAX)
+}
+
+/** The options that are sent unasked. The scope has this list for its rules too, as one rule's would hide another's. */
+function forcedField(
+  settings: Settings,
+  { sent, ofRules }: { readonly sent: readonly Setting[]; readonly ofRules: readonly Setting[] },
+  { source, lose }: Place,
+): Fields {
+  const usual = [...settings.values()].flatMap(chain => winnerOf(chain) ?? [])
+  const listed = usual.flatMap(one =>
+    one.isForced && typeof one.key === 'string' ? one.parts : [],
+  )
+  const isForced = ({ isForced, key }: Setting) =>
+    (isForced || listed.includes(`option-${Number(key)}`)) && key !== 58 && key !== 59
+  const added = ofRules.filter(one => !sent.some(({ key }) => key === one.key))
+  const forced = [...sent, ...added].filter(isForced)
+  const codes = [...new Set(forced.map(({ key }) => String(key)))]
+  for (const one of ofRules.filter(
+    each => Boolean(isForced(each)) !== codes.includes(String(each.key)),
+  )) {
+    const effect = clause(isForced(one) ? 'row-loss-forced' : 'row-loss-all')
+    lose(one.source, { effect, parts: one.parts }, 'some')
+  }
+  const { fields = {}, effect } = listField('always_send', codes)
+  if (effect && codes.length > 0)
+    lose(source, { effect: clause('row-loss-forced'), parts: forced.flatMap(one => one.parts) })
+  return fields
+}
+
+/** The fields of a rule or host that gives this setting in place of the scope's; none if it cannot. */
+export function givenByRule(one: Setting, scope: Carried, { isUsable }: Place): Given {
+  const { key, value, lost } = one
+  if (lost) return {}
+  if (value === null) {
+    const [name] = Object.entries(LISTS).find(([, code]) => code === key) ?? []
+    if (key === ROUTER) return { fields: { dhcp_router: NO_ROUTER } }
+    return name === undefined ? {} : { fields: { [name]: '' } }
+  }
+  if (key === 'file') return FILE.test(value) ? { fields: { dhcp_boot_file: value } } : {}
+  if (key === 'next-server') return { fields: { dhcp_boot_server: value } }
+  if (key === ROUTER) {
+    const [first, ...others] = addressesIn(value)
+    if (first === undefined || !isUsable(first)) return {}
+    return {
+      fields: { dhcp_router: first },
+      effect: others.length > 0 && clause('row-loss-routers'),
+    }
+  }
+  const seconds =
+    key === 'lease' ? leaseSecondsOf(value) : Number(scope.customFields.dhcp_lease_time)
+  return fieldsOf(key, value, { gateway: scope.gateway, seconds, rawCount: 0 })
 }
 
 /** Lists the settings of one key that could not be read, or that depend on the client. */
@@ -111,7 +172,7 @@ function fieldsOf(
   key: Setting['key'],
   value: string,
   { gateway, seconds, rawCount }: Facts,
-): Result {
+): Given {
   switch (key) {
     case 'lease': {
       const effect = clause('row-loss-lease-time', { time: leaseTimeText(seconds) })
@@ -150,14 +211,14 @@ function fieldsOf(
   }
 }
 
-function listField(name: string, items: readonly (string | null)[]): Result {
+function listField(name: string, items: readonly (string | null)[]): Given {
   const text = items.join(', ')
   const fits = text !== '' && text.length <= FIELD_VALUE_MAX && items.length <= DHCP_LIST_MAX
   return fits && !items.includes(null) ? { fields: { [`dhcp_${name}`]: text } } : UNFIT
 }
 
 /** A scope adds the default route by itself, and so follows a new gateway. */
-function routesField(value: string, gateway: string | null): Result {
+function routesField(value: string, gateway: string | null): Given {
   const routes = routesIn(value).map(({ cidr, via }) => `${cidr} via ${via}`)
   const gainsOne = gateway !== null && !routes.some(route => route.startsWith(DEFAULT_ROUTE))
   if (routes.length > 1 && routes.at(-1) === `${DEFAULT_ROUTE} via ${gateway}`) routes.pop()

@@ -1,4 +1,6 @@
 // Which clients a statement holds for, in one form for all servers.
+import { isDeepStrictEqual } from 'node:util'
+import { ANYTHING, isCovered } from './patterns.js'
 
 /** Without `hex`, whether the client sends the option at all. */
 export type OptionTest = {
@@ -7,12 +9,29 @@ export type OptionTest = {
   /** The bytes that are compared; by default all. */
   readonly within?: readonly [from: number, count: number] | 'anywhere'
 }
+/**
+ * `known`: the file has a host for it. `declared`: that host holds on this wire. `static`: it has a static address here.
+ */
+export type Flag = 'known' | 'declared' | 'static'
+export type Trait =
+  | Flag
+  | 'mac'
+  | 'vendor_class'
+  | 'user_class'
+  | 'hostname'
+  | 'circuit_id'
+  | 'remote_id'
+  | 'client_id'
+  | 'arch'
+/** One of the patterns fits. An ordinary client fits none. */
+export type TraitTest = { readonly trait: Trait; readonly patterns: ReadonlySet<string> }
 /** `few` holds for some special clients, but not for an ordinary one. Of `unknown` not even that is known. */
 export type Condition =
   | boolean
   | 'few'
   | 'unknown'
   | OptionTest
+  | TraitTest
   | { readonly all: readonly Condition[] }
   | { readonly not: Condition }
 /** The options that it sends, in hex. */
@@ -23,9 +42,34 @@ const USUAL_OPTIONS = [50, 51, 53, 54, 55, 57]
 /** The same, if it is only asked whether they are there. */
 const FREQUENT_OPTIONS = [12, 61, 81, 82]
 const TOKENS_MAX = 2000
+const SIZE_MAX = 500
 
 /** A feature that iPXE names in option 175. Most builds have it, and would otherwise be told to load iPXE again. */
 export const IPXE_FEATURE: Condition = { all: [{ option: 175 }, { not: 'few' }] }
+
+export const KNOWN = traitTest('known', [ANYTHING])
+export const DECLARED = traitTest('declared', [ANYTHING])
+export const STATIC = traitTest('static', [ANYTHING])
+
+export function traitTest(trait: Trait, patterns: readonly string[]): Condition {
+  return patterns.length > 0 && { trait, patterns: new Set(patterns) }
+}
+
+/** @param macs with colons */
+export function macTest(macs: readonly string[]): Condition {
+  return traitTest(
+    'mac',
+    macs.map(mac => mac.replaceAll(':', '')),
+  )
+}
+
+/** @returns null if no pattern says which bytes are compared */
+export function patternWithin(hex: string, within?: OptionTest['within']): string | null {
+  if (within === undefined) return hex
+  if (within === 'anywhere') return `*${hex}*`
+  const [from, count] = within
+  return from > 0 || hex.length > 2 * count ? null : hex.length < 2 * count ? hex : `${hex}*`
+}
 
 export function optionTest(test: OptionTest): Condition {
   if (test.option === 175 && test.hex !== undefined) return IPXE_FEATURE
@@ -51,11 +95,67 @@ export function allOf(conditions: readonly Condition[]): Condition {
   if (all.length < 2) return all[0] ?? true
   const [joined, size] = [{ all }, all.reduce((sum, one) => sum + sizeOf(one), 0)]
   sizes.set(joined, size)
-  return size > TOKENS_MAX / 4 ? 'unknown' : joined
+  return size > SIZE_MAX ? 'unknown' : joined
 }
 
+/** Tests of one trait become one, so that a list of hosts may have any length. */
 export function anyOf(conditions: readonly Condition[]): Condition {
-  return not(allOf([...new Set(conditions)].map(not)))
+  const groups = new Map<Condition | Trait, Condition[]>()
+  for (const one of new Set(conditions)) {
+    const key = typeof one === 'object' && 'trait' in one ? one.trait : one
+    if (!groups.get(key)?.push(one)) groups.set(key, [one])
+  }
+  const joined = [...groups].map(([key, group]) =>
+    group.length > 1
+      ? traitTest(
+          key as Trait,
+          group.flatMap(one => [...(one as TraitTest).patterns]),
+        )
+      : (group[0] as Condition),
+  )
+  return not(allOf(joined.map(not)))
+}
+
+const names = new WeakMap<object, string>()
+
+/** The same condition, under the name of a class, a tag or a host. */
+export function named(name: string, condition: Condition): Condition {
+  if (typeof condition !== 'object') return condition
+  const copy = { all: [condition] }
+  names.set(copy, name)
+  sizes.set(copy, 1 + sizeOf(condition))
+  return sizeOf(copy) > SIZE_MAX ? 'unknown' : copy
+}
+
+/** Of its named parts, each with `not` if it must not hold. */
+export function namesIn(condition: Condition, isDenied = false): string[] {
+  if (typeof condition !== 'object') return []
+  const name = names.get(condition)
+  if (name !== undefined) return [isDenied ? `not ${name}` : name]
+  if (condition === KNOWN || condition === DECLARED) return [isDenied ? 'not known' : 'known']
+  if ('not' in condition) return namesIn(condition.not, !isDenied)
+  return 'all' in condition ? condition.all.flatMap(one => namesIn(one, isDenied)) : []
+}
+
+/** What is left to ask of a client with this MAC and a static address. */
+export function givenStatic(condition: Condition, mac: string): Condition {
+  if (typeof condition !== 'object' || 'option' in condition) return condition
+  if ('not' in condition) return not(givenStatic(condition.not, mac))
+  if ('all' in condition) return allOf(condition.all.map(one => givenStatic(one, mac)))
+  if (condition.trait === 'mac') return isCovered(mac.replaceAll(':', ''), condition.patterns)
+  return [KNOWN, DECLARED, STATIC].includes(condition) || condition
+}
+
+export function isSameCondition(one: Condition, other: Condition): boolean {
+  if (one === other || typeof one !== 'object' || typeof other !== 'object') return one === other
+  if ('not' in one) return 'not' in other && isSameCondition(one.not, other.not)
+  if ('all' in one)
+    return (
+      'all' in other &&
+      one.all.length === other.all.length &&
+      one.all.every((part, at) => isSameCondition(part, other.all[at] as Condition))
+    )
+  return isDeepStrictEqual(one, other)
 }
 
 /** null if it cannot be told. */
@@ -69,6 +169,7 @@ export function holdsFor(condition: Condition, client: Client): boolean | null {
     const each = condition.all.map(one => holdsFor(one, client))
     return each.includes(false) ? false : each.includes(null) ? null : true
   }
+  if ('trait' in condition) return false
   const { option, hex, within = [0, Infinity] } = condition
   const sent = client[option]
   if (sent === undefined || hex === undefined) return sent !== undefined

@@ -3,13 +3,15 @@
 import { type OptionDefinition, standardOption } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import type { AnswerPart } from '../../loss.js'
-import { type Condition, IPXE_FEATURE, not, optionTest, readCondition } from './conditions.js'
-import { type Statement, tokensOf } from './dhcpd-syntax.js'
-import { type Encoded, encodeOption, hexOf, readHex, textOf, UNREADABLE } from './option-values.js'
+import { type Condition, DECLARED, not } from './conditions.js'
+import { bytesOf, type Statement, tokensOf } from './dhcpd-syntax.js'
+import { DhcpdTests } from './dhcpd-tests.js'
+import { type Encoded, encodeOption, readHex, textOf, UNREADABLE } from './option-values.js'
 import {
   type Harm,
   harms,
   lostSetting,
+  restriction,
   type Setting,
   type Source,
   setting,
@@ -17,7 +19,7 @@ import {
 } from './settings.js'
 import type { Site } from './site.js'
 
-export const UNKNOWN_CLIENTS = 'other unknown-clients'
+export const UNKNOWN_CLIENTS = 'deny unknown-clients'
 /** `use-host-decl-names`. It has parts only if it is on. */
 export const DECLARED_NAMES = 'other declared-names'
 
@@ -48,10 +50,12 @@ const TYPE_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^array of (.*)/g, '$1*'],
   [/array of (\w+)$/g, '$1+'],
 ]
-const ESCAPES: { readonly [letter: string]: number } = { t: 9, n: 10, r: 13, b: 8 }
 
 const feature = (...parts: AnswerPart[]): Harm => ({ ...harms.feature, parts })
-const CLIENT_ID: Harm = { effect: clause('row-loss-client-id'), parts: ['address', 'option-61'] }
+export const CLIENT_ID: Harm = {
+  effect: clause('row-loss-client-id'),
+  parts: ['address', 'option-61'],
+}
 /** What these do unless they are switched off. */
 const features = new Map<string, Harm>([
   ['ddns-update-style', harms.dnsUpdates],
@@ -74,10 +78,11 @@ export class DhcpdStatements {
   /** Those whose codes or lengths take more than a byte. */
   readonly #wideSpaces = new Set<string>()
 
+  readonly tests = new DhcpdTests(name => this.#definitionOf(name)?.code)
+
   constructor(readonly site: Pick<Site, 'addresses' | 'ignored'>) {}
 
-  /** @param block the kind of block that it is in */
-  settingsOf(statement: Statement, source: Source, block: string): Setting[] {
+  settingsOf(statement: Statement, source: Source): Setting[] {
     if (READ_ELSEWHERE.test(statement.words[0] ?? '')) return []
     const [first = '', ...rest] = tokensOf(statement)
     const word = first.toLowerCase()
@@ -85,17 +90,13 @@ export class DhcpdStatements {
     // A lease file has a host's settings in this form.
     if (word === 'supersede' && !/^server\./.test(rest[0] ?? '')) return this.#option(rest, source)
     if (/^(?:allow|deny|ignore)$/.test(word))
-      return permit(word === 'allow', rest.join('-').toLowerCase(), source, block)
+      return permit(word === 'allow', rest.join('-').toLowerCase(), source)
     const name = word === 'supersede' ? String(rest.shift()).replace('server.', '') : word
     return this.#parameter(
       name,
       rest.filter((token, at) => at > 0 || token !== '=').join(' '),
       source,
     )
-  }
-
-  conditionOf(tokens: readonly string[]): Condition {
-    return readCondition(tokens, { isLeftToRight: true, test: text => this.#test(text) })
   }
 
   #parameter(name: string, value: string, source: Source): Setting[] {
@@ -130,7 +131,7 @@ export class DhcpdStatements {
       case 'ping-check':
         return one('ping-check', isOff ? 'false' : null)
       case 'boot-unknown-clients':
-        return permit(!isOff, 'unknown-clients', source, '')
+        return permit(!isOff, 'unknown-clients', source)
       case 'use-host-decl-names':
         return [{ ...setting(DECLARED_NAMES, null, source), parts: isOff ? [] : ['option-12'] }]
       case 'site-option-space':
@@ -213,62 +214,18 @@ export class DhcpdStatements {
     const numbered = code === undefined ? null : { code: Number(code), type: 'bytes' }
     return this.#definitions.get(name) ?? standardOption('dhcpd', name) ?? numbered
   }
-
-  #test(text: string): Condition {
-    const codeOf = (name = '') =>
-      name.includes('.') ? undefined : this.#definitionOf(name.toLowerCase())?.code
-    const [, present] = /^exists (\S+)$/i.exec(text) ?? []
-    const [, left = '', operator, right = ''] = /^(.*?) (!?=|~[=~]) (.*)$/.exec(text) ?? []
-    if (/^[ig]pxe\./i.test(present ?? '')) return IPXE_FEATURE
-    if (present === undefined && operator === undefined) return 'unknown'
-    const [, whole, cut, from, count] =
-      /^(?:option (\S+)|substring \( option (\S+) , (\d+) , (\d+) \))$/i.exec(left) ?? []
-    const option = codeOf(present ?? whole ?? cut)
-    if (present !== undefined)
-      return option === undefined
-        ? present.startsWith('agent.')
-          ? 'unknown'
-          : 'few'
-        : optionTest({ option })
-    const [, number, bits] = /^encode-int \( (\d+) , (\d+) \)$/.exec(right) ?? []
-    const hex = number
-      ? Number(number)
-          .toString(16)
-          .padStart(Number(bits) / 4, '0')
-      : bytesOf(right, 'bytes')
-    const within = cut && { within: [Number(from), Number(count)] as const }
-    const isPlain = option !== undefined && typeof hex === 'string' && !operator?.startsWith('~')
-    const test = isPlain ? optionTest({ option, hex, ...within }) : 'few'
-    return operator === '!=' ? not(test) : test
-  }
 }
 
-/** `allow`, `deny` or `ignore`. In a pool, to allow some is to deny the others. */
-function permit(isAllowed: boolean, whom: string, source: Source, block: string): Setting[] {
-  if (block === 'pool') {
-    const isOpen = whom === (isAllowed ? 'all-clients' : 'dynamic-bootp-clients')
-    return isOpen ? [] : [lostSetting(harms.restriction, source)]
-  }
+/** `allow`, `deny` or `ignore` outside a pool. */
+function permit(isAllowed: boolean, whom: string, source: Source): Setting[] {
   if (/^(?:client-updates|duplicates)$/.test(whom)) return []
+  if (whom === 'booting' || whom === 'unknown-clients') {
+    const when: Condition = whom === 'booting' || not(DECLARED)
+    return [
+      isAllowed ? setting(`deny ${whom}`, null, source) : restriction('deny', when, source, whom),
+    ]
+  }
   const isOurs = /bootp|leasequery/.test(whom) ? !isAllowed : isAllowed
   const harm = /bootp|leasequery|declines/.test(whom) ? harms.feature : harms.restriction
   return [isOurs ? setting(`other ${whom}`, null, source) : lostSetting(harm, source, whom)]
-}
-
-/** A string in quotes, bytes in hex, or for a text a bare word. */
-function bytesOf(token: string, part: 'text' | 'bytes'): Encoded {
-  if (!/^"(?:\\.|[^"\\])*"$/s.test(token)) {
-    if (
-      /^[\da-f]{1,2}(?::[\da-f]{1,2})*$/i.test(token) &&
-      (part === 'bytes' || token.includes(':'))
-    )
-      return readHex(token)
-    return part === 'text' && /^[\w.-]+$/.test(token) ? hexOf(token) : UNREADABLE
-  }
-  const pieces = token
-    .slice(1, -1)
-    .matchAll(/\\([0-3][0-7]{2})|\\x([\da-f]{2})|\\([tnrb])|\\?(.)/gisu)
-  return Array.from(pieces, ([, octal, hex, letter = '', plain]) =>
-    hexOf(plain ?? [ESCAPES[letter] ?? Number.parseInt(octal ?? String(hex), octal ? 8 : 16)]),
-  ).join('')
 }

@@ -1,5 +1,6 @@
 // Splits the configuration and lease files of ISC dhcpd into statements.
 import { FileRefused } from '../../refusal.js'
+import { type Encoded, hexOf, readHex, UNREADABLE } from './option-values.js'
 
 export type Statement = {
   /** The line number in the file. */
@@ -14,6 +15,7 @@ export type Statement = {
 }
 
 const DEPTH_MAX = 32
+const ESCAPES: { readonly [letter: string]: number } = { t: 9, n: 10, r: 13, b: 8 }
 
 export function find({ inside }: Statement, word: string): Statement | null {
   return inside?.find(({ words }) => words[0] === word) ?? null
@@ -69,4 +71,22 @@ export function tokensOf({ text }: Pick<Statement, 'text'>): string[] {
 /** On one line, without comments. */
 export function quoted({ text }: Statement): string {
   return text.replace(/("(?:\\.|[^"\\])*")|(?:\s|#.*)+/g, (_, string) => string ?? ' ').trim()
+}
+
+/** A string in quotes, bytes in hex, or for a text a bare word. */
+export function bytesOf(token: string, part: 'text' | 'bytes'): Encoded {
+  if (!/^"(?:\\.|[^"\\])*"$/s.test(token)) {
+    if (
+      /^[\da-f]{1,2}(?::[\da-f]{1,2})*$/i.test(token) &&
+      (part === 'bytes' || token.includes(':'))
+    )
+      return readHex(token)
+    return part === 'text' && /^[\w.-]+$/.test(token) ? hexOf(token) : UNREADABLE
+  }
+  const pieces = token
+    .slice(1, -1)
+    .matchAll(/\\([0-3][0-7]{2})|\\x([\da-f]{2})|\\([tnrb])|\\?(.)/gisu)
+  return Array.from(pieces, ([, octal, hex, letter = '', plain]) =>
+    hexOf(plain ?? [ESCAPES[letter] ?? Number.parseInt(octal ?? String(hex), octal ? 8 : 16)]),
+  ).join('')
 }

@@ -15,8 +15,10 @@ import {
   type RawRange,
   type Scope,
 } from '../scopes.js'
-import { allOf, anyOf, type Condition, not } from './conditions.js'
+import { allOf, anyOf, type Condition, macTest, not } from './conditions.js'
+import { DhcpdClasses, isPermit } from './dhcpd-classes.js'
 import {
+  CLIENT_ID,
   DECLARED_NAMES,
   DhcpdStatements,
   dhcpdDefaults,
@@ -31,7 +33,7 @@ import { Site, type Subnet } from './site.js'
 type Block = { readonly kind: string; readonly source: Source; readonly settings: Setting[] }
 /** The blocks around something, the outermost first. */
 type Path = readonly Block[]
-type DhcpdSubnet = Subnet & { readonly path: Path; readonly poolPaths: Set<Path> }
+type DhcpdSubnet = Subnet & { readonly path: Path; readonly poolRanges: Map<Path, RawRange[]> }
 type Place = {
   readonly path: Path
   readonly subnet: DhcpdSubnet | null
@@ -63,17 +65,21 @@ export function readDeclarations(statements: readonly Statement[], rows: RowEmit
 class DhcpdReader {
   readonly #site: Site<DhcpdSubnet>
   readonly #statements: DhcpdStatements
-  readonly #classes: { readonly path: Path; readonly when: Condition }[] = []
-  /** By their names, the conditions of the classes, and what their subclasses are told apart by. */
-  readonly #matches = new Map<string, { tokens: readonly string[]; members: Condition[] }>()
+  readonly #classes: DhcpdClasses
+  /** By the name of a class: its own block, and then those of its subclasses, which win. */
+  readonly #classBlocks = new Map<string, { path: Path; members: () => Condition }[]>()
   /** A pool of a shared network stands outside its subnets. */
   readonly #looseRanges = new Map<RawRange, Path>()
+  /** How many subnets are declared in each block, or are that block. */
   readonly #subnetCounts = new Map<Block, number>()
   readonly #classSettings = new Map<DhcpdSubnet, Setting[]>()
+  /** What needs all classes. */
+  readonly #deferred: (() => void)[] = []
 
   constructor(readonly rows: RowEmitter) {
     this.#site = new Site(rows)
     this.#statements = new DhcpdStatements(this.#site)
+    this.#classes = new DhcpdClasses(this.#statements.tests)
   }
 
   read(statements: readonly Statement[], place: Place): void {
@@ -98,30 +104,28 @@ class DhcpdReader {
         const tokens = tokensOf(statement).filter(
           (token, at) => at > 1 || !/^(?:if|elsif|else)$/i.test(token),
         )
-        const test = tokens.length === 0 || this.#statements.conditionOf(tokens)
+        const test = tokens.length === 0 || this.#statements.tests.conditionOf(tokens)
         const when = allOf([place.when, not(earlier), test])
         this.read(inside, { ...place, when, lead: `${source.statement}: ` })
         earlier = anyOf([earlier, test])
       } else
-        for (const one of this.#statements.settingsOf(statement, source, block.kind))
-          block.settings.push(place.when === true ? one : { ...one, when: place.when })
+        for (const one of this.#statements.settingsOf(statement, source))
+          block.settings.push({ ...one, when: allOf([place.when, one.when]) })
     }
   }
 
   finish(): void {
     for (const [range, path] of this.#looseRanges) {
       const subnet = this.#site.subnetAt(range.first)
-      subnet?.scope.ranges.push(range)
-      subnet?.poolPaths.add(path)
       if (subnet === null) this.#site.later(() => addDynamicRange(range, this.rows))
+      else addRange(subnet, path, range)
     }
-    for (const [{ settings, source }, count] of this.#subnetCounts)
-      if (count > 1) settings.push(lostSetting(harms.wire, source))
+    for (const step of this.#deferred) step()
     this.#site.finish()
   }
 
   #readSwitch(statement: Statement, place: Place): void {
-    const subject = tokensOf(statement).slice(2, -1)
+    const subject = tokensOf(statement).slice(2, -1).join(' ')
     let running: Condition = false
     let earlier: Condition = false
     let lead = ''
@@ -129,7 +133,7 @@ class DhcpdReader {
       const labels = [...quoted(inner).matchAll(CASE_LABEL)]
       for (const [, text] of labels) {
         const test = text
-          ? this.#statements.conditionOf([...subject, '=', ...tokensOf({ text })])
+          ? this.#statements.tests.equals(subject, [tokensOf({ text }).join(' ')])
           : not(earlier)
         running = anyOf([running, test])
         earlier = anyOf([earlier, test])
@@ -148,32 +152,48 @@ class DhcpdReader {
   #declare(statement: Statement, source: Source, place: Place): void {
     const [kind = '', name = '', , netmask = ''] = statement.words
     const inside = statement.inside ?? []
-    const path = [...place.path, { kind, source, settings: [] }]
+    const block: Block = { kind, source, settings: [] }
+    const path = [...place.path, block]
     if (kind === 'subnet' || kind === 'subnet6') {
       // `subnet6 2001:db8::/64`, or `subnet 10.0.0.0 netmask 255.255.255.0`.
       const [address = '', mask = netmask] = name.split('/')
       const subnet: DhcpdSubnet = {
         scope: emptyScope(statement.row, address, mask),
-        ...{ source, path, poolPaths: new Set() },
+        ...{ source, path, poolRanges: new Map() },
+        wire: path.find(({ kind }) => kind === 'shared-network')?.source,
         isBare: inside.every(({ words }) => /^(?:not|deny|ignore)$/.test(words[0] ?? '')),
         settings: () => this.#settingsIn(subnet, []),
-        pools: () => [...subnet.poolPaths].map(pool => this.#settingsIn(subnet, pool)),
+        pools: () =>
+          [...subnet.poolRanges].map(([pool, ranges]) => ({
+            ranges,
+            settings: this.#settingsIn(subnet, pool),
+          })),
       }
       this.read(inside, { ...place, path, subnet })
       this.#site.addSubnet(subnet)
-      for (const wire of path.filter(block => block.kind === 'shared-network'))
-        this.#subnetCounts.set(wire, 1 + (this.#subnetCounts.get(wire) ?? 0))
+      for (const one of path) this.#subnetCounts.set(one, 1 + (this.#subnetCounts.get(one) ?? 0))
       return
     }
     const range = kind === 'pool' ? find(statement, 'range') : null
     const head = range ? `pool ${range.words.slice(1).slice(-2).join('-')}` : source.statement
     const isClass = kind.endsWith('class')
-    this.read(kind === 'pool' ? withoutIdlePermits(inside) : inside, {
-      ...place,
-      path,
-      lead: isClass || range ? `${head}: ` : place.lead,
-    })
-    if (isClass) this.#readClass(statement, path)
+    const lead = isClass || range ? `${head}: ` : place.lead
+    const permits = new Set(kind === 'pool' ? inside.filter(isPermit) : [])
+    this.read(
+      inside.filter(one => !permits.has(one)),
+      { ...place, path, lead },
+    )
+    if (permits.size > 0)
+      this.#deferred.push(() => {
+        for (const bar of this.#classes.barsOf([...permits], lead)) block.settings.push(bar)
+      })
+    const members = isClass && this.#classes.declare(statement)
+    if (
+      members &&
+      statement.inside !== null &&
+      !this.#classBlocks.get(name)?.push({ path, members })
+    )
+      this.#classBlocks.set(name, [{ path, members }])
     if (kind === 'host') this.#readHost(statement, source, path)
   }
 
@@ -183,39 +203,8 @@ class DhcpdReader {
       return 'text' in found ? end : found.join()
     })
     const range = rangeOf(row, ends, subnet?.scope ?? null)
-    subnet?.scope.ranges.push(range)
-    subnet?.poolPaths.add(path)
     if (subnet === null) this.#looseRanges.set(range, path)
-  }
-
-  #readClass(statement: Statement, path: Path): void {
-    const [kind, name = ''] = statement.words
-    if (kind === 'subclass') {
-      const { tokens = [], members = [] } = this.#matches.get(name) ?? {}
-      const when = this.#statements.conditionOf([...tokens, '=', ...tokensOf(statement).slice(2)])
-      members.push(when)
-      if (statement.inside !== null) this.#classes.push({ path, when })
-      return
-    }
-    const matches = (statement.inside ?? [])
-      .filter(({ words }) => words[0] === 'match')
-      .map(tokensOf)
-    const [test, key] = [true, false].map(isTest =>
-      matches.find(tokens => (tokens[1] === 'if') === isTest),
-    )
-    const members: Condition[] = []
-    if (key) this.#matches.set(name, { tokens: key.slice(1), members })
-    const own = test ? this.#statements.conditionOf(test.slice(2)) : key ? true : 'few'
-    this.#classes.push({
-      path,
-      // Its subclasses come later.
-      get when() {
-        return allOf([
-          own,
-          key === undefined || members.length === 0 ? !key || 'few' : anyOf(members),
-        ])
-      },
-    })
+    else addRange(subnet, path, range)
   }
 
   /** A class or host brings the settings of the blocks around it along, even those of another subnet. */
@@ -224,16 +213,18 @@ class DhcpdReader {
       path.flatMap(block => (subnet.path.includes(block) ? [] : block.settings))
     const ofClasses =
       this.#classSettings.get(subnet) ??
-      this.#classes.toReversed().flatMap(({ path, when }) =>
-        beyond(path)
-          .filter(({ lost }) => lost?.effect !== harms.wire.effect)
-          .map(one => ({ ...one, when: allOf([when, one.when]) })),
-      )
+      [...this.#classBlocks.values()]
+        .reverse()
+        .flat()
+        .flatMap(({ path, members }) => {
+          const when = members()
+          return beyond(path).map(one => ({ ...one, when: allOf([when, one.when]) }))
+        })
     this.#classSettings.set(subnet, ofClasses)
     const own = subnet.path.flatMap(({ settings }) => settings)
     const all = [...dhcpdDefaults, ...own, ...beyond(pool), ...ofClasses, ...beyond(host)]
     // Without a range, strangers get nothing here either.
-    return subnet.poolPaths.size > 0 ? all : all.filter(({ key }) => key !== UNKNOWN_CLIENTS)
+    return subnet.poolRanges.size > 0 ? all : all.filter(({ key }) => key !== UNKNOWN_CLIENTS)
   }
 
   #readHost(host: Statement, source: Source, path: Path): void {
@@ -247,10 +238,16 @@ class DhcpdReader {
         keyword.test(word) ? values : [],
       )
     const [addresses, prefixes] = [valuesOf(/^fixed-address6?$/), valuesOf(/^fixed-prefix6$/)]
+    const id = this.#idOf(host)
+    const hardware = mac === null ? find(host, 'hardware') !== null && 'few' : macTest([mac])
+    const identity = id === false && mac !== null ? undefined : anyOf([id, hardware])
+    // Only a static address is known by nothing but its MAC.
     const settings = (subnet: DhcpdSubnet | null) =>
-      this.#settingsOfHost(subnet, path, String(name))
+      this.#settingsOfHost(subnet, path, String(name)).filter(
+        ({ lost }) => lost?.effect !== CLIENT_ID.effect || (mac !== null && addresses.length > 0),
+      )
     if (addresses.length + prefixes.length === 0) {
-      site.addHost({ name, mac, ip: null, source, settings })
+      site.addHost({ name, mac, ip: null, source, settings, identity })
       site.later(() => rows.leaveOut(row, 'address', name ?? '', clause('row-no-fixed-address')))
     }
     const tags = ['status=reserved']
@@ -266,26 +263,40 @@ class DhcpdReader {
           { name, mac, ip: null },
         )
         site.later(() => rows.leaveOut(row, 'address', text, found))
+        site.addHost({ name, mac, ip: null, source, settings: () => [], identity })
         continue
       }
       const isLookedUp = written === null
       for (const ip of found) {
-        site.addHost({ name, mac, ip, source, settings, isLookedUp })
+        site.addHost({ name, mac, ip, source, settings, isLookedUp, identity })
         site.later(() => rows.address(row, { ip, hostname: isLookedUp ? null : name, mac, tags }))
       }
     }
   }
 
+  /** By what the host is known besides its MAC. */
+  #idOf({ inside }: Statement): Condition {
+    const tests = (inside ?? []).map(statement => {
+      const tokens = tokensOf(statement)
+      const [first, second] = statement.words
+      if (first === 'uid') tokens.splice(0, 1, 'option', 'dhcp-client-identifier')
+      else if (first === 'host-identifier') tokens.shift()
+      else if (first !== 'option' || second !== 'dhcp-client-identifier') return false
+      const value = tokens.slice(2).filter(token => token !== '=')
+      return this.#statements.tests.equals(tokens.slice(0, 2).join(' '), [value.join(' ')])
+    })
+    return anyOf(tests)
+  }
+
   #settingsOfHost(subnet: DhcpdSubnet | null, path: Path, name: string): Setting[] {
-    const isOwn = ({ kind }: Block) =>
-      kind === 'host' || kind === 'group' || this.#classSettings.size === 0
+    const countIn = (block?: Block) => (block && this.#subnetCounts.get(block)) ?? 0
     const all = subnet
       ? this.#settingsIn(subnet, [], path)
       : path.flatMap(block =>
-          block.settings.filter(({ key }) => isOwn(block) || key === DECLARED_NAMES),
+          block.settings.filter(({ key }) => countIn(block) === 0 || key === DECLARED_NAMES),
         )
-    const home = path.find(({ kind }) => kind === 'subnet')
-    if (home && !subnet && this.#classSettings.size > 1) {
+    const home = path.findLast(block => countIn(block) > 0)
+    if (home && !subnet && countIn(home) < countIn(path[0])) {
       const statement = `${home.source.statement}: its hosts take its settings to other networks`
       const parts = home.settings.flatMap(one => one.parts)
       all.push(
@@ -293,17 +304,14 @@ class DhcpdReader {
       )
     }
     const naming = all.findLast(({ key }) => key === DECLARED_NAMES)
-    return naming?.parts.length ? [setting(12, hexOf(name), naming.source), ...all] : all
+    const own = subnet ? all : all.filter(({ key }) => key !== DECLARED_NAMES)
+    return naming?.parts.length ? [setting(12, hexOf(name), naming.source), ...own] : own
   }
 }
 
-/** A pool that allows both known and unknown clients is open to all. */
-function withoutIdlePermits(statements: readonly Statement[]): readonly Statement[] {
-  const allows = (whom: string) =>
-    statements.some(({ words }) => words.join('-').toLowerCase() === `allow-${whom}-clients`)
-  return allows('known') && allows('unknown')
-    ? statements.filter(({ words }) => words[0] !== 'allow')
-    : statements
+function addRange({ scope, poolRanges }: DhcpdSubnet, path: Path, range: RawRange): void {
+  scope.ranges.push(range)
+  if (!poolRanges.get(path)?.push(range)) poolRanges.set(path, [range])
 }
 
 /** One address, two in either order, a prefix, or `ADDRESS temporary`, which is a /64. */

@@ -3,7 +3,7 @@ import { clause } from '../../clauses/clause.js'
 import type { LostHost } from '../../loss.js'
 import { isBootKey } from './carry-boot.js'
 import type { Lose } from './losses.js'
-import { isSameChain, isSameValue, type Settings, winnerOf } from './settings.js'
+import { isBar, isSameChain, isSameValue, type Settings, winnerOf } from './settings.js'
 
 /**
  * The subnet's settings, with those on which all pools agree that are open to anybody. If there is no such pool, the
@@ -20,6 +20,7 @@ export function settingsOfScope(
   const voters = open.length > 0 || hasHosts ? open : pools
   const agreed = [...(voters[0] ?? [])].filter(
     ([key, chain]) =>
+      !isBar(key) &&
       (open.length > 0 || !subnet.has(key)) &&
       voters.every(pool => isSameChain(chain, pool.get(key))),
   )

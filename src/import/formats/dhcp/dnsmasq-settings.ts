@@ -3,13 +3,16 @@ import { isIPv4 } from 'node:net'
 import { parseIpv4 } from '../../../ledger/index.js'
 import { cidrOf } from '../../cidr-cell.js'
 import { clause } from '../../clauses/clause.js'
+import type { LostHost } from '../../loss.js'
 import type { RawRange } from '../scopes.js'
-import { allOf, type Condition } from './conditions.js'
+import { allOf, anyOf, type Condition, givenStatic, holdsFor, not } from './conditions.js'
 import {
   codeOf,
   encodeValues,
   isHostName,
   type Line,
+  MAC,
+  machineOf,
   NEEDS_OLD_SERVER,
   secondsOf,
   unquoted,
@@ -17,7 +20,15 @@ import {
 import { DnsmasqTags, isRequired, TAG_SETTER, tagOf, tagsOfHost } from './dnsmasq-tags.js'
 import type { Lose } from './losses.js'
 import { hexOf, hexOfAddress, textOf, UNREADABLE } from './option-values.js'
-import { type Harm, harms, lostSetting, type Setting, type Source, setting } from './settings.js'
+import {
+  type Harm,
+  harms,
+  lostSetting,
+  restriction,
+  type Setting,
+  type Source,
+  setting,
+} from './settings.js'
 import { endsOf, type Site } from './site.js'
 
 export type Range = {
@@ -27,6 +38,10 @@ export type Range = {
   readonly pool: RawRange | null
   /** The old server's address there. */
   readonly self: string | undefined
+  /** The name of its interface there. */
+  readonly via: string | undefined
+  /** `shared-network` serves it where the old server has no address of it. */
+  readonly isShared: boolean
   readonly broadcast: string | undefined
   /** Those that it sets and those that it requires, as written. */
   readonly tags: readonly string[]
@@ -61,10 +76,12 @@ const byDefault = (what: string): Source => ({
   statement: `dnsmasq names itself as ${what}`,
 })
 const [AS_ROUTER, AS_DNS_SERVER] = [byDefault('router'), byDefault('DNS server')]
+/** Of the ranges of a subnet, for a host that is in none. */
+const CHOICES_MAX = 32
 const HOST_NAME: Source = { row: null, statement: 'the name in a dhcp-host' }
 
 export class DnsmasqSettings {
-  readonly #tags: DnsmasqTags
+  readonly tags: DnsmasqTags
   /** The weakest first. */
   readonly #lines: readonly Tagged[]
   readonly #servesDns: boolean
@@ -75,13 +92,16 @@ export class DnsmasqSettings {
     lines: readonly Line[],
     readonly site: Pick<Site, 'addresses' | 'ignored' | 'losses' | 'rows' | 'spend'>,
   ) {
-    this.#tags = new DnsmasqTags(lines)
+    this.tags = new DnsmasqTags(
+      lines,
+      machineOf(site.rows.choices.oldServer).flatMap(({ name }) => name ?? []),
+    )
     this.#servesDns =
       lines.findLast(({ name }) => name === 'port')?.values.every(port => port === '53') ?? true
     const rankOf = ({ line, tags, rest }: Tagged) => {
       if (line.name === 'domain') return rest.length > 1 ? -1 : -2
       if (line.name === 'dhcp-boot') return tags.length > 0 ? 4 : 3
-      return tags.length === 0 ? 0 : tags.every(tag => this.#tags.dependsOnClient(tag)) ? 1 : 2
+      return tags.length === 0 ? 0 : tags.every(tag => this.tags.dependsOnClient(tag)) ? 1 : 2
     }
     this.#lines = lines
       .filter(({ name, statement }) => SETTING.test(name) && !statement.includes('option6:'))
@@ -113,41 +133,83 @@ export class DnsmasqSettings {
 
   /** What the clients of all these ranges, which lie in one subnet, have in common. */
   of(ranges: readonly Range[]): Setting[] {
-    const isOpen = ({ pool, tags }: Range) =>
-      pool !== null && !tags.some(tag => this.#restricts(tag))
+    const isOpen = (range: Range) => range.pool !== null && holdsFor(this.#clientsOf(range), {})
     const main = (ranges.find(isOpen) ?? ranges[0]) as Range
     const tags = this.#tagsOf(main).filter(tag =>
       ranges.every(range => this.#tagsOf(range).includes(tag)),
     )
-    const settings = this.#settingsWith(main, tags, main.pool)
-    return main.pool === null || isOpen(main)
-      ? settings
-      : [...settings, lostSetting(harms.restriction, main.line)]
+    return this.#settingsWith(main, tags, main.pool)
   }
 
-  ofHost(line: Line, ip: string | null, ranges: readonly Range[]): Setting[] {
-    const own = line.values.flatMap(value => hostSettingsOf(value, line))
+  /** Whether it is only for clients with certain tags. */
+  isKept({ tags }: Range): boolean {
+    return tags.some(tag => this.#restricts(tag))
+  }
+
+  ofPool(range: Range): Setting[] {
+    return [...this.of([range]), restriction('bar', not(this.#clientsOf(range)), range.line)]
+  }
+
+  /** @param own the tags of a host */
+  #clientsOf(range: Range, own: readonly string[] = []): Condition {
+    const required = range.tags.filter(tag => this.#restricts(tag))
+    if (required.length === 0) return true
+    this.site.spend(this.tags.derivedCount)
+    return this.tags.given(this.#earlyTagsOf(range, [...this.#tagsOf(range), ...own]))(required)
+  }
+
+  ofHost(
+    line: Line,
+    { ip, mac }: Pick<LostHost, 'ip' | 'mac'>,
+    ranges: readonly Range[],
+  ): Setting[] {
+    // Only a static address is known by nothing but its MAC.
+    const isStatic = ip !== null && line.values.some(value => MAC.test(value))
+    const own = line.values
+      .filter(value => isStatic || !value.startsWith('id:'))
+      .flatMap(value => hostSettingsOf(value, line))
     const at = { first: ip ?? '', last: ip ?? '' }
-    const range =
+    const tags = [...tagsOfHost(line), 'known']
+    const around =
       ranges.findLast(({ pool }) => pool && within(at, pool) === true) ??
-      ranges.findLast(({ pool }) => pool === null) ??
-      ranges.at(-1)
-    const tags = tagsOfHost(line)
-    if (range !== undefined)
-      return [...this.#settingsWith(range, [...this.#tagsOf(range), ...tags, 'known'], at), ...own]
+      ranges.findLast(({ pool }) => pool === null)
+    // Outside all ranges, it gets the settings of the last one whose tags it has.
+    const choices = (around ? [around] : ranges.toReversed().slice(0, CHOICES_MAX)).map(range => {
+      const when = this.#clientsOf(range, tags)
+      return { range, when: mac === null ? when : givenStatic(when, mac) }
+    })
+    const { range } = choices.find(({ when }) => holdsFor(when, {})) ?? choices[0] ?? {}
+    if (range !== undefined) {
+      const leases = choices.flatMap(({ range: other, when }, n) => {
+        const earlier = anyOf(choices.slice(0, n).map(choice => choice.when))
+        const isSame = leaseOf(other).value === leaseOf(range).value
+        return isSame ? [] : { ...leaseOf(other), when: allOf([when, not(earlier)]) }
+      })
+      return [
+        ...this.#settingsWith(range, [...this.#tagsOf(range), ...tags], at),
+        ...leases,
+        ...own,
+      ]
+    }
     // What its tags mean may stand in another file.
-    const isUnexplained = tags.length > 0 && (ip !== null || this.#lines.length === 0)
+    const isUnexplained = tagsOfHost(line).length > 0 && (ip !== null || this.#lines.length === 0)
     return isUnexplained
       ? [...own, lostSetting({ effect: clause('row-loss-host'), parts: ['any'] }, line, 'tags')]
       : own
   }
 
   #restricts(word: string): boolean {
-    return isRequired(word) && this.#tags.dependsOnClient(word)
+    return isRequired(word) && this.tags.dependsOnClient(word)
   }
 
-  #tagsOf({ tags }: Range): string[] {
-    return tags.filter(tag => !this.#restricts(tag)).map(tagOf)
+  #tagsOf({ tags, via }: Range): string[] {
+    return [...tags.filter(tag => !this.#restricts(tag)).map(tagOf), ...(via ? [via] : [])]
+  }
+
+  /** A range sets its own tag only after dnsmasq has decided whether to answer, and from which range. */
+  #earlyTagsOf(range: Range, tags: readonly string[]): string[] {
+    const late = range.tags.filter(tag => !isRequired(tag)).map(tagOf)
+    return tags.filter(tag => !late.includes(tag))
   }
 
   #settingsWith(range: Range, tags: readonly string[], addresses: Ends | null): Setting[] {
@@ -158,14 +220,15 @@ export class DnsmasqSettings {
     const key = [line.row, ...tags].join()
     let settings = this.#known.get(key)
     if (settings === undefined) {
-      const [hasAll, own] = [this.#tags.given(tags), self ? hexOfAddress(self) : NEEDS_OLD_SERVER]
+      const [hasAll, own] = [this.tags.given(tags), self ? hexOfAddress(self) : NEEDS_OLD_SERVER]
+      const hadAll = this.tags.given(this.#earlyTagsOf(range, tags))
       settings = [
-        setting('lease', secondsOf(line.values.at(-1)) ?? '3600', line),
-        setting(3, own, AS_ROUTER),
+        leaseOf(range),
+        setting(3, range.isShared ? null : own, AS_ROUTER),
         this.#ownDnsServer(self),
         setting(28, hexOfAddress(broadcast), line),
         ...this.#lines.flatMap(tagged => {
-          const when = hasAll(tagged.tags)
+          const when = (tagged.line.name === 'dhcp-ignore' ? hadAll : hasAll)(tagged.tags)
           const all = when === false ? [] : this.#settingsOf(tagged, self)
           return all.map(one => ({ ...one, when: allOf([when, one.when]) }))
         }),
@@ -179,7 +242,7 @@ export class DnsmasqSettings {
   /** Behind a relay it names the address at which it was reached. Any of its own is better than none, but is listed. */
   #ownDnsServer(self: string | undefined): Setting {
     if (!this.#servesDns) return setting(6, null, AS_DNS_SERVER)
-    const address = self ?? this.site.rows.choices.oldServer[0]?.split('/')[0]
+    const address = self ?? machineOf(this.site.rows.choices.oldServer)[0]?.ip
     const one = setting(6, address ? hexOfAddress(address) : null, AS_DNS_SERVER)
     return self ? one : { ...one, lost: { effect: NEEDS_OLD_SERVER } }
   }
@@ -188,7 +251,7 @@ export class DnsmasqSettings {
     if (line.name === 'domain') return []
     if (line.name === 'no-ping') return [setting('ping-check', 'false', line)]
     if (line.name === 'dhcp-ignore-clid') return [setting('ignore-client-id', 'true', line)]
-    if (line.name === 'dhcp-ignore') return [lostSetting(harms.restriction, line)]
+    if (line.name === 'dhcp-ignore') return [restriction('deny', true, line)]
     if (line.name === 'dhcp-boot') return this.#bootOf(line, rest.map(unquoted), self)
     const [first = '', ...values] = rest
     const [, wrapper, outer] = /^(vendor|vi-encap|encap):(.*)/.exec(first) ?? []
@@ -240,6 +303,8 @@ export class DnsmasqSettings {
   }
 }
 
+const leaseOf = ({ line }: Range) => setting('lease', secondsOf(line.values.at(-1)) ?? '3600', line)
+
 /** Before an option's number, a tag needs no `tag:`. */
 function taggedOf(line: Line): Tagged {
   const { name, raw } = line
@@ -255,7 +320,8 @@ function taggedOf(line: Line): Tagged {
 function hostSettingsOf(value: string, line: Line): Setting[] {
   const seconds = secondsOf(value)
   if (seconds !== null) return [setting('lease', seconds, line)]
-  if (value === 'ignore') return [lostSetting(harms.restriction, line)]
+  const isSure = !line.values.some(one => one.startsWith('tag:'))
+  if (value === 'ignore') return [restriction('deny', isSure || 'unknown', line, 'host')]
   if (value.startsWith('tag:'))
     return [lostSetting({ effect: clause('row-loss-all'), parts: ['any'] }, line, value)]
   if (/^id:[^*]/.test(value))

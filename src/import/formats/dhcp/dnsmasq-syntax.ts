@@ -44,6 +44,21 @@ export const isHostName = (value: string): boolean =>
 export const isHostAddress = (value: string): boolean => NUMERIC.test(value) && !SETTING.test(value)
 export const valuesOf = (text: string): readonly string[] => lineOf(0, `=${text}`).values
 
+export type MachineAddress = {
+  /** Of its interface, if that is given. */
+  readonly name: string | undefined
+  readonly ip: string
+  readonly length: string
+}
+
+/** @param addresses such as `10.0.0.1/24` or `eth1=10.0.0.1/24` */
+export function machineOf(addresses: readonly string[]): MachineAddress[] {
+  return addresses.map(text => {
+    const [length = '', ip = '', name] = text.split(/[=/]/).reverse()
+    return { name, ip, length }
+  })
+}
+
 export function lineOf(row: number, line: string): Line {
   const statement = line.replace(/("(?:\\.|[^"\\])*"?)|\s#.*/g, '$1').trim()
   const [name = ''] = statement.split('=', 1)

@@ -11,15 +11,31 @@ import { firstLines, numberedLines, type TextFormat } from '../format.js'
 import { addDynamicRange, addReservation, emptyScope } from '../scopes.js'
 import { addNames, addressOfReverseName, type NameRecord } from '../zone-file.js'
 import { DnsmasqSettings, type Range } from './dnsmasq-settings.js'
-import { isHostAddress, isHostName, type Line, lineOf, MAC, valuesOf } from './dnsmasq-syntax.js'
-import { harms } from './settings.js'
+import {
+  isHostAddress,
+  isHostName,
+  type Line,
+  lineOf,
+  MAC,
+  type MachineAddress,
+  machineOf,
+  valuesOf,
+} from './dnsmasq-syntax.js'
+import { harms, type Source } from './settings.js'
 import { Site, type Subnet } from './site.js'
+import type { Entrance } from './wires.js'
 
-type DnsmasqSubnet = Subnet & { readonly ranges: Range[] }
+type DnsmasqSubnet = Omit<Subnet, 'wire'> & {
+  readonly ranges: Range[]
+  wire?: Source | undefined
+  readonly entrances: Entrance[]
+}
 
 const KNOWN_OPTION = /^[ \t]*(?:(?:dhcp-range|dhcp-host|host-record|ptr-record) ?=|address ?= ?\/)/m
 const INCLUDE =
   /^(?:conf-(?:file|dir|script)|dhcp-(?:hosts|opts)(?:file|dir)|addn-hosts|read-ethers)$/
+/** Each range looks at all. Further ones are listed as lost. */
+const SHARED_NETWORKS_MAX = 1000
 const MODE = /^(?:static|proxy|ra-\w+|slaac|off-link)$/
 
 export const dnsmasqConf: TextFormat = {
@@ -63,6 +79,8 @@ class DnsmasqReader {
   readonly #addressOfName = new Map<string, string>()
   /** Then a host may have its address from there, and the ledger stands in for that file. */
   readonly #readsEtcHosts: boolean
+  readonly #machine: readonly MachineAddress[]
+  readonly #sharedNetworks: readonly Line[]
 
   constructor(
     readonly lines: readonly Line[],
@@ -72,6 +90,10 @@ class DnsmasqReader {
     this.#settings = new DnsmasqSettings(lines, this.#site)
     const has = (wanted: string) => lines.some(({ name }) => name === wanted)
     this.#readsEtcHosts = !has('no-hosts') || has('addn-hosts')
+    this.#machine = machineOf(rows.choices.oldServer)
+    this.#sharedNetworks = lines
+      .filter(({ name, values }) => name === 'shared-network' && isIPv4(values[1] ?? ''))
+      .slice(0, SHARED_NETWORKS_MAX)
     this.#names = lines.flatMap(namesOf)
     for (const { name, ip } of lines.filter(line => line.name === 'host-record').flatMap(namesOf))
       if (isIPv4(ip)) this.#addressOfName.set(name.toLowerCase(), ip)
@@ -83,13 +105,51 @@ class DnsmasqReader {
       const { row, name, values } = line
       if (name === 'dhcp-range') this.#readRange(line)
       else if (name === 'dhcp-host') this.#readHost(line)
+      else if (name === 'shared-network' && this.#sharedNetworks.includes(line)) continue
       else if (INCLUDE.test(name)) {
         this.rows.noteInclude(row, values[0] ?? '/etc/ethers')
         if (servesDhcp && name !== 'addn-hosts') this.#site.losses.within(null)(line, harms.include)
       } else if (servesDhcp && namesOf(line).length === 0) this.#settings.account(line)
     }
     this.#site.later(() => addNames(this.#names, this.rows))
+    this.#joinWires()
     this.#site.finish()
+  }
+
+  /** The subnets of one interface share a wire, and so do those that `shared-network` adds to it. */
+  #joinWires(): void {
+    const site = this.#site
+    const join = (ips: readonly string[], source: Source, added: DnsmasqSubnet | null) => {
+      const subnets = [...ips.map(ip => site.subnetAt(ip)), added].filter(one => one !== null)
+      const wire = subnets.find(one => one.wire)?.wire ?? source
+      if (ips.length === 0 || subnets.some(one => (one.wire ?? wire) !== wire))
+        return site.losses.within(null)(source, harms.wire)
+      for (const subnet of subnets) subnet.wire = wire
+      subnets.at(-1)?.entrances.push(...ips.map(ip => ({ ip, source })))
+    }
+    for (const name of new Set(this.#machine.flatMap(({ name }) => name ?? [])))
+      join(this.#addressesOn(name), { row: null, statement: `interface ${name}` }, null)
+    for (const line of this.#sharedNetworks) {
+      const [place = '', ip = ''] = line.values
+      const added = site.subnetAt(ip)
+      join(added === null ? [] : this.#addressesOn(place), line, added)
+      // dnsmasq shares in one direction.
+      const [own] = added?.wire ? added.ranges : []
+      if (own) site.losses.within(own.cidr)(line, harms.wholeWire, 'some')
+    }
+  }
+
+  /** @param place an interface's name, or an address */
+  #addressesOn(place: string): string[] {
+    if (isIPv4(place)) return [place]
+    return this.#machine.filter(({ name }) => name === place).map(({ ip }) => ip)
+  }
+
+  /** The old server's address on the wire to which `shared-network` adds the subnet. */
+  #sharing(cidr: string): Partial<MachineAddress> | undefined {
+    const line = this.#sharedNetworks.find(({ values }) => contains(cidr, values[1] ?? ''))
+    const [place] = line?.values ?? []
+    return line && (this.#machine.find(({ name, ip }) => name === place || ip === place) ?? {})
   }
 
   /** `[tags,]start[,end or mode][,mask[,broadcast]][,lease time]`. Without a mask, that of the interface counts. */
@@ -107,19 +167,26 @@ class DnsmasqReader {
       return
     }
     const [isIpv6, [last = '']] = [first.includes(':'), others]
-    const own = rows.choices.oldServer.find(address => contains(cidrOf(address) ?? '', first))
+    const own = this.#machine.find(({ ip, length }) =>
+      contains(cidrOf(`${ip}/${length}`) ?? '', first),
+    )
     const mask =
       others.find(
         value => (isIpv6 ? /^\d+$/ : /^255\./).test(value) && readMask(value, first) !== null,
-      ) ?? (isIpv6 ? '64' : (own?.split('/')[1] ?? ''))
+      ) ?? (isIpv6 ? '64' : (own?.length ?? ''))
     const cidr = cidrOf(`${first}/${mask}`)
     const isReversed = isIPv4(first) && isIPv4(last) && parseIpv4(first) > parseIpv4(last)
     const ends = isReversed ? { row, first: last, last: first } : { row, first, last }
     const pool = MODE.test(last) || (isIpv6 && !last.includes(':')) ? null : ends
     if (cidr !== null && !isIpv6 && last !== 'proxy') {
       const subnet = this.#subnetOf(cidr, line)
-      const [self, broadcast] = [own?.split('/')[0], others.slice(2).find(value => isIPv4(value))]
-      subnet.ranges.push({ line, cidr, pool, self, broadcast, tags: values.slice(0, start) })
+      const shared = own ? undefined : this.#sharing(cidr)
+      const { ip: self, name: via } = own ?? shared ?? {}
+      subnet.ranges.push({
+        ...{ line, cidr, pool, self, via, isShared: shared !== undefined },
+        broadcast: others.slice(2).find(value => isIPv4(value)),
+        tags: values.slice(0, start),
+      })
       if (pool !== null) subnet.scope.ranges.push(pool)
       return
     }
@@ -137,13 +204,20 @@ class DnsmasqReader {
     if (known !== undefined) return known
     const [address = '', mask = ''] = cidr.split('/')
     const ranges: Range[] = []
-    const subnet = {
+    const subnet: DnsmasqSubnet = {
       scope: emptyScope(line.row, address, mask),
       source: line,
       ranges,
+      entrances: [],
       settings: () => this.#settings.of(ranges),
+      // dnsmasq tries the ranges for certain tags first, and among equals the last of the file.
       pools: () =>
-        ranges.filter(({ pool }) => pool !== null).map(range => this.#settings.of([range])),
+        ranges
+          .toSorted((a, b) => Number(this.#settings.isKept(a)) - Number(this.#settings.isKept(b)))
+          .reverse()
+          .flatMap(range =>
+            range.pool ? { ranges: [range.pool], settings: this.#settings.ofPool(range) } : [],
+          ),
     }
     this.#subnets.set(cidr, subnet)
     this.#site.addSubnet(subnet)
@@ -158,10 +232,12 @@ class DnsmasqReader {
       .map(text => readMac(text).mac)
     const written = values.filter(isHostAddress)
     const addresses = written.length > 0 || name === null ? written : this.#addressesOf(name)
+    const isByMac = mac !== null && !values.some(value => /^(?:id:[^*]|tag:)/.test(value))
     const add = (mac: string | null, ip: string | null) =>
       site.addHost({
         ...{ name, mac, ip, source: line },
-        settings: subnet => this.#settings.ofHost(line, ip, subnet?.ranges ?? []),
+        identity: isByMac && mac !== null ? undefined : this.#settings.tags.identityOf(line),
+        settings: subnet => this.#settings.ofHost(line, { ip, mac }, subnet?.ranges ?? []),
       })
     if (addresses.length === 0) {
       for (const each of [mac, ...otherMacs]) add(each, null)
@@ -173,6 +249,9 @@ class DnsmasqReader {
         rows.leaveOut(row, 'address', excerptOf(name ?? mac ?? ''), clause('row-no-fixed-address')),
       )
     }
+    // It is known to DHCPv4 too.
+    if (addresses.length > 0 && addresses.every(ip => ip.includes(':')))
+      for (const each of [mac, ...otherMacs]) add(each, null)
     for (const ip of addresses) {
       for (const each of [mac, ...otherMacs]) add(each, readAddress(ip) ?? ip)
       site.later(() =>

@@ -1,7 +1,6 @@
 // Kea's configuration for DHCPv4 and DHCPv6, as a file, an included part of one, or the response to `config-get`.
 import { readAddress } from '../../address-cell.js'
 import { clause, uncoded } from '../../clauses/clause.js'
-import { readMac } from '../../mac-cell.js'
 import type { TextFormat } from '../format.js'
 import { readLists } from '../json.js'
 import { type JsonObject, objectsIn, parseJson, stringIn, stringsIn } from '../json-values.js'
@@ -15,8 +14,9 @@ import {
   type RawRange,
   type Reservation,
 } from '../scopes.js'
-import { KeaSettings } from './kea-settings.js'
-import { harms } from './settings.js'
+import { identityOfReservation, macOfReservation } from './kea-classes.js'
+import { KeaSettings, realmsIn } from './kea-settings.js'
+import { harms, type Source } from './settings.js'
 import { Site, type Subnet } from './site.js'
 
 /** `levels` are the subnet, its shared network and the server. */
@@ -63,12 +63,13 @@ class KeaReader {
   /** The row number for the import's report. JSON has no rows, so subnets, pools and reservations are numbered. */
   #row = 0
   readonly #settings: KeaSettings
+  readonly #wires = new Map<JsonObject, Source>()
 
   constructor(
     readonly site: Site<KeaSubnet>,
     isWhole: boolean,
   ) {
-    this.#settings = new KeaSettings(site.ignored, isWhole)
+    this.#settings = new KeaSettings(site, isWhole)
   }
 
   /** @param parents the shared network and the server around the value, innermost first */
@@ -84,7 +85,10 @@ class KeaReader {
       for (const list of LISTS) this.read(object[list], isWrapper ? [] : [object, ...parents])
       for (const range of this.#rangesOf(object.pools ?? object, null))
         site.later(() => addDynamicRange(range, site.rows))
-      for (const host of this.#reservationsOf(isHost ? object : object.reservations, true))
+      for (const host of this.#reservationsOf(
+        isHost ? object : object.reservations,
+        isHost ? parents : [object, ...parents],
+      ))
         site.later(() => addReservation(host, site.rows))
     }
   }
@@ -100,18 +104,34 @@ class KeaReader {
     const { site } = this
     const [address = '', mask = ''] = (stringIn(subnet.subnet) ?? '').split('/')
     const levels = [subnet, ...parents]
+    const row = ++this.#row
+    const pools = objectsIn(subnet.pools).map(pool => ({
+      pool,
+      ranges: this.#rangesOf(pool, `${address}/${mask}`),
+    }))
+    const relays = levels
+      .flatMap(level => objectsIn(level.relay))
+      .flatMap(relay => stringsIn(relay['ip-addresses'] ?? relay['ip-address']))
+      .filter(ip => ip !== '0.0.0.0')
     site.addSubnet({
       scope: {
-        ...emptyScope(++this.#row, address, mask),
+        ...emptyScope(row, address, mask),
         name: stringIn(parents[0]?.name) ?? '',
         comment: commentOf(subnet) ?? '',
-        ranges: this.#rangesOf(subnet.pools, `${address}/${mask}`),
-        reservations: this.#reservationsOf(subnet.reservations, false),
+        ranges: pools.flatMap(({ ranges }) => ranges),
+        reservations: this.#reservationsOf(subnet.reservations, levels),
       },
       source: { row: null, statement: `subnet ${address}/${mask}` },
       levels,
       settings: () => this.#settings.of(levels),
-      pools: () => objectsIn(subnet.pools).map(pool => this.#settings.of([pool, ...levels])),
+      pools: () =>
+        pools.map(({ pool, ranges }) => ({
+          ranges,
+          settings: this.#settings.of([pool, ...levels]),
+        })),
+      realms: realmsIn(levels),
+      wire: this.#wireOf(parents),
+      entrances: relays.map(ip => ({ ip, source: { row: null, statement: `relay ${ip}` } })),
     })
     for (const { prefix, 'prefix-len': length } of objectsIn(subnet['pd-pools'])) {
       const [row, cidr] = [++this.#row, `${stringIn(prefix)}/${Number(length)}`]
@@ -119,19 +139,29 @@ class KeaReader {
     }
   }
 
-  #reservationsOf(hosts: unknown, isGlobal: boolean): Reservation[] {
+  #wireOf([parent, server]: readonly JsonObject[]): Source | undefined {
+    if (parent === undefined || (server === undefined && !('name' in parent))) return undefined
+    const statement = `shared network ${stringIn(parent.name) ?? ''}`.trim()
+    if (!this.#wires.has(parent)) this.#wires.set(parent, { row: null, statement })
+    return this.#wires.get(parent)
+  }
+
+  /** @param around what they stand in, the innermost first */
+  #reservationsOf(hosts: unknown, around: readonly JsonObject[]): Reservation[] {
     const [{ site }, { rows }] = [this, this.site]
     return objectsIn(hosts).flatMap(host => {
       const row = ++this.#row
       const hostname = stringIn(host.hostname)
-      const { mac } = readMac(stringIn(host['hw-address'] ?? host['client-id']) ?? '')
+      const mac = macOfReservation(host)
+      for (const name of stringsIn(host['client-classes'])) this.#settings.given.add(name)
       const addresses = stringsIn(host['ip-address'] ?? host['ip-addresses']).filter(
         ip => ip !== '0.0.0.0',
       )
       const add = (ip: string | null) =>
         site.addHost({
           ...{ name: hostname, mac, ip, source: this.#settings.sourceOfHost(host) },
-          settings: subnet => this.#settings.ofHost(host, subnet?.levels ?? null, isGlobal),
+          ...{ identity: identityOfReservation(host), realm: around[0] ?? host },
+          settings: subnet => this.#settings.ofHost(host, subnet?.levels ?? null, around),
         })
       const prefixes = stringsIn(host.prefixes)
       for (const prefix of prefixes)

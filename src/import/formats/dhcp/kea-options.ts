@@ -1,9 +1,8 @@
-// The entries of Kea's `option-data`, and the tests of its client classes.
+// The entries of Kea's `option-data`.
 
 import { type OptionDefinition, standardOption } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import { type JsonObject, stringIn } from '../json-values.js'
-import { type Condition, IPXE_FEATURE, optionTest, readCondition } from './conditions.js'
 import { type Encoded, encodeOption, hexOf, plainSpelling, readHex } from './option-values.js'
 import { harms, lostSetting, type Setting, type Source, setting, subOption } from './settings.js'
 
@@ -42,7 +41,7 @@ export function keaOption(
   if (code === undefined || !Number.isInteger(code)) return lostSetting(harms.unknown, source)
   const words = data.split(/(?<!\\),/).map(word => word.trim().replaceAll('\\,', ','))
   const isRaw = option['csv-format'] === false || definition === null || data === ''
-  const bytes = isRaw ? bytesOf(data) : encodeOption(definition.type, words, plainSpelling)
+  const bytes = isRaw ? keaBytesOf(data) : encodeOption(definition.type, words, plainSpelling)
   const inner = own ? stringIn(own.encapsulate) : code === 43 && data === '' ? VENDOR_SPACE : null
   const isNested = inner !== null && (data !== '' || space !== MAIN_SPACE)
   const value = option['never-send'] === true ? null : isNested ? clause('row-loss-unfit') : bytes
@@ -63,38 +62,7 @@ function definitionOf({ code, type, array, 'record-types': parts }: JsonObject):
   }
 }
 
-function bytesOf(text: string): Encoded {
+/** A text in single quotes, or hex. */
+export function keaBytesOf(text: string): Encoded {
   return /^'.*'$/s.test(text) ? hexOf(text.slice(1, -1)) : readHex(text)
-}
-
-/** @param classes the conditions of the classes before this one */
-export function keaCondition(test: string, classes: ReadonlyMap<string, Condition>): Condition {
-  const tokens = test.match(/'[^']*'|==|[\w.-]+|\S/g) ?? []
-  return readCondition(tokens, { isLeftToRight: false, test: text => testOf(text, classes) })
-}
-
-/** Of a class that has no test. */
-export function builtInClass(name: string): Condition {
-  if (name.startsWith('VENDOR_CLASS_'))
-    return { option: 60, hex: hexOf(name.replace('VENDOR_CLASS_', '')) }
-  return name === 'ALL' || (/^(?:UN)?KNOWN$/.test(name) ? 'unknown' : 'few')
-}
-
-function testOf(text: string, classes: ReadonlyMap<string, Condition>): Condition {
-  const [, member] = /^member \( '(.*)' \)$/.exec(text) ?? []
-  if (member !== undefined) return classes.get(member) ?? builtInClass(member)
-  if (/^option \[ 175 \] \.option .*exists$/.test(text)) return IPXE_FEATURE
-  const [left = '', right] = text.split(' == ')
-  const [, inner = left, from, count] =
-    /^substring \( (.*) , (\d+) , (\d+|all) \)$/.exec(left) ?? []
-  const [, name = '', form] = /^option \[ (\S+) \] \.(hex|text|exists)$/.exec(inner) ?? []
-  const option = /^\d+$/.test(name) ? Number(name) : standardOption('kea', name)?.code
-  if (option === undefined)
-    return /^(?:'|pkt\.|pkt4\.(?!mac))/.test(left) || (!right && !/^(?:option|vendor)/.test(left))
-      ? 'unknown'
-      : 'few'
-  if (form === 'exists') return optionTest({ option })
-  const hex = /^(?:'|0x)/i.test(right ?? '') ? bytesOf(String(right)) : null
-  const within = from && { within: [Number(from), count === 'all' ? 255 : Number(count)] as const }
-  return typeof hex === 'string' && hex !== '' ? optionTest({ option, hex, ...within }) : 'unknown'
 }

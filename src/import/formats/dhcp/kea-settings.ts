@@ -1,24 +1,37 @@
 // What the members of Kea's objects mean for an answer, and which of them win.
 import { isIPv4 } from 'node:net'
 import { parseIpv4 } from '../../../ledger/index.js'
-import { cidrOf, contains } from '../../cidr-cell.js'
 import { clause } from '../../clauses/clause.js'
-import type { NameList } from '../../name-list.js'
 import { isFilled, type JsonObject, objectsIn, stringIn, stringsIn } from '../json-values.js'
 import { endsOfPool } from '../scopes.js'
-import { allOf, type Condition } from './conditions.js'
-import { builtInClass, keaCondition, keaOption } from './kea-options.js'
+import { allOf, anyOf, type Condition, not } from './conditions.js'
+import {
+  classesOfReservation,
+  isOnRequest,
+  type Members,
+  membersIn,
+  type Reserved,
+  reservedIn,
+} from './kea-classes.js'
+import { keaOption } from './kea-options.js'
 import { encodeOption, hexOf, plainSpelling, UNREADABLE } from './option-values.js'
-import { type Harm, harms, lostSetting, type Setting, type Source, setting } from './settings.js'
+import {
+  type Harm,
+  harms,
+  lostSetting,
+  restriction,
+  type Setting,
+  type Source,
+  setting,
+} from './settings.js'
+import type { Site } from './site.js'
 
 /** From the innermost to the server. */
 type Levels = readonly JsonObject[]
-type Class = {
-  readonly name: string
-  readonly isOnRequest: boolean
-  readonly settings: readonly Setting[]
-  /** The same without the test, for a host that is put into the class. */
-  readonly ofMembers: readonly Setting[]
+type Classes = {
+  readonly membersOf: Members
+  /** The first wins. */
+  readonly all: readonly { readonly entry: JsonObject; readonly settings: readonly Setting[] }[]
 }
 
 const DEFAULT_LEASE = setting('lease', '7200', {
@@ -33,7 +46,7 @@ const HOST_NAME: Source = { row: null, statement: '"hostname" in a reservation' 
 const OF_CLASS: Harm = { effect: clause('row-loss-host'), parts: ['any'] }
 const IDENTIFIERS = ['hw-address', 'client-id', 'circuit-id', 'flex-id', 'duid']
 const READ_ELSEWHERE =
-  /^(?:id|name|comment|user-context|subnet4?|shared-networks|pools?|pool-id|reservations|option-def|ip-address|hw-address|hostname|(?:client|circuit|flex)-id|duid|(?:template-)?test|only-if-required|only-in-additional-list|require-client-classes|evaluate-additional-classes|reservation-mode|reservations-\S+|t[12]-percent|authoritative|(?:min|max)-valid-lifetime)$/
+  /^(?:id|name|comment|user-context|subnet4?|shared-networks|pools?|pool-id|reservations|relay|option-def|ip-address|hw-address|hostname|(?:client|circuit|flex)-id|duid|(?:template-)?test|only-if-required|only-in-additional-list|require-client-classes|evaluate-additional-classes|reservation-mode|reservations-\S+|t[12]-percent|authoritative|(?:min|max)-valid-lifetime)$/
 const ABOUT_THE_SERVER =
   /^(?:interfaces?(?:-config)?|control-sockets?|lease-database|expired-leases-processing|loggers|multi-threading|sanity-checks|dhcp-queue-control|server-tag|statistic-\S+|store-extended-info|decline-probation-period|dhcp4o6-port|4o6-\S+|parked-packet-limit|host-reservation-identifiers|ip-reservations-unique|early-global-reservations-lookup|allocator|cache-\S+|offer-lifetime|stash-agent-options|ddns-\S+|hostname-char-\S+)$/
 /** Hooks that add commands, logs or a second server. */
@@ -43,11 +56,15 @@ const isOption = ({ key }: Setting) => typeof key === 'number' || key.startsWith
 
 export class KeaSettings {
   readonly #own = new Map<JsonObject, readonly Setting[]>()
-  readonly #classes = new Map<JsonObject, readonly Class[]>()
+  /** By the server, and by the subnet and host for which reservations make them differ. */
+  readonly #classes = new Map<JsonObject, Map<unknown, Classes>>()
+  readonly #reserved = new Map<JsonObject, Reserved>()
+  /** The classes that reservations name. Note all before asking for settings. */
+  readonly given = new Set<string>()
 
   /** @param isWhole false for a part of a configuration, whose global settings are not known */
   constructor(
-    readonly ignored: NameList,
+    readonly site: Pick<Site, 'ignored' | 'spend'>,
     readonly isWhole: boolean,
   ) {}
 
@@ -57,13 +74,13 @@ export class KeaSettings {
     const required = levels.flatMap(level =>
       stringsIn(level['require-client-classes'] ?? level['evaluate-additional-classes']),
     )
-    const ofClasses = this.#classesOf(server)
-      .filter(
-        ({ name, isOnRequest }) =>
-          !isOnRequest || required.includes(name) || memberOf.includes(name),
-      )
+    const ofClasses = this.#classesOf(server, realmsIn(levels), memberOf)
+      .all.filter(({ entry }) => {
+        const name = stringIn(entry.name) ?? ''
+        return !isOnRequest(entry) || required.includes(name) || memberOf.includes(name)
+      })
       .reverse()
-      .flatMap(({ name, settings, ofMembers }) => (memberOf.includes(name) ? ofMembers : settings))
+      .flatMap(({ settings }) => settings)
     return [
       this.isWhole ? DEFAULT_LEASE : MISSING_SERVER,
       ...this.#settingsIn(server, server),
@@ -73,13 +90,14 @@ export class KeaSettings {
         .reverse()
         .flatMap(level => this.#settingsIn(level, server)),
       ...ofClasses.filter(one => !isOption(one)),
+      ...levels.slice(0, -1).flatMap(level => this.#guardOf(level, levels)),
     ]
   }
 
-  ofHost(host: JsonObject, levels: Levels | null, isGlobal: boolean): Setting[] {
-    const [known = {}] = this.#classes.keys()
-    const own = [...this.#settingsIn(host, levels?.at(-1) ?? known)]
-    const inherited = (name: string) => levels?.find(level => name in level)?.[name]
+  /** @param levels of the subnet that has its address @param around what it stands in */
+  ofHost(host: JsonObject, levels: Levels | null, around: Levels): Setting[] {
+    const own = [...this.#settingsIn(host, (levels ?? around).at(-1) ?? {})]
+    const inherited = (name: string) => inheritedIn(levels ?? around, name)
     const name = stringIn(host.hostname)
     const suffix = stringIn(
       inherited('ddns-qualifying-suffix') ??
@@ -87,18 +105,13 @@ export class KeaSettings {
     )
     if (name !== null)
       own.push({ ...setting(12, hexOf(qualified(name, suffix)), HOST_NAME), isForced: true })
-    if (levels === null) return own
-    const mode = inherited('reservation-mode')
-    const isUsed = isGlobal
-      ? (inherited('reservations-global') ?? mode === 'global')
-      : (inherited('reservations-in-subnet') ?? (mode !== 'global' && mode !== 'disabled'))
-    const memberOf = stringsIn(host['client-classes'])
+    const withoutClasses = own.filter(({ lost }) => lost?.effect !== OF_CLASS.effect)
+    if (levels === null) return this.isWhole && !('ip-address' in host) ? withoutClasses : own
+    const isUsed = looksUp(levels, !('subnet' in (around[0] ?? {})))
+    const memberOf = classesOfReservation(host)
     const pools = objectsIn(levels[0]?.pools).filter(pool => isInPool(host, pool))
     if (isUsed || !this.isWhole)
-      return [
-        ...this.of([...pools, ...levels], memberOf),
-        ...own.filter(({ lost }) => lost?.effect !== OF_CLASS.effect),
-      ]
+      return [...this.of([...pools, ...levels], memberOf), ...withoutClasses]
     const harm: Harm = { effect: clause('row-loss-all'), parts: ['any'] }
     return [
       ...this.of(levels),
@@ -111,33 +124,68 @@ export class KeaSettings {
     return { row: null, statement: `reservation for ${name} ${stringIn(host[name])}` }
   }
 
-  #classesOf(server: JsonObject): readonly Class[] {
-    const conditions = new Map<string, Condition>()
-    const classes =
-      this.#classes.get(server) ??
-      objectsIn(server['client-classes']).map(entry => {
-        const [name, test] = [stringIn(entry.name) ?? '', stringIn(entry.test)]
-        const when = test === null ? builtInClass(name) : keaCondition(test, conditions)
-        conditions.set(name, when)
-        const own =
-          name === 'DROP'
-            ? [
-                lostSetting(harms.restriction, {
-                  row: null,
-                  statement: `class DROP ${test ?? ''}`.trim(),
-                }),
-              ]
-            : this.#settingsIn(entry, server, `class ${name}: `)
-        const settings = own.map(one => ({ ...one, when: allOf([when, one.when]) }))
-        return {
-          name,
-          settings,
-          ofMembers: own,
-          isOnRequest: (entry['only-if-required'] ?? entry['only-in-additional-list']) === true,
-        }
-      })
-    this.#classes.set(server, classes)
-    return classes
+  /** @param realms whose reservations count @param memberOf the classes of one host with an address */
+  #classesOf(server: JsonObject, realms: Levels, memberOf: readonly string[] = []): Classes {
+    const owners = realms.filter(owner => this.#reservedBy(owner).size > 0)
+    const known = this.#classes.get(server) ?? new Map<unknown, Classes>()
+    this.#classes.set(server, known)
+    const key = memberOf.length > 0 ? JSON.stringify(memberOf) : owners.at(-1)
+    const found = known.get(key)
+    if (found !== undefined) return found
+    const reserved = new Map<string, Condition>(memberOf.map(name => [name, true]))
+    for (const [name, who] of memberOf.length > 0
+      ? []
+      : owners.flatMap(o => [...this.#reservedBy(o)]))
+      reserved.set(name, anyOf([reserved.get(name) ?? false, who]))
+    const membersOf = membersIn(server, reserved, this.given)
+    const all = objectsIn(server['client-classes']).map(entry => {
+      const [name, test] = [stringIn(entry.name) ?? '', stringIn(entry.test) ?? '']
+      this.site.spend(test.length)
+      const source = { row: null, statement: `class DROP ${test}`.trim() }
+      const own =
+        name === 'DROP'
+          ? [restriction('deny', true, source)]
+          : this.#settingsIn(entry, server, `class ${name}: `)
+      const when = membersOf(name)
+      return { entry, settings: own.map(one => ({ ...one, when: allOf([when, one.when]) })) }
+    })
+    known.set(key, { membersOf, all })
+    return { membersOf, all }
+  }
+
+  #reservedBy(owner: JsonObject): Reserved {
+    const reserved = this.#reserved.get(owner) ?? reservedIn([owner])
+    this.#reserved.set(owner, reserved)
+    return reserved
+  }
+
+  /** The classes for which a pool, a subnet or a shared network is kept. */
+  #guardOf(level: JsonObject, levels: Levels): Setting[] {
+    const key = 'client-class' in level ? 'client-class' : 'client-classes'
+    const names = stringsIn(level[key]).filter(name => name !== '')
+    if (names.length === 0) return []
+    const [server = {}, pool] = [levels.at(-1), stringIn(level.pool)]
+    // On a shared network, a subnet's own reservations give their classes only after an address is chosen.
+    const isShared = levels.slice(0, -1).some(one => 'subnet4' in one)
+    // A subnet on its own is chosen before any reservation is looked up.
+    const isEarly = pool === null && !isShared && !server['early-global-reservations-lookup']
+    const realms = realmsIn(levels).filter(owner => !isEarly && (!isShared || owner === server))
+    const { membersOf, all } = this.#classesOf(server, realms)
+    const allowed = names.map(name => {
+      const when = membersOf(name)
+      const isUnsure = isEarly
+        ? when === false || /KNOWN$/.test(name)
+        : pool === null && this.given.has(name)
+      const isNever = all.some(({ entry }) => entry.name === name && isOnRequest(entry))
+      return isUnsure || isNever ? 'few' : when
+    })
+    const statement = `${pool === null ? '' : `pool ${pool}: `}${key} ${names.join(', ')}`
+    const [source, others] = [{ row: null, statement }, not(anyOf(allowed))]
+    const guard = restriction(pool === null ? 'deny' : 'bar', others, source)
+    // Kea ignores a client whom the subnet of its relay's address keeps out, even if another would let it in.
+    const hasSiblings =
+      'subnet' in level && levels.some(one => objectsIn(one.subnet4).length > 1 && one !== server)
+    return hasSiblings ? [guard, { ...lostSetting(harms.wholeWire, source), when: 'few' }] : [guard]
   }
 
   #settingsIn(object: JsonObject, server: JsonObject, lead = ''): readonly Setting[] {
@@ -163,8 +211,6 @@ export class KeaSettings {
         return keaOption(option, definitions, quote(words.filter(Boolean).join(' ')))
       })
     })
-    if ('name' in object && objectsIn(object.subnet4).length > 1)
-      settings.push(lostSetting(harms.wire, quote(`shared network ${stringIn(object.name)}`)))
     this.#own.set(object, settings)
     return settings
   }
@@ -203,14 +249,10 @@ export class KeaSettings {
         return [setting('sname', text, source)]
       case 'client-class':
       case 'client-classes':
-        if (text === '' || text === 'ALL') return []
-        return lost(
-          IDENTIFIERS.some(key => key in object) && !text.includes('DROP')
-            ? OF_CLASS
-            : harms.restriction,
-        )
-      case 'relay':
-        return foreignRelaysOf(object).map(ip => lostSetting(harms.wire, quote(`relay ${ip}`)))
+        if (text === '' || !IDENTIFIERS.some(key => key in object)) return []
+        return stringsIn(value).includes('DROP')
+          ? [restriction('deny', true, source, 'host')]
+          : lost(OF_CLASS)
       case 'dhcp-ddns':
         return objectsIn(value)[0]?.['enable-updates'] ? lost(harms.dnsUpdates) : []
       case 'hooks-libraries':
@@ -223,9 +265,27 @@ export class KeaSettings {
     }
     if (/^(?:hosts-databases?|config-control)$/.test(name)) return lost(harms.include)
     if (!ABOUT_THE_SERVER.test(name)) return lost(harms.unknown)
-    this.ignored.add(name)
+    this.site.ignored.add(name)
     return []
   }
+}
+
+const inheritedIn = (levels: Levels, name: string) => levels.find(level => name in level)?.[name]
+
+function looksUp(levels: Levels, isGlobal: boolean): unknown {
+  const mode = inheritedIn(levels, 'reservation-mode')
+  return isGlobal
+    ? (inheritedIn(levels, 'reservations-global') ?? mode === 'global')
+    : (inheritedIn(levels, 'reservations-in-subnet') ?? (mode !== 'global' && mode !== 'disabled'))
+}
+
+/** The server and the subnet, if their reservations are looked up. The subnet's win. */
+export function realmsIn(levels: Levels): JsonObject[] {
+  const [server, subnet] = [levels.at(-1), levels.find(level => 'subnet' in level)]
+  return [
+    ...(server && looksUp(levels, true) ? [server] : []),
+    ...(subnet && looksUp(levels, false) ? [subnet] : []),
+  ]
 }
 
 function isInPool(host: JsonObject, { pool }: JsonObject): boolean {
@@ -239,12 +299,4 @@ function qualified(name: string, suffix: string | null): string {
     text.replace(/\.$/, '').toLowerCase(),
   )
   return domain === '' || host.endsWith(`.${domain}`) ? host : `${host}.${domain}`
-}
-
-/** The relays of a subnet or shared network whose addresses lie outside it. */
-function foreignRelaysOf(object: JsonObject): string[] {
-  const subnets = stringsIn([object, ...objectsIn(object.subnet4)].map(({ subnet }) => subnet))
-  return objectsIn(object.relay)
-    .flatMap(relay => stringsIn(relay['ip-addresses'] ?? relay['ip-address']))
-    .filter(ip => ip !== '0.0.0.0' && !subnets.some(cidr => contains(cidrOf(cidr) ?? '', ip)))
 }

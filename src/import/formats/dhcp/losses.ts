@@ -1,6 +1,6 @@
 // Collects what is not carried over. A statement is listed once, with all networks or hosts that it concerns.
 import type { Loss, LostHost } from '../../loss.js'
-import type { Harm, Source } from './settings.js'
+import { type Harm, harms, type Source } from './settings.js'
 
 /** Lists a loss in one network, or in all. */
 export type Lose = (source: Source, harm: Harm, who?: 'all' | 'some' | LostHost) => void
@@ -15,10 +15,13 @@ const HOSTS_PER_LOSS = 50
 
 export class Losses {
   readonly #entries = new Map<string, Entry>()
+  /** Whether a part of the file was not read. */
+  isPartial = false
 
   /** @param cidr null for all networks of the file */
   within(cidr: string | null): Lose {
     return ({ row, statement: whole }, { kind = 'difference', effect, parts }, who = 'all') => {
+      this.isPartial ||= cidr === null && effect === harms.include.effect
       const clients = typeof who === 'string' ? who : 'hosts'
       const isLong = whole.length > STATEMENT_CHARACTERS_MAX
       const statement = isLong ? `${whole.slice(0, STATEMENT_CHARACTERS_MAX)}…` : whole

@@ -3,7 +3,7 @@ import { readMac } from '../../mac-cell.js'
 import type { TextFormat } from '../format.js'
 import { emptyScope } from '../scopes.js'
 import { harms, lostSetting, type Setting, type Source, setting } from './settings.js'
-import { type WindowsScope, WindowsServer } from './windows-server.js'
+import { bytesPatternOf, type WindowsScope, WindowsServer } from './windows-server.js'
 
 /** `name` is its verb and noun, in lower case. */
 type Command = Source & {
@@ -15,7 +15,7 @@ type Command = Source & {
 const LINE = /^[ \t]*Dhcp Server (\\\\\S+|[\d.]+)\s+(.*)$/i
 /** Definitions, the server's own affairs, DHCPv6 and multicast. */
 const NO_SETTING =
-  /^(?:(?:add|delete) (?:class|optiondef|mscope|filterexemption)|set (?:database|auditlog|detectconflictretry|nap|delayoffer|bindings|dnscredentials|name|comment)|v6 |mscope )/
+  /^(?:delete class|(?:add|delete) (?:optiondef|mscope|filterexemption)|set (?:database|auditlog|detectconflictretry|nap|delayoffer|bindings|dnscredentials|name|comment)|v6 |mscope )/
 
 export const netsh: TextFormat = {
   kind: 'netsh',
@@ -23,6 +23,7 @@ export const netsh: TextFormat = {
   read(text, rows) {
     const server = new WindowsServer(rows)
     const scopes = new Map<string, WindowsScope>()
+    const filters: Command[] = []
     for (const [at, line] of text.split('\n').entries()) {
       const [, host, statement = ''] = LINE.exec(line.trimEnd()) ?? []
       if (host === undefined) continue
@@ -33,13 +34,17 @@ export const netsh: TextFormat = {
       const command = { row: at + 1, statement, name, args: words }
       const scope = scopes.get(address ?? '')
       if (NO_SETTING.test(name)) server.site.ignored.add(name)
+      else if (name === 'add class')
+        server.classes.set(words[0] ?? '', bytesPatternOf(words[2] ?? '') ?? '')
+      else if (/^(?:add|set) filter$/.test(name)) filters.push(command)
       else if (scope !== undefined) applyCommand(scope, command, server)
       else if (address !== undefined) server.site.losses.within(null)(command, harms.unknown)
       else if (name === 'add scope') scopes.set(words[0] ?? '', scopeOf(command))
       else server.settings.push(...settingsOf(command, server))
     }
+    server.settings.push(...filtersOf(filters, server))
     for (const scope of scopes.values()) server.addScope(scope)
-    server.finish()
+    server.site.finish()
   },
 }
 
@@ -98,21 +103,31 @@ function applyCommand(scope: WindowsScope, command: Command, server: WindowsServ
 
 function settingsOf(command: Command, server: WindowsServer): Setting[] {
   const { name, args } = command
-  const restriction = [lostSetting(harms.restriction, command)]
   switch (name) {
     case 'set optionvalue':
       return optionOf(args, command, server)
     case 'set state':
       return [setting('enabled', /^[02]$/.test(args[0] ?? '') ? 'false' : null, command)]
-    case 'set filter':
-      return args.some(flag => flag.endsWith('1')) ? restriction : []
-    case 'add filter':
-      return /^deny$/i.test(args[0] ?? '') ? restriction : []
     case 'set dnsconfig':
       return args[0] === '0' ? [] : [lostSetting(harms.dnsUpdates, command)]
     default:
       return [lostSetting(harms.unknown, command)]
   }
+}
+
+/** `add filter allow|deny MAC`, and `set filter EnforceAllowList=1 EnforceDenyList=0`, whose names may be left out. */
+function filtersOf(commands: readonly Command[], server: WindowsServer): Setting[] {
+  const listOf = (list: string, position: number) => {
+    const flagIn = ({ args }: Command) =>
+      args.find((flag, at) =>
+        flag.includes('=') ? flag.toLowerCase().includes(list) : at === position,
+      )
+    const source = commands.findLast(one => one.name === 'set filter' && flagIn(one))
+    const added = commands.filter(({ args }) => args[0]?.toLowerCase() === list)
+    const macs = added.map(({ args }) => args[1] ?? '')
+    return source && flagIn(source)?.endsWith('1') ? { source, macs } : null
+  }
+  return server.filter(listOf('allow', 0), listOf('deny', 1))
 }
 
 /** `CODE TYPE [user=CLASS] [vendor=CLASS] VALUE…` */
@@ -121,7 +136,9 @@ function optionOf(
   source: Source,
   server: WindowsServer,
 ): Setting[] {
-  const [user, vendor] = [/^user=./i, /^vendor=./i].map(form => rest.find(word => form.test(word)))
+  const [user, vendor] = [/^user=./i, /^vendor=./i].map(form =>
+    rest.find(word => form.test(word))?.replace(/^\w+=/, ''),
+  )
   const values = rest.filter(word => !/^(?:user|vendor)=/i.test(word))
   return server.option({ code, type, values, user, vendor }, source)
 }

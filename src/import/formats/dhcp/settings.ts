@@ -1,7 +1,7 @@
 // A statement of any DHCP server, as what it does to an answer; and which of several statements count.
 import { type Clause, clause } from '../../clauses/clause.js'
 import type { AnswerPart, LossKind } from '../../loss.js'
-import { allOf, type Client, type Condition, holdsFor } from './conditions.js'
+import { allOf, type Client, type Condition, holdsFor, isSameCondition } from './conditions.js'
 import { type Encoded, hexOf } from './option-values.js'
 
 export type Source = { readonly row: number | null; readonly statement: string }
@@ -24,8 +24,14 @@ const fieldParts = {
 } as const satisfies Record<string, readonly AnswerPart[]>
 
 export type Setting = {
-  /** Of two settings with one key, the later counts. A number is the code of an option. */
-  readonly key: number | keyof typeof fieldParts | `sub-option ${string}` | `other ${string}`
+  /**
+   * Of two settings with one key, the later counts. A number is the code of an option. `deny` keeps clients out of a
+   * subnet, and `bar` out of a pool.
+   */
+  readonly key:
+    | number
+    | keyof typeof fieldParts
+    | `${'sub-option' | 'deny' | 'bar' | 'other'} ${string}`
   /** Of an option, its bytes in hex. null: nothing is sent. */
   readonly value: string | null
   readonly parts: readonly AnswerPart[]
@@ -43,6 +49,7 @@ export type Settings = Map<Setting['key'], Setting[]>
 
 const VENDOR_OPTION = 43
 const SUB_OPTION_BYTES_MAX = 255
+const VARIANTS_MAX = 1000
 
 export const harms = {
   restriction: { kind: 'restriction', effect: clause('row-loss-restriction'), parts: ['address'] },
@@ -50,6 +57,8 @@ export const harms = {
   include: { kind: 'restriction', effect: clause('row-loss-include'), parts: ['any'] },
   unknown: { effect: clause('row-loss-unknown'), parts: ['any'] },
   wire: { effect: clause('row-loss-wire'), parts: ['address'] },
+  wholeWire: { effect: clause('row-loss-whole-wire'), parts: ['address'] },
+  poolOrder: { effect: clause('row-loss-pool-order'), parts: ['address'] },
   dnsUpdates: { effect: clause('row-loss-dns-updates'), parts: ['option-81'] },
   feature: { effect: clause('row-loss-feature'), parts: [] },
 } as const satisfies Record<string, Harm>
@@ -69,6 +78,19 @@ export function lostSetting(
 ): Setting {
   return { key: `other ${name}`, value: null, parts, source, when: true, lost }
 }
+
+/** It counts as lost until a rule takes its place. @param when who is kept out */
+export function restriction(
+  of: 'deny' | 'bar',
+  when: Condition,
+  source: Source,
+  name = source.statement,
+): Setting {
+  return { ...lostSetting(harms.restriction, source), key: `${of} ${name}`, when }
+}
+
+export const isDenial = (key: Setting['key']): boolean => String(key).startsWith('deny ')
+export const isBar = (key: Setting['key']): boolean => String(key).startsWith('bar ')
 
 export function subOption(
   space: string,
@@ -113,7 +135,7 @@ export function isSameValue(one?: Setting, other?: Setting): boolean {
 export function isSameSetting(one: Setting, other?: Setting): boolean {
   return (
     one === other ||
-    (isSameValue(one, other) && JSON.stringify(one.when) === JSON.stringify(other?.when))
+    (other !== undefined && isSameValue(one, other) && isSameCondition(one.when, other.when))
   )
 }
 
@@ -121,16 +143,30 @@ export function isSameChain(one: readonly Setting[] = [], other: readonly Settin
   return one.length === other.length && one.every((each, at) => isSameSetting(each, other[at]))
 }
 
-/** Takes the setting out, if it holds for everybody and has a value. */
-function takeFirst(chain: Setting[] = []): Setting | undefined {
-  return chain[0]?.when === true && chain[0].value !== null ? chain.shift() : undefined
+/** The last with a value under each condition, where several settings stand in one block or class. */
+function byCondition(chain: readonly Setting[] = []): Map<Condition, Setting> {
+  return new Map(chain.flatMap(one => (one.value === null ? [] : [[one.when, one]])))
 }
 
+/** A bound holds for the lease time with the same condition, or else for the one without any. */
 function limitLease(settings: Settings, key: Setting['key'], limit: typeof Math.min): void {
-  const [bound, leases] = [takeFirst(settings.get(key)), settings.get('lease') ?? []]
-  for (const [at, lease] of leases.entries())
-    if (bound && lease.value !== null && limit(+lease.value, Number(bound.value)) !== +lease.value)
-      leases[at] = { ...lease, value: bound.value, source: bound.source }
+  const [chain, [first, ...others] = []] = [settings.get(key), settings.get('lease')]
+  if (chain === undefined || first === undefined) return
+  const [bounds, own] = [byCondition(chain), byCondition([first, ...others])]
+  const limited = (lease: Setting): Setting => {
+    const { value, source } = bounds.get(lease.when) ?? bounds.get(true) ?? lease
+    const isWithin = lease.value === null || limit(+lease.value, Number(value)) === +lease.value
+    return isWithin ? lease : { ...lease, value, source }
+  }
+  const added = [...bounds.keys()]
+    .filter(when => when !== true && !own.has(when))
+    .map(when => limited({ ...first, when }))
+    .filter(({ value }) => value !== limited(first).value)
+  settings.set('lease', [limited(first), ...added, ...others.map(limited)])
+  settings.set(
+    key,
+    chain.filter(({ value }) => value === null),
+  )
 }
 
 /** dhcpd sends those of its `site-option-space` as plain options. */
@@ -151,26 +187,72 @@ function spreadSiteOptions(settings: Settings): void {
 
 function joinSubOptions(settings: Settings): void {
   const outers = [...settings.values()].flatMap(chain => chain.filter(({ space }) => space))
-  const pieces = new Map<string, Setting[]>()
+  const spaces = new Map<string, Map<Condition, Setting[]>>()
   for (const [key, chain] of settings) {
-    const [, space] = /^sub-option (.*) /.exec(String(key)) ?? []
+    const space = spaceOf(key)
     if (space === undefined) continue
-    const piece = takeFirst(chain)
-    if (piece && !pieces.get(space)?.push(piece)) pieces.set(space, [piece])
-    const parts = outers.find(outer => outer.space === space)?.parts
-    settings.set(
-      key,
-      chain.map(one => ({ ...one, parts: parts ?? [`option-${VENDOR_OPTION}`] })),
-    )
+    const pieces = spaces.get(space) ?? new Map<Condition, Setting[]>()
+    spaces.set(space, pieces)
+    for (const [when, piece] of byCondition(chain))
+      if (!pieces.get(when)?.push(piece)) pieces.set(when, [piece])
   }
-  for (const outer of outers) {
-    const [chain = [], own = []] = [settings.get(outer.key), pieces.get(outer.space ?? '')]
-    const statement = [outer, ...own].map(({ source }) => source.statement).join('; ')
-    const value =
-      own
-        .map(piece => piece.value)
-        .sort()
-        .join('') || null
-    chain[chain.indexOf(outer)] = { ...outer, value, source: { ...outer.source, statement } }
+  const joined = new Map(
+    outers.map(outer => [outer, variantsOf(outer, spaces.get(outer.space ?? ''), outers)]),
+  )
+  const used = new Set([...joined.values()].flatMap(all => all.flatMap(({ pieces }) => pieces)))
+  for (const [key, chain] of settings) {
+    const space = spaceOf(key)
+    if (space !== undefined) {
+      const parts = outers.find(outer => outer.space === space)?.parts
+      const left = chain.filter(one => !used.has(one) && (one.when !== true || one.value === null))
+      settings.set(
+        key,
+        left.map(one => ({ ...one, parts: parts ?? [`option-${VENDOR_OPTION}`] })),
+      )
+    } else if (chain.some(one => joined.has(one)))
+      settings.set(
+        key,
+        chain.flatMap(one => joined.get(one)?.map(variant => withPieces(one, variant)) ?? one),
+      )
   }
+}
+
+const spaceOf = (key: Setting['key']) => /^sub-option (.*) /.exec(String(key))?.[1]
+
+type Variant = { readonly when: Condition; readonly pieces: readonly Setting[] }
+
+/**
+ * What an option of sub-options consists of, the weakest first. Sub-options with conditions of their own make further
+ * variants, but only if each replaces the others: a client may meet several conditions.
+ */
+function variantsOf(
+  outer: Setting,
+  pieces: ReadonlyMap<Condition, readonly Setting[]> = new Map(),
+  outers: readonly Setting[],
+): Variant[] {
+  const common = [...(pieces.get(true) ?? []), ...(pieces.get(outer.when) ?? [])]
+  const first = { when: outer.when, pieces: common }
+  if (outers.length * pieces.size > VARIANTS_MAX) return [first]
+  const further = [...pieces].filter(
+    ([when]) => when !== true && !outers.some(one => one.when === when),
+  )
+  if (new Set(further.map(([, own]) => own.map(({ key }) => key).join())).size > 1) return [first]
+  return [
+    first,
+    ...further.map(([when, own]) => ({
+      when: allOf([outer.when, when]),
+      pieces: [...common, ...own],
+    })),
+  ]
+}
+
+function withPieces(outer: Setting, { when, pieces }: Variant): Setting {
+  const own = [...new Map(pieces.map(piece => [piece.key, piece])).values()]
+  const statement = [outer, ...own].map(({ source }) => source.statement).join('; ')
+  const value =
+    own
+      .map(piece => piece.value)
+      .sort()
+      .join('') || null
+  return { ...outer, when, value, source: { ...outer.source, statement } }
 }

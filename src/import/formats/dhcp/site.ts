@@ -6,34 +6,59 @@ import { readAddress } from '../../address-cell.js'
 import { cidrOf, contains } from '../../cidr-cell.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import { excerptOf } from '../../fitting.js'
-import { DHCP_SETTINGS_MAX } from '../../limits.js'
+import { DHCP_RULE_STEPS_MAX, DHCP_SETTINGS_MAX } from '../../limits.js'
 import { NameList } from '../../name-list.js'
 import { tooLarge } from '../../refusal.js'
 import type { RowEmitter } from '../../row-emitter.js'
 import type { Fields } from '../../rows.js'
 import { addScope, type RawRange, type Scope } from '../scopes.js'
-import { type Carried, carry } from './carry.js'
-import { loseDifferences, settingsOfScope } from './differences.js'
+import { carrySubnet } from './carry-subnet.js'
+import { anyOf, type Condition } from './conditions.js'
+import { settingsOfScope } from './differences.js'
+import { Guests, groupBy, identityOf } from './guests.js'
 import { type Lose, Losses } from './losses.js'
+import { type Effort, NormalForm } from './normal-form.js'
 import { hexOfAddress } from './option-values.js'
-import { type Setting, type Settings, type Source, settingsOf, winnerOf } from './settings.js'
+import { addressesOf } from './pool-addresses.js'
+import {
+  isDenial,
+  type Setting,
+  type Settings,
+  type Source,
+  settingsOf,
+  winnerOf,
+} from './settings.js'
 import { type FileHost, type Home, StaticAddresses } from './static-addresses.js'
+import { carryWires, type Entrance } from './wires.js'
 
+export type FilePool = {
+  readonly ranges: readonly RawRange[]
+  readonly settings: readonly Setting[]
+}
 /** Each list of settings is complete, with the weakest first. */
 export type Subnet = {
   readonly scope: Scope
   readonly source: Source
   settings(): readonly Setting[]
-  /** What the clients of each pool get. */
-  pools?(): readonly (readonly Setting[])[]
+  /** In the order in which the old server tries them. */
+  pools?(): readonly FilePool[]
   /** It has no statements of its own. Without clients, it only tells the server of a wire. */
   readonly isBare?: boolean
+  /** The statement that puts it on a wire with others; the same object for all of them. */
+  readonly wire?: Source | undefined
+  readonly entrances?: readonly Entrance[]
+  /** Those of the hosts without an address that hold in it, the weakest first. By default all do. */
+  readonly realms?: readonly unknown[]
 }
 export type Host<Of = Subnet> = FileHost & {
   /** @param subnet null if it has no address in any: then only what sets it apart */
   settings(subnet: Of | null): readonly Setting[]
 }
+/** The hosts that are no static address of a subnet, and who is known through them. */
+type Others = { readonly guests: Guests; readonly known: Condition; readonly declared: Condition }
 
+const realmsOf = ({ realms = [undefined] }: Subnet) => realms
+const lacksMac = ({ mac }: FileHost) => mac === null
 const MASK = 1
 
 export class Site<Of extends Subnet = Subnet> {
@@ -46,6 +71,7 @@ export class Site<Of extends Subnet = Subnet> {
   readonly #statics = new StaticAddresses()
   readonly #carried = new Map<Of, Partial<Scope>>()
   readonly #waiting: (() => void)[] = []
+  readonly #effort: Effort = { steps: DHCP_RULE_STEPS_MAX }
   #settingsRead = 0
 
   constructor(readonly rows: RowEmitter) {}
@@ -101,21 +127,45 @@ export class Site<Of extends Subnet = Subnet> {
   }
 
   finish(): void {
-    const hostsOf = new Map<Of | null, Host<Of>[]>()
-    for (const host of this.#hosts) {
-      const subnet = this.subnetAt(host.ip)
-      if (!hostsOf.get(subnet)?.push(host)) hostsOf.set(subnet, [host])
+    const hostsOf = groupBy(this.#hosts, host => this.subnetAt(host.ip))
+    const homeless = hostsOf.get(null) ?? []
+    const realms = new Set([...this.#subnets.values()].flatMap(realmsOf))
+    const isGuest = ({ ip, realm }: FileHost) => ip === null && realms.has(realm)
+    const guests = new Guests(
+      homeless.filter(isGuest).map(host => ({ host, settings: host.settings(null) })),
+      new Set(this.#hosts.flatMap(({ ip, mac }) => (ip === null ? [] : mac))),
+    )
+    const known = anyOf([...homeless, ...this.#hosts.filter(lacksMac)].map(identityOf))
+    const members = new Map(
+      [...this.#subnets].map(([cidr, subnet]) => {
+        const { wire, entrances = [], isBare = false, scope } = subnet
+        const isIdle = isBare && !hostsOf.has(subnet) && scope.ranges.length === 0
+        return [subnet, { cidr, wire, entrances, isIdle, subnet }]
+      }),
+    )
+    const memberAt = (ip: string) => members.get(this.subnetAt(ip) as Of)
+    const wireFields = carryWires([...members.values()], memberAt, this.losses)
+    for (const wire of groupBy(members.values(), one => one.wire ?? one).values()) {
+      const declared = anyOf([
+        guests.identityIn([...new Set(wire.flatMap(({ subnet }) => realmsOf(subnet)))]),
+        ...wire.flatMap(
+          ({ subnet }) => hostsOf.get(subnet)?.filter(lacksMac).map(identityOf) ?? [],
+        ),
+      ])
+      for (const { cidr, subnet, isIdle } of wire) {
+        const ranges = subnet.scope.ranges.flatMap(range => this.#usablePart(range, cidr))
+        const hosts = hostsOf.get(subnet) ?? []
+        const { gateway, fields } = this.#carry(
+          { cidr, subnet, hosts, isIdle },
+          { guests, known, declared },
+        )
+        const customFields = isIdle ? {} : { ...fields, ...wireFields.get(cidr) }
+        this.#carried.set(subnet, { ranges, gateway, customFields })
+      }
     }
-    for (const [cidr, subnet] of this.#subnets) {
-      const hosts = hostsOf.get(subnet) ?? []
-      const ranges = subnet.scope.ranges.flatMap(range => this.#usablePart(range, cidr))
-      this.#carried.set(subnet, { ranges, ...this.#carry(cidr, subnet, hosts) })
-    }
-    for (const host of hostsOf.get(null) ?? []) {
-      const lose = this.losses.within(host.ip !== null && isIPv4(host.ip) ? `${host.ip}/32` : null)
-      const none = { gateway: null, customFields: {}, settings: new Map(), cidr: null }
-      this.#carryHost(host, null, { ...none, lose, isUsable: () => true })
-    }
+    for (const host of homeless) if (!isGuest(host)) this.#loseHomeless(host)
+    for (const { host, settings } of guests.leftOver)
+      this.#loseHomeless({ ...host, settings: () => settings })
     for (const emit of this.#waiting)
       for (const row of this.rows.collect(emit)) this.rows.emit(this.#statics.complete(row))
     const networks = [...this.#subnets.keys()]
@@ -123,27 +173,68 @@ export class Site<Of extends Subnet = Subnet> {
     if (this.rows.count > 0) this.rows.notes.push(...this.ignored.notes)
   }
 
-  #carry(cidr: string, subnet: Of, hosts: readonly Host<Of>[]): Carried {
-    const { source, scope, isBare } = subnet
-    const isIdle = isBare && hosts.length + scope.ranges.length === 0
-    const lose: Lose = isIdle ? () => {} : this.losses.within(cidr)
+  #loseHomeless(host: Host<Of>): void {
+    const home: Home = {
+      ...{ gateway: null, customFields: {}, settings: new Map(), cidr: null, pinned: new Set() },
+      lose: this.losses.within(host.ip !== null && isIPv4(host.ip) ? `${host.ip}/32` : null),
+      isUsable: () => true,
+      ofHost: settings => ({ settings, fields: {} }),
+    }
+    this.#carryHost(host, null, home)
+  }
+
+  #carry(
+    {
+      cidr,
+      subnet,
+      hosts,
+      isIdle,
+    }: { cidr: string; subnet: Of; hosts: Host<Of>[]; isIdle: boolean },
+    { guests, known, declared }: Others,
+  ): { gateway: string | null; fields: Fields } {
     const { mask, unusable } = endsOf(cidr)
-    const pools = subnet.pools?.().map(pool => this.#read(pool, mask)) ?? []
-    const settings = settingsOfScope(this.#read(subnet.settings(), mask), pools, hosts.length > 0)
     const isUsable = (ip: string) => contains(cidr, ip) && !unusable.includes(ip)
-    // What is listed for the network is not listed again for each of its hosts.
-    const told = new Set<string>()
-    const loseOnce: Lose = (from, harm, who) => {
+    const lose: Lose = isIdle ? () => {} : this.#loseOnce(cidr, guests)
+    const ofGuests = guests.settingsIn(realmsOf(subnet))
+    const read = (list: readonly Setting[]) => this.#read([...list, ...ofGuests], mask)
+    const filePools = subnet.pools?.() ?? []
+    const ofPools = filePools.map(pool => read(pool.settings))
+    const settings = settingsOfScope(read(subnet.settings()), ofPools, hosts.length > 0)
+
+    const { pools, pins } = addressesOf(
+      { cidr, unusable, exclusions: subnet.scope.exclusions, settings },
+      filePools.map(({ ranges }, at) => ({ ranges, settings: ofPools[at] as Settings })),
+      hosts.map(host => ({ host, settings: () => read(host.settings(subnet)) })),
+    )
+    const statics = hosts.filter(host => !lacksMac(host))
+    const denialsOf = (host: Host<Of>) => {
+      const all = host.settings(subnet)
+      // Picking them out takes a fraction of the time for reading them.
+      this.spend(all.length / 16)
+      return { host, denials: settingsOf(all.filter(({ key }) => isDenial(key))) }
+    }
+    const form = new NormalForm({ known, declared, static: false }, this.#effort)
+    const { isPartial } = this.losses
+    const carried = carrySubnet(
+      { settings, pools, pins, statics: statics.map(denialsOf), form, isPartial },
+      { source: subnet.source, lose, isUsable },
+    )
+    const home = { ...carried, cidr, isUsable, lose }
+    for (const host of hosts) this.#carryHost(host, subnet, home, mask)
+    this.#markAsRead(carried.settings, carried.customFields)
+    for (const { source } of carried.granted) this.rows.irrelevant(source.statement)
+    return { gateway: carried.gateway, fields: { ...carried.customFields, ...carried.ruleFields } }
+  }
+
+  /** What is listed for the network is not listed again for each of its hosts. */
+  #loseOnce(cidr: string, guests: Guests): Lose {
+    const [lose, told] = [this.losses.within(cidr), new Set<string>()]
+    return (from, harm, who) => {
+      if (guests.lose(from, harm, this.losses.within(null))) return
       const key = `${from.row} ${from.statement} ${harm.effect.text} ${harm.parts}`
       if (typeof who !== 'object') told.add(key)
       if (typeof who !== 'object' || !told.has(key)) lose(from, harm, who)
     }
-    const carried = carry(settings, { source, lose: loseOnce, isUsable })
-    for (const pool of pools) loseDifferences(pool, settings, 'some', lose)
-    const home = { ...carried, settings, cidr, isUsable, lose: loseOnce }
-    for (const host of hosts) this.#carryHost(host, subnet, home, mask)
-    this.#markAsRead(settings, carried.customFields)
-    return isIdle ? { ...carried, customFields: {} } : carried
   }
 
   /** @param mask the subnet's, which every client gets anyway */

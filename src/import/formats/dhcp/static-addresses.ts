@@ -1,12 +1,15 @@
 // What the hosts of a DHCP server's file make of their addresses: the first gives its settings, the others their MACs.
 import { isIPv4 } from 'node:net'
 import { OTHER_MACS_MAX } from '../../../ledger/index.js'
+import { IMPORTED_TAG } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import { isHostname } from '../../fitting.js'
 import type { LostHost } from '../../loss.js'
 import type { Fields, ParsedRow } from '../../rows.js'
 import type { Place } from './carry.js'
 import { type CarriedScope, carryHost } from './carry-host.js'
+import type { CarriedSubnet } from './carry-subnet.js'
+import type { Condition } from './conditions.js'
 import { loseDifferences } from './differences.js'
 import type { Lose } from './losses.js'
 import type { Settings, Source } from './settings.js'
@@ -15,9 +18,15 @@ export type FileHost = LostHost & {
   readonly source: Source
   /** Its address was found by a name, which it keeps. */
   readonly isLookedUp?: boolean
+  /** How the old server knows it, if not by its MAC alone. */
+  readonly identity?: Condition | undefined
+  /** Without an address, it holds only in the subnets that have this among their realms. */
+  readonly realm?: unknown
 }
 /** The subnet of a host. */
-export type Home = CarriedScope & Omit<Place, 'source'> & { readonly cidr: string | null }
+export type Home = CarriedScope &
+  Omit<Place, 'source'> &
+  Pick<CarriedSubnet, 'ofHost' | 'pinned'> & { readonly cidr: string | null }
 type Static = {
   readonly macs: string[]
   readonly fields: Fields
@@ -29,10 +38,18 @@ export class StaticAddresses {
   readonly #byAddress = new Map<string, Static>()
   /** By subnet and MAC. */
   readonly #addresses = new Map<string, string>()
+  /** The addresses that are a range for one host. */
+  readonly #pinned = new Set<string | null>()
 
   /** @returns the settings that its address gets by it */
-  add(host: FileHost, settings: () => Settings, home: Home): Fields {
+  add(host: FileHost, all: () => Settings, home: Home): Fields {
     const { name, ip, mac, source, isLookedUp } = host
+    if (home.pinned.has(host)) {
+      this.#pinned.add(ip)
+      return {}
+    }
+    const lose: Lose = (from, harm) => home.lose(from, harm, host)
+    const settings = () => home.ofHost(all(), mac, () => {}).settings
     const flaw = this.#flawOf(host, home.cidr)
     if (flaw) home.lose(source, { effect: clause(flaw), parts: ['address'] }, host)
     const first = this.#byAddress.get(ip ?? '')
@@ -48,9 +65,12 @@ export class StaticAddresses {
       )
       return {}
     }
-    const lose: Lose = (from, harm) => home.lose(from, harm, host)
     const hostname = name !== null && !isLookedUp && isHostname(name) ? name : null
-    const fields = carryHost(settings(), home, { source, lose, hostname, isUsable: home.isUsable })
+    const own = home.ofHost(all(), mac, lose)
+    const fields = {
+      ...carryHost(own.settings, home, { ...home, source, lose, hostname }),
+      ...own.fields,
+    }
     this.#byAddress.set(ip, { macs: [mac], fields, settings })
     return fields
   }
@@ -59,6 +79,8 @@ export class StaticAddresses {
   complete(parsed: ParsedRow): ParsedRow {
     if (!('item' in parsed) || parsed.item.type !== 'address') return parsed
     const { item, row, sheet, cells } = parsed
+    if (item.mac === null && item.tags.includes('status=reserved') && this.#pinned.delete(item.ip))
+      return { ...parsed, item: { ...item, tags: [IMPORTED_TAG] } }
     const found = this.#byAddress.get(item.ip)
     if (found === undefined || item.mac === null || !item.tags.includes('status=reserved'))
       return parsed

@@ -7,14 +7,18 @@ import type { RowEmitter } from '../../row-emitter.js'
 import type { TextFormat } from '../format.js'
 import { emptyScope, type RawRange } from '../scopes.js'
 import { type Element, parseXml } from '../xml.js'
-import { UNREADABLE } from './option-values.js'
+import type { Condition } from './conditions.js'
+import { hexOf, UNREADABLE } from './option-values.js'
 import { type Harm, harms, lostSetting, type Setting, setting } from './settings.js'
-import { WindowsServer } from './windows-server.js'
+import { conditionOfPolicy } from './windows-policies.js'
+import { bytesPatternOf, WindowsServer } from './windows-server.js'
+
+type Policy = { readonly element: Element; readonly lead: string; readonly when: Condition }
 
 const IPV6_SCOPE_LENGTH = '64'
 /** Read elsewhere, or without effect on an answer. */
 const KNOWN =
-  /^(?:Scopes|ScopeId|Name|Description|SubnetMask|(?:Start|End)Range|ExclusionRanges|Reservations|Leases|IPAddress|ClientId|SuperScopeName|OptionDefinitions|Classes|ActivatePolicies|MaxBootpClients|Delay|ConflictDetectionAttempts|Nap\w+|Nps\w+)$/
+  /^(?:Scopes|ScopeId|Name|Description|SubnetMask|(?:Start|End)Range|ExclusionRanges|Reservations|Leases|IPAddress|ClientId|SuperScopeName|OptionDefinitions|Classes|Policies|ActivatePolicies|MaxBootpClients|Delay|ConflictDetectionAttempts|Nap\w+|Nps\w+)$/
 
 export const windowsDhcp: TextFormat = {
   kind: 'windows-dhcp',
@@ -23,15 +27,23 @@ export const windowsDhcp: TextFormat = {
     const [root, server] = [parseXml(text), new WindowsServer(rows)]
     for (const ipv4 of root.below('IPv4')) {
       for (const definition of ipv4.below('OptionDefinition'))
-        if (definition.textOf('VendorClass') === '')
-          server.types.set(definition.textOf('OptionId'), definition.textOf('Type'))
-      for (const one of settingsIn(ipv4, server)) server.settings.push(one)
+        server.types.set(
+          `${definition.textOf('VendorClass')} ${definition.textOf('OptionId')}`,
+          definition.textOf('Type'),
+        )
+      for (const one of ipv4.below('Class')) {
+        const data = one.textOf('Data')
+        const hex = (/^0x/i.test(data) && bytesPatternOf(data)) || hexOf(data)
+        server.classes.set(one.textOf('Name'), hex)
+      }
+      for (const one of settingsIn(ipv4, server, policiesIn(ipv4, server)))
+        server.settings.push(one)
     }
     for (const scope of root.below('Scope')) {
       readScope(scope, server)
       for (const lease of scope.below('Lease')) server.site.later(() => readLease(lease, rows))
     }
-    server.finish()
+    server.site.finish()
   },
 }
 
@@ -39,6 +51,7 @@ function readScope(scope: Element, server: WindowsServer): void {
   const prefix = scope.textOf('Prefix')
   const mask = prefix === '' ? scope.textOf('SubnetMask') : IPV6_SCOPE_LENGTH
   const reservations = [...scope.below('Reservation')]
+  const policies = policiesIn(scope, server)
   server.addScope({
     ...emptyScope(scope.row, scope.textOf('ScopeId') || prefix, mask),
     name: scope.textOf('Name'),
@@ -52,7 +65,13 @@ function readScope(scope: Element, server: WindowsServer): void {
       hostname: reservation.textOf('Name') || null,
       description: reservation.textOf('Description') || null,
     })),
-    settings: settingsIn(scope, server),
+    settings: settingsIn(scope, server, policies),
+    kept: policies.flatMap(({ element, lead, when }) =>
+      [...element.below('IPRange')].map(rangeOf).map(range => ({
+        ...{ range, when },
+        source: { row: range.row, statement: `${lead}: range ${range.first}-${range.last}` },
+      })),
+    ),
     hostSettings: new Map(
       reservations.map(one => [one.textOf('IPAddress'), settingsIn(one, server)]),
     ),
@@ -61,26 +80,25 @@ function readScope(scope: Element, server: WindowsServer): void {
 }
 
 /** Of the server, a scope or a reservation. */
-function settingsIn(parent: Element, server: WindowsServer): Setting[] {
-  return parent.children.flatMap(element => {
+function settingsIn(parent: Element, server: WindowsServer, policies: Policy[] = []): Setting[] {
+  const own = parent.children.flatMap(element => {
     const { name, row } = element
     const text = element.text.trim()
     const source = { row, statement: `${name} ${text}`.trim() }
     const lost = (harm: Harm) => [lostSetting(harm, source)]
     if (KNOWN.test(name) || (text === '' && element.children.length === 0)) return []
-    if (name === 'OptionValues') return optionsIn(element, '', server)
+    if (name === 'OptionValues') return optionsIn({ element, lead: '', when: true }, server)
     if (name === 'LeaseDuration') return setting('lease', secondsOf(text) ?? UNREADABLE, source)
     if (name === 'State') return /^inactive$/i.test(text) ? setting('enabled', 'false', source) : []
     if (name === 'Type') return /^bootp$/i.test(text) ? lost(harms.restriction) : []
-    if (name === 'Filters') return filtersIn(element)
-    if (name !== 'Policies') return lost(/dns/i.test(name) ? harms.dnsUpdates : harms.unknown)
-    if (/^false$/i.test(parent.textOf('ActivatePolicies'))) return []
-    return element.all('Policy').flatMap(policy => policyOf(policy, server))
+    if (name === 'Filters') return filtersIn(element, server)
+    return lost(/dns/i.test(name) ? harms.dnsUpdates : harms.unknown)
   })
+  return [...own, ...policies.toReversed().flatMap(policy => settingsOfPolicy(policy, server))]
 }
 
-function optionsIn(parent: Element, lead: string, server: WindowsServer): Setting[] {
-  return [...parent.below('OptionValue')].flatMap(option => {
+function optionsIn({ element, lead, when }: Policy, server: WindowsServer): Setting[] {
+  return [...element.below('OptionValue')].flatMap(option => {
     const [code = '', vendor, user] = ['OptionId', 'VendorClass', 'UserClass'].map(name =>
       option.textOf(name),
     )
@@ -89,37 +107,45 @@ function optionsIn(parent: Element, lead: string, server: WindowsServer): Settin
       .filter(Boolean)
       .join(': ')
     return server.option(
-      { code, values, vendor, user: user || lead },
+      { code, values, vendor, user, policy: when },
       { row: option.row, statement },
     )
   })
 }
 
-function policyOf(policy: Element, server: WindowsServer): Setting[] {
-  if (/^false$/i.test(policy.textOf('Enabled'))) return []
-  const lead = `policy ${policy.textOf('Name')}`
-  const ranges = [...policy.below('IPRange')]
-    .map(rangeOf)
-    .map(({ row, first, last }) =>
-      lostSetting(harms.restriction, { row, statement: `${lead}: range ${first}-${last}` }),
-    )
-  const times = policy.all('LeaseDuration').flatMap(({ row, text }) => {
-    const source = { row, statement: `${lead}: LeaseDuration ${text}` }
-    return text ? { ...setting('lease', secondsOf(text), source), when: 'few' as const } : []
-  })
-  return [...ranges, ...times, ...optionsIn(policy, lead, server)]
+/** Those that are in force, the strongest first. */
+function policiesIn(parent: Element, server: WindowsServer): Policy[] {
+  if (/^false$/i.test(parent.textOf('ActivatePolicies'))) return []
+  const orderOf = (policy: Element) => Number(policy.textOf('ProcessingOrder')) || 0
+  return parent
+    .all('Policies')
+    .flatMap(list => list.all('Policy'))
+    .filter(policy => !/^false$/i.test(policy.textOf('Enabled')))
+    .sort((one, other) => orderOf(one) - orderOf(other))
+    .map(element => ({
+      element,
+      lead: `policy ${element.textOf('Name')}`,
+      when: conditionOfPolicy(element, server),
+    }))
 }
 
-function filtersIn(filters: Element): Setting[] {
-  const isOn = (list: string) => /^true$/i.test(filters.textOf(list))
-  const denied = [...filters.below('Filter')].filter(one => one.textOf('List') === 'Deny')
-  return [
-    ...(isOn('Allow') ? [{ row: filters.row, statement: 'Filters: Allow' }] : []),
-    ...(isOn('Deny') ? denied : []).map(one => ({
-      row: one.row,
-      statement: `Filters: Deny ${one.textOf('MacAddress')}`,
-    })),
-  ].map(source => lostSetting(harms.restriction, source))
+function settingsOfPolicy(policy: Policy, server: WindowsServer): Setting[] {
+  const { element, lead, when } = policy
+  const times = element.all('LeaseDuration').flatMap(({ row, text }) => {
+    const source = { row, statement: `${lead}: LeaseDuration ${text}` }
+    return text ? { ...setting('lease', secondsOf(text) ?? UNREADABLE, source), when } : []
+  })
+  return [...times, ...optionsIn(policy, server)]
+}
+
+function filtersIn(filters: Element, server: WindowsServer): Setting[] {
+  const listOf = (list: string) => {
+    const entries = [...filters.below('Filter')].filter(one => one.textOf('List') === list)
+    const source = { row: filters.row, statement: `Filters: ${list}` }
+    const macs = entries.map(one => one.textOf('MacAddress'))
+    return /^true$/i.test(filters.textOf(list)) ? { source, macs } : null
+  }
+  return server.filter(listOf('Allow'), listOf('Deny'))
 }
 
 /** Of `8.00:00:00`. */
