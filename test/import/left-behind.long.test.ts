@@ -14,8 +14,8 @@ const host = (name: string, ip: string, more = '') => {
   const bytes = ip.split('.').map(octet => Number(octet).toString(16).padStart(2, '0'))
   return `host ${name} { hardware ethernet 02:00:${bytes.join(':')}; fixed-address ${ip}; ${more} }\n`
 }
-/** No rule can ask for the end of a MAC. */
-const DENY = 'if suffix(hardware, 1) = 1 { deny unknown-clients; }'
+/** No rule can spare this host, so the restriction is lost. */
+const DENY = 'deny unknown-clients; host odd { hardware infiniband 1:2:3; }'
 const OWN_DNS = 'option domain-name-servers 192.0.2.9;'
 /** No host can have this. */
 const LOST = 'server-name "192.0.2.9";'

@@ -119,7 +119,9 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       const subnets = [92, 93].map(
         n => `subnet 10.${n}.0.0 netmask 255.255.255.0 { range 10.${n}.0.10 10.${n}.0.19; }`,
       )
-      const buffer = Buffer.from(['deny unknown-clients;', ...subnets].join('\n'))
+      // No rule can spare this host, so the restriction is lost.
+      const odd = 'host odd { hardware infiniband 1:2:3; }'
+      const buffer = Buffer.from(['deny unknown-clients;', odd, ...subnets].join('\n'))
       const page = await world.openAs(t, 'admin', 'import')
       const restriction = page.locator('.left-behind.restriction').getByText('deny unknown').first()
       await page
