@@ -15,6 +15,8 @@ export type Supply = {
   readonly reads: DhcpReads
   readonly network: Network
   readonly ranges: readonly AddressRange[]
+  /** Each is used up before the next, as those of a rule are. */
+  readonly isInOrder?: boolean
 }
 
 export type Wish = {
@@ -92,8 +94,13 @@ export function seenWith(supply: Supply, mac: string): number[] {
 }
 
 /** The free addresses of the ranges, once around from the place that the hash gives. */
-function* freeFrom({ reads, network, ranges }: Supply, hash: number): Generator<number> {
+function* freeFrom(supply: Supply, hash: number): Generator<number> {
+  const { reads, network, ranges, isInOrder } = supply
   if (ranges.length === 0) return
+  if (isInOrder && ranges.length > 1) {
+    for (const range of ranges) yield* freeFrom({ reads, network, ranges: [range] }, hash)
+    return
+  }
   let skip = BigInt(hash) % ranges.reduce((sum, range) => sum + rangeSize(range), 0n)
   const before: AddressRange[] = []
   const after: AddressRange[] = []

@@ -62,7 +62,20 @@ export function exchangesIn(candidates: readonly Candidate[], asking: Asking): E
     const ranges = scope.rangeIds.flatMap(id => reads.plan.range(id) ?? [])
     const key = clientId === null || scope.ignoreClientId ? keyOfMac(mac) : clientId
     const client = { key, mac }
-    return { reads, network, ranges, request, arrival, scope, ruling, wire, client, nowMs }
+    const isInOrder = Boolean(ruling?.decider)
+    return {
+      reads,
+      network,
+      ranges,
+      isInOrder,
+      request,
+      arrival,
+      scope,
+      ruling,
+      wire,
+      client,
+      nowMs,
+    }
   })
 }
 

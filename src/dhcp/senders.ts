@@ -20,20 +20,28 @@ export function senderOf(request: Request, { isBroadcast }: Arrival): Sender {
   return { agent, hostname: hostnameOf(request) }
 }
 
+/** Option 82 is a text here, as a buffer would keep its whole packet in memory. */
+type Heard = {
+  readonly agent: string | undefined | null
+  readonly hostname: string | null
+  readonly namedMs: number
+}
+
 export class Senders {
-  readonly #heard = new RecentMap<string, Sender & { readonly namedMs: number }>()
+  readonly #heard = new RecentMap<string, Heard>()
 
   /** Notes what the packet says, and adds what it lacks. @param wireId the same for all scopes of a wire */
   recall(request: Request, said: Sender, wireId: number, nowMs: number): Sender {
     const key = `${wireId} ${request.mac}`
     const last = this.#heard.get(key)
     const keepsName = last && (request.type !== 'discover' || nowMs - last.namedMs < NAME_MS)
-    const sender = {
-      agent: said.agent === null && last ? last.agent : said.agent,
-      hostname: said.hostname ?? (keepsName ? last.hostname : null),
-      namedMs: said.hostname === null ? (last?.namedMs ?? 0) : nowMs,
+    const agent = said.agent === null ? (last ? last.agent : null) : said.agent?.toString('latin1')
+    const hostname = said.hostname ?? (keepsName ? last.hostname : null)
+    const namedMs = said.hostname === null ? (last?.namedMs ?? 0) : nowMs
+    this.#heard.set(key, { agent, hostname, namedMs })
+    return {
+      agent: said.agent ?? (typeof agent === 'string' ? Buffer.from(agent, 'latin1') : agent),
+      hostname,
     }
-    this.#heard.set(key, sender)
-    return sender
   }
 }

@@ -1,5 +1,5 @@
-// Port 67 on the chosen interfaces. Node cannot tell by which interface a broadcast came, so one socket hears them
-// all, and each interface has a socket for its unicasts, whose own broadcasts leave by that interface.
+// Port 67 on the chosen interfaces. One socket hears all broadcasts,
+// and each interface has a socket for its unicasts, whose own broadcasts leave by that interface.
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'

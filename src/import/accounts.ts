@@ -2,7 +2,7 @@
 // nothing for that, as the rows are compared with the file afterwards, by value.
 
 import { formatAddress, formatCidr, networkRange, parseCidr } from '../ledger/index.js'
-import { isFailure } from '../lib/index.js'
+import { firstAtOrAfter, isFailure } from '../lib/index.js'
 import { addressesIn, type Mention } from './address-finder.js'
 import { AddressSet } from './address-set.js'
 import type { FileColumn } from './file-columns.js'
@@ -10,7 +10,6 @@ import { excerptOf } from './fitting.js'
 import { METADATA_BYTES_MAX } from './limits.js'
 import type { ParsedRow } from './rows.js'
 import { type Sheet, textOf } from './sheet.js'
-import { firstAtOrAfter } from './sorted.js'
 
 export type UnreadLine = {
   /** null if the reader does not know it. */

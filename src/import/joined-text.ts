@@ -1,6 +1,5 @@
 // One text that was made of several files, and the way back from its lines to theirs.
-import { lineBreaksIn, type TextPiece } from '../lib/index.js'
-import { firstAtOrAfter } from './sorted.js'
+import { firstAtOrAfter, lineBreaksIn, type TextPiece } from '../lib/index.js'
 
 type Span = { readonly sheet: string | null; readonly lastRow: number; readonly shift: number }
 

@@ -171,6 +171,7 @@ export {
   settingIn,
 } from './scope-settings/table.js'
 export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
+export { firstAtOrAfter } from './sorted.js'
 export {
   DEFAULT_STATUS,
   type EntryKey,

@@ -3,14 +3,14 @@
 // Environment: DHCP_RATES, DHCP_SECONDS (3), DHCP_WARM_UP_SECONDS (8);
 // DHCP_PROFILE=1 adds where the leader's time goes.
 // With IPAM_OLDER_PROGRAM, that build takes Kea's place, and what a lease costs is compared in DHCP_TURNS (9) turns at
-// the first rate.
+// the first rate. With DHCP_RULES=1, this build without rules does, beside one whose scope has 32.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Lab, type LabNode, needsLab, SERVING } from '../dhcp/lab.js'
 import { create } from '../dns/nodes.js'
-import { freePorts } from '../support/processes.js'
+import { freePorts, ipamProgram } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { call, createNetwork } from '../system/http.js'
 import { startKeaPair } from './kea-pair.js'
@@ -25,7 +25,8 @@ const RATES = (process.env.DHCP_RATES ?? '250,500,750,1000,1500,2000,3000,4000,6
   .map(Number)
 const SECONDS = Number(process.env.DHCP_SECONDS ?? 3)
 const TURNS = Number(process.env.DHCP_TURNS ?? 9)
-const OLDER_PROGRAM = process.env.IPAM_OLDER_PROGRAM
+const HAS_RULES = process.env.DHCP_RULES === '1'
+const OLDER_PROGRAM = process.env.IPAM_OLDER_PROGRAM ?? (HAS_RULES ? ipamProgram() : undefined)
 const PROFILES = process.env.DHCP_PROFILE === '1'
 const SCOPE = { cidr: '10.64.0.0/12', first: '10.64.1.0', last: '10.79.255.254' }
 const DROPPED_MAX = 0.01
@@ -58,7 +59,7 @@ try {
     daemon.start([`--inspect=127.0.0.1:${inspectorPort}`])
     await daemon.ready()
   }
-  const ipam = await serveScope(lab, nodes)
+  const ipam = await serveScope(lab, nodes, HAS_RULES)
   if (OLDER_PROGRAM) {
     const olderLab = await openLab()
     const olderNodes = await olderLab.startNodes(SERVING, nodes.length, OLDER_PROGRAM)
@@ -84,14 +85,18 @@ async function openLab(): Promise<Lab> {
 }
 
 /** @returns the leader */
-async function serveScope(lab: Lab, nodes: readonly LabNode[]): Promise<Server & LabNode> {
+async function serveScope(
+  lab: Lab,
+  nodes: readonly LabNode[],
+  hasRules = false,
+): Promise<Server & LabNode> {
   const { url } = await leaderAmong(nodes.map(node => node.daemon))
-  await createScope(url)
+  await createScope(url, hasRules)
   const leader = nodes.find(node => node.url === url) as LabNode
   return { ...leader, name: 'ipam', lab, pids: nodes.map(node => node.daemon.pid) }
 }
 
-async function createScope(url: string): Promise<void> {
+async function createScope(url: string, hasRules: boolean): Promise<void> {
   const { id } = await createNetwork(url, SCOPE.cidr)
   const range = await create(url, 'ranges', {
     network_id: id,
@@ -99,9 +104,31 @@ async function createScope(url: string): Promise<void> {
     last: SCOPE.last,
   })
   // Kea does not probe.
-  const body = { ranges: [range.id], ping_check: false }
+  const body = {
+    ranges: [range.id],
+    ping_check: false,
+    ...(hasRules && { rules: rulesFor(range.id) }),
+  }
   const answer = await call(url, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body })
   if (answer.status >= 300) throw new Error(`the scope was refused: ${JSON.stringify(answer.body)}`)
+}
+
+/** Every key is asked for. Only the last two rules match, so each packet passes all. */
+function rulesFor(range: string): object[] {
+  const keys = ['vendor_class', 'user_class', 'hostname', 'circuit_id', 'remote_id', 'client_id']
+  const others = Array.from({ length: 30 }, (_, n) => ({
+    name: `other-${n}`,
+    match:
+      n < 24
+        ? { [keys[n % keys.length] as string]: [`a${n}*`, `b${n}`] }
+        : { mac: [`04:${n}:*`], arch: [n] },
+    deny: true,
+  }))
+  return [
+    ...others,
+    { name: 'strangers', match: { known: false }, settings: { lease_time: 43_200 } },
+    { name: 'ours', match: { mac: ['02:*'] }, ranges: [range] },
+  ]
 }
 
 /** Says so if a build drops too much: its costs then include work that gave no lease. */

@@ -5,7 +5,7 @@ import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { type Command, dhcpOf, NO_BOOT } from '../../src/ledger/index.js'
 import { IMPORTED_TAG } from '../../src/lib/index.js'
 import { mayBeUndone } from '../../src/service/index.js'
-import { lease, setScope } from '../ledger/dhcp-scopes.js'
+import { lease, rule, setScope } from '../ledger/dhcp-scopes.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, HOUR_MS, network, release, renew } from '../ledger/world.js'
 import { startImportServer } from '../support/import-server.js'
@@ -49,6 +49,10 @@ const withFile = setScope(1, [1], {
   sendHostname: true,
   alwaysSend: [26],
 })
+const withRules = setScope(1, [1], {
+  rules: [rule('phones', { match: { mac: ['02:*'] }, settings: { lease_time: 600 }, ranges: [1] })],
+  sharesWireWith: ['10.0.1.0/24'],
+})
 const disabled = setScope(1, [1], { enabled: false })
 const imported = allocate(1, { first: '10.0.0.50', last: '10.0.0.59' }, { tags: [IMPORTED_TAG] })
 const undone: Record<string, readonly [before: Command[], change: Command]> = {
@@ -56,6 +60,9 @@ const undone: Record<string, readonly [before: Command[], change: Command]> = {
   'an edit of every setting': [[setScope(1, [])], everything],
   'a first router and boot file for any client': [[everything], withFile],
   'deleting a scope with a router': [[withFile], off],
+  'a first rule, and a shared wire': [[everything], withRules],
+  'removing them': [[withRules], setScope(1, [], { rules: [], sharesWireWith: [] })],
+  'deleting a scope with them': [[withRules], off],
   'probing switched off': [
     [everything],
     { ...everything, scope: { ...everything.scope, pingCheck: false } },

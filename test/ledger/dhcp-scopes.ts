@@ -1,5 +1,7 @@
 // Builders of DHCP scopes and leases with the fewest settings.
+
 import { type Command, DEFAULT_DHCP_SCOPE, type DhcpScope } from '../../src/ledger/index.js'
+import type { DhcpRule } from '../../src/lib/index.js'
 
 export function setScope(
   networkId: number,
@@ -19,4 +21,8 @@ export function lease(
 ): Command<'dhcp.lease'> {
   const mac = `02:00:00:00:00:0${client}`
   return { type: 'dhcp.lease', networkId, ip, key: `01${mac.replaceAll(':', '')}`, mac, hostname }
+}
+
+export function rule(name: string, parts: Partial<DhcpRule> = {}): DhcpRule {
+  return { name, match: {}, settings: {}, ranges: [], deny: false, ...parts }
 }

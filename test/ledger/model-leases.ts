@@ -83,7 +83,7 @@ export function leased(
   if (nodeAddresses.includes(ip) || isOthersServer)
     refuse({ code: 'invalid', field: 'ip', value: ip, reason: 'belongs to a server or router' })
   const name = `dhcp/${key}`
-  const ttlMs = keptMsOf(leaseSeconds)
+  const ttlMs = keptMsOf(command.seconds ?? leaseSeconds)
   if (own?.first === value) {
     const { isPxe: _, ...kept } = own.details ?? noDetails(null)
     const marked = { ...own, details: { ...kept, ...(isPxe && { isPxe }) } }
@@ -95,7 +95,8 @@ export function leased(
     const expiresMs = Math.max(now.timeMs + ttlMs, Number(own.expiresMs) + 1)
     return claims.put({ ...updated, expiresMs })
   }
-  if (own && !own.details?.isPxe && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
+  const mayLeave = own?.details?.isPxe || command.isMoving
+  if (own && !mayLeave && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
     refuse({ code: 'holder-differs', name, value: textOf(own) })
   const found =
     cell.reservation?.discovered &&

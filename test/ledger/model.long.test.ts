@@ -298,6 +298,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
       moveHost(id, { networkId: 1 }),
       { ...asked, isOwn: true },
       { ...asked, isPxe: true },
+      { ...asked, isMoving: true, seconds: 600 * (1 + (b % 12)) },
       { ...asked, key: `ff0${b % 3}` },
     ]
     send(moves[move] ?? (b === 9 ? { ...asked, mac: '02:00:00:00:00:09' } : asked))

@@ -1,9 +1,11 @@
 // How long scopes are unsure after a restore or a recovery, on a real store.
+
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import { COMMAND_VERSION, type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
 import { resetStateForNewCluster } from '../../src/store/index.js'
 import { client, lease, promise, serve, stopServing, withMac } from '../ledger/dhcp-commands.js'
+import { rule } from '../ledger/dhcp-scopes.js'
 import { anywhere, range } from '../ledger/range-commands.js'
 import {
   allocate,
@@ -67,6 +69,14 @@ async function restored(t: Test, nowMs = RESTORE_MS, more: readonly Command[] = 
         .map(one => (unsureUntilMs(one, { cluster: reads.cluster(), nowMs: atMs }) ?? atMs) - atMs),
   }
 }
+
+t.test("a rule's longer lease time keeps the scope unsure for as long", async t => {
+  const rules = [rule('long', { settings: { lease_time: 7200 } })]
+  const { leftMs, ask } = await restored(t, RESTORE_MS, [serve(1, { leaseSeconds: 600, rules })])
+  t.same(leftMs(), [LONG_MS, LONG_MS])
+  t.equal(ask(serve(1, { leaseSeconds: 600, rules: [] })), 'ok')
+  t.same(leftMs(), [LONG_MS, LONG_MS], 'also once the rule is gone')
+})
 
 t.test('the time counts from the restore, and a later command version adds none', async t => {
   const { reads, apply, leftMs } = await restored(t)

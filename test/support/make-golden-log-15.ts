@@ -16,6 +16,7 @@ import { moves } from './golden-chapters/moves.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { regions } from './golden-chapters/regions.js'
+import { rules } from './golden-chapters/rules.js'
 import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
@@ -52,6 +53,7 @@ function record(): readonly ApplyEntry[] {
   moves(script)
   hostSettings(script)
   troubles(script)
+  rules(script)
   return script.entries
 }
 

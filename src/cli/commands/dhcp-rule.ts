@@ -160,7 +160,9 @@ type Order = {
 async function change(run: Run, order: Order): Promise<void> {
   if (order.network === ALL) return changeAll(run, order)
   const { client, output } = run
-  const scope = await send(client, await readScope(client, order.network), order)
+  const before = await readScope(client, order.network)
+  const scope = await send(client, before, order)
+  await noteOpenedRanges(run, before, scope)
   const name = order.options.rename ?? order.name
   const rules = rulesOf(scope)
   const rule = rules.find(one => one.name === name)
@@ -178,8 +180,21 @@ async function change(run: Run, order: Order): Promise<void> {
   await show(output, rule, () => `${place}\n${formatFields(fields)}`)
 }
 
+async function noteOpenedRanges(
+  { client, io }: Run,
+  before: Api.DhcpScope,
+  after: Api.DhcpScope,
+): Promise<void> {
+  const named = (scope: Api.DhcpScope) => new Set(scope.rules.flatMap(({ ranges }) => ranges))
+  const opened = [...named(before)].filter(id => !named(after).has(id))
+  if (opened.length === 0) return
+  const texts = opened.map(await rangeTextsOf(client, after)).join(', ')
+  io.stderr(`warning: no rule names ${texts} any more, so everybody may lease from there\n`)
+}
+
 /** Repeating it after a refusal changes only the scopes that are left. */
-async function changeAll({ client, output, io }: Run, order: Order): Promise<void> {
+async function changeAll(run: Run, order: Order): Promise<void> {
+  const { client, output, io } = run
   if (order.options.range !== undefined)
     throw new UsageError(`--range is for one network, not for ${ALL}`)
   const all = await client.call({ method: 'GET', path: '/api/v1/dhcp/scopes' })
@@ -188,7 +203,9 @@ async function changeAll({ client, output, io }: Run, order: Order): Promise<voi
   const changed: Api.DhcpScope[] = []
   for (const scope of wanted)
     try {
-      changed.push(await send(client, scope, order))
+      const after = await send(client, scope, order)
+      changed.push(after)
+      await noteOpenedRanges(run, scope, after)
     } catch (error) {
       if (
         !(error instanceof RefusedError || error instanceof CommandError) ||

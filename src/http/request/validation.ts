@@ -143,6 +143,11 @@ function clauseOf({ keyword, parentSchema, params, message }: ErrorObject): stri
     case 'minimum':
     case 'maximum':
       return (parentSchema as TSchema)[ERROR_CLAUSE] ?? `it ${message ?? 'is not valid'}`
+    case 'type': {
+      const { type, [ERROR_CLAUSE]: clause } = parentSchema as TSchema
+      // The clause of a text or number is about its value.
+      return (['array', 'object'].includes(type) && clause) || `it ${message ?? 'is not valid'}`
+    }
     case 'enum':
       return `it must be one of ${(params.allowedValues as unknown[]).join(', ')}`
     default:

@@ -7,14 +7,13 @@ import {
   lastAddress,
   parseAddress,
 } from '../../ledger/index.js'
-import { aggregateMarker, rangeMarker, storedFieldsOf } from '../../lib/index.js'
+import { aggregateMarker, firstAtOrAfter, rangeMarker, storedFieldsOf } from '../../lib/index.js'
 import { readAddress } from '../address-cell.js'
 import { cidrOf } from '../cidr-cell.js'
 import { clause } from '../clauses/clause.js'
 import { prefixContaining } from '../plan/networks.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Held } from '../rows.js'
-import { firstAtOrAfter } from '../sorted.js'
 import type { NetboxNumbers } from './netbox-numbers.js'
 import {
   commonFieldsOf,

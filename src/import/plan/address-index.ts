@@ -1,6 +1,7 @@
 // An index from address to the file row that contains it.
+
 import type { Address, AddressRange, Family } from '../../ledger/index.js'
-import { firstAtOrAfter } from '../sorted.js'
+import { firstAtOrAfter } from '../../lib/index.js'
 
 const PAGE_BITS = 12n
 const PAGE_MASK = (1n << PAGE_BITS) - 1n

@@ -14,12 +14,11 @@ import {
   parseCidr,
   usableRange,
 } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { firstAtOrAfter, isFailure } from '../../lib/index.js'
 import { addressFrom } from '../address-from.js'
 import { clause } from '../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
-import { firstAtOrAfter } from '../sorted.js'
 import type { RefusedNetworks } from './refused-networks.js'
 import type { Holder, PlanningState } from './types.js'
 import { refused, type Verdict } from './verdict.js'

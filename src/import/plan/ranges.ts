@@ -1,6 +1,7 @@
 // The address ranges in an imported file: detects overlaps, and splits ranges around addresses that have their own row.
+
 import { type AddressRange, type HostCidr, usableRange } from '../../ledger/index.js'
-import { firstAtOrAfter } from '../sorted.js'
+import { firstAtOrAfter } from '../../lib/index.js'
 
 /** `row` is the number of the file's row that gives the range. */
 type RowRange = AddressRange & { readonly row: number }

@@ -48,18 +48,22 @@ export const rules: Form<readonly DhcpRule[]> = {
         name: 'text',
         match: {
           optional: matchShape,
+          example: { mac: ['52:54:00:*'] },
           isFilled: true,
           description: 'All of it must hold; {} matches everybody.',
         },
         settings: {
           optional: settingsShape,
+          example: { lease_time: 7200 },
           isFilled: true,
           description: 'As those of a static address.',
         },
         ranges: {
           optional: { list: 'range' },
+          example: ['range-7'],
           isFilled: true,
-          description: "Of the scope's. Its clients get only these, and other clients do not.",
+          description:
+            "Of the scope's. Its clients get only these, in this order, and other clients do not.",
         },
         deny: {
           optional: 'flag',

@@ -36,18 +36,18 @@ const BYTES = /^0x(?:[\da-f]{2}:?)*[\da-f]{2}$/i
 /** Relays send such an id as bytes, or spelled out. */
 const BYTES_OR_TEXT = /^[\da-f]{2}(?::[\da-f]{2})+:?$/i
 
-const withTwin = (key: string, item: SettingShape, description: string) => ({
-  [key]: { optional: { list: item }, description },
-  [`not_${key}`]: { optional: { list: item }, description: 'None of these.' },
+const withTwin = (key: string, item: SettingShape, first: unknown, description: string) => ({
+  [key]: { optional: { list: item }, example: [first], description },
+  [`not_${key}`]: { optional: { list: item }, example: [first], description: 'None of these.' },
 })
 
 export const matchShape: SettingShape = {
   parts: Object.assign(
     {},
     ...Object.entries(patternKeys).map(([key, { help, example }]) =>
-      withTwin(key, 'text', `One of these as ${help}, such as ${example}.`),
+      withTwin(key, 'text', example, `One of these as ${help}, such as ${example}.`),
     ),
-    withTwin('arch', 'integer', 'One of these as option 93: 0 is BIOS, 7 UEFI, 11 ARM64.'),
+    withTwin('arch', 'integer', 7, 'One of these as option 93: 0 is BIOS, 7 UEFI, 11 ARM64.'),
     {
       known: { optional: 'flag', description: 'Its MAC has a static address in any network.' },
       static: { optional: 'flag', description: 'It has a static address on this wire.' },

@@ -17,7 +17,12 @@ export type SettingShape =
   /** A part that is newer than its setting, and may be omitted. */
   | { readonly added: SettingShape; readonly since: number }
   /** A part that is left out unless it is set. In a request it may also be null. A check gives an `isFilled` one its default. */
-  | { readonly optional: SettingShape; readonly description?: string; readonly isFilled?: true }
+  | {
+      readonly optional: SettingShape
+      readonly description?: string
+      readonly example?: unknown
+      readonly isFilled?: true
+    }
   | { readonly list: SettingShape }
   | { readonly maybe: SettingShape }
   | { readonly parts: { readonly [name: string]: SettingShape } }

@@ -149,7 +149,7 @@ export class DeviceJudge {
         const scope = network && dhcpOf(network)
         ok(scope, 'a lease was granted without a scope')
         this.#acknowledge({
-          ...ackOf(claim, command, timeMs + scope.leaseSeconds * 1000),
+          ...ackOf(claim, command, timeMs + (command.seconds ?? scope.leaseSeconds) * 1000),
           isPxe: command.isPxe,
         })
         return

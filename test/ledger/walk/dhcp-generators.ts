@@ -2,10 +2,13 @@
 
 import {
   type Allocation,
+  type Cidr,
   DEFAULT_VRF_ID,
   DHCP_VERSION,
+  type DhcpScope,
   dhcpOf,
   formatAddress,
+  formatCidr,
   HINT_VERSION,
   hostSettingsOf,
   isDhcpLease,
@@ -15,7 +18,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { IMPORTED_TAG, NO_BOOT } from '../../../src/lib/index.js'
 import type { Reads } from '../../../src/store/index.js'
-import { lease, setScope } from '../dhcp-scopes.js'
+import { lease, rule, setScope } from '../dhcp-scopes.js'
 import { HOUR_MS } from '../world.js'
 import type { Draw, Generators } from './draw.js'
 import { anyMac, hasHosts, hostFacts } from './host-generators.js'
@@ -60,6 +63,7 @@ export const dhcpGenerators = {
             { code: 224, hex: 'ab'.repeat(250) },
           ],
         })),
+      ...(hasSwitch(draw) && draw.chance(0.3) && rulesAndWire(draw, network, rangeIds)),
     }
     return { ...setScope(network.id, rangeIds, settings), takeOver: draw.chance(0.4) }
   },
@@ -76,7 +80,11 @@ export const dhcpGenerators = {
     const ip = formatAddress(known?.family ?? network.family, value)
     const asked = lease(known?.networkId ?? network.id, ip, client, hostname(draw, null))
     if (draw.chance(0.15)) return { ...asked, key: `ff0${client}` }
-    return { ...asked, ...(hasHints(draw) && draw.some({ isOwn: true, isPxe: true })) }
+    const ruled =
+      hasSwitch(draw) &&
+      draw.chance(0.2) &&
+      draw.some({ seconds: draw.rarely(0, draw.oneOf(120, 30 * 86_400)), isMoving: true })
+    return { ...asked, ...(hasHints(draw) && draw.some({ isOwn: true, isPxe: true })), ...ruled }
   },
   'dhcp.end': draw => {
     const known = draw.existing(draw.rarely(draw.allocations(), leases(draw)))
@@ -117,10 +125,35 @@ export const dhcpGenerators = {
       relays: draw.list(0, 1, () => '10.1.0.0/24'),
       canProbe: draw.chance(0.5),
       allAnswer: draw.list(0, 1, () => network.id),
+      ...(hasSwitch(draw) && draw.chance(0.3) && { selections: [`${anyIp()} 10.1.0.1`] }),
     }
   },
   'dhcp.resume': draw => ({ networkId: draw.chance(0.3) ? null : draw.id(scoped(draw)) }),
 } satisfies Partial<Generators>
+
+function rulesAndWire(draw: Draw, network: Cidr, rangeIds: readonly number[]): Partial<DhcpScope> {
+  const rules = draw.list(0, 2, () => {
+    const deny = draw.chance(0.3)
+    return rule(draw.rarely('same', `r${draw.integer(1, 999)}`), {
+      match: draw.some({ mac: [draw.rarely('02', '02:00:*')], not_arch: [7], known: false }),
+      settings: draw.some({
+        lease_time: draw.oneOf(120, 30 * 86_400),
+        router: draw.ipIn(network),
+        dns_servers: [draw.ipIn(network)],
+        boot: { ...NO_BOOT, file: 'rule.efi' },
+      }),
+      ranges: deny
+        ? []
+        : draw.rarely(
+            [99],
+            rangeIds.filter(() => draw.chance(0.5)),
+          ),
+      deny,
+    })
+  })
+  const sharesWireWith = draw.list(0, 2, () => draw.oneOf(formatCidr(draw.network()), draw.ip()))
+  return draw.some({ rules, sharesWireWith }, 0.7)
+}
 
 export function hasPromises(reads: Pick<Reads, 'cluster'>): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION

@@ -70,6 +70,9 @@ function equipmentOf(ledger: Ledger, { id }: Network): AddressRange[] {
     ...scope.dnsServers,
     ...(scope.router && scope.router !== 'none' ? [scope.router] : []),
     ...scope.routes.map(({ via }) => via),
+    ...(scope.rules ?? []).flatMap(({ settings }) =>
+      [settings.router ?? [], settings.dns_servers ?? []].flat().map(String),
+    ),
     ...members.flatMap(({ dhcp }) => dhcp?.addresses ?? []),
   ]
   return named.map(ip => BigInt(parseIpv4(ip))).map(first => ({ first, last: first }))

@@ -107,9 +107,8 @@ export class ScopeJudge {
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
     // A split's parts are their source's, and ranges and records have no creator. What was discovered is anybody's.
     const isOwn = creator === id || entity === 'range' || entity === 'record' || after?.discovered
-    for (const image of [before, after]) {
-      if (image === null) continue
-      const spot = this.#spotOf(change, image)
+    const spots = [before, after].flatMap(image => (image ? this.#spotOf(change, image) : []))
+    for (const spot of [...spots, ...placesNewlyShared(change)]) {
       const allows = (term: Term) =>
         LEVELS.indexOf(term.level) >= level && covers(term.scope, spot) && (isOwn || !term.ownOnly)
       const isKept =
@@ -117,7 +116,9 @@ export class ScopeJudge {
         (LEVELS.indexOf(narrowing.level) >= level &&
           (narrowing.scopes.length === 0 || narrowing.scopes.some(scope => covers(scope, spot))))
       if (!isKept || !terms.some(allows))
-        throw new Error(`${action} went beyond the caller's grants\n  ${JSON.stringify(image)}`)
+        throw new Error(
+          `${action} went beyond the caller's grants\n  ${JSON.stringify({ spot, after })}`,
+        )
     }
     this.wasByGrants = true
   }
@@ -162,6 +163,14 @@ function movedFrom({ after }: Change, changes: readonly Change[]): string | null
 function dropsClientsName({ before, after }: Change): boolean {
   if (!before?.dhcp || before.is_named || !before.hostname || after === null) return false
   return isDeepStrictEqual(after, { ...before, hostname: null, revision: after.revision })
+}
+
+/** A scope answers the clients of the places that it names. A new network has its scope from a split. */
+function placesNewlyShared({ before, after }: Change): Spot[] {
+  const placesOf = (image: Image | null) =>
+    (image?.dhcp_shares_wire_with ?? []) as readonly string[]
+  const added = placesOf(after).filter(text => !placesOf(before).includes(text))
+  return before?.cidr === after?.cidr ? added.map(text => ({ vrf: 1, text })) : []
 }
 
 function spotOfNetwork(image: Image): Spot {

@@ -1,4 +1,5 @@
 // The settings of a scope or a static address in requests and answers. The ledger judges addresses, names and times.
+
 import { type SchemaOptions, type Static, type TSchema, Type } from '@sinclair/typebox'
 import type { DhcpScope } from '../../../ledger/index.js'
 import {
@@ -21,6 +22,7 @@ import { invalidValueError } from '../../answer/api-error.js'
 import { idSchema, noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import type { ViewFields } from '../../answer/view.js'
 import { formatId, requireId } from '../../request/ids.js'
+import { ERROR_CLAUSE } from '../../request/validation.js'
 
 type ByName = { readonly [name: string]: unknown }
 
@@ -71,9 +73,12 @@ function schemaOf(shape: SettingShape, plain: Schemas, notes: SchemaOptions = {}
   if (typeof shape === 'string') return { ...plain[shape], ...notes }
   if ('added' in shape) return schemaOf(shape.added, plain, notes)
   if ('optional' in shape) {
-    const { optional, isFilled, ...about } = shape
+    const { optional, isFilled, example, ...about } = shape
     const schema = schemaOf(optional, plain, about)
-    if (plain === givenSchemas) return Type.Optional({ ...schema, nullable: true })
+    const clause = example !== undefined && {
+      [ERROR_CLAUSE]: `it must be ${Array.isArray(example) ? 'a list' : 'an object'}, such as ${JSON.stringify(example)}`,
+    }
+    if (plain === givenSchemas) return Type.Optional({ ...schema, ...clause, nullable: true })
     return isFilled ? schema : Type.Optional(schema)
   }
   if ('maybe' in shape) return schemaOf(shape.maybe, plain, { nullable: true, ...notes })

@@ -35,6 +35,7 @@ import {
 } from './promises.js'
 import { dhcpOf, leaseMsOf } from './scope.js'
 import { scopesOf, servingNode, staticsInside } from './served.js'
+import { nodesOnWire } from './shared-wires.js'
 
 export function isServed({ space }: CommandContext, network: Network, address: bigint): boolean {
   return isInScope(network, address, id => space.ranges.get(id)?.range ?? null)
@@ -227,10 +228,10 @@ function checkUsersOfMac(
     creators: () => claims().map(({ creatorId = null }) => creatorId),
   })
   const touches = [touchIn(node, () => claimsIn(node))]
-  // One scope serves all these networks, so a grant on one would draw the clients of another.
-  if (version >= PROMISE_VERSION && serving.children.length > 0) {
-    const inner = staticsInside(rows, space, serving.network, mac, spend)
-    for (const claim of [...(serving === node ? [] : claimsIn(serving)), ...inner]) {
+  // One wire has all these networks, so a grant on one would draw the clients of another.
+  for (const scoped of version >= PROMISE_VERSION ? nodesOnWire(space, serving) : []) {
+    const inner = staticsInside(rows, space, scoped.network, mac, spend)
+    for (const claim of [...(scoped === node ? [] : claimsIn(scoped)), ...inner]) {
       const other = space.node(claim.networkId)
       if (other !== null && other !== node) touches.push(touchIn(other, () => [claim]))
     }

@@ -2,6 +2,7 @@
 
 import { HINT_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
+import { holdersOf } from '../claims/holder.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
 import type { Allocation } from '../entities.js'
@@ -11,6 +12,7 @@ import { checkMayUseMac } from './dhcp-guards.js'
 import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
 import { dhcpOf } from './scope.js'
 import { servingNode } from './served.js'
+import { nodesOnWire } from './shared-wires.js'
 
 const NAMED_MAX = 10
 /** A MAC with a static address gets no new leases, so its oldest claims are enough. It may have thousands. */
@@ -25,7 +27,7 @@ export function checkMayBeStatic(context: CommandContext, claim: Allocation): Re
   if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
   const mac = claim.details?.mac ?? ''
   const others = runningLeases(context, claim.networkId, mac, WITH_MAC_MAX).filter(
-    ({ id }) => id !== claim.id,
+    one => clientOf(one) !== clientOf(claim),
   )
   const node = context.space.node(claim.networkId)
   if (node === null || others.length === 0) return null
@@ -55,15 +57,21 @@ function runningLeases(
   mac: string,
   readsMax: number,
 ): Allocation[] {
-  const network = servingNode(context.space.node(networkId))?.network
-  if (context.version < HINT_VERSION || !network || dhcpOf(network)?.ignoreClientId) return []
-  const claims = context.rows.dhcp.withMac(network.id, mac, readsMax)
+  const serving = servingNode(context.space.node(networkId))
+  if (context.version < HINT_VERSION || !serving) return []
+  const claims = nodesOnWire(context.space, serving)
+    .filter(({ network }) => !dhcpOf(network)?.ignoreClientId)
+    .flatMap(({ network }) => context.rows.dhcp.withMac(network.id, mac, readsMax))
   spendReads(context, 'leases', claims.length)
-  return claims.filter(
+  const running = claims.filter(
     one =>
       isDhcpLease(one) && !one.details?.isPxe && Number(one.expiresMs) > context.expiryCutoffMs,
   )
+  // One client may have left a lease in another network of the wire.
+  return [...new Map(running.map(one => [clientOf(one), one])).values()]
 }
+
+const clientOf = (lease: Allocation): string => holdersOf(lease).join()
 
 function macHasLeases({ first }: Place, mac: string, others: readonly Allocation[]): Refused {
   const named = others.slice(0, NAMED_MAX).map(claimText).join(', ')

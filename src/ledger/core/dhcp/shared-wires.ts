@@ -1,6 +1,9 @@
 // Which scopes serve one wire. A scope names the other places on its wire by address, so that it does not matter
 // whether they have a scope or a network, which came first, or whether they are resized later.
+
+import { firstAtOrAfter, lazy } from '../../../lib/index.js'
 import { parseIpv4 } from '../../space/address/ipv4-text.js'
+import { lastAddress } from '../../space/address/range.js'
 import type { AddressSpace } from '../../space/networks/address-space.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
@@ -31,29 +34,46 @@ export function wirePlaceOf(cidr: string): WirePlace {
 
 type Group = { readonly networks: Network[]; readonly places: WirePlace[] }
 
+const byAddress = (a: Network, b: Network) =>
+  Number(a.first - b.first) || a.prefixLength - b.prefixLength
+
+function* within(sorted: readonly Network[], { first, last }: WirePlace): Generator<Network> {
+  for (let at = firstAtOrAfter(sorted, BigInt(first), one => one.first); ; at++) {
+    const network = sorted[at]
+    if (network === undefined || network.first > last) return
+    yield network
+  }
+}
+
 export class SharedWires {
   readonly #groups = new Map<number, Group>()
   /** The named places, by first address. Those that overlap are joined. */
   readonly #places: { first: number; last: number; readonly network: Network }[] = []
 
-  /** @param servingAt the network whose scope serves an address */
+  /**
+   * @param sharers all scopes, also those that name nothing
+   * @param servingAt the network whose scope serves an address
+   */
   constructor(sharers: readonly Sharer[], servingAt: (address: number) => Network | null) {
     const named = sharers
       .flatMap(({ network, places }) => places.map(cidr => ({ network, ...wirePlaceOf(cidr) })))
       .sort((a, b) => a.first - b.first || a.network.id - b.network.id)
+    const inside = lazy(() => sharers.map(({ network }) => network).sort(byAddress))
     for (const place of named) {
       const { network, first, last } = place
       const [serving, earlier] = [servingAt(first), this.#places.at(-1)]
       this.#groupOf(network).places.push({ first, last })
       if (serving !== null) this.#join(network, serving)
+      // The network that was named may have been split since.
+      if (serving === null || lastAddress(serving) < last)
+        for (const inner of within(inside(), place)) this.#join(network, inner)
       if (earlier === undefined || earlier.last < first) this.#places.push(place)
       else {
         this.#join(network, earlier.network)
         earlier.last = Math.max(earlier.last, last)
       }
     }
-    for (const { networks } of new Set(this.#groups.values()))
-      networks.sort((a, b) => Number(a.first - b.first) || a.prefixLength - b.prefixLength)
+    for (const { networks } of new Set(this.#groups.values())) networks.sort(byAddress)
   }
 
   /** null if the network's scope neither names a place nor is named. */
@@ -112,4 +132,10 @@ function sharersOf(nodes: readonly NetworkNode[]): Sharer[] {
 function servingAt(space: AddressSpace, address: number, supposed?: NetworkNode): Network | null {
   const node = nodeAtAddress(space, DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
   return servingNode(node, supposed)?.network ?? null
+}
+
+/** Those of all scopes on the wire of this one, itself too. */
+export function nodesOnWire(space: AddressSpace, serving: NetworkNode): readonly NetworkNode[] {
+  const wire = sharedWiresOf(space).of(serving.network.id)
+  return wire?.networks.flatMap(({ id }) => space.node(id) ?? []) ?? [serving]
 }

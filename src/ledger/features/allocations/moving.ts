@@ -1,5 +1,6 @@
 // Gives a host another address: its allocation is released, and a new one gets all that it had. So an allocation never
 // changes its address, and holds, DNS, webhooks and undo see a release and an allocation like any other.
+
 import { isFailure } from '../../../lib/index.js'
 import { claimPlace } from '../../core/claims/allocation-creation.js'
 import { leftDetails, movedDetails, withNaming } from '../../core/claims/allocation-details.js'
@@ -19,6 +20,7 @@ import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import type { Equipment } from '../../core/dhcp/scope.js'
 import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
+import { nodesOnWire } from '../../core/dhcp/shared-wires.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
@@ -138,7 +140,10 @@ function warnOfMove(context: CommandContext, old: Allocation, planned: Allocatio
   const home = space.node(old.networkId)
   const serving = servingNode(home)
   const [promise] = promisesIn(context, old)
-  if (promise !== undefined && serving !== servingNode(space.node(planned.networkId)))
+  const after = servingNode(space.node(planned.networkId))
+  const isOnWire =
+    serving && after ? nodesOnWire(space, serving).includes(after) : serving === after
+  if (promise !== undefined && !isOnWire)
     context.warn({ code: 'client-leaves-scope', ip, mac: promise.mac })
   const what =
     home !== null && gatewayOf(home.network) === old.first

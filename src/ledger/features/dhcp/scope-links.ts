@@ -1,8 +1,10 @@
 // Checks what a scope refers to beyond its own ranges: the ranges of its rules, and the other places on its wire.
+
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
 import { sharedWiresWith, WIRE_SCOPES_MAX } from '../../core/dhcp/shared-wires.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 
 export function checkRuleRanges({ rules = [], rangeIds }: DhcpScope): Refused | null {
@@ -25,12 +27,13 @@ export function checkWire(
 ): Refused | null {
   const old = dhcpOf(node.network)
   const added = places.filter(cidr => !old?.sharesWireWith?.includes(cidr))
-  if (added.length === 0) return null
+  // A new scope may be in a place that others name.
+  if (added.length === 0 && old !== null) return null
   const count = sharedWiresWith(space, node, places).of(node.network.id)?.networks.length ?? 1
   if (count <= WIRE_SCOPES_MAX) return null
   return invalid(
     'shares_wire_with',
-    added.join(', '),
+    added.join(', ') || formatCidr(node.network),
     `would put more than ${WIRE_SCOPES_MAX} scopes on one wire`,
   )
 }

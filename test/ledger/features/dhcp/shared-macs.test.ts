@@ -65,3 +65,19 @@ t.test('so are a new host and the conversion of a reservation', async t => {
   })
   t.equal(code, 'mac-has-leases')
 })
+
+t.test('it is the same in another network of the wire', async t => {
+  const world = shared()
+  const networkId = 3
+  world.result(network('10.0.1.0/24'))
+  world.result(range(networkId, '10.0.1.100', '10.0.1.109'))
+  world.result(serve(networkId, { rangeIds: [4] }))
+  world.result(grant(MAX, 'allocate', '10.0.1.0/24'))
+  world.allocation(lease(2, '10.0.0.102'))
+  const { id } = world.allocation(lease(2, '10.0.1.102', { networkId }))
+  world.result(serve(networkId, { rangeIds: [4], sharesWireWith: ['10.0.0.0/24'] }))
+  t.has(world.refusal(withMac(1, '10.0.1.5', { networkId })), { code: 'mac-has-leases' })
+  const drawn = new Caller(world, MAX).tries(withMac(2, '10.0.1.6', { networkId }))
+  t.match(drawn, /^not-granted/, "a member cannot draw the other network's client")
+  t.has(world.allocation(renew(id, null)), { expiresMs: null }, 'two leases of one client are one')
+})
