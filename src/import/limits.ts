@@ -18,8 +18,8 @@ export const CELL_CHARACTERS_MAX = 32_767
 export const NAMES_MAX = 100_000
 /** Of a DHCP server's file: the settings of all subnets, pools and hosts, with those that each inherits. */
 export const DHCP_SETTINGS_MAX = 20_000_000
-/** Of turning its conditions into rules, about two seconds. Further ones are listed as lost. */
-export const DHCP_RULE_STEPS_MAX = 20_000_000
+/** Of turning its conditions into rules, a few seconds. Further ones are listed as lost. */
+export const DHCP_RULE_STEPS_MAX = 5_000_000
 /** For the process that parses a file. */
 export const READING_CAPS: Caps = { memoryMb: 2048, timeMs: 120_000 }
 

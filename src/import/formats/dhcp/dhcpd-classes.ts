@@ -35,8 +35,8 @@ export class DhcpdClasses {
       const [parent, value] = [this.#classes.get(name), tokensOf(statement).slice(2).join(' ')]
       if (parent?.subject === undefined) return () => 'few'
       parent.values.push(value)
-      const { test, subject } = parent
-      return () => named(name, allOf([test, this.tests.equals(subject, [value])]))
+      const members = named(name, allOf([parent.test, this.tests.equals(parent.subject, [value])]))
+      return () => members
     }
     const matches = (statement.inside ?? [])
       .filter(({ words }) => words[0] === 'match' || words[0] === 'spawn')

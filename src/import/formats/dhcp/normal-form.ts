@@ -1,5 +1,5 @@
 // Turns a condition into the matches of rules, one of which must hold: its disjunctive normal form.
-import { patternOf, RULES_MAX } from '../../../lib/index.js'
+import { patternOf, RULES_CHARACTERS_MAX, RULES_MAX } from '../../../lib/index.js'
 import {
   type Condition,
   type Flag,
@@ -33,6 +33,8 @@ const IPXE_OPTION = 175
 const IPXE: TraitTest = { trait: 'user_class', patterns: new Set([hexOf('iPXE'), hexOf('gPXE')]) }
 const NONE: Patterns = new Set()
 const NO_DEMAND: Demand = { some: null, none: NONE }
+/** No more would fit into the rules of a scope. */
+const PATTERNS_MAX = RULES_CHARACTERS_MAX / 4
 const TERMS_MAX = 2 * RULES_MAX
 /** What the clients of PXE send before their architecture. */
 const PXE_LEAD = hexOf('PXEClient:Arch:')
@@ -69,12 +71,10 @@ export class NormalForm {
         condition.all.map(part => this.#termsOf(part, holds, isPlain)),
         holds,
       )
-    const test = 'option' in condition ? traitTestOf(condition) : condition
+    const test = demandsOf(condition)
     if (test === null) return null
-    const { trait, patterns } = test
-    this.effort.steps -= patterns.size
-    if (![...patterns].every(pattern => canSay(trait, pattern))) return null
-    const demand = holds ? { some: patterns, none: NONE } : { some: null, none: patterns }
+    const { trait } = test
+    const demand = holds ? test.met : test.missed
     const own = [new Map([[trait === 'declared' ? 'static' : trait, demand]])]
     if (!isFlag(trait)) return own
     return join([own, this.#termsOf(this.others[trait], holds, isPlain)], !holds)
@@ -110,7 +110,7 @@ export class NormalForm {
     let isCrossed = false
     for (const [trait, added] of other) {
       const known = term.get(trait) ?? NO_DEMAND
-      if (!this.#afford([known, added])) return null
+      if (!this.#afford(known, added)) return null
       const demand = bothOf(known, added)
       const [first, second] = [known, added].map(({ some }) => wildIn(some ?? NONE))
       if (!isPlain && first?.some(a => second?.some(b => cross(a, b)))) isCrossed = true
@@ -128,7 +128,8 @@ export class NormalForm {
   /** Merges it with a term from which it differs in one trait. @returns false if there are too many */
   #add(terms: Term[], term: Term): boolean {
     for (const [at, known] of terms.entries()) {
-      if (!this.#afford([...known.values(), ...term.values()])) return false
+      for (const [trait, demand] of term)
+        if (!this.#afford(known.get(trait) ?? NO_DEMAND, demand)) return false
       const merged = eitherOf(known, term)
       if (merged === null) continue
       terms.splice(at, 1)
@@ -137,13 +138,33 @@ export class NormalForm {
     return terms.push(term) <= TERMS_MAX
   }
 
-  #afford(demands: readonly Demand[]): boolean {
-    const lists = demands.flatMap(({ some, none }) => [some ?? NONE, none])
-    const size = lists.reduce((sum, list) => sum + list.size, 1)
-    this.effort.steps -= size * lists.reduce((sum, list) => sum + wildIn(list).length, 1)
+  /** Long lists cost their length only when two meet for the first time. */
+  #afford(one: Demand, other: Demand): boolean {
+    const lists = [one, other].flatMap(({ some, none }) => [some ?? NONE, none])
+    const size = met.get(one)?.has(other) ? 0 : lists.reduce((sum, list) => sum + list.size, 0)
+    const wild = lists.reduce((sum, list) => sum + wildIn(list).length, 0)
+    this.effort.steps -= 1 + size * (1 + wild) + wild * wild
+    if (this.effort.steps >= 0) bothOf(one, other)
     return this.effort.steps >= 0
   }
 }
+
+/** The subnets of a file share most conditions, so these results are kept. */
+function remembered<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const known = new WeakMap<Key, Value>()
+  return key => {
+    if (!known.has(key)) known.set(key, compute(key))
+    return known.get(key) as Value
+  }
+}
+
+const demandsOf = remembered((condition: OptionTest | TraitTest) => {
+  const test = 'option' in condition ? traitTestOf(condition) : condition
+  if (test === null || test.patterns.size > PATTERNS_MAX) return null
+  const { trait, patterns } = test
+  if (![...patterns].every(pattern => canSay(trait, pattern))) return null
+  return { trait, met: { some: patterns, none: NONE }, missed: { some: null, none: patterns } }
+})
 
 const isFlag = (trait: Trait): trait is Flag => /^(?:known|declared|static)$/.test(trait)
 
@@ -173,7 +194,22 @@ function canSay(trait: Trait, pattern: string): boolean {
   return /^(?:[\da-f]{2}){1,255}$/.test(hex)
 }
 
+const met = new WeakMap<Demand, WeakMap<Demand, Demand>>()
+
+/** Is one of the two, if the other adds nothing to it. */
 function bothOf(one: Demand, other: Demand): Demand {
+  const known = met.get(one) ?? new WeakMap<Demand, Demand>()
+  met.set(one, known)
+  const found = known.get(other)
+  if (found !== undefined) return found
+  const both = narrowed(one, other)
+  const isSame = ({ some, none }: Demand) =>
+    isSameList(some, both.some) && isSameList(none, both.none)
+  known.set(other, [other, one].find(isSame) ?? both)
+  return bothOf(one, other)
+}
+
+function narrowed(one: Demand, other: Demand): Demand {
   const widest = (list: Patterns, others: Patterns) =>
     [...list].filter(pattern => others.has(pattern) || !isCovered(pattern, others))
   const none = new Set([...widest(one.none, other.none), ...widest(other.none, one.none)])
@@ -194,12 +230,7 @@ const isSameList = (one: Patterns | null, other: Patterns | null): boolean =>
   one === other || (one?.size === other?.size && [...(one ?? [])].every(each => other?.has(each)))
 
 /** Whether each client that meets `inner` meets `outer`. */
-function includes(outer: Demand, inner: Demand): boolean {
-  const [{ some }, narrowed] = [outer, bothOf(outer, inner)]
-  const isWithin = some === null || [...(inner.some ?? [null])].every(p => p && isCovered(p, some))
-  const plain = bothOf(NO_DEMAND, inner)
-  return isWithin && isSameList(narrowed.some, plain.some) && isSameList(narrowed.none, plain.none)
-}
+const includes = (outer: Demand, inner: Demand): boolean => bothOf(outer, inner) === inner
 
 /** @returns null if no single term stands for both */
 function eitherOf(one: Term, other: Term): Term | null {
@@ -228,10 +259,18 @@ function matchOf(term: Term): Match {
     const lists = { [trait]: some ?? NONE, [`not_${trait}`]: none }
     return Object.entries(lists)
       .filter(([, list]) => list.size > 0)
-      .map(([key, list]) => [key, [...list].sort().map(pattern => written(trait, pattern))])
+      .map(([key, list]) => [key, writtenOf(list)(trait)])
   })
   return Object.fromEntries(entries.sort(([one], [other]) => one.localeCompare(other)))
 }
+
+const writtenOf = remembered((patterns: Patterns) => {
+  let list: (string | number)[] | undefined
+  return (trait: Trait) => {
+    list ??= [...patterns].sort().map(pattern => written(trait, pattern))
+    return list
+  }
+})
 
 function written(trait: Trait, pattern: string): string | number {
   if (pattern === ANYTHING) return pattern

@@ -1,4 +1,5 @@
 // Which addresses of a subnet a rule can name: the pieces of each pool, and those of hosts that have no MAC.
+import { RULES_MAX } from '../../../lib/index.js'
 import { contains } from '../../cidr-cell.js'
 import { asHoles, piecesOf, type RawRange } from '../scopes.js'
 import { ROUTER } from './carry.js'
@@ -16,6 +17,8 @@ type Subnet = {
   readonly settings: Settings
 }
 
+const SPLITS_MAX = 1_000_000
+
 /** The pieces are the ranges that the import makes, so that the same file shows no difference after the take-over. */
 export function addressesOf(
   { cidr, unusable, exclusions, settings }: Subnet,
@@ -30,6 +33,7 @@ export function addressesOf(
     const ip = String(host.ip)
     if (taken.has(ip)) continue
     taken.add(ip)
+    if (pins.length > RULES_MAX) continue
     const own = read()
     const isDenied = [...own].some(
       ([key, chain]) => isDenial(key) && !settings.has(key) && chain.at(-1)?.lost,
@@ -39,7 +43,12 @@ export function addressesOf(
   }
   if (!pools.some(pool => [...pool.settings.keys()].some(isBar)))
     return { pins, pools: pools.map(({ settings }) => ({ settings, spans: [] })) }
-  const holes = asHoles([...exclusions, ...[...taken].map(ip => ({ row: 0, first: ip, last: ip }))])
+  // Each range passes all holes. A span that covers several pieces stands for them too.
+  const isFew =
+    pools.flatMap(({ ranges }) => ranges).length * (taken.size + exclusions.length) <= SPLITS_MAX
+  const holes = !isFew
+    ? []
+    : asHoles([...exclusions, ...[...taken].map(ip => ({ row: 0, first: ip, last: ip }))])
   const spansOf = (ranges: readonly RawRange[]) =>
     ranges
       .filter(({ first, last }) => contains(cidr, first) && contains(cidr, last))

@@ -16,7 +16,7 @@ export type Draft = {
 
 const NAME_CHARACTERS_MAX = 56
 /** Checking this many characters takes about as long as a step of the normal form. */
-const CHARACTERS_PER_STEP = 4
+const CHARACTERS_PER_STEP = 16
 
 export class RuleList {
   /** The custom fields that hold the rules. */
