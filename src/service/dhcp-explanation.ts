@@ -115,7 +115,7 @@ export function answeringNetwork(view: View, networkId: number): Network | null 
 }
 
 /** The visible scope at an address, as `answeringNetwork` gives it. */
-function answeringAt(view: View, address: number): Network | null {
+export function answeringAt(view: View, address: number): Network | null {
   const network = view.reads.networkAt(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) })
   return network && answeringNetwork(view, network.id)
 }

@@ -82,6 +82,7 @@ export {
   plainHostname,
 } from './dhcp-decisions.js'
 export {
+  answeringAt,
   answeringNetwork,
   type DhcpExplanation,
   type ExplainedOffer,

@@ -73,11 +73,10 @@ export async function explained(harness: Harness, visitor: Visitor): Promise<Tol
     family: 4,
     value: BigInt(numberOf(relay)),
   })
-  if (network === null) return null
   const query = new URLSearchParams({
     client,
     relay,
-    network_id: `net-${network.id}`,
+    ...(network && { network_id: `net-${network.id}` }),
     client_id: 'none',
     ...(wish && { requested_ip: wish }),
   })
@@ -87,6 +86,7 @@ export async function explained(harness: Harness, visitor: Visitor): Promise<Tol
   }
   const { status, json, text } = await harness.call('GET', `/api/v1/dhcp/explain?${query}`)
   if (json.reason === 'dhcp-is-off' || json.ip === null) return null
+  if (network === null && json.field === 'client') return null
   if (status !== 200) throw new Error(text)
   const answer: Api.DhcpExplanation = json
   return {

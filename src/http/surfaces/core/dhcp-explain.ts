@@ -13,6 +13,7 @@ import {
 } from '../../../ledger/index.js'
 import { bytesOfText, codeOfOption, commaSeparated } from '../../../lib/index.js'
 import {
+  answeringAt,
   answeringNetwork,
   explainClient,
   type SupposedClient,
@@ -43,7 +44,8 @@ const Query = Type.Object({
   }),
   network_id: Type.Optional({
     ...idSchema('net-1'),
-    description: 'Where it asks. Default: the only network in which it has an address.',
+    description:
+      'Where it asks. Default: at the relay, or in the only network in which it has an address.',
   }),
   vendor_class: text('Option 60, such as PXEClient.'),
   user_class: text('Option 77, such as iPXE.'),
@@ -85,7 +87,11 @@ export const explainDhcpClient = defineRoute({
     const sent = sentBy(query)
     await call.awaitRead()
     const wires = await supposedWires(call.access)
-    const { mac, network } = await findClient(call, query, wires)
+    const { mac, network } = await findClient(
+      call,
+      query,
+      placeAsked(call, query, sent.relay, wires),
+    )
     const { relay } = sent
     const wire = wires.of(network.id)
     const spans = [
@@ -158,13 +164,8 @@ function codeOf(word: string): number {
 type Found = { readonly mac: string; readonly network: Network }
 
 /** Among what the caller may see. @throws ApiError 400, 404 */
-async function findClient(
-  call: Call,
-  { client, network_id: id }: Query,
-  wires: SharedWires,
-): Promise<Found> {
+async function findClient(call: Call, { client }: Query, asked: Network | null): Promise<Found> {
   const mac = parseMac(client.trim())
-  const asked = id === undefined ? null : networkToAsk(call, id, wires)
   if (mac !== null && asked !== null) return { mac, network: asked }
   const rows: readonly Allocation[] =
     mac === null
@@ -193,11 +194,22 @@ async function findClient(
   throw refuse(`it fits several, so name the MAC and the network: ${names.join(', ')}`)
 }
 
-function networkToAsk(call: Call, id: string, wires: SharedWires): Network {
-  const network = call.view.reads.network(requireId('Network', id)) ?? notFound('Network', id)
+/** The scope of the network, or else of the relay. @returns null if the query names neither */
+function placeAsked(
+  call: Call,
+  { network_id: id }: Query,
+  relay: number | undefined,
+  wires: SharedWires,
+): Network | null {
+  const { view } = call
+  const naming = (address: number) => wires.naming(address)?.networks[0] ?? null
+  if (id === undefined)
+    return relay === undefined ? null : (answeringAt(view, relay) ?? naming(relay))
+  const network = view.reads.network(requireId('Network', id)) ?? notFound('Network', id)
   const isServable = network.family === 4 && network.vrfId === DEFAULT_VRF_ID
-  const [naming] = (isServable && wires.naming(Number(network.first))?.networks) || []
-  return answeringNetwork(call.view, network.id) ?? naming ?? noScope(call, network)
+  const found =
+    answeringNetwork(view, network.id) ?? (isServable ? naming(Number(network.first)) : null)
+  return found ?? noScope(call, network)
 }
 
 /** A member is told the same whether or not a hidden scope lies around her network. */

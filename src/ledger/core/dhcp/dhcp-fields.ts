@@ -5,7 +5,6 @@ import {
   type HostSettings,
   hostFrom,
   hostSettings,
-  IMPORTED_TAG,
   isAsIfAbsent,
   isFailure,
   NO_ROUTER,
@@ -129,10 +128,6 @@ export function scopeToTakeOver(network: Network, imports: Imports | null): Dhcp
   const { id } = network
   const ranges = [...imports.rangesOf(id), ...imports.imported(id, 'scopes', RANGES_MAX)]
   const read = rulesToTakeOver(fields, ranges)
-  if (isFailure(read) || read.rules.length === 0) return isFailure(read) ? read : scope
-  // A range that was here before the import has no tag, and would not be served.
-  const rangeIds = ranges.flatMap(({ id, tags }) =>
-    !tags.includes(IMPORTED_TAG) && read.rules.some(rule => rule.ranges.includes(id)) ? id : [],
-  )
-  return { ...scope, rangeIds, rules: read.rules }
+  if (isFailure(read)) return read
+  return read.rules.length === 0 ? scope : { ...scope, rules: read.rules }
 }

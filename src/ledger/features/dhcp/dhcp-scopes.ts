@@ -66,17 +66,19 @@ export function prepareScope(
   const tagged = command.takeOver ? rows.dhcp.imported(network.id, 'scopes', RANGES_MAX + 1) : []
   // An address that lost its MAC may still be promised. It could only be held, and no range has the id of a hold.
   const runs = tagged.filter(run => promisesIn(context, run).length === 0)
+  // A range that was here before the import has no tag.
+  const named = (command.takeOver && terms.rules?.flatMap(({ ranges }) => ranges)) || []
   const refused =
     checkServable(node) ??
     checkRouters({ rules: dhcpOf(network)?.rules ?? [], ...terms }, network) ??
-    checkRanges(context, node, terms.rangeIds, runs)
+    checkRanges(context, node, [...terms.rangeIds, ...named], runs)
   if (refused !== null) return refused
   const ranges = command.takeOver ? (node.ranges?.overlapping(node.range) ?? []) : []
   const imported = [...ranges, ...runs]
     .filter(({ tags }) => tags.includes(IMPORTED_TAG))
     .sort((a, b) => Number(a.first - b.first))
     .map(({ id }) => id)
-  const rangeIds = [...new Set([...terms.rangeIds, ...imported])]
+  const rangeIds = [...new Set([...terms.rangeIds, ...imported, ...named])]
   const scope = scopeAfter(dhcpOf(network), { ...terms, rangeIds }, context.version)
   return checkRuleRanges(scope) ?? checkWire(context, node, scope) ?? { scope, runs }
 }
