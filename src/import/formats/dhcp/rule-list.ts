@@ -1,6 +1,12 @@
 // The rules of one scope while they are gathered. What would go over a limit is not added, and so stays a loss.
 import { fieldsOfRules, hostOfFields, readRuleTerms } from '../../../ledger/index.js'
-import { type DhcpRule, isFailure, RULES_MAX, ruleSettingsOf } from '../../../lib/index.js'
+import {
+  type DhcpRule,
+  isFailure,
+  RULES_CHARACTERS_MAX,
+  RULES_MAX,
+  ruleSettingsOf,
+} from '../../../lib/index.js'
 import type { Fields } from '../../rows.js'
 import { type Condition, namesIn } from './conditions.js'
 import type { Effort, Match } from './normal-form.js'
@@ -34,7 +40,10 @@ export class RuleList {
     if (drafts.length === 0) return true
     if (drafts.length > RULES_MAX || this.effort.steps < 0) return false
     const merged = mergedWith(this.#drafts, drafts)
-    this.effort.steps -= JSON.stringify(merged).length / CHARACTERS_PER_STEP
+    const { length } = JSON.stringify(merged)
+    this.effort.steps -= length / CHARACTERS_PER_STEP
+    // The ledger's check is slower, and its count differs a little.
+    if (length > 2 * RULES_CHARACTERS_MAX) return false
     const terms = readRuleTerms(rulesOf(merged))
     if (isFailure(terms)) return false
     const fields = fieldsOfRules(terms.rules)
