@@ -72,10 +72,7 @@ t.test('a client gets all its pools, in pieces, and the settings of the first', 
     ['everybody', {}, { ranges: [open] }],
     ['a (2)', { user_class: ['a'], static: false }, { lease_time: 600 }],
   ])
-  t.same(lost, [
-    `range ${open} > pool-order`,
-    'pool 10.0.0.10-10.0.0.19: default-lease-time 600 > all',
-  ])
+  t.same(lost, ['pool 10.0.0.10-10.0.0.19: default-lease-time 600 > all'])
 })
 
 t.test('who is let in again is not denied', async t => {

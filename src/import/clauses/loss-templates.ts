@@ -20,8 +20,6 @@ export const lossTemplates = {
   'row-loss-wire': 'only the network in which the node or relay has its address is served there',
   'row-loss-whole-wire':
     'a client that asks from this network may get an address of any on its wire',
-  'row-loss-pool-order':
-    'clients that got it only when another range was full may now get it at once',
   'row-loss-range-end': "{ip} is the network's own or broadcast address, and is not leased",
   'row-loss-no-mac': 'a static address needs a MAC, so this client gets a lease instead',
   'row-loss-client-id': 'the host is known only by its MAC',

@@ -52,13 +52,6 @@ export function carryPools(
 
   const clients = new Map<Pool, Condition>(hasPins ? sayable.map(({ pin }) => [pin, pin.when]) : [])
   if (!hasCells || cells === null) return { clients, overflows: [] }
-  // A scope draws from all ranges of a rule alike.
-  for (const {
-    pools: [first, ...others],
-  } of cells)
-    for (const pool of others.filter(one => admitted.get(one) !== admitted.get(first as Pool)))
-      for (const span of pool.spans)
-        workshop.lose({ row: null, statement: `range ${span}` }, harms.poolOrder, 'some')
   let earlier = anyOf([...clients.values()])
   for (const [pool, when] of admitted) {
     if (when !== true && cells.some(cell => cell.pools[0] === pool))

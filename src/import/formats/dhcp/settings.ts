@@ -58,7 +58,6 @@ export const harms = {
   unknown: { effect: clause('row-loss-unknown'), parts: ['any'] },
   wire: { effect: clause('row-loss-wire'), parts: ['address'] },
   wholeWire: { effect: clause('row-loss-whole-wire'), parts: ['address'] },
-  poolOrder: { effect: clause('row-loss-pool-order'), parts: ['address'] },
   dnsUpdates: { effect: clause('row-loss-dns-updates'), parts: ['option-81'] },
   feature: { effect: clause('row-loss-feature'), parts: [] },
 } as const satisfies Record<string, Harm>
