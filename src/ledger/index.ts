@@ -42,7 +42,12 @@ export {
   routerOf,
 } from './core/dhcp/scope-options.js'
 export { equipmentOf, isServer } from './core/dhcp/served.js'
-export { SharedWires, type Wire as SharedWire, wirePlaceOf } from './core/dhcp/shared-wires.js'
+export {
+  SharedWires,
+  WIRE_SCOPES_MAX,
+  type Wire as SharedWire,
+  wirePlaceOf,
+} from './core/dhcp/shared-wires.js'
 export * from './core/dhcp/unsure.js'
 export * from './core/entities.js'
 export * from './core/history/change.js'

@@ -189,12 +189,15 @@ t.test(
   'a take-over serves the ranges of imported rules, and is refused if one is missing',
   async t => {
     const { admin, make } = await startScoped(t)
-    const custom_fields = fieldsOfRules([{ ...rule('phones'), ranges: ['10.3.0.20-10.3.0.29'] }])
+    const custom_fields = fieldsOfRules([
+      { ...rule('phones'), ranges: ['10.3.0.20-10.3.0.29'] },
+      { ...rule('a host by name'), ranges: ['10.3.0.7-10.3.0.7'] },
+    ])
     const { id } = await make('networks', { cidr: '10.3.0.0/24', custom_fields })
     const takeOver = () => admin(`PUT networks/${id}/dhcp`, { take_over: true, ranges: [] })
     t.match((await takeOver()).text, /10.3.0.20-10.3.0.29.*imported rule phones/)
     const ranges = [(await make('ranges', { first: '10.3.0.20', last: '10.3.0.29' })).id]
-    t.has((await takeOver()).json, { ranges, rules: [{ ranges }] })
+    t.has((await takeOver()).json, { ranges, rules: [{ ranges }, { name: 'a host by name' }] })
   },
 )
 

@@ -72,7 +72,7 @@ export function importCommand(io: ProcessIo): Command {
     .option('--zones', 'create the zone of a DNS zone file, and import its records')
     .option(
       '--old-server <address/length>',
-      'for dnsmasq: an address of the machine that it ran on, such as 10.0.0.1/24; may be repeated',
+      'for dnsmasq: an address of the machine that it ran on, such as 10.0.0.1/24 or eth1=10.0.0.1/24; may be repeated',
       (address: string, previous?: string) => (previous ? `${previous},${address}` : address),
     )
     .option(

@@ -1,5 +1,6 @@
 // What differs from an old server whatever its file says. The manual lists the same, so no import has to.
-import { boundsOf, type Server, type Visitor } from './site.js'
+import { numberOf } from '../messages.js'
+import type { Server, Visitor } from './site.js'
 import type { Fields } from './visit.js'
 
 export type Comparison = {
@@ -79,8 +80,11 @@ const ALWAYS: readonly Rule[] = [
       'The broadcast address follows from the mask, and is sent only if it is set and asked for.',
     servers: ['dnsmasq'],
     fields: [28],
-    holds: ({ field, old, ours, visitor }) =>
-      ours[field] === undefined && numberIn(old[field]) === boundsOf(visitor.network).last,
+    holds: ({ field, old, ours }) => {
+      // On a shared wire, that need not be the network from which the client asks.
+      const broadcast = (numberOf(old.address ?? '0.0.0.0') | ~numberIn(old['option-1'])) >>> 0
+      return ours[field] === undefined && numberIn(old[field]) === broadcast
+    },
   },
   {
     reason: 'The boot file stays in its field, also for a client that asks for option 67.',

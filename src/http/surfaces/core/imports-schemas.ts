@@ -66,7 +66,7 @@ const importOptions = {
     Type.String({
       ...singleLineOptions(1, 20_000),
       description:
-        'For dnsmasq: the addresses of the machine that it ran on, such as `10.0.0.1/24,10.0.1.1/24`.',
+        'For dnsmasq: the addresses of the machine that it ran on, such as `10.0.0.1/24,eth1=10.0.1.1/24`.',
     }),
   ),
 }

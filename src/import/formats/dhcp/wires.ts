@@ -1,5 +1,7 @@
 // Says which subnets of a file share a wire: each names the first, and those that get no scope are named by it.
+
 import { isIPv4 } from 'node:net'
+import { WIRE_SCOPES_MAX } from '../../../ledger/index.js'
 import { DHCP_LIST_MAX } from '../../../lib/index.js'
 import type { Fields } from '../../rows.js'
 import { groupBy } from './guests.js'
@@ -15,9 +17,6 @@ export type WireMember = {
   readonly entrances: readonly Entrance[]
   readonly isIdle: boolean
 }
-
-/** As many as the ledger takes. */
-const WIRE_SCOPES_MAX = 64
 
 /** @param memberAt the subnet that has an address @returns the custom field of each CIDR that needs one */
 export function carryWires(

@@ -71,7 +71,10 @@ export function parseSpan(text: string): AddressRange | null {
   return isValid ? { first: first.value, last: last.value } : null
 }
 
-/** Each span stands for the ranges that it overlaps. Without any, the rule's clients would get everybody's ranges. */
+/**
+ * Each span stands for the ranges that it overlaps. Without any, the rule's clients would get everybody's ranges. That
+ * is accepted only for a single address, which the ledger may well have as a host's; the import has said so.
+ */
 export function rulesToTakeOver(
   fields: CustomFields,
   ranges: readonly (AddressRange & { readonly id: number })[],
@@ -84,9 +87,10 @@ export function rulesToTakeOver(
       span !== null && first <= span.last && span.first <= last ? id : [],
     )
   }
+  const isSingle = (span: AddressRange | null) => span !== null && span.first === span.last
   for (const [at, { name, ranges: spans }] of read.rules.entries()) {
-    const missing = spans.find(text => idsIn(text).length === 0)
-    if (missing !== undefined)
+    const missing = spans.find(text => !isSingle(parseSpan(text)))
+    if (missing !== undefined && spans.every(text => idsIn(text).length === 0))
       return invalid(
         `rules[${at}].ranges`,
         missing,
