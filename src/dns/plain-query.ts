@@ -10,7 +10,7 @@ const DOT = 0x2e
 const [CLASS_IN, TYPE_OPT, OPTION_COOKIE] = [1, 41, 10]
 const [OPCODE, RECURSION_DESIRED, DNSSEC_OK] = [0x7800, 0x0100, 0x8000]
 
-/** As the library names them; 65 is HTTPS. No answer to them has the serial, except in a denial. */
+/** No answer to them has the serial, except in a denial. */
 const TYPES: { readonly [code: number]: string } = {
   1: 'A',
   2: 'NS',
@@ -20,7 +20,7 @@ const TYPES: { readonly [code: number]: string } = {
   16: 'TXT',
   28: 'AAAA',
   33: 'SRV',
-  65: 'UNKNOWN_65',
+  65: 'HTTPS',
 }
 /** The lower case of a letter, digit, dash or underscore; 0 for other bytes. */
 const LOWER = Uint8Array.from({ length: 256 }, (_, code) => {

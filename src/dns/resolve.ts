@@ -22,7 +22,12 @@ export function resolve(
     return isNegative ? { rcode: 'SERVFAIL' } : { rcode, zone, answers, isStale }
   }
   for (let name = asked; ; ) {
-    let records = names.recordsAt(name)
+    const above = names.delegationAbove(name)
+    let records = above.length > 0 ? above : names.recordsAt(name)
+    const ns = name === zone.name ? [] : records.filter(record => record.type === 'NS')
+    // The DS of a delegation belongs to the upper side. A referral has no `lookedAt`, and so is never cached.
+    if (ns.length > 0 && (type !== 'DS' || above.length > 0))
+      return { rcode: 'NOERROR', zone, answers, isStale, referral: { ns, glue: names.glueOf(ns) } }
     if (records.length === 0 && !names.hasBelow(name)) {
       // The name may be new. Then neither a denial nor a wildcard would be right.
       if (isStale || !names.isComplete) return { rcode: 'SERVFAIL' }

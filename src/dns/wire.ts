@@ -1,7 +1,15 @@
 // Reads questions and writes answers (RFC 1035, EDNS of RFC 6891). dns-packet does the records; the header and the
 // question are copied from the asker's bytes, as the library loses dots within labels and bytes that are not UTF-8.
 import dnsPacket, { type Answer, type DecodedPacket, type OptAnswer } from 'dns-packet'
-import { BRIEF_TTL, soaNumbersOf, type Zone } from '../ledger/index.js'
+import {
+  BRIEF_TTL,
+  bytesOfData,
+  numberOfType,
+  soaNumbersOf,
+  typeOfNumber,
+  type Zone,
+  type ZoneEntry,
+} from '../ledger/index.js'
 import { readPlainQuery } from './plain-query.js'
 
 export const rcodes = {
@@ -34,8 +42,7 @@ export type Query = {
   readonly fault: Rcode | null
 }
 
-/** `data` is text as in a zone file, but names have no final dot and TXT has no quotes. */
-export type ResourceRecord = { readonly name: string; readonly type: string; readonly data: string }
+export type ResourceRecord = ZoneEntry
 
 export type Reply = {
   readonly rcode: Rcode
@@ -44,6 +51,11 @@ export type Reply = {
   readonly answers?: readonly ResourceRecord[]
   /** Adds the zone's SOA as authority, which says that the name or type does not exist. */
   readonly isNegative?: boolean
+  /** The servers that the name is delegated to, and the addresses of those that lie in the zone. */
+  readonly referral?: {
+    readonly ns: readonly ResourceRecord[]
+    readonly glue: readonly ResourceRecord[]
+  }
   readonly isStale?: boolean
   /** If present: no allocation bears on the answer, unless it publishes one of these names or one below them. */
   readonly lookedAt?: readonly string[]
@@ -55,7 +67,8 @@ export const PLAIN_UDP_BYTES = 512
 /** Fits any IPv6 path without fragments. */
 const EDNS_UDP_BYTES = 1232
 const LABEL_BYTES_MAX = 63
-const TEXT_BYTES_MAX = 255
+/** The library makes these from their text. */
+const PLAIN_TYPES = ['A', 'AAAA', 'CNAME', 'NS', 'PTR']
 /** A question brings at most an SOA, an OPT and a TSIG. The library would make room for any count. */
 const EXTRA_RECORDS_MAX = 8
 const DOT = 0x2e
@@ -103,7 +116,8 @@ export function readAnyQuery(bytes: Buffer): Query {
   const questionEnd = nameEnd === null || packet === null ? HEADER_BYTES : nameEnd + 4
   // Only ASCII has case here: `toLowerCase` alone would make a k of the Kelvin sign.
   const name = question?.name.replace(/[A-Z]+/g, letters => letters.toLowerCase()) ?? ''
-  return { bytes, key: null, packet, questionEnd, name, type: question?.type ?? '', edns, fault }
+  const type = questionEnd > HEADER_BYTES ? typeOfNumber(bytes.readUInt16BE(questionEnd - 4)) : ''
+  return { bytes, key: null, packet, questionEnd, name, type, edns, fault }
 }
 
 /** null unless there is exactly one question, whose name ends and has no pointer. */
@@ -141,24 +155,30 @@ export function udpBytesMax({ edns }: Query): number {
 
 /** An answer of more than `bytesMax` gets TC and no records. */
 export function encodeReply(query: Query, reply: Reply, bytesMax = MESSAGE_BYTES_MAX): Buffer {
-  const { zone, answers = [], isNegative = false, isStale = false } = reply
-  const briefTtl = Math.min(zone?.ttl ?? 0, BRIEF_TTL)
-  const ttl = isStale ? briefTtl : (zone?.ttl ?? 0)
-  const records = answers.map(record => encodeRecord(query, record, ttl))
-  if (isNegative && zone !== undefined) records.push(encodeRecord(query, soaOf(zone), briefTtl))
+  const { zone, answers = [], referral, isNegative = false, isStale = false } = reply
+  const encode = (record: ResourceRecord, isBrief = isStale) => {
+    const ttl = record.ttl ?? zone?.ttl ?? 0
+    return encodeRecord(query, record, isBrief ? Math.min(ttl, BRIEF_TTL) : ttl)
+  }
+  const records = answers.map(record => encode(record))
+  if (isNegative && zone !== undefined) records.push(encode(soaOf(zone), true))
+  if (referral !== undefined)
+    records.push(...[...referral.ns, ...referral.glue].map(record => encode(record)))
+  const glueCount = referral?.glue.length ?? 0
   const head = query.bytes.subarray(0, query.questionEnd)
   const tail = query.edns === null ? [] : [encodeOpt(query.edns, reply)]
   const whole = Buffer.concat([head, ...records, ...tail])
   const fits = whole.length <= bytesMax
   const message = fits ? whole : Buffer.concat([head, ...tail])
   const copied = head.readUInt16BE(2) & (OPCODE | dnsPacket.RECURSION_DESIRED)
-  const authority = zone === undefined ? 0 : dnsPacket.AUTHORITATIVE_ANSWER
+  const isOurs = zone !== undefined && (referral === undefined || answers.length > 0)
+  const authority = isOurs ? dnsPacket.AUTHORITATIVE_ANSWER : 0
   const truncated = fits ? 0 : dnsPacket.TRUNCATED_RESPONSE
   message.writeUInt16BE(RESPONSE | copied | authority | truncated | (rcodes[reply.rcode] & 15), 2)
   message.writeUInt16BE(head.length > HEADER_BYTES ? 1 : 0, 4)
   message.writeUInt16BE(fits ? answers.length : 0, 6)
-  message.writeUInt16BE(fits ? records.length - answers.length : 0, 8)
-  message.writeUInt16BE(tail.length, 10)
+  message.writeUInt16BE(fits ? records.length - answers.length - glueCount : 0, 8)
+  message.writeUInt16BE((fits ? glueCount : 0) + tail.length, 10)
   return message
 }
 
@@ -166,7 +186,7 @@ export function encodeReply(query: Query, reply: Reply, bytesMax = MESSAGE_BYTES
 function encodeRecord(query: Query, record: ResourceRecord, ttl: number): Buffer {
   if (record.name !== query.name) return encodeAfter(0, toAnswer(record, ttl))
   // The root's name takes one byte, and a pointer two.
-  const bytes = encodeAfter(1, toAnswer({ name: '.', type: record.type, data: record.data }, ttl))
+  const bytes = encodeAfter(1, toAnswer({ ...record, name: '.' }, ttl))
   bytes.writeUInt16BE(POINTER_TO_QUESTION)
   return bytes
 }
@@ -194,28 +214,21 @@ export function soaOf(zone: Zone): ResourceRecord {
   return { name, type: 'SOA', data: `${ns[0]} ${contact} ${soaNumbersOf(zone)}` }
 }
 
-export function nsOf({ name, ns }: Zone): ResourceRecord[] {
-  return ns.map(data => ({ name, type: 'NS', data }))
+export function nsOf({ name, ns, nsTtl: ttl }: Zone): ResourceRecord[] {
+  return ns.map(data => ({ name, type: 'NS', data, ttl }))
 }
 
 /** The record as dns-packet takes it. */
-export function toAnswer({ name, type, data }: ResourceRecord, ttl: number): Answer {
-  return { name, type, ttl, data: fieldsOf(type, data) } as Answer
+export function toAnswer(record: ResourceRecord, ttl: number): Answer {
+  const { name, type, data } = record
+  if (PLAIN_TYPES.includes(type)) return { name, type, ttl, data } as Answer
+  if (type === 'SOA') return { name, type, ttl, data: soaFieldsOf(data) } as Answer
+  const bytes = Buffer.from(bytesOfData(record), 'latin1')
+  return { name, type: `UNKNOWN_${numberOfType(type)}`, ttl, data: bytes } as unknown as Answer
 }
 
-function fieldsOf(type: string, data: string): unknown {
-  if (type === 'TXT') return textStrings(Buffer.from(data))
-  if (type !== 'MX' && type !== 'SRV' && type !== 'SOA') return data
-  const words = data.split(' ')
-  const [first, second, third, refresh, retry, expire, minimum] = words.map(Number)
-  if (type === 'MX') return { preference: first, exchange: words[1] }
-  if (type === 'SRV') return { priority: first, weight: second, port: third, target: words[3] }
-  return { mname: words[0], rname: words[1], serial: third, refresh, retry, expire, minimum }
-}
-
-function textStrings(text: Buffer): Buffer[] {
-  const length = Math.max(1, Math.ceil(text.length / TEXT_BYTES_MAX))
-  return Array.from({ length }, (_, n) =>
-    text.subarray(n * TEXT_BYTES_MAX, (n + 1) * TEXT_BYTES_MAX),
-  )
+function soaFieldsOf(data: string): object {
+  const [mname, rname, ...numbers] = data.split(' ')
+  const [serial, refresh, retry, expire, minimum] = numbers.map(Number)
+  return { mname, rname, serial, refresh, retry, expire, minimum }
 }

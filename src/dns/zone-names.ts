@@ -4,9 +4,12 @@ import {
   isReverseName,
   isSingleAddress,
   keyOfName,
+  overrulesPtr,
   PUBLISHERS_MAX,
   type Publisher,
   recordsOf,
+  recordText,
+  ttlOfSet,
   type Zone,
 } from '../ledger/index.js'
 import { allocationAt, type Reads } from '../service/index.js'
@@ -34,10 +37,38 @@ export class ZoneNames {
     this.#note(name)
     const records: ResourceRecord[] = [...entered]
     if (name === this.zone.name) records.unshift(...nsOf(this.zone), soaOf(this.zone))
-    for (const record of this.#published(this.#candidates(name)))
-      if (record.name === name) records.push(record)
-    if (records.length < 2) return records
-    return [...new Map(records.map(record => [`${record.type} ${record.data}`, record])).values()]
+    const hosts = [...this.#published(this.#candidates(name))].filter(
+      record => record.name === name && !(record.type === 'PTR' && entered.some(overrulesPtr)),
+    )
+    if (records.length + hosts.length < 2) return [...records, ...hosts]
+    for (const type of new Set(hosts.map(record => record.type))) {
+      const isOfType = (record: ResourceRecord) => record.type === type
+      const set = hosts.filter(isOfType)
+      const ttl = ttlOfSet(this.zone, entered.filter(isOfType), set)
+      records.push(...set.map(record => ({ ...record, ttl })))
+    }
+    return [...new Map(records.map(record => [recordText(record), record])).values()]
+  }
+
+  /** The highest NS records between the zone's top and the name, both left out. */
+  delegationAbove(name: string): ResourceRecord[] {
+    const { names } = this.reads
+    let key = keyOfName(this.zone.name)
+    for (const label of name.slice(0, -key.length).split('.').slice(1, -1).reverse()) {
+      key = `${key}.${label}`
+      const ns = [...names.recordsNamed(key)].filter(({ type }) => type === 'NS')
+      if (ns.length > 0) return ns
+      const [below] = names.recordsBelow(key)
+      if (below === undefined) break
+    }
+    return []
+  }
+
+  glueOf(ns: readonly ResourceRecord[]): ResourceRecord[] {
+    return ns
+      .filter(({ data }) => this.reads.zones().longestFor(data)?.id === this.zone.id)
+      .flatMap(({ data }) => this.recordsAt(data))
+      .filter(({ type }) => type === 'A' || type === 'AAAA')
   }
 
   /** Such a name exists even without records: denying it would deny all below it (RFC 8020). */

@@ -4,6 +4,8 @@ import {
   type Cidr,
   cidrOfReverseName,
   claimText,
+  keyOfName,
+  overrulesPtr,
   type PublishedRecord,
   parseCidr,
   placeOfNetwork,
@@ -110,6 +112,9 @@ async function visitNames(
     const { reads } = access.view
     for (const record of recordsOf(allocation, reads.zones(), reads.names.hasCname))
       if (record.zone.id === zone.id && matchesName(record, allocation, terms)) {
+        const entered =
+          record.type === 'PTR' ? reads.names.recordsNamed(keyOfName(record.name)) : []
+        if ([...entered].some(overrulesPtr)) continue
         count++
         visit({ ...record, allocation })
       }

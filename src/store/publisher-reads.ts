@@ -1,12 +1,20 @@
 // Finds the allocations that may answer a DNS question. It is asked thousands of times a second, so it takes one
-// statement and four columns where `NameRows` takes two and all. In the SQL, status 0 is live and kind 0 an address.
+// statement and few columns where `NameRows` takes two and all. In the SQL, status 0 is live and kind 0 an address.
 import { bytesToAddress, families, PUBLISHERS_MAX, type Publisher } from '../ledger/index.js'
 import type { Database } from './open.js'
 import type { Reads } from './reads.js'
 
-type Raw = [vrfId: number, family: number, first: Uint8Array, hostname: string]
+type Raw = [
+  vrfId: number,
+  family: number,
+  first: Uint8Array,
+  hostname: string,
+  fields: string | null,
+]
 
-const NAMED = `SELECT vrf_id, family, first, hostname FROM claims INDEXED BY claims_by_name
+/** Only few hosts have them. For the place of custom fields, see `detailsToRaw`. */
+const NAME_FIELDS = `iif(instr(details, '"dns_'), details -> '$[2]', NULL)`
+const NAMED = `SELECT vrf_id, family, first, hostname, ${NAME_FIELDS} FROM claims INDEXED BY claims_by_name
   WHERE status = 0 AND kind = 0 AND name_key = ?`
 
 export function publisherReader(db: Database): Reads['publishersNamed'] {
@@ -14,7 +22,7 @@ export function publisherReader(db: Database): Reads['publishersNamed'] {
   return (key, otherKey) => (statement.all(key, otherKey) as Raw[]).map(publisherFromRaw)
 }
 
-function publisherFromRaw([vrfId, family, first, hostname]: Raw): Publisher {
+function publisherFromRaw([vrfId, family, first, hostname, fields]: Raw): Publisher {
   return {
     vrfId,
     family: families.nameOf(family),
@@ -22,5 +30,6 @@ function publisherFromRaw([vrfId, family, first, hostname]: Raw): Publisher {
     hostname,
     kind: 'address',
     status: 'allocated',
+    details: fields === null ? null : { customFields: JSON.parse(fields) },
   }
 }

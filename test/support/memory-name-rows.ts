@@ -31,7 +31,7 @@ export function memoryNameRows(
       records()
         .filter(record => record.type === type && record.data === data)
         .slice(0, limit),
-    hasAddressRecords: () => records().some(({ type }) => type === 'A' || type === 'AAAA'),
+    hasType: type => records().some(record => record.type === type),
     recordPage: (zoneId, { afterId, limit }) =>
       ofZone(zoneId)
         .filter(({ id }) => id > afterId)

@@ -1,47 +1,126 @@
 // ipam record: the DNS records of a zone that no allocation gives.
+
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { UsageError } from '../errors.js'
 import { type Column, formatCell, show, showList } from '../output.js'
-import { ZONE_HELP } from './zone.js'
+import { parseTtl, type Ttl, ttlOf, ZONE_HELP } from './zone.js'
 
 const PATH = '/api/v1/zones/{name}/records'
 const NAME_HELP = 'such as www, *.apps, or @ for the zone itself'
 
 type Row = Api.DnsRecord | Api.PublishedName
-type Type = Api.DnsRecord['type']
+type Edits = {
+  readonly name?: string
+  readonly type?: string
+  readonly data?: string[]
+  readonly strings?: true
+  readonly ttl?: Ttl
+}
 
 const columns: readonly Column<Row>[] = [
   { title: 'ID', value: row => ('id' in row ? row.id : row.allocation_id) },
   { title: 'NAME', value: row => row.name },
   { title: 'TYPE', value: row => row.type },
-  { title: 'DATA', value: row => row.data, text: true },
+  { title: 'DATA', value: dataOf, text: true },
+  { title: 'TTL', value: row => row.ttl, optional: true },
 ]
 
 /** The server judges the type. */
-const parseType = (text: string) => text.toUpperCase() as Type
-const recordText = ({ name, type, data }: Api.DnsRecord) => formatCell(`${name} ${type} ${data}`)
+const parseType = (text: string) => text.toUpperCase()
+const recordText = (record: Api.DnsRecord) =>
+  formatCell(`${record.name} ${record.type} ${dataOf(record)}`)
+
+function dataOf(row: Row): string {
+  const strings = 'strings' in row ? row.strings : null
+  return strings?.map(text => JSON.stringify(text)).join(' ') ?? row.data
+}
+
+function withTerms(command: Command): Command {
+  return withClientOptions(command)
+    .option(
+      '--ttl <seconds>',
+      "for all records of the name and type; 'zone' for the zone's",
+      parseTtl,
+    )
+    .option('--strings', 'for a TXT: each word of the data is a string of its own')
+}
+
+/** The shell has taken the quotes from `0 issue "ca.example; a=b"`, so they are put back. */
+function contentOf(type: string, words: readonly string[], isStrings = false) {
+  if (isStrings) return { strings: [...words] }
+  const isBare = (word: string) =>
+    words.length > 1 && type !== 'TXT' && /^[^"]*\s[^"]*$|^$/.test(word)
+  const isString = (at: number) =>
+    type === 'CAA' || type === 'URI' ? at === 2 : ['HINFO', 'NAPTR', 'SPF'].includes(type)
+  return {
+    data: words.map((word, at) => (isString(at) && isBare(word) ? `"${word}"` : word)).join(' '),
+  }
+}
 
 export function recordCommand(io: ProcessIo): Command {
   const group = new Command('record')
-  for (const make of [addCommand, listCommand, deleteCommand]) group.addCommand(make(io))
+  for (const make of [addCommand, editCommand, listCommand, deleteCommand])
+    group.addCommand(make(io))
   return group
 }
 
 function addCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('add'))
+  const command = withTerms(new Command('add'))
     .description('add a record to a zone')
     .argument('<zone>', ZONE_HELP)
     .argument('<name>', NAME_HELP)
-    .argument('<type>', 'A, AAAA, CNAME, MX, SRV or TXT', parseType)
+    .argument('<type>', 'A, AAAA, CNAME, MX, SRV, TXT, PTR, NS, CAA, or any other', parseType)
     .argument('<data...>', 'such as 10.0.0.5, web-1, or 10 mail')
-  return command.action(async (zone: string, name: string, type: Type, words: string[]) => {
-    const { client, output } = contextOf(command, io)
-    const body = { name, type, data: words.join(' ') }
-    const answer = await client.call({ method: 'POST', path: PATH, params: { name: zone }, body })
-    await show(output, answer, record => `${recordText(record)} added as ${record.id}.`)
-  })
+  return command.action(
+    async (zone: string, name: string, type: string, words: string[], options: Edits) => {
+      const { client, output } = contextOf(command, io)
+      const body = {
+        name,
+        type,
+        ...contentOf(type, words, options.strings),
+        ttl: ttlOf(options.ttl),
+      }
+      const answer = await client.call({ method: 'POST', path: PATH, params: { name: zone }, body })
+      await show(output, answer, record => `${recordText(record)} added as ${record.id}.`)
+    },
+  )
+}
+
+function editCommand(io: ProcessIo): Command {
+  const command = withTerms(withTarget(new Command('edit')))
+    .description('change a record in one step')
+    .option('--name <name>', NAME_HELP)
+    .option('--type <type>', 'its new type', parseType)
+    .option('--data <data...>', 'as for record add')
+  return command.action(
+    async (zone: string, name: string, type: string | undefined, edits: Edits) => {
+      if (edits.strings && edits.data === undefined) throw new UsageError('--strings needs --data')
+      if ([edits.name, edits.type, edits.data, edits.ttl].every(edit => edit === undefined))
+        throw new UsageError('nothing to change; give --data, --ttl, --name or --type')
+      const { client, output } = contextOf(command, io)
+      const old = await findRecord(client, zone, { name, type })
+      const content = edits.data && contentOf(edits.type ?? old.type, edits.data, edits.strings)
+      const body = { name: edits.name, type: edits.type, ...content, ttl: ttlOf(edits.ttl) }
+      const params = { name: zone, id: old.id }
+      const answer = await client.call({ method: 'PATCH', path: `${PATH}/{id}`, params, body })
+      await show(
+        output,
+        answer,
+        record =>
+          `${record.id} is now ${recordText(record)}${record.ttl === null ? '' : `, TTL ${record.ttl}`}.`,
+      )
+    },
+  )
+}
+
+function withTarget(command: Command): Command {
+  return command
+    .argument('<zone>', ZONE_HELP)
+    .argument('<id-or-name>', `record-7, or a name ${NAME_HELP}`)
+    .argument('[type]', 'if the name has several records', parseType)
 }
 
 function listCommand(io: ProcessIo): Command {
@@ -61,13 +140,11 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = withConfirmOptions(withClientOptions(new Command('delete')))
-    .description('delete a record')
-    .argument('<zone>', ZONE_HELP)
-    .argument('<id-or-name>', `record-7, or a name ${NAME_HELP}`)
-    .argument('[type]', 'if the name has several records', parseType)
+  const command = withConfirmOptions(
+    withClientOptions(withTarget(new Command('delete'))),
+  ).description('delete a record')
   return command.action(
-    async (zone: string, name: string, type: Type | undefined, options: ConfirmOptions) => {
+    async (zone: string, name: string, type: string | undefined, options: ConfirmOptions) => {
       const { client, output } = contextOf(command, io)
       const record = await findRecord(client, zone, { name, type })
       const lines = [`This would delete ${recordText(record)}.`]
@@ -84,7 +161,7 @@ function deleteCommand(io: ProcessIo): Command {
 async function findRecord(
   client: Client,
   zone: string,
-  { name, type }: { readonly name: string; readonly type: Type | undefined },
+  { name, type }: { readonly name: string; readonly type: string | undefined },
 ): Promise<Api.DnsRecord> {
   const isNamed = ({ id, name: full, zone }: Api.DnsRecord) =>
     [id, full, `${full}.`, full === zone ? '@' : full.slice(0, -zone.length - 1)].includes(

@@ -11,9 +11,15 @@ import { requireChange } from './details.js'
 const PATH = '/api/v1/zones'
 export const ZONE_HELP = 'such as lab.example, or a CIDR for its reverse zone'
 
+/** Not null, which commander would turn into an empty text. */
+export type Ttl = number | 'zone'
+export const parseTtl = (text: string): Ttl => (text === 'zone' ? text : wholeNumber(text))
+export const ttlOf = (ttl: Ttl | undefined) => (ttl === 'zone' ? null : ttl)
+
 type Settings = Pick<Api.ZonePatch, 'networks' | 'ttl' | 'ns' | 'contact' | 'secondaries'> & {
   readonly tsigKey?: string
   readonly serial?: number
+  readonly nsTtl?: Ttl
 }
 
 const columns: readonly Column<Api.Zone>[] = [
@@ -45,6 +51,7 @@ function withSettings(command: Command): Command {
     .option('--networks <cidrs>', 'host names in these CIDRs are published here', commaSeparated)
     .option('--ttl <seconds>', 'how long resolvers keep an answer', wholeNumber)
     .option('--ns <names>', 'its name servers', commaSeparated)
+    .option('--ns-ttl <seconds>', "of its NS records; 'zone' for its --ttl", parseTtl)
     .option('--contact <name>', 'such as hostmaster.lab.example')
     .option('--secondaries <addresses>', 'who may transfer it: IP or IP:PORT', commaSeparated)
     .option('--serial <number>', 'the serial to go on from', wholeNumber)
@@ -54,7 +61,15 @@ function withSettings(command: Command): Command {
 /** The secret is no argument, which would show in the process list. @throws UsageError */
 function bodyOf({ tsigKey, ...options }: Settings, { environment }: ProcessIo): Api.ZonePatch {
   const { networks, ttl, ns, contact, secondaries } = options
-  const body = { networks, ttl, ns, contact, secondaries, set_serial: options.serial }
+  const body = {
+    networks,
+    ttl,
+    ns,
+    contact,
+    secondaries,
+    set_serial: options.serial,
+    ns_ttl: ttlOf(options.nsTtl),
+  }
   if (!tsigKey) return { ...body, tsig: tsigKey === '' ? null : undefined }
   const secret = environment.IPAM_TSIG_SECRET
   if (!secret) throw new UsageError("--tsig-key needs the key's secret in IPAM_TSIG_SECRET")

@@ -1,13 +1,17 @@
 // What allocations changed in a zone since a serial, merged into one difference (RFC 1995 §6).
+
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import {
+  type CustomFields,
   entryOf,
+  hostRecordsAt,
   type Image,
   type Publisher,
   parseAddress,
   serialOf,
   type Zone,
 } from '../../ledger/index.js'
+import { valueAt } from '../../lib/index.js'
 import { type Reads, WHOLE_REVISION } from '../../service/index.js'
 import type { ResourceRecord } from '../wire.js'
 
@@ -35,6 +39,7 @@ export async function readDifference(
   read: () => Promise<Reads>,
 ): Promise<Difference | null> {
   const net = new Map<string, { readonly record: ResourceRecord; readonly count: number }>()
+  const namesWithTtl = new Set<string>()
   let position = { revision: since, n: WHOLE_REVISION }
   for (let readCount = 0; ; readCount += SLICE_CHANGES) {
     await nextTurn()
@@ -50,7 +55,8 @@ export async function readDifference(
       const publisher = image && publisherOf(image)
       const record = publisher && entryOf(publisher, zone, reads.zones(), reads.names)
       if (record === null) return
-      const key = `${record.name} ${record.data}`
+      const key = `${record.name} ${record.data} ${record.ttl}`
+      if (record.ttl !== undefined) namesWithTtl.add(record.name)
       net.set(key, { record, count: (net.get(key)?.count ?? 0) + step })
     }
     for (const { revision, n, entity, before, after } of changes) {
@@ -60,10 +66,22 @@ export async function readDifference(
       tally(after, 1)
     }
     if (changes.length === SLICE_CHANGES) continue
+    // The hosts of a name share one TTL, and the history does not tell which they had together.
+    const touched = new Map<string, ResourceRecord[]>()
+    for (const { record } of net.values()) valueAt(touched, record.name, []).push(record)
+    for (const name of namesWithTtl) {
+      const before = touched.get(name) ?? []
+      if (isShared([...before, ...hostRecordsAt(name, reads.zones(), reads.names)])) return null
+    }
     const withSign = (sign: number) =>
       [...net.values()].filter(({ count }) => count * sign > 0).map(({ record }) => record)
     return { deleted: withSign(-1), added: withSign(1) }
   }
+}
+
+function isShared(records: readonly ResourceRecord[]): boolean {
+  const countOf = (field: 'type' | 'data') => new Set(records.map(record => record[field])).size
+  return countOf('data') > countOf('type')
 }
 
 /** null unless the image is of a live single address that may be published. */
@@ -73,5 +91,6 @@ export function publisherOf(image: Image): Publisher | null {
   if (image.unpublished === true) return null
   const [vrfId, hostname] = [image.vrf_id as number, image.hostname as string | null]
   const { family, value: first } = address
-  return { vrfId, family, first, kind: 'address', status: 'allocated', hostname }
+  const details = { customFields: (image.custom_fields ?? {}) as CustomFields }
+  return { vrfId, family, first, kind: 'address', status: 'allocated', hostname, details }
 }

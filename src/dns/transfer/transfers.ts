@@ -1,5 +1,5 @@
 // Answers AXFR (RFC 5936) and IXFR (RFC 1995), a few at a time and one message per event loop turn.
-import type { Zone } from '../../ledger/index.js'
+import { serialOf, type Zone } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
 import { type Access, AS_IT_IS, NOBODY, type Service, type View } from '../../service/index.js'
 import type { Asker } from '../asker.js'
@@ -77,7 +77,9 @@ export class Transfers {
     const serial = soa?.type === 'SOA' ? soa.data.serial : undefined
     if (soa !== null && serial === undefined) return ['refused', { rcode: 'FORMERR' }]
     const since = serial === undefined ? null : revisionOfSerial(zone, serial)
-    if (stream === null || since === zone.changed) return ['soa', replyOf(zone, [soaOf(zone)])]
+    // Also for a newer serial than ours (RFC 1995, section 2).
+    const isCurrent = serial !== undefined && ((serial - serialOf(zone)) | 0) >= 0
+    if (stream === null || isCurrent) return ['soa', replyOf(zone, [soaOf(zone)])]
 
     const send: Send = reply => stream(encodeReply(query, reply))
     const read = async () => (await this.#access.read(AS_IT_IS)).reads
@@ -130,7 +132,8 @@ async function sendParts(parts: AsyncIterable<Part> | Part[], send: Send): Promi
   for await (const part of withEnd()) {
     zone = part.zone
     for (const record of part.records) {
-      const size = record.name.length + Buffer.byteLength(record.data) + RECORD_EXTRA_BYTES
+      const size =
+        record.name.length + Buffer.byteLength(record.strings ?? record.data) + RECORD_EXTRA_BYTES
       if (bytes + size > RECORDS_BYTES_MAX) {
         await send(replyOf(zone, answers))
         ;[answers, bytes] = [[], 0]

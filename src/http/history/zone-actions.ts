@@ -10,5 +10,6 @@ export const zoneActionNames = {
   'zone.updated': { office: 'UPDATE', event: 'zone_updated', details: zone('Updated') },
   'zone.deleted': { office: 'DELETE', event: 'zone_deleted', details: zone('Deleted') },
   'record.created': { office: 'CREATE', event: 'record_created', details: record('Created') },
+  'record.updated': { office: 'UPDATE', event: 'record_updated', details: record('Updated') },
   'record.deleted': { office: 'DELETE', event: 'record_deleted', details: record('Deleted') },
 }

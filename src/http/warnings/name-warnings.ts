@@ -18,6 +18,10 @@ export const nameWarnings: Sentences<NameWarning> = {
     `The DNS record ${name} still points to ${ip}, and will reach whoever gets that address next. Delete or replace the record.`,
   'name-hidden-by-cname': ({ name, ip }) =>
     `${name} is a CNAME, so DNS does not answer with ${ip}, the host of that name. Rename the host or delete the CNAME.`,
+  'name-delegated': ({ name, ip }) =>
+    `${name} is delegated to other servers, so DNS does not answer with ${ip}. Rename the host, or enter it on those servers.`,
+  'ptr-overruled': ({ name, ip }) =>
+    `A record of the reverse zone answers for ${ip} with ${name}, in place of this host's name. If that is not meant, delete the record.`,
   'name-shared': ({ name, ip }) =>
     `${name} is also the name of ${ip}, so DNS answers with both. Unless they are to share its traffic, choose another name.`,
   'name-taken-from-client': ({ name, ip }) =>

@@ -284,6 +284,7 @@ export type ChangeAction =
   | 'zone.updated'
   | 'zone.deleted'
   | 'record.created'
+  | 'record.updated'
   | 'record.deleted'
   | 'alert.raised'
   | 'alert.changed'

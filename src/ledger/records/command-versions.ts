@@ -71,3 +71,6 @@ export const DNS_WARNING_VERSION = 17
 
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9
+
+/** From this version, a record has any type and its own TTL and can be edited, and names can be delegated. */
+export const RECORD_VERSION = 17

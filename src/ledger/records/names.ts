@@ -30,15 +30,6 @@ export const levels = new NameCodes('level', ['view', 'allocate', 'manage'])
 
 export const scopeKinds = new NameCodes('kind of scope', ['vrf', 'cidr', 'number-pool', 'zone'])
 
-export const recordTypes = new NameCodes('type of record', [
-  'A',
-  'AAAA',
-  'CNAME',
-  'MX',
-  'SRV',
-  'TXT',
-])
-
 export const sightingSources = new NameCodes('source of a sighting', [
   'ping',
   'neighbor',

@@ -1,13 +1,20 @@
 // The export entries of DNS zones: their settings, their records, and what allocations publish in them.
 import { type Entry, recordEntry, zoneEntry } from '../../export/index.js'
-import { type Allocation, recordsOf, type Zone } from '../../ledger/index.js'
+import {
+  type Allocation,
+  dataInZoneFile,
+  delegationsOf,
+  entryOf,
+  type Zone,
+  type ZoneEntry,
+} from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import type { ExportSelection } from './entries.js'
 
 export function* zoneEntries(
   reads: Reads,
-  { kinds, zones, vrf: onlyVrf, filter }: ExportSelection,
+  { kinds, zones, vrf: onlyVrf, filter, servedZone }: ExportSelection,
 ): Generator<Entry | null, void, void> {
   for (const zone of zones) {
     // A grant on a zone alone does not show its VRF.
@@ -18,13 +25,20 @@ export function* zoneEntries(
     if (!kinds.has('record')) continue
     for (const record of allPages(page => reads.names.recordPage(zone.id, page))) {
       const entry = recordEntry(vrf, zone, record)
-      yield filter.other(entry) ? entry : null
+      if (!filter.other(entry)) yield null
+      else yield servedZone === null ? entry : servedEntry(record)
     }
+    if (servedZone !== null) yield* delegationsOf(zone, reads.zones(), reads.names).map(servedEntry)
   }
 }
 
 export function publishedEntries(reads: Reads, zone: Zone, allocation: Allocation): Entry[] {
-  return recordsOf(allocation, reads.zones(), reads.names.hasCname)
-    .filter(record => record.zone.id === zone.id)
-    .map(({ name, type, data }) => ({ entry: 'record', name, type, data }))
+  const entry = entryOf(allocation, zone, reads.zones(), reads.names)
+  return entry === null ? [] : [servedEntry(entry)]
+}
+
+/** For a zone file: its `data` is as it will be written. */
+function servedEntry(record: ZoneEntry): Entry {
+  const { name, type, ttl } = record
+  return { entry: 'record', name, type, data: dataInZoneFile(record), ttl }
 }

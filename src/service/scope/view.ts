@@ -51,6 +51,8 @@ function scopedReads(sight: Sight): Reads {
     zones: () => whole.zones(),
     names: closedBut(sight, {
       hasCname: whole.names.hasCname,
+      otherClaimsNamed: (keys, id) =>
+        whole.names.otherClaimsNamed(keys, id).filter(claim => sight.showsContent(claim)),
       recordsNamed: key => shownRecords(whole.names.recordsNamed(key)),
       recordsBelow: key => shownRecords(whole.names.recordsBelow(key)),
       recordsTo: (type, data, limit) =>

@@ -1,6 +1,8 @@
 // Builds the steps that undo changes of DNS zones and records. History has the name of a TSIG key but never its secret, so
 // an undo that needs the secret is refused: going on without it would leave transfers unprotected.
-import { type Command, type Image, withFinalDot } from '../../ledger/index.js'
+
+import { type DnsRecord, type Image, withFinalDot } from '../../ledger/index.js'
+import { omitUndefined } from '../../lib/index.js'
 import type { View } from '../view.js'
 import { oldValues, sameNames } from './edits.js'
 import type { NetChange, UndoStep } from './steps.js'
@@ -8,7 +10,10 @@ import type { NetChange, UndoStep } from './steps.js'
 /** Commands name what history gives by id. undefined if it has been deleted. */
 export type NameOf = (entity: 'vrf' | 'zone', id: unknown) => string | undefined
 
-const zoneFields = sameNames('networks', 'ttl', 'ns', 'contact', 'secondaries')
+const zoneFields = {
+  ...sameNames('networks', 'ttl', 'ns', 'contact', 'secondaries'),
+  ns_ttl: 'nsTtl',
+}
 
 /** @param changes those being undone, which bring back the zones that they deleted */
 export function namer({ reads }: View, changes: readonly NetChange[]): NameOf {
@@ -55,11 +60,20 @@ export function undoRecord(change: NetChange, nameOf: NameOf): readonly UndoStep
   const zone = nameOf('zone', image.zone_id)
   if (zone === undefined) return `the zone of ${image.name} has been deleted`
   if (before === null) return [{ command: { type: 'record.delete', zone, id }, frees: true }]
-  const recordType = image.type as Command<'record.create'>['recordType']
-  const terms = {
-    name: `${image.name}.`,
-    recordType,
-    data: withFinalDot(recordType, String(image.data)),
-  }
-  return [{ command: { type: 'record.create', zone, ...terms }, frees: false }]
+  const [name, recordType] = [`${before.name}.`, String(before.type)]
+  const { ttl, strings } = before as Pick<DnsRecord, 'ttl' | 'strings'>
+  const data = withFinalDot(recordType, String(before.data))
+  const terms = { name, recordType, data, ...omitUndefined({ strings }) }
+  if (after === null)
+    return [
+      {
+        command: { type: 'record.create', zone, ...terms, ...omitUndefined({ ttl }) },
+        frees: false,
+      },
+    ]
+  // A record that only took over the TTL of its set has kept its revision.
+  const ifRevision = Number(after.revision)
+  const isMoved = before.name !== after.name || before.type !== after.type
+  const set = { ...terms, ...((isMoved || ttl !== after.ttl) && { ttl: ttl ?? null }) }
+  return [{ command: { type: 'record.update', zone, id, ifRevision, set }, frees: false }]
 }

@@ -27,7 +27,7 @@ export const zoneColumns: readonly ColumnRule[] = [
   },
   {
     ...records,
-    violation: `type NOT BETWEEN 0 AND ${recordTypes.highest}`,
+    violation: `NOT ${recordTypes.isCodeSql('type')}`,
     message: 'has an unknown type',
   },
 ]
@@ -49,8 +49,15 @@ export const zoneConsistencyRules: readonly ColumnRule[] = [
     ...records,
     violation: `EXISTS (SELECT 1 FROM dns_records other WHERE other.name_key = dns_records.name_key
       AND other.id < dns_records.id AND (${recordTypes.codeOf('CNAME')} IN (other.type, dns_records.type)
-        OR (other.type = dns_records.type AND other.data = dns_records.data)))`,
+        OR (other.type = dns_records.type AND other.data = dns_records.data
+          AND other.strings IS dns_records.strings)))`,
     message: 'repeats another record, or one of the two is a CNAME',
+  },
+  {
+    ...records,
+    violation: `ttl IS NOT (SELECT ttl FROM dns_records other INDEXED BY dns_records_by_name
+      WHERE other.name_key = dns_records.name_key AND other.type = dns_records.type LIMIT 1)`,
+    message: 'has another TTL than the other records of its name and type',
   },
 ]
 

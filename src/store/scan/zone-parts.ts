@@ -6,6 +6,7 @@ import {
   addressToBytes,
   type Cidr,
   cidrOfReverseName,
+  delegationsOf,
   entryOf,
   lastAddress,
   parseCidr,
@@ -24,7 +25,7 @@ import {
 } from '../tables/allocation-row.js'
 import { SqliteNameRows } from '../tables/name-rows.js'
 
-/** `records` may be empty, and never has the SOA or the NS. */
+/** `records` may be empty, and never has the zone's own SOA or NS. */
 export type ZonePart = { readonly zone: Zone; readonly records: readonly ZoneEntry[] }
 
 /** At least one part, unless there is no such zone. */
@@ -35,9 +36,11 @@ export function* zoneParts(db: Database, zoneId: number, limit: number): Generat
   const names = new SqliteNameRows(db)
   for (let afterId: number | undefined = 0; afterId !== undefined; ) {
     const page = names.recordPage(zoneId, { afterId, limit })
-    yield { zone, records: page.map(({ name, type, data }) => ({ name, type, data })) }
+    yield { zone, records: page }
     afterId = page[limit - 1]?.id
   }
+  const delegations = delegationsOf(zone, zones, names)
+  if (delegations.length > 0) yield { zone, records: delegations }
   for (const page of candidatePages(db, zone, limit))
     yield { zone, records: page.flatMap(claim => entryOf(claim, zone, zones, names) ?? []) }
 }

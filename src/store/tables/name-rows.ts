@@ -22,7 +22,7 @@ export class SqliteNameRows implements NameRows {
   readonly recordCount: NameRows['recordCount']
   readonly otherClaimsNamed: NameRows['otherClaimsNamed']
   readonly recordsTo: NameRows['recordsTo']
-  readonly hasAddressRecords: NameRows['hasAddressRecords']
+  readonly hasType: NameRows['hasType']
   readonly #claims: ByKey<Allocation>
   readonly #records: ByKey<DnsRecord>
   readonly #page: PreparedSelect<[number, number, number], DnsRecord>
@@ -52,11 +52,8 @@ export class SqliteNameRows implements NameRows {
       'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT +?',
     )
     this.recordsTo = (type, data, limit) => withData.all(recordTypes.codeOf(type), data, limit)
-    const ofTypes = reader.select<[number, number]>(
-      'INDEXED BY dns_records_by_data WHERE type IN (?, ?) LIMIT 1',
-    )
-    this.hasAddressRecords = () =>
-      ofTypes.all(recordTypes.codeOf('A'), recordTypes.codeOf('AAAA')).length > 0
+    const ofType = reader.select<[number]>('INDEXED BY dns_records_by_data WHERE type = ? LIMIT 1')
+    this.hasType = type => ofType.all(recordTypes.codeOf(type)).length > 0
   }
 
   claimsNamed(key: string): Iterable<Allocation> {

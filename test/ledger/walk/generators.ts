@@ -72,6 +72,7 @@ const referringFields: {
   'zone.update': null,
   'zone.delete': null,
   'record.create': null,
+  'record.update': null,
   'record.delete': null,
   'dhcp.set': null,
   'dhcp.off': null,

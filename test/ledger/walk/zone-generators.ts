@@ -1,8 +1,10 @@
 // Generators of the commands for DNS zones and records, and of host names. The names are few, so that they nest and clash.
 import {
+  type Command,
   formatCidr,
   isReverseName,
   PROMISE_VERSION,
+  RECORD_VERSION,
   ZONE_VERSION,
 } from '../../../src/ledger/index.js'
 import type { Draw, Generators } from './draw.js'
@@ -27,30 +29,53 @@ export const zoneGenerators = {
     const more = draw.some({ networks: networks(draw) }, isReverseName(name) ? 0.05 : 0.5)
     const hasSerial = (draw.reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
     const serial = draw.rarely(2 ** 32, draw.oneOf(1, 2024011501, 2 ** 32 - 1))
-    const set = { ...terms(draw), ...more, ...(hasSerial && draw.some({ serial }, 0.2)) }
+    const nsTtl = hasNewRecords(draw) && draw.some({ nsTtl: draw.oneOf(null, 3600) }, 0.2)
+    const set = { ...terms(draw), ...more, ...nsTtl, ...(hasSerial && draw.some({ serial }, 0.2)) }
     return { name, ifRevision: draw.ifRevision(), set }
   },
   'zone.delete': draw => ({ name: zone(draw), ifRevision: draw.ifRevision() }),
-  'record.create': draw => {
-    const target = draw.oneOf('db', 'localhost.', 'web.other.test', '@')
-    const [recordType, data] = draw.oneOf(
-      ['A', draw.ip()],
-      ['AAAA', '2001:DB8::1'],
-      ['CNAME', target],
-      ['CNAME', target],
-      ['MX', `10 ${draw.oneOf(target, '.')}`],
-      ['SRV', `0 5 5060 ${target}`],
-      ['TXT', draw.oneOf('one', 'two.')],
-    )
-    const name = draw.oneOf('@', '*', 'web', 'web', draw.oneOf(...HOSTS))
-    return { zone: zone(draw), name, recordType, data: draw.rarely('', data) }
+  'record.create': draw => ({ zone: zone(draw), ...recordTerms(draw) }),
+  'record.update': draw => {
+    const { ttl, name, ...content } = recordTerms(draw)
+    const others = draw.some({ name, ttl: ttl ?? null }, 0.5)
+    const set = { ...others, ...draw.oneOf({}, content, content, { data: content.data }) }
+    return { ...recordTarget(draw), ifRevision: draw.ifRevision(), set }
   },
-  'record.delete': draw => {
-    const id = draw.id(draw.reads.rows.dnsRecords.all())
-    const owner = draw.reads.zones().byId(draw.reads.rows.dnsRecords.byKey(id)?.zoneId ?? 0)
-    return { zone: draw.rarely(undefined, owner?.name) ?? zone(draw), id }
-  },
+  'record.delete': recordTarget,
 } satisfies Partial<Generators>
+
+const hasNewRecords = (draw: Draw) => (draw.reads.cluster()?.commandVersion ?? 1) >= RECORD_VERSION
+
+function recordTarget(draw: Draw) {
+  const id = draw.id(draw.reads.rows.dnsRecords.all())
+  const owner = draw.reads.zones().byId(draw.reads.rows.dnsRecords.byKey(id)?.zoneId ?? 0)
+  return { zone: draw.rarely(undefined, owner?.name) ?? zone(draw), id }
+}
+
+function recordTerms(draw: Draw): Omit<Command<'record.create'>, 'type' | 'zone'> {
+  const target = draw.oneOf('db', 'localhost.', 'web.other.test', '@')
+  const [recordType, data] = draw.oneOf(
+    ['A', draw.ip()],
+    ['AAAA', '2001:DB8::1'],
+    ['CNAME', target],
+    ['CNAME', target],
+    ['MX', `10 ${draw.oneOf(target, '.')}`],
+    ['SRV', `0 5 5060 ${target}`],
+    ['TXT', draw.oneOf('one', 'two.')],
+  )
+  const name = draw.oneOf('@', '*', 'web', 'web', draw.oneOf(...HOSTS))
+  const first = { name, recordType, data: draw.rarely('', data) }
+  if (!hasNewRecords(draw)) return first
+  const newer = draw.oneOf(
+    { recordType: 'NS', data: draw.oneOf('web', 'web.lab.corp.example', target) },
+    { recordType: 'PTR', data: target, name: draw.oneOf('1', '2', '1.0.1', '0/25') },
+    { recordType: 'CAA', data: '0 issue "ca.example"' },
+    { recordType: 'TXT', strings: draw.oneOf('o ne', '"one"', '""') },
+    { recordType: draw.rarely('SOA', 'TYPE65280'), data: '\\# 2 beef' },
+  )
+  const ttl = draw.rarely(-1, draw.oneOf(0, 30, 86_400))
+  return { ...first, ...(draw.chance(0.4) && newer), ...draw.some({ ttl }, 0.3) }
+}
 
 /** Mostly one that meets the zones, once there can be any. */
 export function hostname<Usual>(draw: Draw, usual: Usual): Usual | string {

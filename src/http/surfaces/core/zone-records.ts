@@ -1,14 +1,24 @@
 // What is in a DNS zone: the records that were entered by hand, and the names that allocations publish.
-import { Type } from '@sinclair/typebox'
-import { RECORDS_OF_ZONE_MAX, type DnsRecord as RecordRow } from '../../../ledger/index.js'
+
+import { type Static, Type } from '@sinclair/typebox'
+import {
+  RECORDS_OF_ZONE_MAX,
+  type DnsRecord as RecordRow,
+  recordTypeOf,
+  stringsOfTexts,
+} from '../../../ledger/index.js'
+import { omitUndefined } from '../../../lib/index.js'
 import {
   expectResult,
+  Refused,
   readPublishedNames,
   readSortedNames,
   requireZone,
   searchTerms,
 } from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
+import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import {
   answerList,
@@ -19,9 +29,11 @@ import {
 } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { requireId } from '../../request/ids.js'
-import { defineRoute, type Route } from '../../route.js'
+import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
+import { type Answer, defineRoute, type Route } from '../../route.js'
+import { etagWith, notModified } from './networks.js'
 import { searchText } from './search-text.js'
-import { DnsRecord, NewDnsRecord, PublishedName, recordJson } from './zone-views.js'
+import { DnsRecord, DnsRecordPatch, NewDnsRecord, PublishedName, recordJson } from './zone-views.js'
 
 const common = { tag: 'DNS', scoped: true } as const
 const PATH = '/api/v1/zones/:name'
@@ -54,15 +66,61 @@ const createRecord = defineRoute({
   id: 'createRecord',
   summary: 'Add a record to a zone',
   permission: 'update',
+  sends: ['ETag'],
   body: NewDnsRecord,
   example: { name: 'www', type: 'CNAME', data: 'web-1' },
   answers: { 201: { description: 'The new record.', schema: DnsRecord.schema } },
   handle: async (call, { body }) => {
-    const { name, type: recordType, data } = body
-    const zone = call.param('name')
-    const command = { type: 'record.create', zone, name, recordType, data } as const
+    const { name, recordType = '', data = '', ttl, ...more } = { ...termsOf(body), name: body.name }
+    if (body.data === undefined && body.strings == null)
+      throw invalidValueError('data', '', 'must be given, or for a TXT its strings')
+    const terms = { name, recordType, data, ...more, ...(ttl != null && { ttl }) }
+    const command = { type: 'record.create', zone: call.param('name'), ...terms } as const
     const { result, headers } = await submit(call, command, body)
-    return { status: 201, body: recordJson(call, expectResult(result, 'record').record), headers }
+    return { ...recordAnswer(call, expectResult(result, 'record').record, headers), status: 201 }
+  },
+})
+
+const readRecord = defineRoute({
+  ...common,
+  method: 'GET',
+  paths: [`${PATH}/records/:id`],
+  id: 'readRecord',
+  summary: 'Read a record',
+  permission: 'read',
+  reads: true,
+  tagged: true,
+  answers: { 200: { description: 'The record.', schema: DnsRecord.schema } },
+  handle: async call => {
+    const { reads } = await call.awaitRead()
+    const zone = requireZone(call.access, call.param('name'))
+    const id = requireId('Record', call.param('id'))
+    const [record] = reads.names.recordPage(zone.id, { afterId: id - 1, limit: 1 })
+    if (record?.id !== id) throw new Refused({ code: 'record-not-found', name: zone.name, id })
+    const etag = etagOf(record)
+    return isNotModified(call, etag) ? notModified(etag) : recordAnswer(call, record, [])
+  },
+})
+
+const updateRecord = defineRoute({
+  ...common,
+  method: 'PATCH',
+  paths: [`${PATH}/records/:id`],
+  id: 'updateRecord',
+  summary: 'Change a record',
+  description:
+    'Omitted fields are unchanged. DNS answers with the old record or the new, never with none.',
+  permission: 'update',
+  conditional: true,
+  body: DnsRecordPatch,
+  example: { ttl: 300 },
+  answers: { 200: { description: 'The updated record.', schema: DnsRecord.schema } },
+  handle: async (call, { body }) => {
+    const [zone, id] = [call.param('name'), requireId('Record', call.param('id'))]
+    const target = { zone, id, ifRevision: ifMatchRevision(call) }
+    const command = { type: 'record.update', ...target, set: termsOf(body) } as const
+    const { result, headers } = await submit(call, command, body)
+    return recordAnswer(call, expectResult(result, 'record').record, headers)
   },
 })
 
@@ -126,6 +184,39 @@ const listPublishedNames = defineRoute({
 export const zoneRecordRoutes: readonly Route[] = [
   listRecords,
   createRecord,
+  readRecord,
+  updateRecord,
   deleteRecord,
   listPublishedNames,
 ]
+
+function termsOf({ name, type, data, strings, ttl }: Static<typeof DnsRecordPatch>) {
+  const recordType = type === undefined ? undefined : recordTypeOf(type)
+  if (recordType === null)
+    throw invalidValueError(
+      'type',
+      type,
+      'must be a type of record, such as A, MX, CAA or TYPE65280',
+    )
+  const text = strings == null ? undefined : stringsOfTexts(strings)
+  // A client may send back both as it has read them.
+  if (
+    strings != null &&
+    data !== undefined &&
+    data !== strings.join('').replace(/\p{Control}/gu, '\ufffd')
+  )
+    throw invalidValueError('data', data, 'must be left out, or be the strings put together')
+  if (strings === null && data === undefined)
+    throw invalidValueError('data', '', 'must be given where strings is null')
+  return omitUndefined({ name, recordType, data, strings: text, ttl })
+}
+
+/** The TTL can change without the revision. */
+function etagOf({ revision, ttl }: RecordRow): string {
+  return etagWith(revision, [ttl ?? null])
+}
+
+function recordAnswer(call: Call, record: RecordRow, headers: string[]): Answer {
+  headers.push('ETag', `"${etagOf(record)}"`)
+  return { status: 200, body: recordJson(call, record), headers }
+}

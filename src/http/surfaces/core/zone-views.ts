@@ -1,6 +1,8 @@
 // Requests and answers of /api/v1/zones. The ledger judges names, addresses and the lengths of lists.
 import { Type } from '@sinclair/typebox'
 import {
+  DATA_BYTES_MAX,
+  DATA_TEXT_MAX,
   formatAddress,
   formatSecondary,
   isReverseName,
@@ -8,11 +10,12 @@ import {
   recordTypes,
   SERIAL_MAX,
   serialOf,
+  TTL_MAX,
+  textsOfStrings,
   type Zone as ZoneRow,
 } from '../../../ledger/index.js'
 import { type PublishedName as PublishedRow, zoneNetworksSeenBy } from '../../../service/index.js'
 import {
-  enumSchemaOf,
   idSchema,
   listOf,
   noExtraFields,
@@ -50,12 +53,22 @@ const tsig = Type.Object(
   },
 )
 
+const ttlOrNull = (description: string) =>
+  Type.Unsafe<number | null>({
+    type: 'integer',
+    minimum: 0,
+    maximum: TTL_MAX,
+    nullable: true,
+    description,
+  })
+
 const settings = Type.Partial(
   Type.Object({
     vrf: vrfName,
     networks: words('CIDRs whose host names it publishes.'),
-    ttl: Type.Integer({ minimum: 0, maximum: 2 ** 31 - 1, description: 'Seconds; default 60.' }),
+    ttl: Type.Integer({ minimum: 0, maximum: TTL_MAX, description: 'Seconds; default 60.' }),
     ns: words('Its name servers; default localhost.'),
+    ns_ttl: ttlOrNull('Of the NS records at its top; null is its `ttl`.'),
     contact: word('A name or a mail address; default hostmaster in the zone.'),
     secondaries: words('Who may transfer it: addresses, with a port unless it is 53.'),
     tsig,
@@ -86,17 +99,38 @@ export const ZonePatch = Type.Object(settings, {
   ...noExtraFields,
 })
 
-export const NewDnsRecord = Type.Object(
-  {
-    name: word("Relative, unless it ends in a dot or in the zone's name; `@` is the zone itself."),
-    type: enumSchemaOf(recordTypes),
-    data: Type.String({
-      ...singleLineOptions(1, 4096),
-      description: 'An address, a name, `10 mail`, `0 5 5060 sip`, or plain text.',
+const recordType = Type.String({
+  description: `${recordTypes.names.join(', ')}, or another type by its name or as TYPE65280.`,
+})
+const recordTerms = {
+  name: word("Relative, unless it ends in a dot or in the zone's name; `@` is the zone itself."),
+  type: { ...recordType, ...singleLineOptions(1, 16) },
+  data: Type.Optional(
+    Type.String({
+      ...singleLineOptions(1, DATA_TEXT_MAX),
+      description:
+        'As in a zone file: an address, a name, `10 mail`, `0 issue "ca.example"`, `\\# 2 beef`. For a TXT, its plain text.',
     }),
-  },
-  { title: 'NewDnsRecord', ...noExtraFields },
-)
+  ),
+  strings: Type.Optional(
+    Type.Unsafe<string[] | null>({
+      ...Type.Array(Type.String({ maxLength: 255 }), { minItems: 1, maxItems: DATA_BYTES_MAX }),
+      nullable: true,
+      description: 'The strings of a TXT, in place of `data`.',
+    }),
+  ),
+  ttl: Type.Optional(
+    ttlOrNull("Seconds, for all records of this name and type; null is the zone's."),
+  ),
+}
+
+export const NewDnsRecord = Type.Object(recordTerms, { title: 'NewDnsRecord', ...noExtraFields })
+
+export const DnsRecordPatch = Type.Partial(Type.Object(recordTerms), {
+  title: 'DnsRecordPatch',
+  minProperties: 1,
+  ...noExtraFields,
+})
 
 const zoneFields: ViewFields<ShownZone, Call> = {
   id: [idSchema('zone-1'), ({ id }) => formatId.other('zone', id)],
@@ -105,6 +139,7 @@ const zoneFields: ViewFields<ShownZone, Call> = {
   networks: [strings, (zone, call) => zoneNetworksSeenBy(call.access, zone)],
   ttl: [Type.Integer(), ({ ttl }) => ttl],
   ns: [strings, ({ ns }) => ns],
+  ns_ttl: [ttlOrNull('null is its `ttl`.'), ({ nsTtl }) => nsTtl ?? null],
   contact: [Type.String(), ({ contact }) => contact],
   secondaries: [strings, ({ secondaries }) => secondaries.map(formatSecondary)],
   tsig_key: [stringOrNull, ({ tsigKey }) => tsigKey],
@@ -141,9 +176,19 @@ export const DnsRecord = view<RecordRow, string>('DnsRecord', {
   id: [idSchema('record-1'), ({ id }) => formatId.other('record', id)],
   zone: [Type.String(), (_, zone) => zone],
   name: [Type.String(), ({ name }) => name],
-  type: [enumSchemaOf(recordTypes), ({ type }) => type],
+  type: [recordType, ({ type }) => type],
   data: [Type.String(), ({ data }) => data],
+  strings: [
+    Type.Unsafe<string[] | null>({
+      ...strings,
+      nullable: true,
+      description: 'Those of a TXT, unless they are `data` cut every 255 bytes.',
+    }),
+    record => (record.strings === undefined ? null : textsOfStrings(record.strings)),
+  ],
+  ttl: [ttlOrNull("null is the zone's."), ({ ttl }) => ttl ?? null],
   created_at: timestampField(({ createdMs }) => createdMs),
+  revision: [Type.Integer(), ({ revision }) => revision],
 })
 
 export function recordJson({ view: { reads } }: Call, record: RecordRow): string {
@@ -155,6 +200,10 @@ export const PublishedName = view<PublishedRow>('PublishedName', {
   name: [Type.String(), ({ name }) => name],
   type: [Type.String({ enum: ['A', 'AAAA', 'PTR'] }), ({ type }) => type],
   data: [Type.String(), ({ data }) => data],
+  ttl: [
+    ttlOrNull("The host's custom field `dns_ttl`; null is the zone's."),
+    ({ ttl }) => ttl ?? null,
+  ],
   allocation_id: [idSchema('alloc-789'), ({ allocation }) => formatId.allocation(allocation.id)],
   ip: [Type.String(), ({ allocation: { family, first } }) => formatAddress(family, first)],
   network_id: [networkId, ({ allocation }) => formatId.network(allocation.networkId)],

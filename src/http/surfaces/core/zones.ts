@@ -129,11 +129,12 @@ function target(call: Call) {
 }
 
 function changesOf({ app }: Call, body: Static<typeof ZonePatch>) {
-  const { tsig, set_serial: serial, ...others } = body
+  const { tsig, set_serial: serial, ns_ttl: nsTtl, ...others } = body
   const tsigSecret = tsig ? app.service.secrets.seal(tsig.secret, 'tsig') : undefined
   return omitUndefined({
     ...others,
     serial,
+    nsTtl,
     tsigKey: tsig === null ? null : tsig?.name,
     tsigSecret,
   })

@@ -1,12 +1,13 @@
 // Validates custom field values against their definitions in the catalogue.
 
 import { builtInDetails, builtInFields, fieldRoleOf } from '../../../lib/index.js'
-import { MODEL_VERSION } from '../../records/command-versions.js'
+import { MODEL_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
 import { isDhcpField } from '../dhcp/dhcp-fields.js'
+import { checkNameField, NAME_FIELDS } from '../names/name-fields.js'
 import type { CustomField, FieldEntity } from './entities.js'
 import { compilePattern } from './pattern.js'
 
@@ -79,16 +80,21 @@ export function checkCustomFields(
     return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
   const all = context.isReverting ? [] : context.catalogue.customFields()
   const definitions = definitionsOf(all, entityType, customFields)
+  const isNameField = (name: string) =>
+    entityType === 'ip' && context.version >= RECORD_VERSION && NAME_FIELDS.includes(name)
   for (const [name, value] of entries) {
     if (Object.hasOwn(old, name) && old[name] === value) continue
     const definition = definitions.get(name) ?? null
     const refused =
-      checkFieldName(name) ?? checkValue(context, `custom_fields.${name}`, value, definition)
+      checkFieldName(name) ??
+      (isNameField(name) ? checkNameField(name, value) : null) ??
+      checkValue(context, `custom_fields.${name}`, value, definition)
     if (refused !== null) return refused
   }
   const isCurrent = context.version >= MODEL_VERSION
   const isUsers = (name: string) =>
-    definitions.has(name) || (isUserField(entityType, name) && !isDhcpField(name, context.version))
+    definitions.has(name) ||
+    (isUserField(entityType, name) && !isDhcpField(name, context.version) && !isNameField(name))
   const changed = Object.keys({ ...old, ...customFields }).filter(
     name => old[name] !== customFields[name],
   )

@@ -5,15 +5,24 @@ import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
 import type { Allocation } from '../entities.js'
 import { keyOfName } from './names.js'
-import { fqdnOf, NAMESAKES_MAX, type NameObstacle, type Publisher } from './published.js'
+import {
+  fqdnOf,
+  NAMESAKES_MAX,
+  type NameObstacle,
+  type Publisher,
+  withBothRecords,
+} from './published.js'
 
 /** Browsers, mail programs and Windows trust whoever has a name that begins so. */
 const TRUSTED_LABELS = ['localhost', 'wpad', 'isatap', 'autodiscover']
 
+/** These only say something about a name. */
+const DESCRIBING_TYPES = 'TXT CAA SSHFP TLSA HINFO LOC RP SPF DHCID'.split(' ')
+
 /** What a full name is in use for. */
 export type NameUse = {
   readonly name: string
-  /** Other than TXT, which draws no traffic. */
+  /** One that draws traffic. */
   readonly hasRecord: boolean
   /** The allocations that publish it. */
   readonly namesakes: readonly Allocation[]
@@ -27,7 +36,7 @@ export function readNameUse(context: CommandContext, name: string): NameUse {
   let readCount = 0
   for (const key of keysOf(name))
     for (const other of context.rows.names.claimsNamed(key)) {
-      if (fqdnOf(other, context.state.zones) === name) use.namesakes.push(other)
+      if (fqdnOf(withBothRecords(other), context.state.zones) === name) use.namesakes.push(other)
       if (++readCount === NAMESAKES_MAX) return { ...use, isComplete: false }
     }
   return { ...use, isComplete: hasRecord !== null }
@@ -55,6 +64,10 @@ export function isTaken(use: NameUse, mayJoin: (other: Allocation) => boolean): 
   return use.hasRecord || !use.namesakes.every(mayJoin)
 }
 
+export function drawsTraffic(type: string): boolean {
+  return !DESCRIBING_TYPES.includes(type)
+}
+
 export function isTrustedLabel(label: string): boolean {
   return TRUSTED_LABELS.includes(label)
 }
@@ -64,10 +77,11 @@ export function areTwins(a: Publisher, b: Publisher): boolean {
   return a.family !== b.family && shareMac(a, b)
 }
 
-function isReserved({ state: { zones } }: CommandContext, name: string): boolean {
+function isReserved({ rows, state: { zones } }: CommandContext, name: string): boolean {
   return (
     isTrustedLabel(name.split('.', 1)[0] ?? '') ||
-    zones.all().some(zone => zone.name === name || zone.ns.includes(name))
+    zones.all().some(zone => zone.name === name || zone.ns.includes(name)) ||
+    (zones.hasType(rows.names, 'NS') && rows.names.recordsTo('NS', name, 1).length > 0)
   )
 }
 
@@ -79,11 +93,11 @@ function isUnderWildcard(context: CommandContext, name: string): boolean {
   return false
 }
 
-/** null if there are too many TXT records to tell. */
+/** null if there are too many other records to tell. */
 function hasRecordAt({ rows }: CommandContext, name: string): boolean | null {
   let readCount = 0
   for (const { type } of rows.names.recordsNamed(keyOfName(name))) {
-    if (type !== 'TXT') return true
+    if (drawsTraffic(type)) return true
     if (++readCount === NAMESAKES_MAX) return null
   }
   return false

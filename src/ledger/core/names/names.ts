@@ -13,6 +13,13 @@ export function dnsNameOf(text: string): string | null {
   return name.length <= DNS_NAME_LENGTH_MAX && LABELS.test(name) ? name.toLowerCase() : null
 }
 
+/** Like `dnsNameOf`, but a reverse name may have a slash, as in `5.0/25.2.0.10.in-addr.arpa` (RFC 2317). */
+export function ownerNameOf(text: string): string | null {
+  const name = dnsNameOf(text.replaceAll('/', '-'))
+  if (name === null || !text.includes('/')) return name
+  return isReverseName(name) ? text.slice(0, name.length).toLowerCase() : null
+}
+
 /** The labels reversed, so that all names below a name are neighbours: `example.corp.web`. */
 export function keyOfName(name: string): string {
   return name.includes('.') ? name.split('.').reverse().join('.') : name

@@ -9,7 +9,7 @@ import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { areTwins, keysOf, type NameUse, obstacleTo, readNameUse } from './name-rule.js'
 import { keyOfName } from './names.js'
-import { fqdnOf, isUnpublished, type Publisher, recordsOf } from './published.js'
+import { fqdnOf, isUnpublished, type Publisher, recordsOf, withBothRecords } from './published.js'
 
 export type Publication = { readonly unpublished: boolean }
 
@@ -87,6 +87,6 @@ function* allNamesakes({ rows, state }: CommandContext, name: string): Generator
 
 /** Also where only a PTR would name it, or a CNAME would hide it for now. */
 function publishedName({ state }: CommandContext, allocation: Publisher): string | null {
-  const [record] = recordsOf(allocation, state.zones, () => false)
+  const [record] = recordsOf(withBothRecords(allocation), state.zones, () => false)
   return record === undefined ? null : record.type === 'PTR' ? record.data : record.name
 }

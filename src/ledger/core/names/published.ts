@@ -5,6 +5,7 @@ import type { ZoneView } from '../../features/zones/zone-table.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { addressBits } from '../../space/address/family.js'
 import type { Allocation, AllocationDetails } from '../entities.js'
+import { dnsOnlyOf, dnsTtlOf } from './name-fields.js'
 import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, nameKeyOf, reverseNameOf } from './names.js'
 
 /** All that decides what an allocation publishes. */
@@ -12,7 +13,9 @@ export type Publisher = Pick<
   Allocation,
   'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
 > & {
-  readonly details?: Partial<Pick<AllocationDetails, 'mac' | 'otherMacs' | 'unpublished'>> | null
+  readonly details?: Partial<
+    Pick<AllocationDetails, 'mac' | 'otherMacs' | 'unpublished' | 'customFields'>
+  > | null
 }
 
 /** Any number of allocations may share a host name. One question reads this many, whose records fit a message. */
@@ -31,6 +34,9 @@ export type NameWarning =
   | AnswerWarning<'record-points-here'>
   | AnswerWarning<'record-left-behind'>
   | AnswerWarning<'name-hidden-by-cname'>
+  | AnswerWarning<'name-delegated'>
+  /** `name` is what the record of the address says. */
+  | AnswerWarning<'ptr-overruled'>
   /** In these two, `ip` had the name before. */
   | AnswerWarning<'name-shared'>
   | AnswerWarning<'name-taken-from-client'>
@@ -40,11 +46,13 @@ export type PublishedRecord = {
   readonly name: string
   readonly type: 'A' | 'AAAA' | 'PTR'
   readonly data: string
+  /** The host's own. */
+  readonly ttl?: number
 }
 
 /**
  * At most an address record and a PTR, in that order. Records entered by hand stand beside them, and may be equal to
- * them; only a CNAME displaces the address record.
+ * them; only a CNAME displaces the address record. For the PTR, see `overrulesPtr`.
  */
 export function recordsOf(
   allocation: Publisher,
@@ -56,13 +64,16 @@ export function recordsOf(
   const { vrfId, family, first } = allocation
   const records: PublishedRecord[] = []
   const zone = forwardZoneOf(allocation, zones, name)
+  const ttl = dnsTtlOf(allocation)
   if (zone !== null && !hasCname(name))
     records.push({
       zone,
       name,
       type: family === 4 ? 'A' : 'AAAA',
       data: formatAddress(family, first),
+      ...(ttl !== undefined && { ttl }),
     })
+  if (dnsOnlyOf(allocation) === 'address') return records
   const reverseName = reverseNameOf({ family, first, prefixLength: addressBits(family) })
   const reverse = zones.longestFor(reverseName)
   if (reverse?.vrfId === vrfId && isReverseName(reverse.name))
@@ -70,12 +81,18 @@ export function recordsOf(
   return records
 }
 
+/** Whether a record of this type, under the reverse name of an address, is answered in place of its host's PTR. */
+export function overrulesPtr({ type }: { readonly type: string }): boolean {
+  return type === 'PTR' || type === 'CNAME'
+}
+
 export function missingFrom(
   others: readonly PublishedRecord[],
   records: readonly PublishedRecord[],
 ): PublishedRecord[] {
   return records.filter(
-    ({ name, data }) => !others.some(other => other.name === name && other.data === data),
+    ({ name, data, ttl }) =>
+      !others.some(other => other.name === name && other.data === data && other.ttl === ttl),
   )
 }
 
@@ -83,6 +100,12 @@ export function missingFrom(
 export function fqdnOf(allocation: Publisher, zones: ZoneView): string | null {
   const name = fullNameOf(allocation, zones)
   return name !== null && forwardZoneOf(allocation, zones, name) !== null ? name : null
+}
+
+/** As the rule on names must see it: whoever may edit the allocation can take `dns_only` away at any time. */
+export function withBothRecords(allocation: Publisher): Publisher {
+  if (dnsOnlyOf(allocation) === undefined) return allocation
+  return { ...allocation, details: { ...allocation.details, customFields: {} } }
 }
 
 export function isUnpublished({ details }: Pick<Publisher, 'details'>): boolean {
@@ -109,6 +132,6 @@ function fullNameOf(allocation: Publisher, zones: ZoneView): string | null {
 }
 
 function forwardZoneOf(allocation: Publisher, zones: ZoneView, name: string): Zone | null {
-  const zone = zones.longestFor(name)
+  const zone = dnsOnlyOf(allocation) === 'ptr' ? null : zones.longestFor(name)
   return zone !== null && zones.namesAround(allocation).includes(zone.name) ? zone : null
 }

@@ -1,10 +1,12 @@
 // Keeps `changed` and `floor` of the zones, from which secondaries learn what to fetch. Neither is in history.
 
 import type { Zone } from '../../features/zones/entities.js'
-import { DNS_WARNING_VERSION } from '../../records/command-versions.js'
+import { DNS_WARNING_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
+import { dnsOnlyOf, dnsTtlOf } from './name-fields.js'
+import { warnIfOverruled } from './overruled-names.js'
 import { fqdnOf, isUnpublished, missingFrom, recordsOf } from './published.js'
 
 export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
@@ -19,6 +21,14 @@ export function restartSerials(context: CommandContext, zones: readonly Zone[]):
     if (zone.floor !== revision) saveZone(context, { ...zone, changed: revision, floor: revision })
 }
 
+/** Call it when the addresses of a name may have changed: the zones above may repeat them as glue. */
+export function restartGlue(context: CommandContext, name: string): void {
+  const { zones } = context.state
+  if (context.version < RECORD_VERSION) return
+  for (const upper of zones.namesWithGlue(name))
+    restartSerials(context, [zones.byName(upper) as Zone])
+}
+
 /** Sets `changed` of the zones in which the allocation publishes something else than before. */
 export function advanceSerials(
   context: CommandContext,
@@ -26,17 +36,22 @@ export function advanceSerials(
   after: Allocation,
 ): void {
   const { zones } = context.state
-  if (zones.isEmpty || (before !== null && publishesTheSame(before, after))) return
+  if (zones.isEmpty || (before !== null && publishesTheSame(context, before, after))) return
   const { hasCname } = context.rows.names
   const old = before === null ? [] : recordsOf(before, zones, hasCname)
   const now = recordsOf(after, zones, hasCname)
   // Here, as the CNAME has just been looked up.
   if ((now[0]?.type ?? 'PTR') === 'PTR') warnIfHidden(context, before, after)
-  for (const { zone } of [...missingFrom(now, old), ...missingFrom(old, now)])
+  const begun = missingFrom(now, old)
+  if (before === null || before.vrfId === after.vrfId)
+    for (const record of begun) warnIfOverruled(context, after, record)
+  for (const { zone, name } of [...begun, ...missingFrom(old, now)]) {
     if (zones.byName(zone.name)?.changed !== context.revision) {
       context.rows.saveZoneChanged(zone.id, context.revision)
       zones.put({ ...zone, changed: context.revision })
     }
+    restartGlue(context, name)
+  }
 }
 
 /** @param after publishes no address record: if it has a name in a zone all the same, a CNAME hides it */
@@ -49,12 +64,13 @@ function warnIfHidden(context: CommandContext, before: Allocation | null, after:
 }
 
 /** True for a renewal, without a look at any zone. */
-function publishesTheSame(a: Allocation, b: Allocation): boolean {
+function publishesTheSame({ version }: CommandContext, a: Allocation, b: Allocation): boolean {
   return (
     a.hostname === b.hostname &&
     a.status === b.status &&
     a.vrfId === b.vrfId &&
     a.first === b.first &&
-    isUnpublished(a) === isUnpublished(b)
+    isUnpublished(a) === isUnpublished(b) &&
+    (version < RECORD_VERSION || (dnsTtlOf(a) === dnsTtlOf(b) && dnsOnlyOf(a) === dnsOnlyOf(b)))
   )
 }

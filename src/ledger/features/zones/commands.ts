@@ -1,10 +1,10 @@
 // Commands for zones and records. A zone is given by its name, or a reverse zone by its CIDR (`zoneNameOf`).
 
-import { command, since } from '../../records/command.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
-import { count, maybe, number, oneOf, text, texts } from '../../records/field.js'
-import { recordTypes } from '../../records/names.js'
+import { byValue, command, since } from '../../records/command.js'
+import { PROMISE_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
+import { count, maybe, number, oneOf, optional, text, texts } from '../../records/field.js'
 import { changes } from '../../records/record.js'
+import { FIRST_RECORD_TYPES, recordTypes } from '../../records/record-types.js'
 
 const set = changes({
   vrf: text,
@@ -19,6 +19,8 @@ const set = changes({
   tsigKey: maybe(text),
   tsigSecret: text,
   serial: since(PROMISE_VERSION, number),
+  /** null: the zone's `ttl`. */
+  nsTtl: since(RECORD_VERSION, maybe(number)),
 })
 const target = { name: text, ifRevision: maybe(number) }
 
@@ -32,8 +34,28 @@ export const zoneCommands = {
   'record.create': command(243, 11, 'update', {
     zone: text,
     name: text,
-    recordType: oneOf(recordTypes),
+    recordType: byValue(
+      (type: string) => (FIRST_RECORD_TYPES.includes(type) ? 1 : RECORD_VERSION),
+      oneOf(recordTypes),
+    ),
     data: text,
+    /** For all records of the name and type. Without it, the record takes theirs. */
+    ttl: since(RECORD_VERSION, optional(number)),
+    /** Those of a TXT as in a zone file, in place of `data`. */
+    strings: since(RECORD_VERSION, optional(text)),
   }).asStep(11),
+  /** As in `record.create`. New `data` ends the old `strings`, and a `ttl` of null is the zone's. */
+  'record.update': command(245, RECORD_VERSION, 'update', {
+    zone: text,
+    id: count,
+    ifRevision: maybe(number),
+    set: changes({
+      name: text,
+      recordType: oneOf(recordTypes),
+      data: text,
+      strings: text,
+      ttl: maybe(number),
+    }),
+  }).asStep(RECORD_VERSION),
   'record.delete': command(244, 11, 'update', { zone: text, id: count }).asStep(11),
 }

@@ -12,8 +12,8 @@ import {
   texts,
   time,
 } from '../../records/field.js'
-import { recordTypes } from '../../records/names.js'
 import { listOf, part, type RecordOf, record } from '../../records/record.js'
+import { recordTypes } from '../../records/record-types.js'
 import { serialOf } from './serials.js'
 
 export const ZONES_MAX = 500
@@ -53,6 +53,8 @@ export const Zone = record({
   revision: count,
   /** What the serial differs from `changed` by; absent if it never did. */
   serialOffset: optional(notInHistory(count)),
+  /** Of the NS records at its top; absent if that is `ttl`. */
+  nsTtl: optional(count),
 })
 export type Zone = RecordOf<typeof Zone>
 
@@ -64,11 +66,6 @@ export function soaNumbersOf(zone: Zone): string {
   return `${serialOf(zone)} 60 10 604800 ${BRIEF_TTL}`
 }
 
-/** A record's data with a final dot on its target, which would otherwise be read as relative to the zone. */
-export function withFinalDot(type: string, data: string): string {
-  return ['CNAME', 'MX', 'SRV', 'PTR'].includes(type) && !data.endsWith('.') ? `${data}.` : data
-}
-
 export const DnsRecord = record({
   id: count,
   zoneId: count,
@@ -76,10 +73,15 @@ export const DnsRecord = record({
   name: text,
   nameKey: notInHistory(text),
   type: oneOf(recordTypes),
-  /** An address, a name, `10 mail.x`, `0 5 5060 sip.x`, or the plain text of a TXT. */
+  /** As in a zone file, but names have no final dot, and a TXT has its plain text. */
   data: text,
   createdMs: time,
+  /** Of its last edit. Taking over the TTL of its set is none. */
   revision: count,
+  /** The same for all records of a name and type; absent if it is the zone's. */
+  ttl: optional(count),
+  /** The strings of a TXT as in a zone file; absent if they are `data`, cut every 255 bytes. */
+  strings: optional(text),
 })
 export type DnsRecord = RecordOf<typeof DnsRecord>
 
@@ -97,8 +99,8 @@ export interface NameRows {
   otherClaimsNamed(keys: readonly string[], exceptId: number): Allocation[]
   /** Those of any zone with exactly this data, in id order. */
   recordsTo(type: DnsRecord['type'], data: string, limit: number): DnsRecord[]
-  /** Whether any zone has an A or AAAA record. */
-  hasAddressRecords(): boolean
+  /** Whether any zone has a record of the type. */
+  hasType(type: string): boolean
   /** In id order. */
   recordPage(
     zoneId: number,

@@ -2,7 +2,7 @@
 
 import type { Feature } from '../../core/feature.js'
 import { zoneCommands } from './commands.js'
-import { createRecord, deleteRecord } from './dns-records.js'
+import { createRecord, deleteRecord, updateRecord } from './dns-records.js'
 import { ofZone } from './grants.js'
 import { createZone, deleteZone, updateZone } from './zones.js'
 
@@ -13,6 +13,7 @@ export const zones: Feature<typeof zoneCommands> = {
     'zone.update': [updateZone],
     'zone.delete': [deleteZone],
     'record.create': [createRecord, 'manage', ofZone],
+    'record.update': [updateRecord, 'manage', ofZone],
     'record.delete': [deleteRecord, 'manage', ofZone],
   },
 }

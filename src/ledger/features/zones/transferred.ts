@@ -1,13 +1,24 @@
-// What an allocation adds to a copy of one zone, for whole transfers and differences alike.
+// What a copy of one zone has besides its own records, for whole transfers, differences and zone files alike.
 
+import { keysOf } from '../../core/names/name-rule.js'
 import { keyOfName } from '../../core/names/names.js'
-import { type Publisher, recordsOf } from '../../core/names/published.js'
+import {
+  overrulesPtr,
+  type PublishedRecord,
+  type Publisher,
+  recordsOf,
+} from '../../core/names/published.js'
+import type { RecordData } from './data/record-data.js'
 import type { NameRows, Zone } from './entities.js'
 import type { ZoneView } from './zone-table.js'
 
-export type ZoneEntry = { readonly name: string; readonly type: string; readonly data: string }
+/** Without a `ttl` it has the zone's. */
+export type ZoneEntry = RecordData & { readonly name: string; readonly ttl?: number | undefined }
 
-/** null also if the same record was entered by hand: the copy has it once, and keeps it when the allocation ends. */
+/**
+ * What the allocation adds, with the TTL of its set. null also if the same record was entered by hand: the copy has it
+ * once, and keeps it when the allocation ends.
+ */
 export function entryOf(
   allocation: Publisher,
   zone: Zone,
@@ -17,7 +28,55 @@ export function entryOf(
   const record = recordsOf(allocation, zones, names.hasCname).find(one => one.zone.id === zone.id)
   if (record === undefined) return null
   const { name, type, data } = record
-  for (const entered of names.recordsNamed(keyOfName(name)))
-    if (entered.type === type && entered.data === data) return null
-  return { name, type, data }
+  const entered = [...names.recordsNamed(keyOfName(name))]
+  if (type === 'PTR') return entered.some(overrulesPtr) ? null : { name, type, data }
+  const set = entered.filter(other => other.type === type)
+  if (set.some(other => other.data === data)) return null
+  const hosts =
+    set.length > 0
+      ? []
+      : [
+          record,
+          ...hostRecordsAt(name, zones, names).filter(
+            other => other.type === type && other.data !== data,
+          ),
+        ]
+  const ttl = ttlOfSet(zone, set, hosts)
+  return ttl === undefined ? { name, type, data } : { name, type, data, ttl }
+}
+
+/** The records of one name and type have one TTL: that of those entered by hand, or else the lowest of the hosts. */
+export function ttlOfSet(
+  zone: Zone,
+  entered: readonly ZoneEntry[],
+  hosts: readonly ZoneEntry[],
+): number | undefined {
+  if (entered.length > 0 || hosts.every(({ ttl }) => ttl === undefined)) return entered[0]?.ttl
+  return Math.min(...hosts.map(({ ttl }) => ttl ?? zone.ttl))
+}
+
+/** The address records that up to `NAMESAKES_MAX` hosts give a name. */
+export function hostRecordsAt(name: string, zones: ZoneView, names: NameRows): PublishedRecord[] {
+  return names
+    .otherClaimsNamed(keysOf(name), 0)
+    .flatMap(host => recordsOf(host, zones, names.hasCname))
+    .filter(record => record.name === name)
+}
+
+/** The NS records of our zones right below this one, and their glue. Nobody else could ask `localhost`. */
+export function delegationsOf(zone: Zone, zones: ZoneView, names: NameRows): ZoneEntry[] {
+  const lower = zones.all().filter(other => zones.above(other)?.id === zone.id)
+  const delegations = lower.flatMap(({ name, ns, ttl, nsTtl }) =>
+    ns
+      .filter(data => data !== 'localhost')
+      .map(data => ({ name, type: 'NS', data, ttl: nsTtl ?? ttl })),
+  )
+  const glue = [...new Set(delegations.map(({ data }) => data))]
+    .filter(server => zones.namesWithGlue(server).includes(zone.name))
+    .flatMap(name => {
+      const all = [...names.recordsNamed(keyOfName(name)), ...hostRecordsAt(name, zones, names)]
+      const addresses = all.filter(({ type }) => type === 'A' || type === 'AAAA')
+      return [...new Map(addresses.map(({ type, data }) => [data, { name, type, data }])).values()]
+    })
+  return [...delegations, ...glue]
 }

@@ -1,13 +1,18 @@
 // Zones are kept in memory, since every question and every change of a named allocation looks for its zone.
+
 import { assert, isFailure, valueAt } from '../../../lib/index.js'
 import type { Allocation } from '../../core/entities.js'
+import { isInZone } from '../../core/names/names.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { hostBits } from '../../space/address/range.js'
 import { UndoList } from '../../space/undo-list.js'
 import { UndoableMap } from '../../space/undoable-map.js'
 import type { NameRows, Zone } from './entities.js'
 
-export type ZoneView = Omit<ZoneTable, 'put' | 'delete' | 'hasAddressRecords' | 'forgetRecords'>
+export type ZoneView = Omit<
+  ZoneTable,
+  'put' | 'delete' | 'hasType' | 'hasAddressRecords' | 'forgetRecords'
+>
 
 /** `${vrfId} ${family}` → count of host bits, ascending → the other bits of the CIDR → name of the zone. */
 type NetworkIndex = Map<string, Map<number, Map<bigint, string>>>
@@ -18,8 +23,10 @@ export class ZoneTable {
   #list: readonly Zone[] | null = null
   /** Built on demand. A new serial leaves it alone. */
   #networks: NetworkIndex | null = null
+  /** Likewise. */
+  #glue: ReadonlyMap<string, readonly string[]> | null = null
   /** Read on demand. */
-  #hasAddressRecords: boolean | null = null
+  readonly #hasType = new Map<string, boolean>()
 
   constructor(private readonly undo: UndoList) {
     this.#byName = new UndoableMap(undo, () => {
@@ -73,33 +80,51 @@ export class ZoneTable {
     return names
   }
 
+  /** The zone that delegates this one. */
+  above({ name }: Zone): Zone | null {
+    return name.includes('.') ? this.longestFor(name.slice(name.indexOf('.') + 1)) : null
+  }
+
+  /** The names of the zones that repeat the addresses of this name as glue for a lower zone. */
+  namesWithGlue(name: string): readonly string[] {
+    this.#glue ??= indexGlue(this)
+    return this.#glue.get(name) ?? []
+  }
+
   put(zone: Zone): void {
     const old = this.byName(zone.name)
-    if (old?.networks !== zone.networks || old.vrfId !== zone.vrfId) this.#forgetNetworks()
+    if (old?.networks !== zone.networks || old.vrfId !== zone.vrfId || old.ns !== zone.ns)
+      this.#forgetIndexes()
     this.#byName.set(zone.name, zone)
   }
 
   delete({ name }: Zone): void {
-    this.#forgetNetworks()
+    this.#forgetIndexes()
     this.#byName.delete(name)
   }
 
   /** Remembered, so that allocations ask for no records while there are none. */
-  hasAddressRecords(names: NameRows): boolean {
+  hasType(names: NameRows, type: string): boolean {
     if (this.#byName.size === 0) return false
-    this.#hasAddressRecords ??= names.hasAddressRecords()
-    return this.#hasAddressRecords
+    const has = this.#hasType.get(type) ?? names.hasType(type)
+    this.#hasType.set(type, has)
+    return has
   }
 
-  /** Call it when a record is added or deleted. */
+  hasAddressRecords(names: NameRows): boolean {
+    return this.hasType(names, 'A') || this.hasType(names, 'AAAA')
+  }
+
+  /** Call it when a record is added, edited or deleted. */
   forgetRecords(): void {
-    this.#hasAddressRecords = null
+    this.#hasType.clear()
     this.undo.push(() => this.forgetRecords())
   }
 
-  #forgetNetworks(): void {
+  #forgetIndexes(): void {
     this.#networks = null
-    this.undo.push(() => this.#forgetNetworks())
+    this.#glue = null
+    this.undo.push(() => this.#forgetIndexes())
   }
 }
 
@@ -115,5 +140,16 @@ function indexNetworks(zones: readonly Zone[]): NetworkIndex {
     }
   for (const [key, lengths] of index)
     index.set(key, new Map([...lengths].sort(([a], [b]) => a - b)))
+  return index
+}
+
+function indexGlue(zones: ZoneTable): Map<string, string[]> {
+  const index = new Map<string, string[]>()
+  for (const lower of zones.all()) {
+    const upper = zones.above(lower)
+    for (const server of lower.ns)
+      if (upper !== null && isInZone(server, upper.name) && zones.longestFor(server) !== upper)
+        valueAt(index, server, []).push(upper.name)
+  }
   return index
 }

@@ -1,10 +1,13 @@
 // Reads what a command sets in a zone, and writes it the one way in which it is stored.
+
 import { isFailure } from '../../../lib/index.js'
 import { checkBytes, readAddress } from '../../core/checks.js'
 import type { Command } from '../../core/commands.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
+import { TTL_MAX } from '../../core/names/name-fields.js'
 import { dnsNameOf, isReverseName } from '../../core/names/names.js'
 import { sealedLength } from '../../core/sealed.js'
+import { RECORD_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { formatSecondary, type NameRows, type Secondary, type Zone } from './entities.js'
@@ -15,15 +18,17 @@ type ZoneChanges = Command<'zone.update'>['set']
 export type ZoneContext = {
   readonly state: { readonly zones: ZoneView }
   readonly rows: { readonly names: Pick<NameRows, 'recordsNamed' | 'recordsBelow'> }
+  /** The newest, if absent. */
+  readonly version?: number
   readonly vrfs: { named(name: string): { readonly id: number } | null }
 }
 
 export const NAME_RULE =
   'must be a DNS name: labels of 1 to 63 letters, digits, - and _, and at most 253 characters in all'
-export const UINT16_MAX = 65_535
+const UINT16_MAX = 65_535
 export const ZONE_LIST_LIMITS = { networks: 100, ns: 8, secondaries: 16 }
-/** A week, beyond which resolvers keep nothing. */
-const TTL_MAX = 604_800
+/** A week, before `RECORD_VERSION`. */
+const FIRST_TTL_MAX = 604_800
 /** As base64 text. */
 const TSIG_SECRET_BYTES_MAX = 1024
 
@@ -31,8 +36,11 @@ export function changedZone(context: ZoneContext, old: Zone, set: ZoneChanges): 
   const { vrf, ttl = old.ttl, contact: mailbox = old.contact } = set
   const vrfId = vrf === undefined ? old.vrfId : context.vrfs.named(vrf)?.id
   if (vrfId === undefined) return refuse({ code: 'vrf-not-found', vrf: vrf ?? '' })
-  if (!Number.isInteger(ttl) || ttl < 0 || ttl > TTL_MAX)
-    return invalid('ttl', ttl, `must be a whole number of seconds from 0 to ${TTL_MAX}`)
+  const { nsTtl: oldNsTtl, ...kept } = old
+  const { nsTtl = oldNsTtl } = set
+  const ttlMax = (context.version ?? RECORD_VERSION) < RECORD_VERSION ? FIRST_TTL_MAX : TTL_MAX
+  const badTtl = checkTtl('ttl', ttl, ttlMax) ?? checkTtl('ns_ttl', nsTtl)
+  if (badTtl !== null) return badTtl
   const contact = dnsNameOf(mailbox.replace(/^([^.@]+)@/, '$1.'))
   if (contact === null)
     return invalid(
@@ -55,8 +63,19 @@ export function changedZone(context: ZoneContext, old: Zone, set: ZoneChanges): 
   const tsig = readTsig(old, set)
   if (isFailure(tsig)) return tsig
   const tsigKey = tsig?.name ?? null
-  const zone = { ...old, vrfId, networks, ttl, ns, contact, secondaries, tsigKey, tsig }
+  const terms = { vrfId, networks, ttl, ns, contact, secondaries, tsigKey, tsig }
+  const zone = { ...kept, ...terms, ...(nsTtl != null && { nsTtl }) }
   return checkNetworks(context, zone) ?? zone
+}
+
+export function checkTtl(
+  field: string,
+  ttl: number | null | undefined,
+  max = TTL_MAX,
+): Refused | null {
+  return ttl == null || (Number.isInteger(ttl) && ttl >= 0 && ttl <= max)
+    ? null
+    : invalid(field, ttl, `must be a whole number of seconds from 0 to ${max}`)
 }
 
 /** Drops repetitions. */

@@ -1,0 +1,104 @@
+// Reads a record as people give it, and writes it the one way in which it is stored.
+
+import { isFailure } from '../../../lib/index.js'
+import type { Command } from '../../core/commands.js'
+import { invalid, type Refused } from '../../core/decision.js'
+import {
+  DNS_NAME_LENGTH_MAX,
+  dnsNameOf,
+  isInZone,
+  isReverseName,
+  keyOfName,
+  ownerNameOf,
+} from '../../core/names/names.js'
+import { COMMAND_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
+import { numberOfType } from '../../records/record-types.js'
+import { layoutOf } from './data/layouts.js'
+import { readData } from './data/record-data.js'
+import type { DnsRecord, Zone } from './entities.js'
+import type { ZoneView } from './zone-table.js'
+import { checkTtl, NAME_RULE } from './zone-terms.js'
+
+export type RecordTerms = Pick<DnsRecord, 'name' | 'nameKey' | 'type' | 'data' | 'ttl' | 'strings'>
+type Given = Omit<Command<'record.create'>, 'type' | 'zone'>
+
+/** Answering with these would need more than their data. */
+const SIGNING = 'RRSIG NSEC NSEC3 NSEC3PARAM DNSKEY CDS CDNSKEY SIG NXT ZONEMD'.split(' ')
+
+/** The record as it would be stored, whatever other records there are. */
+export function readRecord(
+  zones: ZoneView,
+  zone: Zone,
+  given: Given,
+  version = COMMAND_VERSION,
+): RecordTerms | Refused {
+  const { recordType: type, ttl } = given
+  const isOld = version < RECORD_VERSION
+  const name = readName(zones, zone, given.name, isOld ? dnsNameOf : ownerNameOf)
+  if (isFailure(name)) return name
+  const badType = whyNotTaken(zone, type, isOld)
+  if (badType !== null) return invalid('type', type, badType)
+  const content = readData(zone.name, { ...given, type })
+  if (isFailure(content)) return content
+  if (isOld && type !== 'TXT' && content.data.includes('/'))
+    return invalid('data', given.data, `must be ${layoutOf(type).rule}`)
+  const terms = { name, nameKey: keyOfName(name), type, ...content }
+  return checkPlace(zone, terms) ?? checkTtl('ttl', ttl) ?? withTtl(terms, ttl)
+}
+
+export function withTtl<Terms extends RecordTerms>(terms: Terms, ttl: number | undefined): Terms {
+  const { ttl: _, ...others } = terms
+  return (ttl === undefined ? others : { ...others, ttl }) as Terms
+}
+
+function readName(
+  zones: ZoneView,
+  zone: Zone,
+  text: string,
+  nameOf: typeof dnsNameOf,
+): string | Refused {
+  const isFull = text.endsWith('.') || isInZone(text.toLowerCase(), zone.name)
+  const full = text === '@' ? zone.name : isFull ? text : `${text}.${zone.name}`
+  const star = full.startsWith('*.') ? '*.' : ''
+  const rest = nameOf(full.slice(star.length))
+  if (rest === null || star.length + rest.length > DNS_NAME_LENGTH_MAX)
+    return invalid('name', text, `${NAME_RULE}; it may begin with *.`)
+  if (!isInZone(rest, zone.name)) return invalid('name', text, `must lie in ${zone.name}`)
+  const owner = zones.longestFor(rest) ?? zone
+  return owner.id === zone.id
+    ? star + rest
+    : invalid('name', text, `belongs to the zone ${owner.name}`)
+}
+
+function whyNotTaken(zone: Zone, type: string, isOld: boolean): string | null {
+  if (isReverseName(zone.name) && isOld && type !== 'TXT')
+    return 'must be TXT in a reverse zone, whose names come from allocations'
+  if (isReverseName(zone.name) && (type === 'A' || type === 'AAAA'))
+    return 'must not be an address in a reverse zone; use PTR'
+  if (type === 'SOA') return "must not be SOA, which comes from the zone's ns and contact"
+  if (type === 'DNAME') return 'must not be DNAME; give each name a CNAME'
+  if (SIGNING.includes(type)) return 'must not be a type of DNSSEC, as zones are not signed here'
+  const number = numberOfType(type)
+  const isMeta = number === 0 || type === 'OPT' || (number >= 128 && number <= 255)
+  return isMeta || type === 'MD' || type === 'MF'
+    ? 'must be a type that a zone can have, such as CAA'
+    : null
+}
+
+function checkPlace(zone: Zone, { name, type, data }: RecordTerms): Refused | null {
+  if (name === zone.name && (type === 'CNAME' || type === 'DS'))
+    return invalid('name', name, `must not be the zone itself for a ${type}`)
+  if (name === zone.name && type === 'NS')
+    return invalid(
+      'name',
+      name,
+      "must lie below the zone for an NS; the zone's own servers are its ns",
+    )
+  if (name.startsWith('*.') && type === 'NS')
+    return invalid('name', name, 'must not be a wildcard for an NS')
+  if (type === 'CNAME' && name === data) return invalid('data', data, 'must not be the name itself')
+  // People type the address where its last octet belongs.
+  if (type === 'PTR' && isInZone(name, 'in-addr.arpa') && /^(\d+\.){5,}in-addr/.test(name))
+    return invalid('name', name, 'must be what the zone leaves of the reversed address, such as 5')
+  return null
+}
