@@ -31,7 +31,10 @@ import {
   type Tag,
   type Vlan,
   type Vrf,
+  withFinalDot,
+  withOrigin,
   withoutDhcpFields,
+  wordsOfData,
   type Zone,
 } from '../ledger/index.js'
 import { timestamp } from '../lib/index.js'
@@ -254,17 +257,29 @@ export function zoneEntry(vrf: string | undefined, zone: Zone): Entry {
     ...{ ttl, ns, contact },
     ...(secondaries.length > 0 && { secondaries: secondaries.map(formatSecondary) }),
     tsig_key: tsigKey ?? undefined,
+    ns_ttl: zone.nsTtl,
   }
 }
 
 export function recordEntry(
   vrf: string | undefined,
   zone: Zone,
-  { name, type, data }: DnsRecord,
+  { name, type, data, ttl, strings }: DnsRecord,
 ): Entry {
   // A target without any dot would be read as relative to the zone.
-  const dot = /^(?:CNAME|MX|SRV)$/.test(type) && !data.includes('.') ? '.' : ''
-  return { entry: 'record', vrf, zone: zone.name, name, type, data: data + dot }
+  const dotted = (target: string) => (target.includes('.') ? target : `${target}.`)
+  const hasNames = withFinalDot(type, data) !== data
+  const text = hasNames ? withOrigin(type, wordsOfData(data), dotted) : data
+  return {
+    entry: 'record',
+    vrf,
+    zone: zone.name,
+    name,
+    type,
+    data: text || undefined,
+    ttl,
+    strings,
+  }
 }
 
 export function tagEntry({ name, color, description, details }: Tag): Entry {

@@ -103,9 +103,9 @@ export const fieldsByEntryKind = {
   ],
   number: ['pool', 'kind', 'number', 'name', 'owner', 'description', ...details, 'holders'],
   /** `tsig_key` is the key's name. Its secret is never exported. */
-  zone: ['vrf', 'zone', 'networks', 'ttl', 'ns', 'contact', 'secondaries', 'tsig_key'],
-  /** `name` is the full name. */
-  record: ['vrf', 'zone', 'name', 'type', 'data'],
+  zone: ['vrf', 'zone', 'networks', 'ttl', 'ns', 'contact', 'secondaries', 'tsig_key', 'ns_ttl'],
+  /** `name` is the full name. `strings` are those of a TXT record as in a zone file, unless `data` gives them. */
+  record: ['vrf', 'zone', 'name', 'type', 'data', 'ttl', 'strings'],
   /** An address, run or block that was released, and is not handed out before `expires_at`. */
   hold: [...range, 'block', 'expires_at', 'outside'],
   /** Of the catalogue, such as `tenant=acme` with the title "Acme, Inc.". */
@@ -183,6 +183,8 @@ const columnOrder: readonly EntryField[] = [
   'options',
   'dhcp_host_settings',
   'other_macs',
+  'ns_ttl',
+  'strings',
 ]
 
 /** The host name, for a file from which DNS is answered; null if there is none or it is unpublished. */

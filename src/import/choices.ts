@@ -27,6 +27,10 @@ export type Choices = {
   readonly zones: boolean
   /** The names of the zones that exist. These get the records of their file without being asked for. */
   readonly zonesHere: readonly string[]
+  /** The name of a zone file's zone, in lower case and without a final dot. */
+  readonly origin: string | null
+  /** It may name the zone too. */
+  readonly fileName: string | null
   /** The addresses of the DHCP server that the file is from, such as 10.0.0.1/24. */
   readonly oldServer: readonly string[]
   /** The time against which leases and expiry dates are checked. */
@@ -41,6 +45,8 @@ export const noChoices: Choices = {
   leases: false,
   zones: false,
   zonesHere: [],
+  origin: null,
+  fileName: null,
   oldServer: [],
   nowMs: 0,
 }

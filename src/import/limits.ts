@@ -20,6 +20,9 @@ export const NAMES_MAX = 100_000
 export const DHCP_SETTINGS_MAX = 20_000_000
 /** Of turning its conditions into rules, a few seconds. Further ones are listed as lost. */
 export const DHCP_RULE_STEPS_MAX = 5_000_000
+/** What all `$GENERATE` statements of a zone file stand for. */
+export const GENERATED_RECORDS_MAX = 100_000
+export const GENERATED_CHARACTERS_MAX = 32 * 1024 * 1024
 /** For the process that parses a file. */
 export const READING_CAPS: Caps = { memoryMb: 2048, timeMs: 120_000 }
 

@@ -99,6 +99,8 @@ export type NetworkItem = {
 } & Held &
   Compared &
   Labelled
+/** A null `ttl` is the zone's. */
+export type NameInZone = { readonly name: string; readonly ttl: number | null }
 export type AddressItem = {
   readonly type: 'address'
   readonly vrf: string | null
@@ -130,7 +132,12 @@ export type AddressItem = {
   /** It is not in use, but on hold until `expiresMs`. */
   readonly isHold?: true
   /** A zone's names for it. The planner makes one the host name, and records of the others. */
-  readonly dns?: { readonly zone: string; readonly names: readonly string[] }
+  readonly dns?: {
+    readonly zone: string
+    readonly names: readonly NameInZone[]
+    /** In a reverse zone, the owner of the PTR records that give the names. */
+    readonly reverseName?: string
+  }
   /** No network is created for it. */
   readonly outside?: true
   /** Skip the address if it is in no known network, as zone files also list external hosts. */
@@ -251,6 +258,9 @@ export type ZoneItem = {
   /** null: those in which the file's addresses lie. */
   readonly networks: readonly string[] | null
   readonly ttl: number | null
+  readonly nsTtl: number | null
+  /** Of a zone file's SOA record. Without one, the file is only a part of its zone. */
+  readonly serial?: number
   readonly ns: readonly string[]
   readonly contact: string | null
   readonly secondaries: readonly string[]
@@ -265,6 +275,10 @@ export type RecordItem = {
   readonly isAbsolute?: true
   readonly recordType: string
   readonly data: string
+  /** Of a TXT record, as in a zone file. They replace `data`. */
+  readonly strings?: string
+  /** null: the zone's. */
+  readonly ttl: number | null
 } & Compared
 /** Something that a row asks to import. */
 export type Item =

@@ -69,6 +69,7 @@ export {
   type IncludeSyntax,
   includeSyntaxOf,
   withoutSecrets,
+  ZONE_INCLUDE_MARKS,
 } from './includes/syntax.js'
 export {
   decodeJoinToken,

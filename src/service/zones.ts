@@ -132,7 +132,7 @@ function isSeen({ rights }: Pick<Access, 'rights'>, { id }: Zone): boolean {
 }
 
 /** Of the networks that may have addresses of the zone. */
-function networkIdsOf(reads: Reads, { name, networks, vrfId }: Zone): number[] {
+export function networkIdsOf(reads: Reads, { name, networks, vrfId }: Zone): number[] {
   const cidrs = [cidrOfReverseName(name), ...networks.map(text => parseCidr(text))].filter(
     (cidr): cidr is Cidr => cidr !== null && !isFailure(cidr),
   )

@@ -122,9 +122,12 @@ const cases: readonly Case[] = [
   ],
   [
     'a zone with $INCLUDE, $GENERATE and SPF',
-    '$ORIGIN example.\n$INCLUDE more\n$GENERATE 1-9 h$ A 10.0.0.$\n@ TXT "v=spf1 ip4:192.0.2.1"\na A 10.0.0.20',
-    ['address 10.0.0.20 hostname=a.example knownOnly=true'],
-    [2, 3],
+    '$ORIGIN example.\n$INCLUDE more\n$GENERATE 9-9 h$ A 10.0.0.$\n@ TXT "v=spf1 ip4:192.0.2.1"\na A 10.0.0.20',
+    [
+      'address 10.0.0.9 hostname=h9.example knownOnly=true',
+      'address 10.0.0.20 hostname=a.example knownOnly=true',
+    ],
+    [2],
   ],
   [
     'dnsmasq: the names of one address',
@@ -234,7 +237,9 @@ t.test('each file gives its rows, and only what is lost is reported', async t =>
 
 t.test('a reverse zone without its name asks for it, and the advice works', async t => {
   const zone = `$TTL 86400\n@ ${SOA}\n50 IN PTR fifty.example.`
-  t.throws(() => summarizeRows(zone), { message: /Add it as the first line.*\$ORIGIN/ })
+  t.throws(() => summarizeRows(zone), {
+    message: /does not say its own name\. Give it \(--origin\)/,
+  })
   t.strictSame(summarizeRows(`$ORIGIN 0.1.10.in-addr.arpa.\n${zone}`), [
     'address 10.1.0.50 hostname=fifty.example prefixLength=24',
   ])

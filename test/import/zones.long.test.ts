@@ -148,7 +148,8 @@ t.test('the preview refuses what the ledger would', async t => {
     [{ ...lab, zone: 'apps.lab.example', networks: [] }, /would hide the record/],
     [{ ...record('a.', 'A', '10.0.0.1'), zone: 'none' }, /there is no zone none/],
     [record('a.', 'A', '::1'), /must be an IPv4 address/],
-    [record('a.', 'NS', 'b'), /not kept here/],
+    [record('a.', 'NOPE', 'b'), /not kept here/],
+    [record('a.', 'DNAME', 'b'), /must not be DNAME/],
     [record('', 'CNAME', 'b'), /must not be the zone itself/],
     [record('www.', 'TXT', 'b'), /a CNAME must be its only one/],
   ]
@@ -163,28 +164,28 @@ t.test('a zone file brings its records only if its zone exists or is asked for',
   const server = await serverWith(t, [lan])
   const plain = await imported(t, server, ZONE_FILE)
   t.strictSame(new Set(plain.rows.map(({ type }) => type)), new Set(['address']))
-  t.match(plain.notes[0], /left out: 4\..*--zones/)
+  t.match(plain.notes[0], /left out: 5\..*--zones/)
   await plain.undo()
   const { rows, notes, undo } = await imported(t, server, ZONE_FILE, '?zones=true')
   t.strictSame(notes, [])
   t.strictSame(linesOf(rows), [
     'add lab.example',
     'add lab.example MX 10 mail.lab.example.',
-    'left-out lab.example CAA',
+    'add lab.example CAA 0 issue "ca.example"',
     'add www.lab.example CNAME lab.example.',
-    'add key.lab.example TXT v=DKIM1; ip4:192.0.2.99',
-    'refused www.lab.example TXT beside',
+    'add key.lab.example TXT "v=DKIM1; " "ip4:192.0.2.99"',
+    'refused www.lab.example TXT "beside"',
+    'left-out else.where A 192.0.2.8',
     'add 10.0.0.2',
     'add mail.lab.example A 10.0.0.2',
     'same 10.0.0.1',
     'add gw.lab.example A 10.0.0.1',
     'add *.apps.lab.example A 10.0.0.9',
     'add far.lab.example A 192.0.2.7',
-    'refused else.where A 192.0.2.8',
   ])
   const soa = { ttl: 3600, ns: ['ns.lab.example'], contact: 'hostmaster.lab.example' }
   t.strictSame((await entriesIn(server))[3], { ...lab, ...soa })
-  t.strictSame((await imported(t, server, ZONE_FILE)).results, ['same', 'left-out', 'refused'])
+  t.strictSame((await imported(t, server, ZONE_FILE)).results, ['same', 'refused', 'left-out'])
   t.equal(await undo(), 0)
   t.strictSame(await entriesIn(server), [{ entry: 'vrf', vrf }, lan])
 })

@@ -20,6 +20,7 @@ export type UploadOptions = {
   readonly leases?: boolean
   readonly outside?: boolean
   readonly zones?: boolean
+  readonly origin?: string
   readonly oldServer?: string
   readonly root?: string
 }
@@ -75,6 +76,7 @@ async function postForm(
       leases,
       outside,
       zones,
+      origin: options.origin,
       day_order,
       columns,
       old_server: options.oldServer,

@@ -41,7 +41,7 @@ const columns: readonly Column<Row>[] = [
   { title: 'VALUE', value: row => row.value },
   { title: 'REASON', value: row => row.reason, text: true },
 ]
-/** In a DHCP server's configuration, a row's sheet is the included file. */
+/** In a DHCP server's configuration or a zone file, a row's sheet is the included file. */
 const columnsWithFile = columns.map(column =>
   column.title === 'SHEET' ? { title: 'FILE', value: column.value } : column,
 )
@@ -70,6 +70,7 @@ export function importCommand(io: ProcessIo): Command {
     )
     .option('--outside', 'import addresses that have no mask and lie in no network without one')
     .option('--zones', 'create the zone of a DNS zone file, and import its records')
+    .option('--origin <zone>', "the name of a zone file's zone, if the file does not say it")
     .option(
       '--old-server <address/length>',
       'for dnsmasq: an address of the machine that it ran on, such as 10.0.0.1/24 or eth1=10.0.0.1/24; may be repeated',
@@ -167,7 +168,7 @@ async function showRows(client: Client, io: ProcessIo, output: Output, shown: Im
         timeoutMs: UPLOAD_TIMEOUT_MS,
       })
   const hasIncludes =
-    /^(?:dhcpd|dnsmasq|kea)/.test(kind) && rows.some(({ sheet }) => sheet !== null)
+    /^(?:dhcpd|dnsmasq|kea|zone-file)/.test(kind) && rows.some(({ sheet }) => sheet !== null)
   const left_behind = await readLeftBehind(client, shown)
   await showList(output, {
     answer: { kind, summary, notes, unread_lines, rows, left_behind },

@@ -34,7 +34,7 @@ export const noteTemplates = {
   'row-not-kept': 'NetBox also has what is not kept here: {list}.',
   'row-not-readable': 'The token may not read {list}, so these may be incomplete.',
   'row-records-left-out':
-    'CNAME, MX, SRV and TXT records that are left out: {n}. Create their zone first, or import it too (--zones).',
+    'Other records that are left out: {n}. Create their zone first, or import it too (--zones).',
   'row-not-rehearsed':
     'This preview was not rehearsed, as the node has no room for a copy of its data. Applying may refuse rows that it shows as added or changed.',
 } as const

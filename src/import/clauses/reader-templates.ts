@@ -57,6 +57,5 @@ export const readerTemplates = {
   'row-too-many-holders': 'only a shared address has several holders, and at most {max}',
   'row-record-type': 'records of this type are not kept here',
   'row-record-text': 'its text cannot be read',
-  'row-strings-joined': 'its strings are joined',
   'row-nat-id': 'the file names its inside address by an id, which is left out',
 } as const

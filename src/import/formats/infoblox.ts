@@ -10,8 +10,8 @@ import { readVlan } from '../vlan-cell.js'
 import { isTotal, normalizeWord } from '../words.js'
 import { findHeaderRow, type TableFormat } from './format.js'
 import { ReadFields } from './read-fields.js'
+import { addressOfReverseName } from './reverse-names.js'
 import { addDynamicRange, endsOfPool, holesOf } from './scopes.js'
-import { addressOfReverseName } from './zone-file.js'
 
 /** A host is spread over a host record and a row for each of its addresses. Both are indexed by `keyOf`. */
 type Hosts = { readonly listed: Set<string>; readonly macs: Map<string, string | null> }

@@ -149,12 +149,15 @@ export function itemOf(entry: string, get: FieldGetter): Item {
         ...{ type: 'zone', zone: get('zone') ?? '', vrf, networks: list('networks') },
         ...{ ttl: numberIn(get, 'ttl'), ns: list('ns'), contact: get('contact') },
         ...{ secondaries: list('secondaries'), tsigKey: get('tsig_key') },
+        nsTtl: numberIn(get, 'ns_ttl'),
       }
     }
     case 'record':
       return {
         ...{ type: 'record', zone: get('zone') ?? '', fullName: get('name') ?? '' },
         ...{ recordType: get('type')?.toUpperCase() ?? '', data: get('data') ?? '' },
+        ttl: numberIn(get, 'ttl'),
+        ...(get('strings') !== null && { strings: get('strings') ?? '' }),
       }
     default:
       throw new InvalidValue(uncoded(`'${excerptOf(entry)}' is not a known kind of entry`))

@@ -1,87 +1,156 @@
-// The zone of a zone file and its records, for a zone that exists here or is asked for.
-import { isUtf8 } from 'node:buffer'
-import { dnsNameOf } from '../../ledger/index.js'
-import { clause } from '../clauses/clause.js'
+// Reads a zone file whose zone exists here or is asked for. Every record becomes a row, or part of an address's.
+import {
+  dnsNameOf,
+  formatAddress,
+  isInZone,
+  isReverseName,
+  recordTypeOf,
+  withOrigin,
+} from '../../ledger/index.js'
+import { readAddress } from '../address-cell.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
+import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
-import type { ZoneItem } from '../rows.js'
+import type { NameInZone } from '../rows.js'
+import { addressOfReverseName, placeInReverseZone } from './reverse-names.js'
 import { qualifiedName, type Statement } from './zone-statements.js'
+import type { ZoneTop } from './zone-top.js'
 
-export const RECORD_TYPE = /^(?:CNAME|MX|SRV|TXT)$/
-const SECONDS: { readonly [unit: string]: number } = { m: 60, h: 3600, d: 86_400, w: 604_800 }
+/** Of signing, and of the old server's own business. To lose them is no error. */
+const NOT_KEPT =
+  /^(?:RRSIG|NSEC|NSEC3|NSEC3PARAM|DNSKEY|CDS|CDNSKEY|ZONEMD|TYPE65534|WINS|WINSR|SOA)$/
+const CLOSED_STRING = /^(?:"(?:\\.|[^"\\])*"|(?:\\.|[^"])*)$/
+const NAMES_OF_HOST_MAX = 200
 
-/** The zone that the file names in its SOA record, or else in its first `$ORIGIN`. */
-export function zoneOf(statements: Iterable<Statement>): { row: number; item: ZoneItem } | null {
-  let name: string | undefined
-  let [row, ttl, contact] = [1, null as number | null, null as string | null]
-  const ns = new Set<string>()
-  for (const { type, origin, owner, words, ...place } of statements) {
-    const [value = '', mailbox = ''] = words
-    if (type === '$TTL') ttl ??= secondsOf(value)
-    if (origin === null) continue
-    if (type === 'SOA' && contact === null) {
-      name = owner.toLowerCase()
-      contact = qualifiedName(mailbox, origin)
-      row = place.row
+type Host = {
+  readonly row: number
+  readonly names: NameInZone[]
+  readonly notes: Clause[]
+  /** The owner of its PTR records. */
+  readonly reverseName?: string
+}
+
+export function readZone(top: ZoneTop, statements: Iterable<Statement>, rows: RowEmitter): void {
+  const { row, item, notes } = top.zoneRow()
+  rows.add(row, item, notes)
+  const reader = new RecordReader(top, rows)
+  for (const statement of statements) reader.read(statement)
+  reader.finish()
+}
+
+/** For an address that is written as opaque data (RFC 3597). */
+function plainAddressOf(type: string, [mark, , ...digits]: readonly string[]): string[] | null {
+  const hex = digits.join('')
+  if (mark !== '\\#' || !/^[\da-f]+$/i.test(hex)) return null
+  const family = type === 'A' && hex.length === 8 ? 4 : type === 'AAAA' && hex.length === 32 && 6
+  return family ? [formatAddress(family, BigInt(`0x${hex}`))] : null
+}
+
+class RecordReader {
+  /** By address. */
+  readonly #hosts = new Map<string, Host>()
+  #withoutTtlCount = 0
+
+  constructor(
+    readonly top: ZoneTop,
+    readonly rows: RowEmitter,
+  ) {}
+
+  read(statement: Statement): void {
+    const { top, rows } = this
+    const { row, lastRow, owner, type, words, fault } = statement
+    for (let line = row; line <= lastRow; line++) rows.irrelevant(line)
+    const isDirective = type.startsWith('$')
+    const value = isDirective
+      ? excerptOf(statement.text)
+      : `${owner.slice(0, 300)} ${excerptOf([type, ...words.slice(0, 20)].join(' '))}`
+    if (fault !== undefined) rows.refuse(row, 'record', value, uncoded(fault))
+    else if (type === '$INCLUDE') rows.noteInclude(row, words[0]?.replaceAll('"', '') ?? '')
+    // A transfer ends with its SOA record again.
+    else if (!isDirective && (type !== 'SOA' || owner.toLowerCase() !== top.zone))
+      this.#readRecord(statement, value)
+  }
+
+  /** @param value names it in a row that does not import it */
+  #readRecord(statement: Statement, value: string): void {
+    const { top, rows } = this
+    const { row, owner, origin, type, words } = statement
+    const why = this.#whyLeftOut(statement)
+    if (why !== null) rows.leaveOut(row, 'record', value, why)
+    else if (type === 'NS' && owner.toLowerCase() === top.zone) {
+      if (!top.ns.has(dnsNameOf(qualifiedName(words[0] ?? '', origin)) ?? ''))
+        rows.refuse(
+          row,
+          'record',
+          value,
+          uncoded('it is no name, or the zone has too many servers'),
+        )
+    } else if (type === 'TXT' && !words.every(word => CLOSED_STRING.test(word)))
+      rows.refuse(row, 'record', value, clause('row-record-text'))
+    else this.#add(statement)
+  }
+
+  finish(): void {
+    const { top, rows } = this
+    for (const [ip, { row, notes, ...dns }] of this.#hosts) {
+      const place = placeInReverseZone(ip, dns.reverseName === undefined ? '' : top.zone)
+      rows.address(row, { ip, ...place, dns: { zone: top.zone, ...dns } }, notes)
     }
-    name ??= origin.toLowerCase()
-    if (type === 'NS' && owner.toLowerCase() === name) ns.add(qualifiedName(value, origin))
+    const n = this.#withoutTtlCount
+    if (n > 0 && top.soa !== null)
+      rows.note(uncoded(`Records that get the zone's TTL, as the file gives them none: ${n}.`))
   }
-  if (!name) return null
-  const rest = { vrf: null, networks: null, secondaries: [], tsigKey: null }
-  return {
-    row,
-    item: {
-      type: 'zone',
-      zone: name,
-      ttl,
-      ns: [...ns],
-      contact: contact && dnsNameOf(contact),
-      ...rest,
-    },
+
+  #whyLeftOut({ owner, type, otherClass }: Statement): Clause | null {
+    const { zone } = this.top
+    if (otherClass !== undefined) return uncoded(`its class is ${otherClass}, and only IN is kept`)
+    if (!isInZone(owner.toLowerCase(), zone)) return uncoded(`it lies outside the zone ${zone}`)
+    return NOT_KEPT.test(type) ? clause('row-record-type') : null
   }
-}
 
-/** As in `300` or `1h30m`. */
-function secondsOf(text: string): number | null {
-  if (!/^(?:\d{1,10}[smhdw])*\d{0,10}$/i.test(text)) return null
-  return [...text.toLowerCase().matchAll(/(\d+)(\D?)/g)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (SECONDS[unit] ?? 1),
-    0,
-  )
-}
-
-/** For any statement but an address or PTR record. */
-export function addRecord(statement: Statement, zone: string, rows: RowEmitter): void {
-  const { row, owner, origin, type, words } = statement
-  const isOfZone = type === 'SOA' || (type === 'NS' && owner.toLowerCase() === zone)
-  if (isOfZone || type.startsWith('$')) return
-  const item = {
-    type: 'record',
-    zone,
-    fullName: owner,
-    isAbsolute: true,
-    recordType: type,
-  } as const
-  const value = `${owner} ${type}`.slice(0, 300)
-  if (!RECORD_TYPE.test(type)) rows.leaveOut(row, 'record', value, clause('row-record-type'))
-  else if (type !== 'TXT') {
-    const target = words.slice(-1).map(name => `${qualifiedName(name, origin)}.`)
-    rows.add(row, { ...item, data: [...words.slice(0, -1), ...target].join(' ') })
-  } else {
-    const strings = words.map(bytesOf)
-    const bytes = Buffer.concat(strings)
-    // The server cuts a text after each 255 bytes.
-    const isRecut = strings.slice(0, -1).some(({ length }) => length !== 255)
-    const isOpen = words.some(word => !/^(?:"(?:\\.|[^"\\])*"|(?:\\.|[^"])*)$/.test(word))
-    if (isOpen || !isUtf8(bytes)) rows.refuse(row, 'record', value, clause('row-record-text'))
-    else rows.add(row, { ...item, data: `${bytes}` }, isRecut ? [clause('row-strings-joined')] : [])
+  #add(statement: Statement): void {
+    const { top, rows } = this
+    const { row, owner, origin } = statement
+    const type = recordTypeOf(statement.type) ?? statement.type
+    const words = plainAddressOf(type, statement.words) ?? statement.words
+    const ttl = top.ttlOf(owner, statement.type)
+    if (ttl === null) this.#withoutTtlCount++
+    const notes =
+      ttl === statement.ttl
+        ? []
+        : [uncoded(`${excerptOf(owner)} ${type} has several TTLs, and as in BIND ${ttl} counts`)]
+    // The ledger refuses a record beside a CNAME, and says why. A host would be hidden in silence.
+    if (!top.has(owner, 'CNAME') && this.#addToHost({ ...statement, type, words, ttl }, notes))
+      return
+    const quoted = (word: string) => (word.startsWith('"') ? word : `"${word}"`)
+    const terms =
+      type === 'TXT' && words[0] !== '\\#'
+        ? { data: '', strings: words.map(quoted).join(' ') }
+        : { data: withOrigin(type, words, name => `${qualifiedName(name, origin)}.`) }
+    const place = { zone: top.zone, fullName: owner, isAbsolute: true } as const
+    rows.add(row, { type: 'record', ...place, recordType: type, ...terms, ttl }, notes)
   }
-}
 
-/** `\DDD` is a byte, and `\X` is X. */
-function bytesOf(word: string): Buffer {
-  const text = Buffer.from(word.replace(/^"(.*)"$/s, '$1'))
-    .toString('latin1')
-    .replace(/\\(\d{3}|.)/gs, (_, what) => (what.length > 1 ? String.fromCharCode(what) : what))
-  return Buffer.from(text, 'latin1')
+  /** @returns false unless it names an address */
+  #addToHost({ row, owner, origin, type, words, ttl }: Statement, notes: Clause[]): boolean {
+    const [value = ''] = words
+    const isReverse = isReverseName(this.top.zone)
+    if (words.length !== 1 || !(isReverse ? /^PTR$/ : /^(?:A|AAAA)$/).test(type)) return false
+    const ip = isReverse ? addressOfReverseName(owner) : readAddress(value)
+    if (ip === null || (!isReverse && ip.includes(':') !== (type === 'AAAA'))) return false
+    const reverseName = isReverse ? owner.toLowerCase() : undefined
+    const host = this.#hosts.get(ip) ?? {
+      ...{ row, names: [], notes: [] },
+      ...(reverseName && { reverseName }),
+    }
+    if (host.reverseName !== reverseName) return false
+    // The row of an address has room for only so many names.
+    if (host.names.length === NAMES_OF_HOST_MAX) return false
+    const name = isReverse ? qualifiedName(value, origin) : owner
+    if (!host.names.some(other => other.name.toLowerCase() === name.toLowerCase()))
+      host.names.push({ name, ttl })
+    if (host.notes.length === 0) host.notes.push(...notes)
+    this.#hosts.set(ip, host)
+    return true
+  }
 }

@@ -231,6 +231,7 @@ const zone: FieldTable<'zone', ZoneItem, SetOf<'zone.update'>> = {
     vrf: 'key',
     zone: 'key',
     ttl: { ...edit('ttl'), isNeeded: true },
+    ns_ttl: edit('nsTtl'),
     contact: { ...edit('contact'), isNeeded: true },
     networks: { ...edit('networks'), empty: [] },
     ns: { ...edit('ns'), isNeeded: true },
@@ -240,7 +241,16 @@ const zone: FieldTable<'zone', ZoneItem, SetOf<'zone.update'>> = {
 }
 
 const record: FieldTable<'record', RecordItem, never> = {
-  rules: { vrf: derived, zone: 'key', name: 'key', type: 'key', data: 'key' },
+  // `RecordPlanner` compares the `ttl`, which belongs to all records of a name and type.
+  rules: {
+    vrf: derived,
+    zone: 'key',
+    name: 'key',
+    type: 'key',
+    data: 'key',
+    strings: 'key',
+    ttl: 'key',
+  },
 }
 
 const tag: FieldTable<'tag', TagItem, SetOf<'tag.update'>> = {

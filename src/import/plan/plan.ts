@@ -4,7 +4,14 @@ import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
 import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import type { PackedRows } from '../packed-rows.js'
-import { emptyAddress, emptyNetwork, type Item, type ItemRow, type NetworkItem } from '../rows.js'
+import {
+  type AddressItem,
+  emptyAddress,
+  emptyNetwork,
+  type Item,
+  type ItemRow,
+  type NetworkItem,
+} from '../rows.js'
 import { AddressPlanner } from './addresses.js'
 import { CataloguePlanner } from './catalogue.js'
 import { HolderPlanner } from './holders.js'
@@ -17,6 +24,7 @@ import { NetworkFacts } from './network-facts.js'
 import { NetworkRows } from './network-rows.js'
 import { cidrFrom, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
+import { PlannedZones } from './planned-zones.js'
 import { PrefixPlanner } from './prefixes.js'
 import { RefusedNetworks } from './refused-networks.js'
 import { withRequiredFields } from './required-fields.js'
@@ -24,6 +32,9 @@ import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 import { addVerdict, leftOut, NEEDS_UPGRADE, plannedRow, refused, type Verdict } from './verdict.js'
 import { VrfPlanner } from './vrfs.js'
+import { ZoneHostPlanner } from './zone-hosts.js'
+import { RecordPlanner } from './zone-records.js'
+import { ZoneSurplus } from './zone-surplus.js'
 import { ZonePlanner } from './zones.js'
 
 const defaultOptions: PlanOptions = { vrf: DEFAULT_VRF_NAME, existing: 'fill' }
@@ -59,7 +70,7 @@ export function* makePlan(
   for (const type of earlyTypes) {
     if (type === 'network') yield* planner.joinNetworkRows()
     for (const [at, row] of rows.ofType(type)) {
-      if (row.item.type === 'zone' && row.item.networks === null) yield* planner.findZoneNetworks()
+      if (row.item.type === 'zone' && row.item.networks === null) yield* planner.beginZoneFile(row)
       plannedEarly.set(at, [...planner.plan(at, row)])
       yield null
     }
@@ -113,8 +124,9 @@ class Planner {
   readonly #numbers: NumberPlan
   readonly #holders: HolderPlanner
   readonly #zones: ZonePlanner
-  /** For the zone of a zone file. */
-  #zoneNetworks: readonly string[] = []
+  readonly #records: RecordPlanner
+  readonly #zoneHosts: ZoneHostPlanner
+  readonly #surplus: ZoneSurplus
 
   constructor(
     readonly rows: PackedRows,
@@ -129,7 +141,11 @@ class Planner {
     this.#labels = new Labels(state, this.#catalogue)
     this.#numbers = new NumberPlan(merger, this.#holders, this.#labels)
     this.#networks = new NetworkPlanner(state, refusedNetworks)
-    this.#zones = new ZonePlanner(this.#networks, merger)
+    const zones = new PlannedZones(state)
+    this.#zones = new ZonePlanner(zones, this.#networks, merger)
+    this.#records = new RecordPlanner(zones, merger)
+    this.#zoneHosts = new ZoneHostPlanner(zones, this.#records, this.#networks, merger)
+    this.#surplus = new ZoneSurplus(this.#zoneHosts)
     this.#networkRows = new NetworkRows(this.#networks, this.#numbers, this.#holders, merger)
     this.#prefixes = new PrefixPlanner(state, this.#networks, merger)
     this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
@@ -157,8 +173,7 @@ class Planner {
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(parsedRow, item)
-    if (item.type === 'record')
-      return [plannedRow(parsedRow, this.#zones.record(parsedRow.row, item))]
+    if (item.type === 'record') return this.#records.plan(parsedRow, item)
     const vrf = this.vrfs.nameHere(item.vrf)
     const fault = this.vrfs.faults.get(vrf)
     if (fault !== undefined) return [plannedRow(parsedRow, refused(fault))]
@@ -191,7 +206,7 @@ class Planner {
       case 'reserved-cidr':
         return withPrerequisites(this.#prefixes.reservation(vrf, item))
       case 'zone':
-        return withPrerequisites(this.#zones.zone(parsedRow.row, vrf, item, this.#zoneNetworks))
+        return [...prerequisites, ...this.#zones.plan(parsedRow, vrf, item)]
       default: {
         const lost = this.#facts.notesOn(vrf, item)
         const row =
@@ -240,8 +255,15 @@ class Planner {
       const notes = [clause('row-router')]
       yield* this.addresses.plan(at, { row, sheet, item, notes, cells: null }, vrf, item)
     }
+    const surplus = yield* this.#surplus.finish()
     const mentions = yield* this.#mentions.finish()
-    return [...this.vrfs.notes, ...this.implied.finish(), ...this.#facts.notes, ...mentions]
+    return [
+      ...this.vrfs.notes,
+      ...this.implied.finish(),
+      ...this.#facts.notes,
+      ...surplus,
+      ...mentions,
+    ]
   }
 
   /** The networks that this row is the first to make or change. */
@@ -271,13 +293,13 @@ class Planner {
     const address = addressFrom(item.ip)
     const isInPlan =
       this.#networks.at(vrf, address) !== null || this.implied.staysOutside(vrf, item, address)
-    return this.#zones.address(row, vrf, { ...item, dns: item.dns }, isInPlan, host =>
-      this.addresses.plan(at, row, vrf, host),
-    )
+    const allocate = (host: AddressItem) => this.addresses.plan(at, row, vrf, host)
+    return this.#zoneHosts.plan(row, vrf, { ...item, dns: item.dns }, isInPlan ? allocate : null)
   }
 
-  *findZoneNetworks(): Generator<null> {
-    this.#zoneNetworks = yield* this.#zones.networksOf(this.rows, this.vrfs.nameHere(null))
+  *beginZoneFile(zoneRow: ItemRow): Generator<null> {
+    yield* this.#zones.findNetworks(this.rows, this.vrfs.nameHere(null))
+    yield* this.#surplus.begin(zoneRow, this.rows)
   }
 
   *joinNetworkRows(): Generator<null> {

@@ -8,6 +8,7 @@ import type {
   Cidr,
   CustomField,
   Details,
+  DnsRecord,
   ImportCommand,
   NameRows,
   Network,
@@ -86,6 +87,7 @@ export interface PlanningState {
   readonly hasDhcpVersion: boolean
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
+  readonly hasRecordVersion: boolean
   /** Whether the caller may change only what a grant allows. */
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
@@ -98,6 +100,9 @@ export interface PlanningState {
   /** Likewise. */
   zoneNetworks(zone: Zone): readonly string[]
   names(): Pick<NameRows, 'recordsNamed' | 'recordsBelow'>
+  recordsOf(zone: Zone): Iterable<DnsRecord>
+  /** The allocations that the caller sees and that may answer in the zone, among others. It need not be stored. */
+  hostsAround(zone: Zone): Iterable<Allocation>
   vrf(name: string): Vrf | null
   vrfIdOf(name: string): number | null
   hasVrf(name: string): boolean

@@ -116,7 +116,7 @@ export function textOfItem(item: LocatedItem['item']): string {
     case 'zone':
       return item.zone
     case 'record':
-      return `${item.fullName} ${item.recordType} ${excerptOf(item.data)}`
+      return `${item.fullName} ${item.recordType} ${excerptOf(item.data || (item.strings ?? ''))}`
     default:
       return item.ip
   }

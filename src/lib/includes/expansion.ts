@@ -82,7 +82,10 @@ class Expansion {
       if (include === null) continue
       this.#pieces.push(cutTo(match.index))
       const statement = cutTo(match.index + match[0].length)
+      const [before, after] = include.frame?.map(text => ({ ...statement, text })) ?? []
+      if (before) this.#pieces.push(before)
       if (!this.#follow(include, chain)) this.#pieces.push(statement)
+      if (after) this.#pieces.push(after)
     }
     this.#pieces.push(cutTo(text.length))
   }

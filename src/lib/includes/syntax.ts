@@ -9,6 +9,8 @@ export type Include = {
   readonly statementOf?: (line: string) => string
   /** Lists with a lower turn are read first. */
   readonly turn?: number
+  /** The lines that stand before and after the file's text. */
+  readonly frame?: readonly [before: string, after: string]
 }
 
 export type IncludeSyntax = {
@@ -92,9 +94,20 @@ function confDir(value: string): Include | null {
   return path ? { path, takes } : null
 }
 
+/** They tell the reader of a zone file where an origin and an owner end. The first takes the include's origin. */
+export const ZONE_INCLUDE_MARKS = { begin: '$INCLUDE-BEGIN', end: '$INCLUDE-END' } as const
+
+const zone: IncludeSyntax = {
+  pattern: /^\$INCLUDE[ \t]+(?:"([^"\n]+)"|([^\s;"]+))(?:[ \t]+([^\s;]+))?.*/gim,
+  includeOf: ([, quoted, bare = '', origin = '']) => ({
+    path: quoted ?? bare,
+    frame: [`${ZONE_INCLUDE_MARKS.begin} ${origin}`, ZONE_INCLUDE_MARKS.end],
+  }),
+}
+
 /** @returns null if the text includes nothing */
 export function includeSyntaxOf(text: string): IncludeSyntax | null {
-  for (const syntax of [kea, dhcpd, dnsmasq])
+  for (const syntax of [zone, kea, dhcpd, dnsmasq])
     for (const match of text.matchAll(syntax.pattern))
       if (syntax.includeOf(match) !== null) return syntax
   return null

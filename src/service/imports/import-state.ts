@@ -11,6 +11,7 @@ import {
   type CustomField,
   type Details,
   DHCP_VERSION,
+  type DnsRecord,
   formatNumber,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
@@ -23,6 +24,7 @@ import {
   networkRange,
   parseCidr,
   type Range,
+  RECORD_VERSION,
   type Reservation,
   type Rights,
   rdOf,
@@ -38,7 +40,7 @@ import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { natInsideOf } from '../exports/nat.js'
 import type { View } from '../view.js'
-import { zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
+import { networkIdsOf, zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
 
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {
@@ -50,6 +52,7 @@ export class ImportState implements PlanningState {
   readonly hasDhcpVersion: boolean
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
+  readonly hasRecordVersion: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -64,6 +67,7 @@ export class ImportState implements PlanningState {
     this.hasDhcpVersion = version >= DHCP_VERSION
     this.hasEditVersion = version >= IMPORT_EDIT_VERSION
     this.hasHostVersion = version >= HOST_VERSION
+    this.hasRecordVersion = version >= RECORD_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
@@ -94,6 +98,23 @@ export class ImportState implements PlanningState {
 
   names(): NameRows {
     return this.view.reads.names
+  }
+
+  recordsOf({ id }: Zone): Iterable<DnsRecord> {
+    return allPages(page => this.view.reads.names.recordPage(id, page))
+  }
+
+  *hostsAround(zone: Zone): Generator<Allocation> {
+    // A VRF that the import creates has a stand-in for its id, and no hosts.
+    if (zone.vrfId < 0) return
+    const networkIds = this.rights?.visible ? null : networkIdsOf(this.view.reads, zone)
+    for (const host of allPages(page => {
+      const { reads } = this.view
+      return networkIds === null
+        ? reads.allocationPage({ networkId: null, ended: false }, page)
+        : reads.inNetworks(networkIds).allocationPage(false, page)
+    }))
+      if (host.vrfId === zone.vrfId) yield host
   }
 
   vrf(name: string): Vrf | null {

@@ -19,7 +19,7 @@ const identifying: FieldLists = {
   pool: ['pool', 'kind', 'vrf', 'network'],
   number: ['pool', 'kind', 'number'],
   zone: ['zone'],
-  record: ['zone', 'name', 'type', 'data'],
+  record: ['zone', 'name', 'type', 'data', 'strings'],
   hold: [...span, 'block'],
   tag: ['name'],
   field: ['applies_to', 'name'],

@@ -71,6 +71,8 @@ export const otherValues: { readonly [Field in EntryField]: Values } = {
   zone: () => ['edited.test', 'office.test'],
   networks: listWith('172.29.9.0/24'),
   ttl: () => [90, 7200],
+  ns_ttl: () => [90, 86_400],
+  strings: (_, { entry }) => (entry.type === 'TXT' ? ['"one" "two"'] : []),
   ns: listWith('ns9.example.org'),
   contact: () => ['edited.example.org'],
   secondaries: listWith('127.0.0.9:53'),

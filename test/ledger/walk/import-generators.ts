@@ -80,6 +80,12 @@ const stepGenerators: {
   'zone.create': zoneGenerators['zone.create'],
   'zone.update': zoneGenerators['zone.update'],
   'record.create': zoneGenerators['record.create'],
+  'record.update': draw => ({
+    ...zoneGenerators['record.delete'](draw),
+    ifRevision: null,
+    set: { ttl: draw.oneOf(null, 0, 300) },
+  }),
+  'record.delete': zoneGenerators['record.delete'],
   'allocation.update': draw => {
     const natInside = { vrf: 'default', ip: draw.ip() }
     return {

@@ -57,6 +57,13 @@ const importOptions = {
         'Create the zone of a DNS zone file, and import its records. A zone that exists gets them anyway.',
     }),
   ),
+  origin: Type.Optional(
+    Type.String({
+      ...singleLineOptions(1, 254),
+      description:
+        "The name of a zone file's zone, or the CIDR of a reverse zone. Default: what the file or its name says.",
+    }),
+  ),
   leases: Type.Optional(
     Type.Boolean({
       description: 'Also import active DHCP leases, with their expiry times.',

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions, readOldServer } from '../../../import/index.js'
-import { DEFAULT_VRF_NAME, type IdempotencyKey } from '../../../ledger/index.js'
+import { DEFAULT_VRF_NAME, type IdempotencyKey, zoneNameOf } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
@@ -75,7 +75,7 @@ export async function idempotencyOfUpload(
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   // A node of an earlier release, which knows no zones, must come to the same hash.
-  const { zones, zonesHere: _, oldServer, ...others } = choices
+  const { zones, zonesHere: _, fileName: _name, origin, oldServer, ...others } = choices
   const file = await hashOf(call, bytes)
   const request = {
     name,
@@ -84,6 +84,7 @@ export async function idempotencyOfUpload(
     nowMs: null,
     ...options,
     ...(zones && { zones }),
+    ...(origin !== null && { origin }),
     ...(oldServer.length > 0 && { oldServer }),
     ...(included && { included: await hashOf(call, included) }),
   }
@@ -117,6 +118,8 @@ function uploadOf(
       dayOrder: (requestOptions.day_order ?? null) as Choices['dayOrder'],
       leases: requestOptions.leases === true,
       zones: requestOptions.zones === true,
+      origin: parseOrigin(requestOptions.origin),
+      fileName: name,
       oldServer: parseOldServer(requestOptions.old_server),
       columns: columns as Choices['columns'],
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
@@ -128,6 +131,18 @@ function uploadOf(
       outside: requestOptions.outside === true,
     },
   }
+}
+
+/** @throws ApiError 400 */
+function parseOrigin(text: string | undefined): string | null {
+  if (text === undefined) return null
+  const name = zoneNameOf(text.trim())
+  if (name !== null) return name
+  throw invalidValueError(
+    'origin',
+    text,
+    'it must be the name of a zone, such as example.com or 2.0.192.in-addr.arpa',
+  )
 }
 
 /** @throws ApiError 400 */

@@ -8,8 +8,9 @@ import { excerptOf } from '../../fitting.js'
 import { readMac } from '../../mac-cell.js'
 import type { RowEmitter } from '../../row-emitter.js'
 import { firstLines, numberedLines, type TextFormat } from '../format.js'
+import { addressOfReverseName } from '../reverse-names.js'
 import { addDynamicRange, addReservation, emptyScope } from '../scopes.js'
-import { addNames, addressOfReverseName, type NameRecord } from '../zone-file.js'
+import { addNames, type NameRecord } from '../zone-file.js'
 import { DnsmasqSettings, type Range } from './dnsmasq-settings.js'
 import {
   isHostAddress,

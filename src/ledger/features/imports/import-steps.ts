@@ -16,7 +16,7 @@ import { allocateNumber } from '../numbers/numbers.js'
 import { createPool } from '../pools/pools.js'
 import { createRange } from '../ranges/ranges.js'
 import { createRegion } from '../regions/regions.js'
-import { createRecord } from '../zones/dns-records.js'
+import { createRecord, deleteRecord } from '../zones/dns-records.js'
 import { createZone } from '../zones/zones.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
@@ -52,8 +52,10 @@ export function runImportStep(
     return { decision: invalid('cidr', command.cidr, reason), undoRecord: null }
   }
   const { changesMade } = context
+  const deleted = command.type === 'record.delete' && context.rows.dnsRecords.byKey(command.id)
   const decision = applyCommand(context, command)
   if (!decision.ok) return { decision, undoRecord: null }
+  if (deleted) return { decision, undoRecord: { revision, deleted } }
   if (undoCommand !== null) {
     const isChanged =
       context.version >= IMPORT_EDIT_VERSION
@@ -127,6 +129,8 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
       return createZone(context, command)
     case 'record.create':
       return createRecord(context, command)
+    case 'record.delete':
+      return deleteRecord(context, command)
     case 'allocation.create':
       return overDiscovered(context, command, importClaim)
     case 'block.place':

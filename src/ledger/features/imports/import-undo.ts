@@ -17,7 +17,9 @@ import { deleteVrf } from '../networks/vrfs.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import { deleteRange } from '../ranges/ranges.js'
-import { deleteRecord } from '../zones/dns-records.js'
+import { withFinalDot } from '../zones/data/record-data.js'
+import { createRecord, deleteRecord } from '../zones/dns-records.js'
+import type { DnsRecord } from '../zones/entities.js'
 import { deleteZone } from '../zones/zones.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
@@ -49,6 +51,7 @@ export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecor
 /** The command that needs the same rights as the undo; null if its pool or zone is gone. */
 function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Command | null {
   if ('back' in undoRecord) return undoRecord.back
+  if ('deleted' in undoRecord) return recordCreation(context, undoRecord.deleted)
   const { made } = undoRecord
   const ifRevision = null
   if (made === 'number') {
@@ -78,6 +81,12 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
   const { rows, numbers } = context
   const { revision: ifRevision } = undoRecord
   if ('back' in undoRecord) return revert(context, undoRecord)
+  if ('deleted' in undoRecord) {
+    const { id, createdMs, revision } = undoRecord.deleted
+    const command = recordCreation(context, undoRecord.deleted)
+    // With its old id and revision, so that the import that made it can still be undone.
+    return command && createRecord(context, command, { id, createdMs, revision })
+  }
   if (undoRecord.made === 'number') return releaseNumber(context, undoRecord)
   const { id } = undoRecord
   switch (undoRecord.made) {
@@ -121,7 +130,9 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     }
     case 'record': {
       const command = recordDeletion(context, id)
-      return command && deleteRecord(context, command)
+      if (command === null) return null
+      const revision = rows.dnsRecords.byKey(id)?.revision ?? ifRevision
+      return checkRevision(ifRevision, revision) ?? deleteRecord(context, command)
     }
     case 'range':
       return deleteRange(context, { type: 'range.delete', id, ifRevision })
@@ -164,7 +175,22 @@ function revert(
   }
 }
 
-/** null if the record is gone. It is never edited, so it has no revision to compare. */
+/** null if its zone is gone. */
+function recordCreation(
+  context: CommandContext,
+  record: DnsRecord,
+): Command<'record.create'> | null {
+  const { name, type: recordType, data, strings, ttl } = record
+  const zone = context.state.zones.byId(record.zoneId)
+  if (zone === null) return null
+  return {
+    ...{ type: 'record.create', zone: zone.name, name: `${name}.`, recordType },
+    ...(strings === undefined ? { data: withFinalDot(recordType, data) } : { data: '', strings }),
+    ...(ttl !== undefined && { ttl }),
+  }
+}
+
+/** null if the record is gone. */
 function recordDeletion(context: CommandContext, id: number): Command<'record.delete'> | null {
   const record = context.rows.dnsRecords.byKey(id)
   const zone = record && context.state.zones.byId(record.zoneId)

@@ -36,9 +36,14 @@ export function undoCommandFor(context: CommandContext, command: ImportCommand):
     case 'zone.update': {
       const before = context.state.zones.byName(command.name)
       if (before === null) return null
-      const { networks, ttl, ns, contact } = before
+      const { networks, ttl, ns, contact, nsTtl = null } = before
       const secondaries = before.secondaries.map(formatSecondary)
-      return backTo({ networks, ttl, ns, contact, secondaries }, command)
+      return backTo({ networks, ttl, ns, contact, secondaries, nsTtl }, command)
+    }
+    case 'record.update': {
+      const before = rows.dnsRecords.byKey(command.id)
+      // An import changes nothing else in a record.
+      return before && backTo({ ttl: before.ttl ?? null }, command)
     }
     case 'range.update': {
       const before = space.ranges.get(command.id)?.range

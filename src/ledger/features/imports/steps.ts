@@ -11,10 +11,12 @@ import {
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
+  RECORD_VERSION,
   ZONE_VERSION,
 } from '../../records/command-versions.js'
 import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
 import type { ReservationChanges } from '../reservations/commands.js'
+import type { DnsRecord } from '../zones/entities.js'
 
 /** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {
@@ -83,12 +85,18 @@ const laterEdits = [
   'number-pool.update',
   'number.update',
 ] as const
-export const editTypes = ['subnet.update', 'range.update', 'zone.update', ...laterEdits] as const
+export const editTypes = [
+  'subnet.update',
+  'range.update',
+  'zone.update',
+  'record.update',
+  ...laterEdits,
+] as const
 /** Changes something that exists. Another such step undoes it. */
 export type EditStep =
   | ClaimEditStep
   | (Command<'subnet.update'> & VlanLink)
-  | Command<'range.update' | 'zone.update' | (typeof laterEdits)[number]>
+  | Command<'range.update' | 'zone.update' | 'record.update' | (typeof laterEdits)[number]>
 export type ImportCommand =
   | Command<'tag.create'>
   | Command<'vrf.create'>
@@ -99,16 +107,20 @@ export type ImportCommand =
   | Command<'number-pool.create'>
   | Command<'number.allocate'>
   | Command<'zone.create'>
-  | Command<'record.create'>
+  | Command<'record.create' | 'record.delete'>
   | ClaimStep
   | BlockStep
   | ReserveStep
 
+const FIRST_RECORD_TYPES = /^(?:A|AAAA|CNAME|MX|SRV|TXT)$/
+
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (needsRecordVersion(step)) return RECORD_VERSION
   if (needsHostVersion(step)) return HOST_VERSION
   if (needsEditVersion(step)) return IMPORT_EDIT_VERSION
   if (step.type === 'allocation.create' && step.facts?.unpublished) return PROMISE_VERSION
+  if (step.type === 'zone.create' && step.set.serial !== undefined) return PROMISE_VERSION
   if (step.type === 'zone.create' || step.type === 'zone.update' || step.type === 'record.create')
     return ZONE_VERSION
   if ('isLease' in step) return DHCP_VERSION
@@ -116,6 +128,18 @@ export function importStepVersion(step: ImportCommand): number {
     return ACCESS_VERSION
   if (needsHolderVersion(step)) return HOLDER_VERSION
   return needsModelVersion(step) ? MODEL_VERSION : 1
+}
+
+function needsRecordVersion(step: ImportCommand): boolean {
+  switch (step.type) {
+    case 'zone.create':
+    case 'zone.update':
+      return step.set.nsTtl !== undefined
+    case 'record.create':
+      return (step.ttl ?? step.strings) !== undefined || !FIRST_RECORD_TYPES.test(step.recordType)
+    default:
+      return step.type === 'record.update' || step.type === 'record.delete'
+  }
 }
 
 function needsHostVersion(step: ImportCommand): boolean {
@@ -188,7 +212,7 @@ export type CreatedEntityKind =
   | 'custom-field'
   | 'hold'
 /**
- * How to undo one row: delete the entity that it `made`, or run the `back` command. It applies only while the entity is
+ * How to undo one row: delete the entity that it `made`, run the `back` command, or restore the record that it `deleted`. It applies only while the entity is
  * still at `revision`. A pool or region shares its revision with its network, which another row may edit, so it must
  * still have the values `ifStill` instead.
  */
@@ -196,6 +220,7 @@ export type UndoRecord = { readonly revision: number } & (
   | { readonly made: CreatedEntityKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
   | { readonly back: EditStep; readonly ifStill?: object }
+  | { readonly deleted: DnsRecord }
 )
 export type RowUndoRecord = { readonly row: number } & UndoRecord
 /** Rows that did not go as planned. `type` is the step's type. */

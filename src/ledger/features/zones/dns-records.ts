@@ -20,7 +20,12 @@ import { seenZone } from './zones.js'
 /** A new TTL goes to this many other records at most. */
 const SET_MAX = 500
 
-export function createRecord(context: CommandContext, command: Command<'record.create'>): Decision {
+/** @param former what a deleted record had, to bring it back */
+export function createRecord(
+  context: CommandContext,
+  command: Command<'record.create'>,
+  former?: Pick<DnsRecord, 'id' | 'createdMs' | 'revision'>,
+): Decision {
   const { rows, state, timeMs: createdMs, revision, version } = context
   const zone = seenZone(context, command.zone)
   if (isFailure(zone)) return zone
@@ -33,7 +38,10 @@ export function createRecord(context: CommandContext, command: Command<'record.c
   const ttl = terms.ttl ?? set[0]?.ttl
   const refused = checkSetSize(context, set, ttl)
   if (refused !== null) return refused
-  const fields = { id: rows.nextId('record'), zoneId: zone.id, createdMs, revision }
+  const fields = {
+    zoneId: zone.id,
+    ...(former ?? { id: rows.nextId('record'), createdMs, revision }),
+  }
   return store(context, zone, null, { ...fields, ...withTtl(terms, ttl) }, set)
 }
 

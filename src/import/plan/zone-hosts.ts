@@ -1,0 +1,238 @@
+// Plans the addresses of a zone file. A host gives one of an address's answers if it can, and records give the rest. A
+// host never gives an answer that an imported zone lacks, whichever of a forward and a reverse zone comes first.
+import {
+  type Allocation,
+  addressBits,
+  type CustomFieldChanges,
+  dnsTtlOf,
+  overrulesPtr,
+  type PublishedRecord,
+  type Publisher,
+  rangeContains,
+  reverseNameOf,
+  usableRange,
+  withBothRecords,
+  type Zone,
+} from '../../ledger/index.js'
+import { addressFrom } from '../address-from.js'
+import { isHostname } from '../fitting.js'
+import type { AddressItem, Fields, ItemRow, NameInZone } from '../rows.js'
+import type { Merger } from './merger.js'
+import type { NetworkPlanner } from './networks.js'
+import { markOf, type PlannedZones } from './planned-zones.js'
+import type { FieldChange, PlannedRow } from './types.js'
+import { changeVerdict, plannedRow, unchangedVerdict, type Verdict } from './verdict.js'
+import { type RecordPlanner, recordRow, ttlDiffers } from './zone-records.js'
+
+type ZoneAddress = AddressItem & Required<Pick<AddressItem, 'dns'>>
+/** Plans it as any other address. null if it lies outside the plan. */
+type Allocate = ((item: AddressItem) => Iterable<PlannedRow>) | null
+type Subject = {
+  readonly parsed: ItemRow
+  readonly item: AddressItem
+  readonly zone: Zone
+  /** As it is stored, or else without a name. */
+  readonly host: Publisher
+  readonly stored: Allocation | null
+  readonly allocate: Allocate
+}
+/** Yields rows, and returns the name for which the host then answers. */
+type HostPlan = Generator<PlannedRow, string | null>
+
+/** Sets or removes custom fields of a host. */
+export function fieldsVerdict(host: Allocation, customFields: CustomFieldChanges): Verdict {
+  const changes = Object.entries(customFields).map(([field, to]): FieldChange => {
+    const from = host.details?.customFields[field]
+    return { field, from: from === undefined ? null : `${from}`, to: `${to ?? ''}` }
+  })
+  if (changes.length === 0) return unchangedVerdict()
+  const target = { type: 'allocation.update', id: host.id, ifRevision: null } as const
+  return changeVerdict({ phase: 'address', command: { ...target, set: { customFields } } }, changes)
+}
+
+export class ZoneHostPlanner {
+  /** The ids of the stored hosts whose answers in the file's zone are the file's. */
+  readonly inFile = new Set<number>()
+  /** The names of the reverse zones that came from a file, and so get no PTRs from this one's hosts. */
+  readonly closedZones = new Set<string>()
+  /** The other reverse zones → how many PTRs this file's hosts add to them. */
+  readonly addedPtrs = new Map<string, number>()
+
+  constructor(
+    readonly zones: PlannedZones,
+    readonly records: RecordPlanner,
+    readonly networks: NetworkPlanner,
+    readonly merger: Merger,
+  ) {}
+
+  *plan(
+    parsed: ItemRow,
+    vrf: string,
+    { dns, ...item }: ZoneAddress,
+    allocate: Allocate,
+  ): Generator<PlannedRow> {
+    const { names, reverseName } = dns
+    const subject = this.#subject(parsed, vrf, item, dns.zone, allocate)
+    const answered =
+      subject &&
+      (yield* reverseName === undefined
+        ? this.#forward(subject, names)
+        : this.#reverse(subject, reverseName, names))
+    for (const { name, ttl } of names.filter(({ name }) => name.toLowerCase() !== answered)) {
+      const terms =
+        reverseName === undefined
+          ? { fullName: name, recordType: typeOf(item), data: item.ip }
+          : { fullName: reverseName, recordType: 'PTR', data: `${name}.` }
+      const record = { type: 'record', zone: dns.zone, isAbsolute: true, ttl, ...terms } as const
+      yield* this.records.plan(parsed, record)
+    }
+  }
+
+  /** @returns null if the zone was refused */
+  #subject(
+    parsed: ItemRow,
+    vrf: string,
+    item: AddressItem,
+    zoneName: string,
+    allocate: Allocate,
+  ): Subject | null {
+    const zone = this.zones.planned.byName(zoneName)
+    const { family, value: first } = addressFrom(item.ip)
+    const [range, network] = [
+      { first, last: first },
+      this.networks.at(vrf, { family, value: first }),
+    ]
+    const holder = this.networks.holderAt(vrf, family, range, network)
+    const found = holder?.kind === 'allocation' ? holder.allocation : null
+    const stored = found?.kind === 'address' ? found : null
+    const place = { vrfId: this.zones.vrfIdOf(vrf), family, first }
+    const host =
+      stored ?? ({ kind: 'address', status: 'allocated', hostname: null, ...place } as const)
+    const isUsable =
+      stored !== null || network === null || rangeContains(usableRange(network.cidr), range)
+    return zone && { parsed, item, zone, host, stored, allocate: isUsable ? allocate : null }
+  }
+
+  *#forward(subject: Subject, names: readonly NameInZone[]): HostPlan {
+    const { item, zone, host, stored } = subject
+    const isRecord = (name: string) =>
+      this.zones
+        .recordsAt(zone, name)
+        .some(one => one.type === typeOf(item) && one.data === item.ip)
+    const own = this.#unmarked(host).find(record => record.zone.id === zone.id)?.name
+    const matching = names.find(({ name }) => name.toLowerCase() === own)
+    if (stored !== null && own !== undefined && matching !== undefined) {
+      this.inFile.add(stored.id)
+      const staysMarked = markOf(stored) === 'ptr' && this.merger.mode === 'keep'
+      if (isRecord(own) || staysMarked) return null
+      yield* this.#adopt(subject, stored, own, matching.ttl ?? undefined)
+      return own
+    }
+    const chosen = names.find(({ name }) => {
+      const key = name.toLowerCase()
+      return isHostname(name) && this.zones.planned.longestFor(key) === zone && !isRecord(key)
+    })
+    if (chosen === undefined || this.#keepsName(subject, names)) return null
+    const published = this.#unmarked({ ...host, hostname: chosen.name })
+    const name = chosen.name.toLowerCase()
+    const answers = published.some(record => record.zone.id === zone.id && record.name === name)
+    const reverse = published.find(({ type }) => type === 'PTR')?.zone.name
+    const ttl = chosen.ttl ?? zone.ttl
+    const fields = {
+      ...(answers && ttl !== ttlOf(stored, zone) && { dns_ttl: ttl }),
+      ...(reverse && this.closedZones.has(reverse) && { dns_only: 'address' }),
+    }
+    if (!(yield* this.#name(subject, chosen.name, fields))) return null
+    if (reverse && !fields.dns_only && markOf(stored) !== 'address')
+      this.addedPtrs.set(reverse, (this.addedPtrs.get(reverse) ?? 0) + 1)
+    return answers && markOf(stored) !== 'ptr' ? name : null
+  }
+
+  /** For a host that has the file's name already. */
+  *#adopt(subject: Subject, stored: Allocation, name: string, ttl?: number): Generator<PlannedRow> {
+    const { parsed, item, zone } = subject
+    const { mode } = this.merger
+    const fields: { [name: string]: number | null } =
+      markOf(stored) === 'ptr' ? { dns_only: null } : {}
+    const from = ttlOf(stored, zone)
+    if (ttl !== undefined && ttl !== from) {
+      if (mode === 'overwrite' || (mode === 'fill' && !this.#answersAlready(subject)))
+        fields.dns_ttl = ttl === zone.ttl ? null : ttl
+      else {
+        const record = { name, type: typeOf(item), data: item.ip }
+        return yield recordRow(parsed, record, ttlDiffers(from, ttl))
+      }
+    }
+    yield plannedRow(parsed, fieldsVerdict(stored, fields))
+  }
+
+  /** Another name would change an answer of another zone, or one that the file has. */
+  #keepsName({ zone, stored }: Subject, names: readonly NameInZone[]): boolean {
+    const hostname = stored?.hostname?.toLowerCase().replace(/\.$/, '')
+    if (!stored || !hostname) return false
+    if (markOf(stored) === 'ptr' || names.some(({ name }) => name.toLowerCase() === hostname))
+      return true
+    return this.zones
+      .publishedBy(stored)
+      .some(one => (one.type === 'PTR' ? this.closedZones.has(one.zone.name) : one.zone !== zone))
+  }
+
+  *#reverse(subject: Subject, owner: string, names: readonly NameInZone[]): HostPlan {
+    const { parsed, zone, host, stored } = subject
+    const { mode } = this.merger
+    const [{ name: written, ttl: given }] = names as [NameInZone]
+    const [name, ttl] = [written.toLowerCase(), given ?? zone.ttl]
+    const ownName = reverseNameOf({ ...host, prefixLength: addressBits(host.family) })
+    if (stored !== null && owner === ownName) this.inFile.add(stored.id)
+    const isRecord = this.zones.recordsAt(zone, owner).some(overrulesPtr)
+    const gives = (publisher: Publisher) =>
+      names.length === 1 &&
+      !isRecord &&
+      this.#unmarked(publisher).some(
+        one => one.zone === zone && one.name === owner && one.data === name,
+      )
+    const isMarked = markOf(stored) === 'address'
+    if (stored !== null && gives(stored)) {
+      if (ttl !== zone.ttl && mode !== 'overwrite' && this.#answersAlready(subject)) {
+        const record = { name: owner, type: 'PTR', data: `${name}.` }
+        yield recordRow(parsed, record, ttlDiffers(zone.ttl, ttl))
+      } else if (ttl !== zone.ttl || (isMarked && mode === 'keep')) return null
+      else yield plannedRow(parsed, fieldsVerdict(stored, isMarked ? { dns_only: null } : {}))
+      return name
+    }
+    // A name that may be an answer of a forward zone stays.
+    const isRenamed = mode === 'overwrite' && markOf(stored) === 'ptr'
+    const keepsName = stored?.hostname && (!isRenamed || stored.hostname.toLowerCase() === name)
+    if (keepsName || !isHostname(written) || !name.includes('.')) return null
+    const isNamed = yield* this.#name(subject, written, { dns_only: 'ptr' })
+    return isNamed && ttl === zone.ttl && gives({ ...host, hostname: written }) ? name : null
+  }
+
+  /** @returns whether the host gets the name, and with it the fields */
+  *#name(subject: Subject, hostname: string, fields: Fields): Generator<PlannedRow, boolean> {
+    const { item, stored, allocate } = subject
+    const customFields = stored?.hostname && this.merger.mode !== 'overwrite' ? {} : fields
+    let isNamed = false
+    for (const row of allocate?.({ ...item, hostname, customFields, isHost: false }) ?? []) {
+      isNamed ||= row.result === 'add' || row.changes.some(({ field }) => field === 'hostname')
+      // A record gives the answer instead, so that is no error.
+      yield row.result === 'refused' ? { ...row, result: 'left-out' } : row
+    }
+    if (isNamed && stored !== null) this.inFile.add(stored.id)
+    return isNamed
+  }
+
+  #answersAlready({ host, zone }: Subject): boolean {
+    return this.zones.publishedBy(host, this.zones.stored).some(one => one.zone.id === zone.id)
+  }
+
+  #unmarked(host: Publisher): PublishedRecord[] {
+    return this.zones.publishedBy(withBothRecords(host))
+  }
+}
+
+const typeOf = ({ ip }: AddressItem): string => (ip.includes(':') ? 'AAAA' : 'A')
+
+function ttlOf(host: Allocation | null, zone: Zone): number {
+  return (host && dnsTtlOf(host)) ?? zone.ttl
+}
