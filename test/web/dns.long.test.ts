@@ -81,7 +81,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await row(page, MARKUP).waitFor()
     t.strictSame(await accessibilityViolations(page), [])
     t.strictSame(await keyboardAccessProblems(page), [])
-    await row(page, MARKUP).getByRole('button').click()
+    await row(page, MARKUP).getByRole('button', { name: 'Delete' }).click()
     await row(page, MARKUP).waitFor({ state: 'detached' })
     await button(page, 'Undo').click()
     await row(page, MARKUP).waitFor()
@@ -108,15 +108,20 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await field(page, 'secondaries').and(wrongField(page)).waitFor()
     await field(page, 'secondaries').fill('127.0.0.1:26999')
     await save()
-    await edit({ ttl: '300' })
+    await edit({ ttl: '2592000', ns_ttl: '86400' })
     await world.patch(ZONE, { contact: 'noc.lab.example' })
     await save()
     const kept = { tsig_key: 'transfer', contact: 'noc.lab.example' }
-    t.match(await world.get(ZONE), { ...kept, ttl: 300, secondaries: ['127.0.0.1:26999'] })
+    t.match(await world.get(ZONE), {
+      ...kept,
+      ttl: 2592000,
+      ns_ttl: 86400,
+      secondaries: ['127.0.0.1:26999'],
+    })
     const undone = page.waitForResponse(response => response.request().method() === 'PATCH')
     await button(page, 'Undo').click()
     await undone
-    t.match(await world.get(ZONE), { ...kept, ttl: 60 })
+    t.match(await world.get(ZONE), { ...kept, ttl: 60, ns_ttl: null })
   })
 
   await t.test('a zone is deleted, and History words it all', async t => {
@@ -155,7 +160,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     t.equal(await anna.getByRole('link', { name: 'Import, export' }).count(), 0)
     await anna.getByRole('link', { name: 'lab.example' }).click()
     await addRecord(anna, 'www', 'CNAME', 'localhost.')
-    await row(anna, 'www.lab.example').getByRole('button').click()
+    await row(anna, 'www.lab.example').getByRole('button', { name: 'Delete' }).click()
     await row(anna, 'www.lab.example').waitFor({ state: 'detached' })
     await button(anna, 'Undo').click()
     await anna.getByRole('cell', { name: 'localhost', exact: true }).waitFor()
@@ -202,6 +207,88 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await row(page, 'mail.lab.example').waitFor()
     const labels = (await firstCells()).map(name => name.split('.')[0])
     t.strictSame(labels, ['lab', 'intranet', 'www', 'db', 'mail', 'web-1'])
+  })
+
+  const stored = async (label: string) => {
+    const records = (await world.get(`${ZONE}/records`)) as { id: string; name: string }[]
+    return records.filter(({ name }) => name === `${label}.lab.example`)
+  }
+  const editRecord = async (label: string, values: Record<string, string>): Promise<void> => {
+    await button(page, `${label}.lab.example`).first().click()
+    for (const [name, value] of Object.entries(values)) await field(page, name).fill(value)
+    await button(page, 'Save').click()
+  }
+  const cell = (text: string) => page.getByRole('cell', { name: text, exact: true })
+
+  await t.test('a record is edited in one step, and keeps its strings', async t => {
+    const strings = ['txtvers=1', ' two\nlines ', '']
+    await world.post(`${ZONE}/records`, { name: 'ipp', type: 'TXT', strings })
+    await world.post(`${ZONE}/records`, { name: 'ipp', type: 'TXT', data: 'zeta' })
+    await editRecord('ipp', { ttl: 'soon' })
+    t.equal(await wrongField(page).getAttribute('name'), 'ttl')
+    t.strictSame(await accessibilityViolations(page), [])
+    await field(page, 'ttl').fill('30')
+    await button(page, 'Save').click()
+    await cell('30').nth(1).waitFor()
+    t.match(await stored('ipp'), [{ strings, ttl: 30 }, { ttl: 30 }])
+    await button(page, 'Undo').click()
+    await cell('30').first().waitFor({ state: 'detached' })
+    t.match(await stored('ipp'), [{ strings, ttl: null }, { ttl: null }])
+    await editRecord('ipp', { name: 'print', strings: 'txtvers=2\nrp=labels\n' })
+    await cell('"txtvers=2" "rp=labels"').waitFor()
+    t.has(await stored('print'), [{ strings: ['txtvers=2', 'rp=labels'] }])
+  })
+
+  // This also keeps History from showing the edits before and after it as one.
+  const custom_fields = { dns_ttl: 45 }
+  await world.post('api/v1/allocations', { network_id: lan.id, hostname: 'vip', custom_fields })
+
+  await t.test('an edit overwrites nobody, and History undoes it', async t => {
+    const [www] = await stored('www')
+    await button(page, 'www.lab.example').click()
+    t.equal(await field(page, 'data').inputValue(), 'localhost.')
+    await world.patch(`${ZONE}/records/${www?.id}`, { data: 'db' })
+    await field(page, 'data').fill('mail')
+    await button(page, 'Save').click()
+    await page.locator('.panel [role="alert"]').waitFor()
+    t.match(await stored('www'), [{ data: 'db.lab.example' }])
+    await visit('history')
+    const change = row(page, 'changed DNS record www.lab.example')
+    t.match(await change.textContent(), 'Value localhost db.lab.example')
+    await change.getByRole('link').click()
+    const undone = page.waitForResponse(/undo$/)
+    await page.locator('.panel').getByRole('button', { name: 'Undo' }).click()
+    await undone
+    t.match(await stored('www'), [{ data: /^localhost$/ }])
+  })
+
+  await t.test('delegations, other types, TTLs of hosts, and a reverse zone', async t => {
+    await visit('dns/zones/lab.example')
+    await row(page, 'vip.lab.example').getByRole('cell', { name: '45' }).waitFor()
+    await addRecord(page, 'branch', 'NS', 'ns.other.net')
+    await row(page, 'branch.lab.example').getByText('delegated').waitFor()
+    await addRecord(page, 'host', 'CAA', 'issue')
+    t.equal(await wrongField(page).getAttribute('name'), 'data')
+    await page.getByLabel('Type', { exact: true }).selectOption('other')
+    await field(page, 'type').fill('SOA')
+    await button(page, 'Create').click()
+    await field(page, 'type').and(wrongField(page)).waitFor()
+    await field(page, 'type').fill('65280')
+    await field(page, 'data').fill('\\# 2 0102')
+    await button(page, 'Create').click()
+    await cell('TYPE65280').waitFor()
+    await world.post('api/v1/zones', { name: '0.0.10.in-addr.arpa' })
+    await visit('dns/zones/0.0.10.in-addr.arpa')
+    await addRecord(page, '99', 'PTR', 'printer.other.net')
+    await cell('printer.other.net').waitFor()
+    await button(page, 'New record').click()
+    t.strictSame(await page.locator('.panel option').allTextContents(), [
+      'PTR',
+      'CNAME',
+      'NS',
+      'TXT',
+      'Other…',
+    ])
   })
 
   await t.test('a node that answers DNS says what to ask it', async t => {

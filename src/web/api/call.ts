@@ -80,6 +80,13 @@ export async function call<T>(
   return answer
 }
 
+/** Sends a write whose answer has no body. @returns its revision, by which it can be undone */
+export async function callForRevision(method: Method, path: string): Promise<number> {
+  const response = await fetchWithRetry(method, path, undefined, {})
+  collectWarnings(response, await readBody(response))
+  return Number(response.headers.get('IPAM-Revision'))
+}
+
 export type Page<T> = {
   readonly rows: readonly T[]
   /** Path of the next page; null on the last page. */

@@ -16,19 +16,18 @@ import { useData } from '../parts/useData'
 import { useDebounced } from '../parts/useDebounced'
 import { useLongList } from '../parts/useLongList'
 import { useTruncated } from '../parts/useTruncated'
-import { NewRecord } from './NewRecord'
-import { ServerNote } from './ServerNote'
-import { EditZone } from './ZonePanel'
+import { RecordPanel } from './RecordPanel'
 import {
   type DnsRecord,
   deleteRecord,
   filterRecords,
-  pathOf,
-  recordsKey,
+  isDelegation,
+  shownValueOf,
   sortRecords,
-  type Zone,
-  zonesKey,
-} from './zones'
+} from './records'
+import { ServerNote } from './ServerNote'
+import { EditZone } from './ZonePanel'
+import { pathOf, recordsKey, type Zone, zonesKey } from './zones'
 
 const RECORDS_SHOWN = 50
 const DEBOUNCE_MS = 150
@@ -39,7 +38,8 @@ type Props = { readonly zone: Zone; readonly listening: readonly string[] }
 
 export function ZonePage({ zone, listening }: Props): ReactNode {
   const [mayEdit, mayManage] = [useHasPermission('update'), useMay('manage', { zone: zone.name })]
-  const [task, setTask] = useState<'edit' | 'record'>()
+  const [task, setTask] = useState<'edit' | 'record' | DnsRecord>()
+  const edited = typeof task === 'object' ? task : undefined
   const endMarker = useRef<HTMLDivElement>(null)
   const [typed, setTyped] = useQueryParam('q')
   const filter = useDebounced(typed.trim().slice(0, FILTER_LENGTH_MAX), DEBOUNCE_MS)
@@ -62,7 +62,14 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
       headline={zone.name}
       panel={
         (task === 'edit' && mayEdit && <EditZone zone={zone} onClose={close} />) ||
-        (task === 'record' && mayManage && <NewRecord zone={zone.name} onClose={close} />)
+        ((task === 'record' || edited) && mayManage && (
+          <RecordPanel
+            key={`${edited?.id} ${edited?.revision}`}
+            zone={zone}
+            record={edited}
+            onClose={close}
+          />
+        ))
       }
     >
       <p className="way">
@@ -107,7 +114,8 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
           label={t('dnsRecords')}
           className="dns-list"
           rows={shown}
-          columns={columnsFor<DnsRecord>(({ name }) => name, mayManage ? [deleteColumn()] : [])}
+          columns={recordColumns(zone, mayManage ? setTask : undefined)}
+          isSelected={({ id }) => id === edited?.id}
           keyOf={({ id }) => id}
         />
       )}
@@ -122,7 +130,7 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
           label={t('dnsNames')}
           className="dns-list"
           rows={names}
-          columns={columnsFor(linkToAddress, [])}
+          columns={columnsFor(zone, linkToAddress, ({ data }) => data)}
           keyOf={({ allocation_id: id }) => id}
         />
       )}
@@ -131,15 +139,47 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
   )
 }
 
-const columnsFor = <Row extends { readonly type: string; readonly data: string }>(
+const columnsFor = <Row extends { readonly type: string; readonly ttl?: number | null }>(
+  zone: Zone,
   name: (row: Row) => ReactNode,
-  more: readonly Column<Row>[],
+  value: (row: Row) => ReactNode,
 ): Column<Row>[] => [
   { title: t('name'), cell: name },
   { title: t('type'), cellClass: 'quiet', cell: ({ type }) => type },
-  { title: t('dnsData'), cellClass: 'mono', cell: ({ data }) => data },
-  ...more,
+  {
+    title: t('dnsTtlShort'),
+    cellClass: 'right num',
+    cell: ({ ttl }) =>
+      ttl ?? (
+        <span className="quiet" title={t('dnsTtlOfZone')}>
+          {zone.ttl}
+        </span>
+      ),
+  },
+  { title: t('dnsData'), cellClass: 'mono', cell: value },
 ]
+
+/** @param edit undefined for a user who may only read */
+function recordColumns(zone: Zone, edit?: (record: DnsRecord) => void): Column<DnsRecord>[] {
+  const nameOf = (record: DnsRecord): ReactNode => (
+    <>
+      {edit ? (
+        <button type="button" className="row-link" onClick={() => edit(record)}>
+          {record.name}
+        </button>
+      ) : (
+        record.name
+      )}
+      {isDelegation(record) && (
+        <>
+          {' '}
+          <span className="dns-delegated">{t('dnsDelegated')}</span>
+        </>
+      )}
+    </>
+  )
+  return [...columnsFor(zone, nameOf, shownValueOf), ...(edit ? [deleteColumn()] : [])]
+}
 
 const linkToAddress = ({ name, network_id: network, ip }: Api.PublishedName): ReactNode => (
   <Link to={`networks/${network}?a=${ip}`} className="row-link">
@@ -153,7 +193,7 @@ const deleteColumn = (): Column<DnsRecord> => ({
   cell: record => (
     <ActionButton variant="subtle" work={() => deleteRecord(record)}>
       {t('delete')}
-      <span className="unseen">{` ${record.name} ${record.type} ${record.data}`}</span>
+      <span className="unseen">{` ${record.name} ${record.type} ${shownValueOf(record)}`}</span>
     </ActionButton>
   ),
 })

@@ -116,6 +116,13 @@ function Settings({ zone }: { readonly zone?: Zone }): ReactNode {
             required={zone !== undefined}
           />
           <Field
+            name="ns_ttl"
+            label={t('dnsNsTtl')}
+            description={t('dnsNsTtlHint')}
+            inputMode="numeric"
+            defaultValue={zone?.ns_ttl ?? ''}
+          />
+          <Field
             name="contact"
             label={t('dnsContact')}
             placeholder="hostmaster.lab.example"
@@ -161,6 +168,7 @@ function fieldsOf(readField: FieldReader, before?: Zone): ZoneFields {
     secondaries: listIn('secondaries'),
     ...(ttl && { ttl: numberOrText(ttl) }),
     ...(readField('ns') && { ns: listIn('ns') }),
+    ...((before || readField('ns_ttl')) && { ns_ttl: numberOrText(readField('ns_ttl')) }),
     ...(contact && { contact }),
     ...(readField('set_serial') && { set_serial: numberOrText(readField('set_serial')) }),
     ...(!keepsKey && { tsig: name || secret ? { name, secret } : null }),

@@ -1,4 +1,4 @@
-// DNS zones and records, and the calls that change them, with undo.
+// DNS zones, and the calls that change them, with undo.
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
@@ -7,10 +7,8 @@ import { showNotice } from '../look/Notice'
 import { liveQueryKey, useData } from '../parts/useData'
 
 export type Zone = Api.Zone
-export type DnsRecord = Api.DnsRecord
 /** As typed: the node checks the values. */
 export type ZoneFields = { readonly [field: string]: unknown }
-type RecordFields = { readonly name: string; readonly type: string; readonly data: string }
 
 const PATH = 'api/v1/zones'
 export const zonesKey = liveQueryKey('zones')
@@ -21,30 +19,13 @@ export const pageOf = (zone: string): string => `dns/zones/${encodeURIComponent(
 
 export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, PATH)
 
-const naturally = new Intl.Collator('en', { numeric: true }).compare
-
-/** As the node sorts names: label by label from the right, with web-2 before web-10. */
-export function sortRecords(records: readonly DnsRecord[]): DnsRecord[] {
-  return records
-    .map(record => ({ record, key: record.name.split('.').reverse().join(' ') }))
-    .sort((a, b) => naturally(a.key, b.key) || naturally(lineOf(a.record), lineOf(b.record)))
-    .map(({ record }) => record)
-}
-
-const lineOf = ({ name, type, data }: DnsRecord): string => `${name}. ${type} ${data}.`
-
-export function filterRecords(records: readonly DnsRecord[], filter: string): DnsRecord[] {
-  const words = filter.toLowerCase().split(/\s+/)
-  return records.filter(record => words.every(word => lineOf(record).toLowerCase().includes(word)))
-}
-
 async function refresh(): Promise<void> {
   // The list first, so that a deleted zone's page does not ask for its records once more.
   await queryClient.invalidateQueries({ queryKey: zonesKey, exact: true })
   await queryClient.invalidateQueries({ queryKey: recordsKey })
 }
 
-async function report(text: string, undo?: () => Promise<unknown>): Promise<void> {
+export async function report(text: string, undo?: () => Promise<unknown>): Promise<void> {
   showNotice(text, undo && (() => undo().then(refresh)))
   await refresh()
 }
@@ -76,25 +57,4 @@ export async function changeZone(before: Zone, fields: ZoneFields): Promise<void
 export async function deleteZone({ name }: Zone): Promise<void> {
   await call('DELETE', pathOf(name))
   await report(t('itemDeleted', { name }))
-}
-
-const postRecord = (zone: string, fields: RecordFields): Promise<DnsRecord> =>
-  call('POST', `${pathOf(zone)}/records`, fields)
-const dropRecord = ({ zone, id }: DnsRecord): Promise<void> =>
-  call('DELETE', `${pathOf(zone)}/records/${id}`)
-const titleOf = ({ name, type }: DnsRecord): string => `${name} ${type}`
-
-export async function createRecord(zone: string, fields: RecordFields): Promise<void> {
-  const record = await postRecord(zone, fields)
-  await report(t('itemCreated', { name: titleOf(record) }), () => dropRecord(record))
-}
-
-export async function deleteRecord(record: DnsRecord): Promise<void> {
-  const { zone, name, type, data } = record
-  // Without a final dot, a target of one label would be read as lying in the zone.
-  const dot = /CNAME|MX|SRV/.test(type) && !data.endsWith('.') ? '.' : ''
-  await dropRecord(record)
-  await report(t('itemDeleted', { name: titleOf(record) }), () =>
-    postRecord(zone, { name, type, data: data + dot }),
-  )
 }

@@ -41,6 +41,7 @@ const fieldLabels: { readonly [field: string]: TextKey } = {
   scope_cidr: 'network',
   level: 'level',
   ttl: 'dnsTtl',
+  ns_ttl: 'dnsNsTtl',
   ns: 'dnsNameServers',
   contact: 'dnsContact',
   secondaries: 'dnsSecondaries',

@@ -318,6 +318,7 @@ const hiddenFields = new Set([
   'moved_from',
   'moved_to',
   'scope_kind',
+  'strings',
 ])
 
 /** Ids, except those that people use, and the VRF's, which is shown as its name when it changes. */
@@ -341,6 +342,7 @@ export function differencesOf({
 
 /** History has `dhcp_enabled` only while a scope is switched off. A host's empty setting sends none. */
 function valueIn(values: Values | null, name: string): unknown {
+  if (name === 'data') return values?.strings ?? values?.data
   if (name === 'custom_fields' && values?.[name]) return withRuleNames(values[name] as Values)
   if (isHostField(name) && values?.[name] === '' && !('dhcp_ranges' in values)) return t('none')
   return name === 'dhcp_enabled' && values?.dhcp_lease_time ? isDhcp(values) : values?.[name]
