@@ -150,6 +150,8 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
     notes.push([clause('row-servers', { addresses: accounts.servers.join(', ') })])
   if (rows.choices.oldServer.length > 0 && kind !== 'dnsmasq')
     notes.push([clause('row-old-server-unused')])
+  if (rows.choices.origin !== null && kind !== 'zone-file')
+    notes.push([uncoded('The origin (--origin) is not used, as this is not read as a zone file.')])
   const dhcp = rows.dhcp && { dhcp: rows.dhcp }
   return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread, ...dhcp }
 }

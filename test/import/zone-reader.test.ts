@@ -113,3 +113,34 @@ t.test('an included file has its own origin, which ends with it', async t => {
   ])
   t.match(notes, [/^Row 6: gone is an included file/])
 })
+
+t.test('the exports of other servers name their zone themselves', async t => {
+  const times = '1 2 3 4 5'
+  const set = (Name: string, Type: string, Value: string) => ({
+    Name,
+    Type,
+    TTL: 60,
+    ResourceRecords: [{ Value }],
+  })
+  const ResourceRecordSets = [
+    set('lab.example.', 'SOA', `a.other. b.other. ${times}`),
+    set('\\052.lab.example.', 'CNAME', 'web.other'),
+  ]
+  const soa = `lab.example. 60 IN SOA a.other. b.other. ${times}\n`
+  const files = {
+    'Route 53': JSON.stringify({ ResourceRecordSets }),
+    PowerDNS: `$ORIGIN .\nlab.example 60 IN SOA a.other b.other ${times}\n*.lab.example 60 IN CNAME web.other`,
+    dig: `; <<>> DiG <<>> axfr\n${soa}*.lab.example. 60 IN CNAME web.other.\n${soa};; XFR size: 3`,
+    Windows: `;\n;  Database file x.dns for lab.example zone.\n@ 60 IN SOA a. b. ${times}\n* [AGE:1] 60 CNAME web.other.`,
+  }
+  for (const [name, file] of Object.entries(files))
+    t.same(
+      read(file, { origin: null }).lines,
+      ['zone lab.example 60', '*.lab.example 60 CNAME web.other.'],
+      name,
+    )
+  const alias = { Name: 'lab.example.', Type: 'A', AliasTarget: { DNSName: 'lb.other.' } }
+  t.same(read(JSON.stringify({ ResourceRecordSets: [alias] })).lines.slice(1), [
+    'left-out lab.example ALIAS A lb.other.: only Route 53 can answer for an alias',
+  ])
+})

@@ -24,6 +24,7 @@ import { netshClients } from './netsh-clients.js'
 import { nipap } from './nipap.js'
 import { nmapGreppable, nmapNormal, nmapXml } from './nmap.js'
 import { phpipamDump } from './phpipam-dump.js'
+import { route53 } from './route53.js'
 import { yaml } from './yaml.js'
 import { zoneFile } from './zone-file.js'
 
@@ -35,6 +36,7 @@ export const textFormats: readonly TextFormat[] = [
   keaConfig,
   awsSubnets,
   azureNetworks,
+  route53,
   json,
   phpipamDump,
   netsh,

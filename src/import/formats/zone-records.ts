@@ -103,6 +103,7 @@ class RecordReader {
 
   #whyLeftOut({ owner, type, otherClass }: Statement): Clause | null {
     const { zone } = this.top
+    if (otherClass === 'AWS') return uncoded('only Route 53 can answer for an alias')
     if (otherClass !== undefined) return uncoded(`its class is ${otherClass}, and only IN is kept`)
     if (!isInZone(owner.toLowerCase(), zone)) return uncoded(`it lies outside the zone ${zone}`)
     return NOT_KEPT.test(type) ? clause('row-record-type') : null

@@ -96,7 +96,8 @@ class StatementReader {
   read({ hasOwner, ...line }: Line): Statement {
     const { words } = line
     if (!hasOwner && words[0]?.startsWith('$')) return this.#directive(line)
-    const written = hasOwner ? (words.shift() as string) : null
+    // Route 53 writes a wildcard's star in octal.
+    const written = hasOwner ? (words.shift() as string).replace(/^\\052\./, '*.') : null
     let [ttlText, otherClass]: (string | undefined)[] = []
     for (; words.length > 0; words.shift()) {
       const word = words[0] as string
