@@ -181,6 +181,15 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     await page.locator('input[type=file]').setInputFiles(file)
     await row(page, 'DNS record a.new.example TXT hi').waitFor()
     t.equal(await row(page, 'DNS zone new.example').count(), 1)
+    await visit('import')
+    const buffer = Buffer.from('$TTL 60\n@ IN SOA ns1 noc 1 2 3 4 5\nftp IN CNAME files\n')
+    await page.locator('input[type=file]').setInputFiles({ ...file, name: 'db', buffer })
+    await page.getByLabel('Name of the zone').fill('lab.example')
+    await page.keyboard.press('Enter')
+    await row(page, 'ftp.lab.example CNAME files.lab.example').waitFor()
+    await page.getByLabel('Name of the zone').fill('other.example')
+    await page.keyboard.press('Enter')
+    await row(page, 'ftp.other.example CNAME files.other.example').waitFor()
   })
 
   await t.test('search finds names, records and former addresses; a zone is filtered', async t => {

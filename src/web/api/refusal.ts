@@ -51,7 +51,10 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
         ? await inUsersLanguage({ code, fields: { ...fields, field }, english })
         : t('strangeAnswer', { status: String(status) })
   const shownAt =
-    field ?? (String(fields.step_reason ?? code).includes('holder') ? 'holder' : undefined)
+    field ??
+    (String(fields.step_reason ?? code).includes('holder') ? 'holder' : undefined) ??
+    // Only its sentence tells a zone file without a name from a file of no known kind.
+    (code === 'file-unknown' && String(english).includes('--origin') ? 'origin' : undefined)
   const holder = fields.holder as Fields | null | undefined
   const isHeldForClient = holder?.kind === 'hold' && holder.mac_address !== undefined
   return new Refusal(

@@ -46,16 +46,21 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
         ]}
       />
       {importJob.kind === 'dnsmasq' && (
-        <Field
+        <TypedOption
           name="old_server"
           label={t('importOldServer')}
           placeholder="10.0.0.1/24, 10.0.1.1/24"
-          defaultValue={choices.old_server}
-          onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
-          onBlur={({ currentTarget }) => {
-            const old_server = currentTarget.value.trim()
-            if (old_server !== (choices.old_server ?? '')) changeChoices({ old_server })
-          }}
+          value={choices.old_server}
+          onChange={old_server => changeChoices({ old_server })}
+        />
+      )}
+      {importJob.kind === 'zone-file' && (
+        <TypedOption
+          name="origin"
+          label={t('importOrigin')}
+          placeholder={t('auto')}
+          value={choices.origin}
+          onChange={origin => changeChoices({ origin: origin || undefined })}
         />
       )}
       {hasLeases && (
@@ -113,5 +118,28 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
         />
       )}
     </fieldset>
+  )
+}
+
+type TypedProps = {
+  readonly name: string
+  readonly label: string
+  readonly placeholder: string
+  readonly value: string | undefined
+  readonly onChange: (value: string) => void
+}
+
+/** Counts on Enter or when it is left, since each change sends the file again. */
+function TypedOption({ value = '', onChange, ...field }: TypedProps): ReactNode {
+  return (
+    <Field
+      {...field}
+      defaultValue={value}
+      onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+      onBlur={({ currentTarget }) => {
+        const typed = currentTarget.value.trim()
+        if (typed !== value) onChange(typed)
+      }}
+    />
   )
 }

@@ -3,11 +3,12 @@ import { type DragEvent, type ReactNode, useRef, useState } from 'react'
 import { Refusal } from '../api/call'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { Field, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { ExportLinks } from './ExportLinks'
-import { type Import, isUnderWay, uploadFile } from './imports'
+import { firstChoices, type Import, isUnderWay, uploadFile } from './imports'
 
 /** The import start page: a drop zone, past imports, and export links. */
 export function ImportStart(): ReactNode {
@@ -67,15 +68,18 @@ export function DropZone(): ReactNode {
   const [isDraggedOver, setDraggedOver] = useState(false)
   const [uploadingName, setUploadingName] = useState<string>()
   const [errorMessage, setErrorMessage] = useState<string>()
+  const [unnamedZone, setUnnamedZone] = useState<File>()
   const upload = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return
     setUploadingName(file.name)
     setErrorMessage(undefined)
+    setUnnamedZone(undefined)
     try {
       await uploadFile(file)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      setErrorMessage(error.message)
+      if (error.field === 'origin') setUnnamedZone(file)
+      else setErrorMessage(error.message)
     } finally {
       setUploadingName(undefined)
     }
@@ -113,6 +117,23 @@ export function DropZone(): ReactNode {
         }}
       />
       <p className="quiet small">{t('supportedFiles')}</p>
+      {unnamedZone && (
+        <Form
+          button={t('importShowPreview')}
+          send={readField =>
+            uploadFile(unnamedZone, { ...firstChoices(), origin: readField('origin') })
+          }
+        >
+          <Field
+            name="origin"
+            label={t('importOrigin')}
+            description={t('importLacksOrigin', { name: unnamedZone.name })}
+            placeholder="lab.example"
+            autoFocus
+            required
+          />
+        </Form>
+      )}
       {errorMessage && (
         <p className="wrong-word" role="alert">
           {errorMessage}

@@ -42,6 +42,8 @@ export type Choices = {
   readonly outside?: boolean
   /** Whether the zone of a zone file is created. */
   readonly zones?: boolean
+  /** The name of a zone file's zone. */
+  readonly origin?: string | undefined
   /** The addresses of the machine that dnsmasq ran on, with commas. */
   readonly old_server?: string
 }
@@ -49,7 +51,7 @@ export type Choices = {
 const noChoices: Choices = { columns: {}, cells: [] }
 
 /** Whoever manages nothing in the default VRF begins with one of their own. */
-function firstChoices(): Choices {
+export function firstChoices(): Choices {
   const session = knownSession()
   const vrfs = grantsAt(session, 'manage').flatMap(({ scope }) => scope.vrf ?? [])
   const vrf = hasPermission(session, 'update') || vrfs.includes('default') ? undefined : vrfs[0]
