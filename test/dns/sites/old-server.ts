@@ -17,7 +17,7 @@ export async function startBind(directory: string, zones: readonly Zone[]): Prom
   const lines = [
     `options { directory "${directory}"; pid-file none; session-keyfile none;`,
     `  listen-on port ${port} { ${host}; }; listen-on-v6 { none; }; allow-transfer { ${host}; };`,
-    '  recursion no; notify no; dnssec-validation no; minimal-responses yes;',
+    '  recursion no; notify no; dnssec-validation no; minimal-responses no-auth;',
     '  check-names primary ignore; check-integrity no; max-records-per-type 0; };',
     'controls { };',
     ...zones.map(({ name }, at) => `zone "${name}" { type primary; file "${at}.db"; };`),

@@ -73,9 +73,8 @@ function subjectsOf(
 function remarksOf(zone: Zone, { rows, notes, unread_lines, failure }: Report): Remark[] {
   if (failure !== undefined)
     return [{ text: failure, covers: ({ owner }) => isWithin(owner, zone.name) }]
-  const told = rows.filter(
-    ({ result, reason }) => result === 'refused' || result === 'left-out' || reason !== null,
-  )
+  // The reason of a changed row lists its fields, which warns of nothing.
+  const told = rows.filter(({ result, reason }) => result !== 'change' && reason !== null)
   const ofRows = told.map(({ row, sheet, result, value, reason }): Remark => {
     const places = placesAt(zone, row, sheet)
     const holders = zone.entries.filter(one => isOfAddress(one, value))
