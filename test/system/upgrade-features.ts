@@ -1,32 +1,44 @@
 // Fills a cluster of release 1.1 or later with what 1.0 lacks: zones, DHCP, teams, holders and the like.
-import { createScope } from '../dhcp/scopes.js'
+import { createScope, type Lease, leasesOf } from '../dhcp/scopes.js'
 import { differences, type Lists, withoutRows } from './upgrade-lists.js'
-import { type Site, write } from './upgrade-plan.js'
+import { type Import, runImport, type Site, write } from './upgrade-plan.js'
 
-const CIDR = '192.168.5.0/24'
-const ZONE = '/api/v1/zones/lab.example'
+export const SCOPE_CIDR = '192.168.5.0/24'
+export const ZONE = '/api/v1/zones/lab.example'
+const REVERSE_ZONE = '/api/v1/zones/5.168.192.in-addr.arpa'
+const LEASES = 20
+const TEST_MS_MAX = 1_200_000
 
 /** @returns the paths that show what was added */
 export async function fillFeatures(site: Site): Promise<string[]> {
   const id = await createScope(
     site.url,
-    { cidr: CIDR, gateway: '192.168.5.1', first: '192.168.5.100', last: '192.168.5.199' },
+    { cidr: SCOPE_CIDR, gateway: '192.168.5.1', first: '192.168.5.100', last: '192.168.5.199' },
     { lease_time: 7200, dns_servers: ['192.168.5.53'], domain: 'lab.example' },
   )
   await addZone(site)
   await addHolders(site, id)
+  await addLeases(site, id)
   await addAccess(site)
   await addNetBoxObjects(site)
   const sighting = { ip: '192.168.5.240', mac_address: '52:54:00:05:00:02', source: 'neighbor' }
-  await write(site, '/api/v1/sightings', { sightings: [sighting], scanned: [CIDR] })
+  await write(site, '/api/v1/sightings', { sightings: [sighting], scanned: [SCOPE_CIDR] })
   await addSubscriptions(site)
-  const ofNetwork = ['dhcp', 'sightings', 'address-list', 'address-counts', 'free-blocks']
+  const ofNetwork = [
+    'dhcp',
+    'dhcp/leases',
+    'sightings',
+    'address-list',
+    'address-counts',
+    'free-blocks',
+  ]
   return [
     ...ofNetwork.map(list => `/api/v1/networks/${id}/${list}`),
     `${ZONE}/records`,
     `${ZONE}/names`,
+    `${REVERSE_ZONE}/names`,
     ...netBoxLists.map(list => `/api/${list}/`),
-    `/api/ipam/ip-addresses/?parent=${CIDR}`,
+    `/api/ipam/ip-addresses/?parent=${SCOPE_CIDR}`,
   ]
 }
 
@@ -35,19 +47,53 @@ const CHANGED_BY_RESTORE =
 
 /** Leaves out what a restore must change: serials rise, and the DHCP scope is unsure, with an alert and a closed range. */
 export function differencesAfterRestore(before: Lists, after: Lists): string[] {
-  const lists = Object.entries(after).map(([path, list]) => [
+  const lists = Object.entries(withoutExtension(before, after)).map(([path, list]) => [
     path,
-    path.endsWith('/alerts') ? withoutRows(list, CIDR) : list,
+    path.endsWith('/alerts') ? withoutRows(list, SCOPE_CIDR) : list,
   ])
   return differences(before, Object.fromEntries(lists)).filter(
     each => !CHANGED_BY_RESTORE.test(each),
   )
 }
 
+/** A restore is an outage, by which DHCP leases are extended. Ours all end at one time. */
+function withoutExtension(before: Lists, after: Lists): Lists {
+  const path = Object.keys(before).find(each => each.endsWith('/dhcp/leases'))
+  if (path === undefined) return after
+  const endIn = (lists: Lists): string => (lists[path] as Lease[])[0]?.expires_at ?? ''
+  const extensionMs = Date.parse(endIn(after)) - Date.parse(endIn(before))
+  if (!(extensionMs >= 0 && extensionMs < TEST_MS_MAX)) return after
+  return JSON.parse(JSON.stringify(after).replaceAll(endIn(after), endIn(before)))
+}
+
 async function addZone(site: Site): Promise<void> {
-  await write(site, '/api/v1/zones', { name: 'lab.example', networks: [CIDR] })
-  await write(site, `${ZONE}/records`, { name: 'www', type: 'CNAME', data: 'printer' })
-  await write(site, `${ZONE}/records`, { name: 'note', type: 'TXT', data: 'third floor' })
+  await write(site, '/api/v1/zones', { name: 'lab.example', networks: [SCOPE_CIDR] })
+  await write(site, '/api/v1/zones', { name: '5.168.192.in-addr.arpa' })
+  const records = [
+    ['www', 'CNAME', 'printer'],
+    ['note', 'TXT', 'third floor'],
+    ['long', 'TXT', 'a "quoted" \\ text; '.repeat(20).trim()],
+    ['@', 'MX', '10 printer'],
+    ['_ipp._tcp', 'SRV', '0 0 631 printer'],
+    ['*.apps', 'A', '192.168.5.80'],
+    ['six', 'AAAA', '2001:db8:5::1'],
+  ]
+  for (const [name, type, data] of records)
+    await write(site, `${ZONE}/records`, { name, type, data })
+}
+
+/** From a lease file, as real clients would need a network of their own. They outlast the test. */
+async function addLeases(site: Site, networkId: string): Promise<void> {
+  const end = Math.floor(Date.now() / 1000) + 7 * 86_400
+  const body = Array.from(
+    { length: LEASES },
+    (_, n) => `${end} 52:54:00:05:01:${10 + n} 192.168.5.${100 + n} laptop-${n} *\n`,
+  ).join('')
+  const answer = await fetch(`${site.url}/api/v1/imports?leases=true`, { method: 'POST', body })
+  await runImport(site, ((await answer.json()) as Import).id, 'apply')
+  await write(site, `/api/v1/networks/${networkId}/dhcp`, { take_over: true }, 'PUT')
+  const { length } = await leasesOf(site.url, networkId)
+  if (length !== LEASES) throw new Error(`${length} of ${LEASES} leases were taken over`)
 }
 
 /** Of a static address, a shared one, a number and a network. */
@@ -63,7 +109,7 @@ async function addHolders(site: Site, network_id: string): Promise<void> {
 }
 
 async function addAccess(site: Site): Promise<void> {
-  const scope = { vrf: 'default', cidr: CIDR }
+  const scope = { vrf: 'default', cidr: SCOPE_CIDR }
   await write(site, '/api/v1/service-accounts', { name: 'pipeline' })
   await write(site, '/api/v1/teams', { name: 'lab', users: ['anna'], groups: ['lab-admins'] })
   await write(site, '/api/v1/grants', { team: 'lab', scope, level: 'allocate', addresses_max: 20 })

@@ -17,6 +17,7 @@ import { adjustableClock } from './shifted-clock.js'
 import { signIn } from './signed-in.js'
 import { until } from './until.js'
 import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
+import { checkRefused, checkTaken, type NewWrite, newWritesOf } from './upgrade-gate.js'
 import {
   differences,
   emptyLists,
@@ -62,6 +63,7 @@ type Older = {
   readonly lease: Allocation
   /** null if that version has none. */
   readonly imports: Imports | null
+  readonly newWrites: readonly NewWrite[]
   readonly paths: readonly string[]
   readonly lists: Lists
   readonly history: History
@@ -116,6 +118,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   killOnTeardown(t, upgraded)
   const mixedImport = await upgradeUnderWriters(t, { daemons, upgraded, site }, older)
   await checkSameLists(t, { urls, token: site.token }, older)
+  await checkTaken(t, site, older.newWrites)
   if (mixedImport !== null) await checkUndo(t, site, mixedImport)
   await checkImports(t, site, older)
   await checkNothingLost(t, urls, [older.lease])
@@ -174,7 +177,8 @@ async function prepareOlder(site: Site): Promise<Older> {
   await createNetwork(url, LAST_OLD_CIDR)
   const lists = await readLists(site, paths)
   const history = await readHistory(site, LAST_OLD_CIDR)
-  return { writersNetworkId: id, lease, imports, paths, lists, history }
+  const newWrites = await newWritesOf(site)
+  return { writersNetworkId: id, lease, imports, newWrites, paths, lists, history }
 }
 
 async function prepareImports(site: Site): Promise<Imports> {
@@ -187,7 +191,7 @@ async function prepareImports(site: Site): Promise<Imports> {
 async function upgradeUnderWriters(
   t: Test,
   { daemons, upgraded, site }: Record<'daemons' | 'upgraded', readonly Daemon[]> & { site: Site },
-  { writersNetworkId: networkId, imports }: Older,
+  { writersNetworkId: networkId, imports, newWrites }: Older,
 ): Promise<string | null> {
   let mixedImport: string | null = null
   const urls = daemons.map(({ url }) => url)
@@ -200,6 +204,7 @@ async function upgradeUnderWriters(
     await upgraded[at]?.ready()
     t.match((await call(urls[0] as string, '/api/v1/cluster/status')).status, 200)
     await writers.waitForMore(WRITES_PER_STAGE)
+    if (at < daemons.length - 1) await checkRefused(t, site, newWrites)
     if (at > 0 || !imports) continue
     mixedImport = await previewImport(site.url, `${WRITERS_PREFIX}32.0`, 'writers')
     t.match(await runImport(site, mixedImport, 'apply'), { state: 'applied' })
