@@ -51,7 +51,7 @@ export type Reply = {
   readonly answers?: readonly ResourceRecord[]
   /** Adds the zone's SOA as authority, which says that the name or type does not exist. */
   readonly isNegative?: boolean
-  /** The servers that the name is delegated to, and the addresses of those that lie in the zone. */
+  /** The servers that the name is delegated to, and their glue. */
   readonly referral?: {
     readonly ns: readonly ResourceRecord[]
     readonly glue: readonly ResourceRecord[]

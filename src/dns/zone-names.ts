@@ -64,10 +64,15 @@ export class ZoneNames {
     return []
   }
 
+  /** Only for servers that are themselves delegated: any other a resolver can ask us for. */
   glueOf(ns: readonly ResourceRecord[]): ResourceRecord[] {
     return ns
       .filter(({ data }) => this.reads.zones().longestFor(data)?.id === this.zone.id)
-      .flatMap(({ data }) => this.recordsAt(data))
+      .flatMap(({ data }) => {
+        const records = data === this.zone.name ? [] : this.recordsAt(data)
+        const isCut = records.some(({ type }) => type === 'NS')
+        return isCut || this.delegationAbove(data).length > 0 ? records : []
+      })
       .filter(({ type }) => type === 'A' || type === 'AAAA')
   }
 

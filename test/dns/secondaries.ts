@@ -31,7 +31,7 @@ function bind(setup: Setup, directory: string): string[] {
     ),
     ...zones.map(
       ({ name, key }) =>
-        `zone "${name}" { type secondary; file "${name}.db"; max-records-per-type 0; primaries { ${primariesWith(key).join(' ')} }; };`,
+        `zone "${name}" { type secondary; file "${name}.db"; max-records-per-type 0; min-refresh-time 60; min-retry-time 10; primaries { ${primariesWith(key).join(' ')} }; };`,
     ),
   ]
 }

@@ -69,7 +69,7 @@ t.test('who gets what', needs('dig'), async t => {
     [`corp.example IXFR=${serial}`, /NOERROR.*ANSWER: 1,/s],
     ['corp.example IXFR=1 +notcp', /NOERROR.*ANSWER: 1,/s],
     ['corp.example IXFR=1', /IN\sNS/],
-    [`corp.example IXFR=${serial + 1}`, /IN\sNS/],
+    [`corp.example IXFR=${serial + 1}`, /NOERROR.*ANSWER: 1,/s],
     [`corp.example AXFR ${KEY}`, /NOTAUTH.*BADKEY/s],
     ['signed.example AXFR', /REFUSED/],
     ['signed.example SOA', /NOERROR/],

@@ -12,7 +12,7 @@ const name = 'lab.example'
 const red = { type: 'vrf.create', name: 'red', description: null } as const
 const key = { tsigKey: 'key', tsigSecret: 'one' }
 const all = {
-  ...{ vrf: 'red', networks: ['10.0.0.0/24'], ttl: 0, ns: ['ns'] },
+  ...{ vrf: 'red', networks: ['10.0.0.0/24'], ttl: 0, ns: ['ns'], nsTtl: 7 },
   ...{ contact: 'ada@lab.example', secondaries: ['[fd00::5]:5300'] },
 }
 const create = (set: ZoneChanges = {}) => ({ type: 'zone.create', name, set }) as const
@@ -21,6 +21,11 @@ const remove = { type: 'zone.delete', name, ifRevision: null } as const
 const record = (recordType: Command<'record.create'>['recordType'], data: string) =>
   ({ type: 'record.create', zone: name, name: '*', recordType, data }) as const
 const drop = (id: number) => ({ type: 'record.delete', zone: name, id }) as const
+
+const edit = (id: number, set: Command<'record.update'>['set']) =>
+  ({ type: 'record.update', zone: name, id, ifRevision: null, set }) as const
+const addresses = [1, 2, 3].map(n => record('A', `10.0.0.${n}`))
+const strings = { ...record('TXT', ''), strings: 'a "\\255"', ttl: 30 }
 
 async function start(t: Test) {
   const { harness, gateway } = await startImportServer(t)
@@ -42,7 +47,7 @@ async function start(t: Test) {
         .map(({ id, changed, floor, createdMs, updatedMs, revision, ...terms }) => terms),
       ...store.reads.rows.dnsRecords
         .all()
-        .map(one => `${one.name} ${one.type} ${one.data}`)
+        .map(one => `${one.name} ${one.type} ${one.data} ${one.ttl} ${one.strings}`)
         .sort(),
     ],
   }
@@ -54,6 +59,20 @@ const undone: Record<string, readonly [before: Steps, change: Steps]> = {
   'an edit of every field': [[red, create()], [update(all)]],
   'an edit of a zone with a key': [[create(key)], [update({ ttl: 5 })]],
   'a new record': [[create()], [record('CNAME', 'localhost.')]],
+  'an edit of a record': [
+    [create(), strings],
+    [edit(1, { name: 'www', recordType: 'NS', data: 'localhost.', ttl: null })],
+  ],
+  'the TTL of a set': [[create(), ...addresses], [edit(2, { ttl: 30 })]],
+  'a record that brought its set a TTL': [
+    [create(), ...addresses],
+    [{ ...record('A', '10.0.0.4'), ttl: 30 }],
+  ],
+  'a move into a set with another TTL': [
+    [create(), ...addresses, { ...record('A', '10.0.0.4'), name: 'x', ttl: 30 }],
+    [edit(4, { name: '*' })],
+  ],
+  'a deleted TXT with strings': [[create(), strings], [drop(1)]],
   'a zone made with its records': [[], [create(), ...records]],
   'a zone deleted with its records': [
     [create(), ...records],

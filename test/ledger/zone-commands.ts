@@ -1,5 +1,7 @@
 // Builders of the commands for DNS zones and records.
-import type { Command, DnsRecord } from '../../src/ledger/index.js'
+
+import type { Command, CustomFields, DnsRecord } from '../../src/ledger/index.js'
+import { allocate } from './world.js'
 
 export type ZoneChanges = Command<'zone.create'>['set']
 
@@ -30,4 +32,22 @@ export function deleteRecord(id: number, zone = 'corp.example') {
 
 export function rename(id: number, hostname: string | null) {
   return { type: 'allocation.update', id, ifRevision: null, set: { hostname } } as const
+}
+
+export function editRecord(
+  id: number,
+  set: Command<'record.update'>['set'],
+  zone = 'corp.example',
+  ifRevision: number | null = null,
+) {
+  return { type: 'record.update', zone, id, ifRevision, set } as const
+}
+
+export function hostWith(
+  networkId: number,
+  ip: string,
+  hostname: string,
+  customFields: CustomFields,
+) {
+  return { ...allocate(networkId, { ip }, { hostname }), facts: { customFields } }
 }

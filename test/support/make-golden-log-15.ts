@@ -15,6 +15,7 @@ import { invitations } from './golden-chapters/invitations.js'
 import { moves } from './golden-chapters/moves.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
+import { records } from './golden-chapters/records.js'
 import { regions } from './golden-chapters/regions.js'
 import { rules } from './golden-chapters/rules.js'
 import { shortImports } from './golden-chapters/short-imports.js'
@@ -54,6 +55,7 @@ function record(): readonly ApplyEntry[] {
   hostSettings(script)
   troubles(script)
   rules(script)
+  records(script)
   return script.entries
 }
 

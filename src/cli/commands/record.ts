@@ -135,8 +135,17 @@ function listCommand(io: ProcessIo): Command {
       ...(await client.fetchAllPages(PATH, {}, params)),
       ...(all ? await client.fetchAllPages('/api/v1/zones/{name}/names', {}, params) : []),
     ]
-    await showList(output, { answer: rows, rows, columns, emptyText: 'No records found.' })
+    const shown = all ? rows.map(withFirstColumns) : rows
+    await showList(output, { answer: shown, rows: shown, columns, emptyText: 'No records found.' })
   })
+}
+
+/** CSV has its columns in the order of the first row, and scripts count on those of names right after `created_at`. */
+function withFirstColumns(row: Row): Row {
+  if (!('id' in row)) return row
+  const { strings, ttl, revision, ...first } = row
+  const ofNames = { allocation_id: undefined, ip: undefined, network_id: undefined }
+  return { ...first, ...ofNames, ...row }
 }
 
 function deleteCommand(io: ProcessIo): Command {

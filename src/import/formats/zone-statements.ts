@@ -1,4 +1,5 @@
 // Splits a zone file into its directives and records (RFC 1035, 5.1), with names and TTLs as BIND completes them.
+import { TTL_MAX } from '../../ledger/index.js'
 import { ZONE_INCLUDE_MARKS } from '../../lib/index.js'
 import { RecordGenerator } from './zone-generate.js'
 
@@ -9,8 +10,6 @@ const CLASS = /^(?:IN|CH|CHAOS|HS|HESIOD|ANY|AWS|CLASS\d+)$/i
 /** Windows adds a timestamp to dynamic records. */
 const AGE = /^\[AGE:\d+\]$/i
 const SECONDS: { readonly [unit: string]: number } = { m: 60, h: 3600, d: 86_400, w: 604_800 }
-/** A higher one counts as 0 (RFC 2181, 8). */
-const TTL_MAX = 2 ** 31 - 1
 
 export type Statement = {
   readonly row: number
@@ -170,6 +169,7 @@ function secondsOf(text: string): number | null {
     (sum, [, count, unit = '']) => sum + Number(count) * (SECONDS[unit] ?? 1),
     0,
   )
+  // RFC 2181, section 8.
   return seconds > TTL_MAX ? 0 : seconds
 }
 

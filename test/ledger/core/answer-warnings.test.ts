@@ -6,7 +6,7 @@ import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
 import { mirrorToSqlite } from '../mirror-to-sqlite.js'
 import { range } from '../range-commands.js'
 import { allocate, GENESIS, network, release, restore, World } from '../world.js'
-import { deleteRecord, record, rename, zone } from '../zone-commands.js'
+import { deleteRecord, editRecord, hostWith, record, rename, zone } from '../zone-commands.js'
 
 const [A, B, V6] = ['10.0.0.2', '10.0.0.3', 'fd00::2']
 const PLAN: Command[] = [
@@ -17,6 +17,8 @@ const PLAN: Command[] = [
 ]
 const host = (hostname: string, ip = A) => allocate(ip === V6 ? 2 : 1, { ip }, { hostname })
 const [web, vip, cname] = [host('web'), record('vip', 'A', A), record('web', 'CNAME', 'x')]
+const delegation = record('annex', 'NS', 'ns.annex.corp.example')
+const pointer = [zone('10.0.0.0/24'), record('2', 'PTR', 'web.corp.example', '10.0.0.0/24')]
 const leased = [range(1, A, A), serve(1, { rangeIds: [1] }), lease(1, A, { hostname: 'web' })]
 
 function said(outcome: Outcome): string {
@@ -59,9 +61,30 @@ const cases: Record<string, [Command[], string]> = {
   'renamed under it': [[cname, host('db'), rename(1, 'web')], `name-hidden-by-cname web ${A}`],
 }
 
+/** With commands that version 16 lacks. */
+const newerCases: typeof cases = {
+  'a name under a delegation': [
+    [delegation, host('pc.annex.corp.example')],
+    `name-delegated pc.annex ${A}`,
+  ],
+  'a delegation over a host': [[host('annex'), delegation], `name-delegated annex ${A}`],
+  'its glue': [[delegation, host('ns.annex.corp.example')], ''],
+  'an address with a PTR record': [[...pointer, host('db')], `ptr-overruled web ${A}`],
+  'with the name of that PTR': [[...pointer, web], ''],
+  'a name that gives only a PTR': [[web, hostWith(1, B, 'web', { dns_only: 'ptr' })], ''],
+  "a client's name, by an edit of a record": [
+    [...leased, record('x', 'A', B), editRecord(1, { name: 'web' })],
+    `name-taken-from-client web ${A}`,
+  ],
+  'but not by an SSHFP': [[...leased, record('web', 'SSHFP', '4 9 00')], ''],
+}
+
 t.test('the last command warns, from version 17 on', async t => {
   for (const version of [16, 17])
-    for (const [name, [commands, expected]] of Object.entries(cases)) {
+    for (const [name, [commands, expected]] of Object.entries({
+      ...cases,
+      ...(version === 17 && newerCases),
+    })) {
       const world = new World(false)
       if (version === 17 && name.startsWith('by')) mirrorToSqlite(t, world)
       world.apply(world.request(GENESIS, { version }))

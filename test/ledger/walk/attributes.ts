@@ -10,7 +10,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { type Draw, FIRST_PAGE } from './draw.js'
 import { hostFacts } from './host-generators.js'
-import { hostname } from './zone-generators.js'
+import { hostname, nameFields } from './zone-generators.js'
 
 export function customFields(draw: Draw) {
   return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15', rd: '65000:1' }, 0.15)
@@ -24,7 +24,7 @@ export function details(draw: Draw): DetailChanges {
   return draw.some({
     title: draw.text(),
     tags: draw.tags(),
-    customFields: customFieldChanges(draw),
+    customFields: { ...customFieldChanges(draw), ...nameFields(draw) },
   })
 }
 

@@ -19,6 +19,8 @@ type Line = {
   readonly name: string
   readonly type: string
   readonly data: string
+  readonly ttl?: number
+  readonly strings?: string
 }
 type Seen = { readonly zone: Zone; readonly byHand: string; readonly all: string }
 
@@ -87,6 +89,9 @@ export class NameJudge {
     const zones = reads.rows.zones.all()
     if (zones.length === 0) return new Map()
     const records = reads.rows.dnsRecords.all()
+    for (const { name, type, ttl } of records)
+      if (records.some(other => other.name === name && other.type === type && other.ttl !== ttl))
+        throw new Error(`the records of a name and type have different TTLs\n  ${name} ${type}`)
     const aliases = records.filter(({ type }) => type === 'CNAME').map(({ name }) => name)
     const claims = reads.allocationPage(
       { networkId: null, ended: true },
@@ -107,7 +112,7 @@ export class NameJudge {
     return new Map(
       zones.map(zone => {
         const own = records.filter(({ zoneId }) => zoneId === zone.id)
-        const byHand = `${[zone.ttl, zone.contact, zone.ns]}; ${textOf(own)}`
+        const byHand = `${[zone.ttl, zone.nsTtl, zone.contact, zone.ns]}; ${textOf(own)}`
         const all = `${byHand}; ${textOf(this.published.filter(line => line.zone === zone))}`
         return [zone.id, { zone, byHand, all }]
       }),
@@ -117,7 +122,7 @@ export class NameJudge {
 
 function textOf(lines: readonly Omit<Line, 'zone'>[]): string {
   return lines
-    .map(({ name, type, data }) => `${name} ${type} ${data}`)
+    .map(({ name, type, data, ttl, strings }) => `${name} ${ttl} ${type} ${data} ${strings}`)
     .sort()
     .join()
 }
@@ -147,9 +152,11 @@ function linesOf(claim: Allocation, zones: readonly Zone[], aliases: readonly st
       : `${[...first.toString(16).padStart(32, '0')].reverse().join('.')}.ip6.arpa`
   const [forward, reverse] = [longest(name), longest(pointer)]
   const lines: Line[] = []
-  if (forward && around.includes(forward) && !aliases.includes(name))
-    lines.push({ zone: forward, name, type: family === 4 ? 'A' : 'AAAA', data })
-  if (reverse?.vrfId === vrfId)
+  const { dns_ttl: ttl, dns_only: only } = claim.details?.customFields ?? {}
+  const own = typeof ttl === 'number' && ttl >= 0 ? { ttl } : {}
+  if (forward && around.includes(forward) && !aliases.includes(name) && only !== 'ptr')
+    lines.push({ zone: forward, name, type: family === 4 ? 'A' : 'AAAA', data, ...own })
+  if (reverse?.vrfId === vrfId && only !== 'address')
     lines.push({ zone: reverse, name: pointer, type: 'PTR', data: name })
   return lines
 }

@@ -1,6 +1,7 @@
 // Generators of the commands for DNS zones and records, and of host names. The names are few, so that they nest and clash.
 import {
   type Command,
+  type CustomFieldChanges,
   formatCidr,
   isReverseName,
   PROMISE_VERSION,
@@ -83,6 +84,13 @@ export function hostname<Usual>(draw: Draw, usual: Usual): Usual | string {
   if (!hasZones || draw.chance(draw.reads.zones().isEmpty ? 0.7 : 0.15)) return usual
   const inUse = draw.pick(draw.liveAllocations())?.hostname ?? 'db'
   return draw.oneOf('web', 'web', inUse, inUse, draw.oneOf(...HOSTS), draw.oneOf(...HOSTS))
+}
+
+/** The custom fields by which a host says how it is published. */
+export function nameFields(draw: Draw): CustomFieldChanges {
+  if (!hasNewRecords(draw) || draw.reads.zones().isEmpty) return {}
+  const dns_ttl = draw.rarely(-1, draw.oneOf(30, 86_400, null))
+  return draw.some({ dns_ttl, dns_only: draw.oneOf('address', 'ptr', null) }, 0.2)
 }
 
 function zone(draw: Draw): string {

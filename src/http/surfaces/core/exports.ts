@@ -17,7 +17,13 @@ import {
   WORKBOOK_ROWS_MAX,
   WORKBOOK_TYPE,
 } from '../../../export/index.js'
-import { type Cidr, DEFAULT_VRF_NAME, parseCidr } from '../../../ledger/index.js'
+import {
+  type Cidr,
+  DEFAULT_VRF_NAME,
+  isClasslessName,
+  ownerNameOf,
+  parseCidr,
+} from '../../../ledger/index.js'
 import { exportFormats, isFailure } from '../../../lib/index.js'
 import {
   type ExportSelection,
@@ -40,7 +46,7 @@ import { vrfName } from './schemas.js'
 const XLSX = 'xlsx'
 /** Each needs its own process and memory. */
 const WORKBOOKS_AT_ONCE_MAX = 2
-const DOMAIN_PATTERN = '^[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?$'
+const DOMAIN_PATTERN = '^[A-Za-z0-9_]([A-Za-z0-9_./-]{0,251}[A-Za-z0-9_])?$'
 
 const ExportQuery = Type.Object({
   format: Type.Optional(
@@ -158,7 +164,7 @@ function exportChunks(
     throw invalidValueError('network', '', 'a reverse zone needs a network; give its CIDR')
   if (name === 'zone' && domain === null)
     throw invalidValueError('domain', '', 'a zone file needs a domain; give its name')
-  if (domain !== null && !isDnsName(domain))
+  if (domain !== null && !isDnsName(domain) && !isClasslessName(ownerNameOf(domain) ?? ''))
     throw invalidValueError('domain', domain, 'each of its labels must have 1 to 63 characters')
   const origin = name === 'zone' ? domain : name === 'reverse-zone' ? reverseZone : null
   const selection =

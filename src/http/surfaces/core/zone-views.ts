@@ -139,7 +139,6 @@ const zoneFields: ViewFields<ShownZone, Call> = {
   networks: [strings, (zone, call) => zoneNetworksSeenBy(call.access, zone)],
   ttl: [Type.Integer(), ({ ttl }) => ttl],
   ns: [strings, ({ ns }) => ns],
-  ns_ttl: [ttlOrNull('null is its `ttl`.'), ({ nsTtl }) => nsTtl ?? null],
   contact: [Type.String(), ({ contact }) => contact],
   secondaries: [strings, ({ secondaries }) => secondaries.map(formatSecondary)],
   tsig_key: [stringOrNull, ({ tsigKey }) => tsigKey],
@@ -152,6 +151,7 @@ const zoneFields: ViewFields<ShownZone, Call> = {
   created_at: timestampField(({ createdMs }) => createdMs),
   updated_at: timestampField(({ updatedMs }) => updatedMs),
   revision: [Type.Integer(), ({ revision }) => revision],
+  ns_ttl: [ttlOrNull('null is its `ttl`.'), ({ nsTtl }) => nsTtl ?? null],
 }
 export const Zone = view('Zone', zoneFields)
 
@@ -178,6 +178,7 @@ export const DnsRecord = view<RecordRow, string>('DnsRecord', {
   name: [Type.String(), ({ name }) => name],
   type: [recordType, ({ type }) => type],
   data: [Type.String(), ({ data }) => data],
+  created_at: timestampField(({ createdMs }) => createdMs),
   strings: [
     Type.Unsafe<string[] | null>({
       ...strings,
@@ -187,7 +188,6 @@ export const DnsRecord = view<RecordRow, string>('DnsRecord', {
     record => (record.strings === undefined ? null : textsOfStrings(record.strings)),
   ],
   ttl: [ttlOrNull("null is the zone's."), ({ ttl }) => ttl ?? null],
-  created_at: timestampField(({ createdMs }) => createdMs),
   revision: [Type.Integer(), ({ revision }) => revision],
 })
 
@@ -200,11 +200,11 @@ export const PublishedName = view<PublishedRow>('PublishedName', {
   name: [Type.String(), ({ name }) => name],
   type: [Type.String({ enum: ['A', 'AAAA', 'PTR'] }), ({ type }) => type],
   data: [Type.String(), ({ data }) => data],
+  allocation_id: [idSchema('alloc-789'), ({ allocation }) => formatId.allocation(allocation.id)],
+  ip: [Type.String(), ({ allocation: { family, first } }) => formatAddress(family, first)],
+  network_id: [networkId, ({ allocation }) => formatId.network(allocation.networkId)],
   ttl: [
     ttlOrNull("The host's custom field `dns_ttl`; null is the zone's."),
     ({ ttl }) => ttl ?? null,
   ],
-  allocation_id: [idSchema('alloc-789'), ({ allocation }) => formatId.allocation(allocation.id)],
-  ip: [Type.String(), ({ allocation: { family, first } }) => formatAddress(family, first)],
-  network_id: [networkId, ({ allocation }) => formatId.network(allocation.networkId)],
 })

@@ -84,9 +84,16 @@ export function cidrOfReverseName(name: string): Cidr | null {
   return reverseNameOf(cidr) === name ? cidr : null
 }
 
+/** A zone for a part of a /24, such as `0/25.2.0.10.in-addr.arpa` (RFC 2317). It has only records, and no hosts. */
+export function isClasslessName(name: string): boolean {
+  const [, label = '0', rest = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? []
+  const cidr = /^\d+$/.test(label) ? null : cidrOfReverseName(rest)
+  return cidr?.family === 4 && cidr.prefixLength === 24
+}
+
 /** Reads a name, or a CIDR on an octet or nibble boundary, which means its reverse zone. null for anything else. */
 export function zoneNameOf(text: string): string | null {
   const cidr = parseCidr(text)
-  if (isFailure(cidr)) return dnsNameOf(text)
+  if (isFailure(cidr)) return ownerNameOf(text)
   return cidr.prefixLength % (cidr.family === 4 ? 8 : 4) === 0 ? reverseNameOf(cidr) : null
 }

@@ -42,10 +42,10 @@ export function advanceSerials(
   const now = recordsOf(after, zones, hasCname)
   // Here, as the CNAME has just been looked up.
   if ((now[0]?.type ?? 'PTR') === 'PTR') warnIfHidden(context, before, after)
-  const begun = missingFrom(now, old)
+  const begun = missingFrom(old, now)
   if (before === null || before.vrfId === after.vrfId)
     for (const record of begun) warnIfOverruled(context, after, record)
-  for (const { zone, name } of [...begun, ...missingFrom(old, now)]) {
+  for (const { zone, name } of [...missingFrom(now, old), ...begun]) {
     if (zones.byName(zone.name)?.changed !== context.revision) {
       context.rows.saveZoneChanged(zone.id, context.revision)
       zones.put({ ...zone, changed: context.revision })

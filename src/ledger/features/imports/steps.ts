@@ -14,6 +14,7 @@ import {
   RECORD_VERSION,
   ZONE_VERSION,
 } from '../../records/command-versions.js'
+import { FIRST_RECORD_TYPES } from '../../records/record-types.js'
 import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
 import type { ReservationChanges } from '../reservations/commands.js'
 import type { DnsRecord } from '../zones/entities.js'
@@ -112,8 +113,6 @@ export type ImportCommand =
   | BlockStep
   | ReserveStep
 
-const FIRST_RECORD_TYPES = /^(?:A|AAAA|CNAME|MX|SRV|TXT)$/
-
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
   if (needsRecordVersion(step)) return RECORD_VERSION
@@ -136,7 +135,9 @@ function needsRecordVersion(step: ImportCommand): boolean {
     case 'zone.update':
       return step.set.nsTtl !== undefined
     case 'record.create':
-      return (step.ttl ?? step.strings) !== undefined || !FIRST_RECORD_TYPES.test(step.recordType)
+      return (
+        (step.ttl ?? step.strings) !== undefined || !FIRST_RECORD_TYPES.includes(step.recordType)
+      )
     default:
       return step.type === 'record.update' || step.type === 'record.delete'
   }

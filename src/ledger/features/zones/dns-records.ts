@@ -38,11 +38,9 @@ export function createRecord(
   const ttl = terms.ttl ?? set[0]?.ttl
   const refused = checkSetSize(context, set, ttl)
   if (refused !== null) return refused
-  const fields = {
-    zoneId: zone.id,
-    ...(former ?? { id: rows.nextId('record'), createdMs, revision }),
-  }
-  return store(context, zone, null, { ...fields, ...withTtl(terms, ttl) }, set)
+  const { id, ...times } = former ?? { id: rows.nextId('record'), createdMs, revision }
+  const record = { id, zoneId: zone.id, ...withTtl(terms, ttl), ...times }
+  return store(context, zone, null, record, set)
 }
 
 export function updateRecord(context: CommandContext, command: Command<'record.update'>): Decision {
@@ -58,7 +56,7 @@ export function updateRecord(context: CommandContext, command: Command<'record.u
   const ttl = command.set.ttl === undefined ? (set[0] ?? old).ttl : terms.ttl
   if (isSame(old, terms) && ttl === old.ttl) return answer({ type: 'record', record: old })
   const { id, zoneId, createdMs } = old
-  const record = { id, zoneId, createdMs, revision: context.revision, ...withTtl(terms, ttl) }
+  const record = { id, zoneId, ...withTtl(terms, ttl), createdMs, revision: context.revision }
   return checkSetSize(context, set, ttl) ?? store(context, zone, old, record, set)
 }
 

@@ -74,9 +74,15 @@ export function delegationsOf(zone: Zone, zones: ZoneView, names: NameRows): Zon
   const glue = [...new Set(delegations.map(({ data }) => data))]
     .filter(server => zones.namesWithGlue(server).includes(zone.name))
     .flatMap(name => {
-      const all = [...names.recordsNamed(keyOfName(name)), ...hostRecordsAt(name, zones, names)]
-      const addresses = all.filter(({ type }) => type === 'A' || type === 'AAAA')
-      return [...new Map(addresses.map(({ type, data }) => [data, { name, type, data }])).values()]
+      const owner = zones.longestFor(name) ?? zone
+      const entered = [...names.recordsNamed(keyOfName(name))]
+      const hosts = hostRecordsAt(name, zones, names)
+      return ['A', 'AAAA'].flatMap(type => {
+        const isOfType = (record: ZoneEntry) => record.type === type
+        const ttl = ttlOfSet(owner, entered.filter(isOfType), hosts.filter(isOfType)) ?? owner.ttl
+        const addresses = new Set([...entered, ...hosts].filter(isOfType).map(({ data }) => data))
+        return [...addresses].map(data => ({ name, type, data, ttl }))
+      })
     })
   return [...delegations, ...glue]
 }

@@ -1,13 +1,21 @@
 // Creates, edits and deletes DNS zones. Each may take names from other zones or leave them some, so all serials restart.
+
 import { isFailure, omitUndefined } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
 import { checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
-import { cidrOfReverseName, isReverseName, keyOfName, zoneNameOf } from '../../core/names/names.js'
+import {
+  cidrOfReverseName,
+  isClasslessName,
+  isReverseName,
+  keyOfName,
+  zoneNameOf,
+} from '../../core/names/names.js'
 import { restartSerials, saveZone } from '../../core/names/zone-serials.js'
 import { changesNothing } from '../../core/no-change.js'
+import { RECORD_VERSION } from '../../records/command-versions.js'
 import { imageOf } from '../../records/record.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { ZONES_MAX, Zone } from './entities.js'
@@ -34,7 +42,12 @@ export function freshZone({ state, timeMs, revision }: CommandContext, name: str
 export function newZone(name: string, timeMs: number, revision: number): Zone {
   return {
     ...{ id: 0, name, vrfId: DEFAULT_VRF_ID, networks: [], ttl: DEFAULT_TTL, ns: ['localhost'] },
-    ...{ contact: `hostmaster.${name}`, secondaries: [], tsigKey: null, tsig: null },
+    ...{
+      contact: `hostmaster.${name.replaceAll('/', '-')}`,
+      secondaries: [],
+      tsigKey: null,
+      tsig: null,
+    },
     ...{ changed: revision, floor: revision, createdMs: timeMs, updatedMs: timeMs, revision },
   }
 }
@@ -85,13 +98,15 @@ export function seenZone(context: CommandContext, name: string): Zone | Refused 
   return refuse({ code: 'zone-not-found', name })
 }
 
-export function readNewZoneName({ rows, state }: ZoneContext, text: string): string | Refused {
+export function readNewZoneName(context: ZoneContext, text: string): string | Refused {
+  const { rows, state, version = RECORD_VERSION } = context
+  const isOld = version < RECORD_VERSION
   const name = zoneNameOf(text)
-  if (name === null) {
+  if (name === null || (isOld && name.includes('/'))) {
     const cidrRule = 'must be a CIDR whose length is a multiple of 8, or of 4 for IPv6'
     return invalid('name', text, text.includes('/') ? cidrRule : NAME_RULE)
   }
-  if (isReverseName(name) && cidrOfReverseName(name) === null)
+  if (isReverseName(name) && cidrOfReverseName(name) === null && (isOld || !isClasslessName(name)))
     return invalid(
       'name',
       text,

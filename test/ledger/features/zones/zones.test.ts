@@ -72,7 +72,7 @@ t.test('bad terms of a zone are refused by their field', async t => {
   const many = (count: number, text: string) =>
     Array.from({ length: count }, (_, n) => text.replace('#', `${n}`))
   const cases: ZoneChanges[] = [
-    ...[-1, 1.5, 604_801].map(ttl => ({ ttl })),
+    ...[-1, 1.5, 2 ** 31].map(ttl => ({ ttl })),
     ...[['10.0.0.0'], many(101, '10.#.0.0/24')].map(networks => ({ networks })),
     ...[[], ['a b'], many(9, 'ns#')].map(ns => ({ ns })),
     ...['', 'first.last@example.net'].map(contact => ({ contact })),
