@@ -59,4 +59,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(15, record, { isReleased: false })
+await writeGoldenFixture(15, record)

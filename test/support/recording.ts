@@ -7,5 +7,5 @@ export const isRecordingRelease: boolean = RECORD === 'all'
 export const RECORD_COMMAND = 'npm run record'
 
 /** Those of the last release. What it recorded under them is never written again. */
-export const RELEASED_VERSION = 16
-export const RELEASED_SCHEMA = 15
+export const RELEASED_VERSION = 17
+export const RELEASED_SCHEMA = 16
