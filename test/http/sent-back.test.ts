@@ -94,6 +94,9 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
   const user = `/api/users/${ipam.office.user('reader').id}`
   await ipam.callAs('admin', 'POST', '/api/v1/teams', { name: 'servers', users: ['reader'] })
   await manager('POST', '/api/v1/zones', { name: 'lab.example', secondaries: ['10.9.0.5'] })
+  const records = '/api/v1/zones/lab.example/records'
+  const alias = await manager('POST', records, { name: 'a', type: 'CNAME', data: 'localhost.' })
+  const text = await manager('POST', records, { name: 'b', type: 'TXT', strings: ['a', 'b'] })
   const { id: served } = await manager('POST', '/api/v1/networks', { cidr: '192.168.8.0/24' })
   const dhcp = `/api/v1/networks/${served}/dhcp`
   await manager('PUT', dhcp, { domain: 'lab.example', boot: { server: '10.9.0.5', bios: 'a' } })
@@ -106,6 +109,13 @@ async function createResources(ipam: IpamHarness): Promise<Row[]> {
     { method: 'PUT', path: dhcp, change: { lease_time: 600 }, fixed: 'cidr' },
     { method: 'PATCH', path: dhcp, change: { enabled: false }, fixed: 'cidr' },
     { method: 'PATCH', path: '/api/v1/zones/lab.example', change: { ttl: 30 }, fixed: 'id' },
+    { method: 'PATCH', path: `${records}/${alias.id}`, change: { ttl: 30 }, fixed: 'zone' },
+    {
+      method: 'PATCH',
+      path: `${records}/${text.id}`,
+      change: { name: 'c.lab.example' },
+      fixed: 'id',
+    },
     { method: 'PATCH', path: '/api/v1/teams/servers', change: { description: 'x' }, fixed: 'id' },
     {
       method: 'PATCH',

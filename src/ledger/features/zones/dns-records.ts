@@ -12,7 +12,7 @@ import { warnOfHostsBelow } from '../../core/names/overruled-names.js'
 import { restartGlue, restartSerials } from '../../core/names/zone-serials.js'
 import { CHANGES_PER_REVISION } from '../../records/limits.js'
 import { imageOf } from '../../records/record.js'
-import { recordText, withFinalDot } from './data/record-data.js'
+import { recordText, stringsOfTexts, textsOfStrings, withFinalDot } from './data/record-data.js'
 import { DnsRecord, RECORDS_OF_ZONE_MAX, type Zone } from './entities.js'
 import { type RecordTerms, readRecord, withTtl } from './record-terms.js'
 import { seenZone } from './zones.js'
@@ -82,15 +82,18 @@ function seenRecord(
     : refuse({ code: 'record-not-found', name: zone.name, id })
 }
 
+/** What a client sends back as it has read it stays as it is, although the API shows no final dot, and only UTF-8. */
 function withChanges(
   old: DnsRecord,
   { ttl, ...set }: Command<'record.update'>['set'],
 ): Parameters<typeof readRecord>[2] {
-  const keepsStrings = set.data === undefined && old.strings !== undefined
+  const { name = `${old.name}.`, recordType = old.type, data = old.data } = set
+  const shown = old.strings && stringsOfTexts(textsOfStrings(old.strings))
+  const keepsStrings = set.strings === undefined ? set.data === undefined : set.strings === shown
+  const strings = keepsStrings ? old.strings : set.strings
   return {
-    ...{ name: `${old.name}.`, recordType: old.type, data: withFinalDot(old.type, old.data) },
-    ...(keepsStrings && { strings: old.strings }),
-    ...set,
+    ...{ name, recordType, data: data === old.data ? withFinalDot(old.type, data) : data },
+    ...(strings !== undefined && { strings }),
     ...(ttl != null && { ttl }),
   }
 }

@@ -12,7 +12,8 @@ import {
 } from '../../../../src/ledger/index.js'
 import { isFailure } from '../../../../src/lib/index.js'
 import { GOOD_DATA } from '../../record-samples.js'
-import { record } from '../../zone-commands.js'
+import { World } from '../../world.js'
+import { editRecord, record, zone } from '../../zone-commands.js'
 
 const read = (type: string, data: string, more = {}) =>
   readData('corp.example', { type, data, ...more })
@@ -112,4 +113,18 @@ t.test('only the first six types, without a TTL, may reach a node of an older re
     commands.map(command => commandVersionOf(command)),
     [11, 11, 11, 11, 11, 11, 17, 17, 17],
   )
+})
+
+t.test('an edit that repeats what the API shows changes nothing', async t => {
+  const world = new World()
+  for (const command of [
+    zone('corp.example'),
+    record('a', 'CNAME', 'localhost.'),
+    { ...record('b', 'TXT', ''), strings: '\\255' },
+  ])
+    world.result(command)
+  t.match(world.result(editRecord(1, { data: 'localhost' })), { record: { data: /^localhost$/ } })
+  t.match(world.result(editRecord(2, { strings: '"\\239\\191\\189"' })), {
+    record: { strings: '"\\255"' },
+  })
 })
