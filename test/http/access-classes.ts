@@ -257,6 +257,8 @@ const native: Classes = {
   listPublishedNames: view('zones/{side}.example/names'),
   listRecords: view('zones/{side}.example/records'),
   createRecord: manage('POST zones/{side}.example/records', record),
+  readRecord: view('zones/{side}.example/records/record-{record}'),
+  updateRecord: manage('PATCH zones/{side}.example/records/record-{record}', { ttl: 30 }),
   deleteRecord: manage(
     'DELETE zones/{side}.example/records/record-{it}',
     undefined,

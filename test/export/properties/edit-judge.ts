@@ -1,6 +1,8 @@
 // Imports one edit, judges what became of it, and undoes it.
+
 import { isDeepStrictEqual } from 'node:util'
 import { FileRefused } from '../../../src/import/refusal.js'
+import { isOldVlanLink } from '../../../src/ledger/index.js'
 import { type Difference, differences, differenceText } from './differences.js'
 import { fileOf } from './edited-file.js'
 import { type Edit, editText } from './edits.js'
@@ -105,6 +107,11 @@ function asStored(edit: Edit): Edit {
 function follows({ path, from, to }: Difference, { entry, field }: Edit, meant: Fields): boolean {
   const [key = '', changed = ''] = path
   const isOwn = key === keyOf(meant)
+  // Beside a VLAN, another number in the custom field `vlan` is an earlier release's link, which is not carried.
+  if (isOwn && field === 'vlan' && changed === 'custom_fields') {
+    const { vlan, ...others } = from ?? {}
+    return isOldVlanLink(vlan, meant.vlan ?? null) && differences(others, to ?? {}).length === 0
+  }
   const isElsewhere = isDerived(entry.entry, field) && meant[field] !== entry[field]
   if (!isIdentifying(entry.entry, field) && !isElsewhere)
     return isOwn && (changed === field || (changed === dependents[field] && to === undefined))

@@ -202,6 +202,7 @@ async function addZone({ send }: Client): Promise<void> {
     networks: ['172.29.1.0/24'],
     ttl: 120,
     ns: ['ns.example.org'],
+    ns_ttl: 3600,
     contact: 'noc@example.org',
     secondaries: ['127.0.0.2'],
   })
@@ -214,6 +215,12 @@ async function addZone({ send }: Client): Promise<void> {
     name: 'info',
     type: 'TXT',
     data: 'mail.example.org.',
+  })
+  await send('/api/v1/zones/office.test/records', {
+    name: 'ipp',
+    type: 'TXT',
+    strings: ['a=1', 'b=2'],
+    ttl: 30,
   })
 }
 

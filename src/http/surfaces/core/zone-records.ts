@@ -86,6 +86,7 @@ const readRecord = defineRoute({
   method: 'GET',
   paths: [`${PATH}/records/:id`],
   id: 'readRecord',
+  exampleId: 'record-1',
   summary: 'Read a record',
   permission: 'read',
   reads: true,
