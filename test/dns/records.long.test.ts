@@ -105,6 +105,7 @@ t.test('a host has its own TTL, and may give only one of its records', { skip },
   const body = { custom_fields: { dns_only: null, dns_ttl: '30' } }
   await call(url, `/api/v1/allocations/${id}`, { method: 'PATCH', body })
   t.strictSame(await answers('p.corp.example'), ['p 30 A 10.8.0.2'])
+  await t.rejects(add('2.0.8', 'PTR', 'mail', {}, '10.in-addr.arpa'), /must be a full name/)
   await add('2.0.8', 'PTR', 'mail.corp.example', {}, '10.in-addr.arpa')
   t.strictSame(await answers('-x 10.8.0.2'), ['2.0.8.10.in-addr.arpa. 60 PTR mail'])
   t.notMatch(

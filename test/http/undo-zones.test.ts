@@ -119,6 +119,12 @@ const refused: Record<string, readonly [before: Steps, change: Steps, later: Ste
   'a zone that has records by now': [[], [create()], records, /zone-has-records/],
   'a zone that is gone': [[], [create()], [remove], /changed-since/],
   'a zone that was made again': [[], [create()], [remove, create()], /changed-since/],
+  'a record that was edited since': [
+    [create()],
+    records,
+    [edit(3, { data: 'c' })],
+    /changed-since/,
+  ],
   'a record that is gone': [[create()], records, [drop(2)], /changed-since/],
   'a record whose zone is gone': [
     [create(), record('TXT', 'a')],

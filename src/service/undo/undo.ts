@@ -17,7 +17,7 @@ import { changedFields, reservationChanges } from './edits.js'
 import { reservationLocator, retainedChangesOf } from './reads.js'
 import { undoReshaping } from './reshaping.js'
 import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
-import { namer } from './zones.js'
+import { isEditedRecord, namer } from './zones.js'
 
 /**
  * An allocation's creator may release it without a hold period for ten minutes. One minute less leaves time for the
@@ -117,7 +117,7 @@ function stepsFor(
       return [{ command: { type: 'range.open', id, ifRevision: revision }, frees: true }]
     if (renumbered.some(vlan => hasFollowed(change, vlan))) return []
     // Undoing a reservation cancels by address, so it could hit a newer reservation of the same address, or an edited one.
-    if (isReservationGoneOrReplaced(view, change))
+    if (isReservationGoneOrReplaced(view, change) || isEditedRecord(view, change))
       throw new ServiceRefused({ code: 'changed-since', revision })
     const stepsOrReason = undoStepsOf(change, context)
     if (typeof stepsOrReason !== 'string') return stepsOrReason

@@ -53,6 +53,13 @@ export function obstacleOf(before: Image, after: Image | null): string | null {
     : null
 }
 
+/** Whether a record that the change made has been edited since. Deleting a record takes no revision to compare. */
+export function isEditedRecord({ reads }: View, { entity, id, before, after }: NetChange): boolean {
+  if (entity !== 'record' || before !== null || after === null) return false
+  const [record] = reads.names.recordPage(Number(after.zone_id), { afterId: id - 1, limit: 1 })
+  return record?.id === id && record.revision !== after.revision
+}
+
 export function undoRecord(change: NetChange, nameOf: NameOf): readonly UndoStep[] | string {
   const { id, before, after } = change
   const image = before ?? after

@@ -42,6 +42,9 @@ export function readRecord(
   if (isFailure(content)) return content
   if (isOld && type !== 'TXT' && content.data.includes('/'))
     return invalid('data', given.data, `must be ${layoutOf(type).rule}`)
+  // It would lie in the reverse zone, which nobody means.
+  if (type === 'PTR' && isReverseName(zone.name) && /^[\w-]+$/.test(given.data.trim()))
+    return invalid('data', given.data, 'must be a full name, such as web.corp.example')
   const terms = { name, nameKey: keyOfName(name), type, ...content }
   return checkPlace(zone, terms) ?? checkTtl('ttl', ttl) ?? withTtl(terms, ttl)
 }
@@ -99,6 +102,10 @@ function checkPlace(zone: Zone, { name, type, data }: RecordTerms): Refused | nu
   if (type === 'CNAME' && name === data) return invalid('data', data, 'must not be the name itself')
   // People type the address where its last octet belongs.
   if (type === 'PTR' && isInZone(name, 'in-addr.arpa') && /^(\d+\.){5,}in-addr/.test(name))
-    return invalid('name', name, 'must be what the zone leaves of the reversed address, such as 5')
+    return invalid(
+      'name',
+      name,
+      'must be only the end of the address, reversed: in a /24, 5 for 10.0.0.5',
+    )
   return null
 }
