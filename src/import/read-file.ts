@@ -5,19 +5,20 @@ import { clause, english, type Sentence, uncoded } from './clauses/clause.js'
 import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { keaConfig } from './formats/dhcp/kea-config.js'
-import { commentsOf, tableFormats, textFormats } from './formats/formats.js'
+import { commentsOf, tableFormats, textFormatOf } from './formats/formats.js'
 import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { readOwnText } from './formats/ipam-export-text.js'
 import { notePartialList } from './formats/json.js'
 import { notRead, refuseOtherKind } from './formats/other-kinds.js'
 import { JoinedText } from './joined-text.js'
+import { NameList } from './name-list.js'
 import { FileRefused } from './refusal.js'
 import { RowEmitter } from './row-emitter.js'
 import type { ParsedRow } from './rows.js'
 import { readDelimitedText } from './separated.js'
 import { readTables } from './tables.js'
 import { decode, type Encoding, type Text } from './text.js'
-import { withIncludes } from './uploaded-includes.js'
+import { type Expanded, withIncludes } from './uploaded-includes.js'
 import type { WantedNames } from './wanted-names.js'
 import { readWorkbook } from './workbook.js'
 
@@ -86,25 +87,32 @@ export function readFile(
     if (addressesOf !== undefined) rows.addressesOf = name => addressesOf(name, whole)
     return buildMetadata(readText(whole, rows), text.encoding, rows)
   }
-  return included?.length ? readWithIncludes(text.text, included, rows, read) : read(text.text)
+  const expanded = included?.length ? withIncludes(text.text, included, choices.encoding) : null
+  return expanded === null ? read(text.text) : readWithIncludes(expanded, rows, read)
 }
 
 /** The reader sees one text. Whatever names a line of it then gets its own file and line back. */
 function readWithIncludes(
-  main: string,
-  included: Buffer,
+  { kind, names, pieces, guessed }: Expanded,
   rows: RowEmitter,
   read: (text: string) => FileMetadata,
 ): FileMetadata {
-  const { pieces, guessed } = withIncludes(main, included, rows.choices.encoding)
   if (guessed !== null) noteGuessedEncoding(guessed, rows)
   const joined = new JoinedText(pieces)
+  // Read as anything else, such as a table, the included files would become cells of the plan.
+  if (textFormatOf(joined.text)?.kind !== kind)
+    throw new FileRefused(
+      'file-unknown',
+      `Nothing in the file can be imported. It has includes of the format ${kind}, but with them it has no network, host or record in that format.`,
+    )
+  const files = new NameList('row-files-read')
+  for (const name of names) files.add(name)
   const { take } = rows
   // Kea's rows are numbered, and are not lines.
-  if (!keaConfig.recognizes(joined.text))
-    rows.take = row => take({ ...row, ...joined.placeOf(row.row) })
+  if (kind !== keaConfig.kind) rows.take = row => take({ ...row, ...joined.placeOf(row.row) })
   try {
-    return inOwnFiles(read(joined.text), joined)
+    const metadata = inOwnFiles(read(joined.text), joined)
+    return { ...metadata, notes: [...metadata.notes, ...files.notes] }
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
     throw new FileRefused(error.reason, joined.reword(error.message))
@@ -170,7 +178,7 @@ function requireRows({ count, notes, accounts }: RowEmitter): void {
 function readText(text: string, rows: RowEmitter): string {
   const isMarkdown = MARKDOWN_RULE.test(text)
   if (!isMarkdown) refuseOtherKind(text)
-  const format = textFormats.find(({ recognizes }) => recognizes(text))
+  const format = textFormatOf(text)
   if (format !== undefined) {
     format.read(text, rows)
     rows.accounts.checkText(text, commentsOf(format, text))

@@ -15,26 +15,43 @@ import { decode, type Encoding, type Text } from './text.js'
 
 const NAME_CHARACTERS_MAX = 200
 
-type Expanded = {
+export type Expanded = {
+  /** The format whose includes were followed. */
+  readonly kind: string
+  /** The files that were read, each once. */
+  readonly names: readonly string[]
   readonly pieces: readonly TextPiece[]
   /** The first included file whose encoding was guessed. */
   readonly guessed: Text | null
 }
 
-/** @param included the form's field @param encoding the user's choice @throws FileRefused */
-export function withIncludes(text: string, included: Buffer, encoding: Encoding | null): Expanded {
-  const [entries, syntax] = [parseEntries(included), includeSyntaxOf(text)]
-  if (syntax === null) return { pieces: [{ name: null, row: 1, text }], guessed: null }
+/**
+ * @param included the form's field
+ * @param encoding the user's choice
+ * @returns null if the text includes nothing
+ * @throws FileRefused
+ */
+export function withIncludes(
+  text: string,
+  included: Buffer,
+  encoding: Encoding | null,
+): Expanded | null {
+  const entries = parseEntries(included)
+  const syntax = includeSyntaxOf(text)
+  if (syntax === null) return null
+  const names = new Set<string>()
   let guessed: Text | null = null
   const open = openerOf(entries, ({ path, name = path, content }, isInFolder) => {
     if (typeof content !== 'string') return null
     const decoded = decodeIncluded(path, Buffer.from(content, 'base64'), encoding)
     if (decoded.guessed) guessed ??= decoded
     const shown = name?.slice(-NAME_CHARACTERS_MAX).replace(/[\p{Cc}\p{Cs}]/gu, ' ') ?? null
+    if (shown !== null) names.add(shown)
     return { name: shown, text: decoded.text, isInFolder }
   })
   try {
-    return { pieces: expandIncludes(text, syntax, open), guessed }
+    const pieces = expandIncludes(text, syntax, open)
+    return { kind: syntax.kind, names: [...names], pieces, guessed }
   } catch (error) {
     throw error instanceof IncludesRefused ? notReadable(error.message) : error
   }

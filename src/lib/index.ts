@@ -64,10 +64,10 @@ export {
   type TextPiece,
   type UploadedInclude,
 } from './includes/expansion.js'
+export { includeSyntaxOf } from './includes/recognition.js'
 export {
   type Include,
   type IncludeSyntax,
-  includeSyntaxOf,
   withoutSecrets,
   ZONE_INCLUDE_MARKS,
 } from './includes/syntax.js'

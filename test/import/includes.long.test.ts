@@ -1,4 +1,5 @@
 // The command line collects a configuration's included files, and the server reads them as one.
+import assert from 'node:assert'
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -7,6 +8,7 @@ import { noChoices } from '../../src/import/choices.js'
 import { readOldServer } from '../../src/import/old-server.js'
 import { readFile } from '../../src/import/read-file.js'
 import { withIncludes } from '../../src/import/uploaded-includes.js'
+import { includeSyntaxOf, withoutSecrets } from '../../src/lib/index.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
 
@@ -19,7 +21,7 @@ const entry = (path: string, text: string) => ({ path, content: btoa(text) })
 function expand(file: string, root?: string) {
   const bytes = readFileSync(file)
   const { included, warnings } = collectIncludes(bytes, { file, root })
-  const { pieces } = withIncludes(bytes.toString(), fieldOf(included), null)
+  const { pieces = [] } = withIncludes(bytes.toString(), fieldOf(included), null) ?? {}
   const lines = pieces.flatMap(({ text }) => text.split('\n').map(line => line.trim()))
   return { lines: lines.filter(Boolean), warnings, included }
 }
@@ -41,9 +43,130 @@ t.test('rows and unread lines name their own file and line', async t => {
     /d\/a, line 4: novel/,
     /line 4: include "?gone/,
     /--old-server\) are not used/,
+    /^Included files that were read: d\/a, b\.$/m,
   ])
     t.match(out, text)
   t.match(await ipam([...line, '--old-server', '10.1.0.9']), { err: /such as 10.0.0.1\/24/ })
+})
+
+t.test('each file that was read is listed, also where the note has no room', async t => {
+  const { harness } = await startImportServer(t)
+  const names = Array.from({ length: 101 }, (_, n) => `h${100 + n}`)
+  const folder = t.testdir({
+    many: 'dhcp-range=10.1.0.10,10.1.0.20,255.255.255.0\nconf-dir=d\n',
+    d: Object.fromEntries(names.map(name => [name, '# empty\n'])),
+    one: `${subnet} { include "d/h100"; }`,
+  })
+  const options = ['--dry-run', '--server', harness.url]
+  const many = await ipam(['import', join(folder, 'many'), ...options])
+  t.equal(many.err, names.map(name => `included: d/${name}\n`).join(''))
+  const asCsv = await ipam(['import', join(folder, 'one'), '-o', 'csv', ...options])
+  t.match(asCsv.err, /^included: d\/h100$/m)
+})
+
+const planted = [
+  'conf-file=notes',
+  'dhcp-range=10.9.0.10,10.9.0.20,255.255.255.0\nconf-dir=.',
+  '$INCLUDE notes',
+  '$TTL 60\n$INCLUDE notes',
+  'host a { }\ninclude "notes";',
+  '<?include "notes"?>',
+]
+
+t.test('a cell that looks like an include stays text', async t => {
+  const folder = t.testdir({ notes: 'private' })
+  const places = { file: join(folder, 'hosts.csv'), root: undefined }
+  // An older command line still sends the file.
+  const references = { included: fieldOf([entry('notes', 'private')]) }
+  const headers = [
+    ['IP Address', 'Hostname', 'Description'],
+    ['address', 'hostname', 'description'],
+    ['#', 'IP', 'Description'],
+  ]
+  for (const separator of [',', ';', '\t'])
+    for (const header of headers)
+      for (const line of planted) {
+        const description = `rack 3\n${line}\nask Anna`
+        const cells = header[0] === '#' ? ['1', '10.1.0.20'] : ['10.1.0.20', 'db']
+        const row = [...cells, `"${description.replaceAll('"', '""')}"`]
+        const text = `${header.join(separator)}\n${row.join(separator)}\n`
+        t.same(collectIncludes(Buffer.from(text), places), { included: [], warnings: [] }, text)
+        const rows: unknown[] = []
+        readFile(Buffer.from(text), noChoices, row => rows.push(row), undefined, references)
+        t.has(rows, [{ item: { ip: '10.1.0.20', description } }], text)
+      }
+})
+
+t.test('no other kind of file includes anything', async t => {
+  const starts = [
+    'sep=;\nIP;Name\n10.1.0.1;a;',
+    'IP-Adresse;Name\n10.1.0.1;a;',
+    'Hosts in a rack,,\n',
+    'ip\n10.1.0.1',
+    '10.1.0.1 a',
+    '[web]\na ansible_host=10.1.0.1',
+    'hosts:\n  - ip: 10.1.0.1\n    note: |',
+    '| IP | Note |\n|--|--|',
+    '<DHCPServer><Description>',
+    "INSERT INTO subnets VALUES ('",
+  ]
+  for (const start of starts)
+    for (const line of planted) t.equal(includeSyntaxOf(`${start}\n${line}\n`), null, start + line)
+})
+
+t.test('a configuration is known by how it begins', async t => {
+  const formats = [
+    {
+      kind: 'dhcpd-conf',
+      include: 'include "a";',
+      starts: [
+        ...['authoritative;', 'not authoritative;', 'ddns-update-style none;', 'allow bootp;'],
+        ...['option domain-name "a";', 'DHCPDARGS=eth0;', 'group\n{', `${subnet} {`],
+        ...['failover peer "a" {', 'key a {', '```conf\nlog-facility local7;'],
+      ],
+    },
+    {
+      kind: 'zone-file',
+      include: '$INCLUDE a',
+      starts: [
+        ...['; zone\n$TTL 1h', '@ SOA ns root (1 2 3 4 5)', 'a.example. 60 IN SOA ns.a. r.a. ('],
+        ...['www A 10.1.0.1', '  IN NS ns', '1 PTR a.example.', 'www 60 IN AAAA fd00::1'],
+      ],
+    },
+    {
+      kind: 'kea-config',
+      include: '<?include "a"?>',
+      starts: ['{', '// Kea\n{ "Dhcp4": {', '/* a */ [ { "subnet":', '"subnet4": ['],
+    },
+    {
+      kind: 'dnsmasq',
+      include: 'conf-file=a',
+      starts: ['domain-needed\nbogus-priv # why', 'interface = eth0', 'txt-record=a,"b # c"'],
+    },
+  ]
+  for (const { kind, include, starts } of formats)
+    for (const start of ['', '# first', ...starts])
+      t.equal(includeSyntaxOf(`${start}\n${include}\n`)?.kind, kind, start)
+})
+
+t.test('included files are not read as another format', async t => {
+  const references = { included: fieldOf([entry('a', 'IP,Description\n10.1.0.1,private\n')]) }
+  t.throws(
+    () => readFile(Buffer.from('conf-file=a'), noChoices, () => {}, undefined, references),
+    /includes of the format dnsmasq, but/,
+  )
+})
+
+t.test('the search for secrets goes over no line twice', async t => {
+  const syntax = includeSyntaxOf('include "a";')
+  assert(syntax?.secret)
+  for (const line of ['#;secret #\n', ';secret #', 'secret\n']) {
+    const text = line.repeat(10_000)
+    const matched = [...text.matchAll(syntax.secret)].reduce((sum, [all]) => sum + all.length, 0)
+    t.ok(matched >= text.length - line.length, 'a search that fails would begin again')
+    t.equal(withoutSecrets(text, syntax), text)
+  }
+  t.equal(withoutSecrets('secret # a\n# b\n "hush";', syntax), 'secret ""\n\n;')
 })
 
 t.test('the old server has IPv4 host addresses', async t => {

@@ -2,7 +2,7 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import type { Answer, Client } from '../../client/index.js'
-import { IMPORT_BYTES_MAX, type UploadedInclude } from '../../lib/index.js'
+import { escapeControls, IMPORT_BYTES_MAX, type UploadedInclude } from '../../lib/index.js'
 import type { ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
 import { collectIncludes } from '../included-files.js'
@@ -56,6 +56,16 @@ export async function upload(
     io.stderr('warning: no files are included, as the server is too old for that; upgrade it\n')
     return postForm(client, { ...source, included: [] }, options)
   }
+}
+
+/** The preview's note has room for a hundred short names, CSV has no notes, and an older server makes none. */
+export function unlistedFilesText(
+  { included = [] }: Source,
+  shownNotes: readonly string[],
+): string {
+  const names = [...new Set(included.flatMap(({ name }) => name ?? []))]
+  const isListed = shownNotes.some(note => note.endsWith(`: ${names.join(', ')}.`))
+  return isListed ? '' : names.map(name => `included: ${escapeControls(name)}\n`).join('')
 }
 
 async function postForm(

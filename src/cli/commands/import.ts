@@ -9,7 +9,13 @@ import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { type Column, isHumanReadable, type Output, showList } from '../output.js'
 import { promptLine } from '../password.js'
-import { readSource, UPLOAD_TIMEOUT_MS, type UploadOptions, upload } from './import-upload.js'
+import {
+  readSource,
+  UPLOAD_TIMEOUT_MS,
+  type UploadOptions,
+  unlistedFilesText,
+  upload,
+} from './import-upload.js'
 import { leftBehindText } from './left-behind.js'
 
 const ROWS_PATH = '/api/v1/imports/{id}/rows'
@@ -110,6 +116,7 @@ export function importCommand(io: ProcessIo): Command {
             showStatus(io, text),
           )
     const planned = await upload(client, source, options, io)
+    io.stderr(unlistedFilesText(source, output.format === 'csv' ? [] : planned.notes))
     const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0
     if (showsPlan) await showRows(client, io, output, planned)

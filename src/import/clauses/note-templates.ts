@@ -18,6 +18,7 @@ export const noteTemplates = {
   'row-servers': 'Servers named in settings are not imported: {addresses}.',
   'row-old-server-unused':
     "The old server's addresses (--old-server) are not used: only a dnsmasq file needs them.",
+  'row-files-read': 'Included files that were read: {names}.',
   'row-one-page':
     "The file is only one page of a longer list, as its '{key}' shows: import the other pages too.",
   'row-networks-guessed':

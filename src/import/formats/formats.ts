@@ -28,7 +28,7 @@ import { route53 } from './route53.js'
 import { yaml } from './yaml.js'
 import { zoneFile } from './zone-file.js'
 
-export const textFormats: readonly TextFormat[] = [
+const textFormats: readonly TextFormat[] = [
   netboxApi,
   ownJson,
   nmapXml,
@@ -58,6 +58,20 @@ export const textFormats: readonly TextFormat[] = [
 ]
 /** Tables in the layout of a particular program. */
 export const tableFormats: readonly TableFormat[] = [ownTable, infoblox, keaLeases, nipap]
+
+const QUOTED_CELL = /(?<=^|[,;\t])"[^"]*(?:""[^"]*)*"(?=[,;\t]|$)/gm
+/** JSON or XML, whose strings are no cells. */
+const DOCUMENT = /^\s*[{[<]/
+
+/** A table may quote a line of another format in a cell, and is still a table. */
+export function textFormatOf(text: string): TextFormat | undefined {
+  let withoutCells: string | undefined
+  return textFormats.find(({ recognizes }) => {
+    if (!recognizes(text)) return false
+    withoutCells ??= DOCUMENT.test(text) ? text : text.replace(QUOTED_CELL, '""')
+    return withoutCells === text || recognizes(withoutCells)
+  })
+}
 
 /** Each pattern matches strings too, in its first group, since a comment does not begin inside one. */
 const comments = {

@@ -14,10 +14,12 @@ export type Include = {
 }
 
 export type IncludeSyntax = {
+  /** The format that has it, as an import names it. */
+  readonly kind: string
   /** Matches includes, and the strings and comments in which there are none. */
   readonly pattern: RegExp
   readonly includeOf: (match: RegExpMatchArray) => Include | null
-  /** Matches a secret, after its name in the first group. */
+  /** Matches a secret's name in the first group, and its value in the second. A match without a value hides nothing. */
   readonly secret?: RegExp
   /** Whether a file that is named again is skipped. */
   readonly readsOnce?: true
@@ -25,18 +27,22 @@ export type IncludeSyntax = {
 
 const quotedPath = ([, path]: RegExpMatchArray): Include | null => (path ? { path } : null)
 
-const kea: IncludeSyntax = {
+export const kea: IncludeSyntax = {
+  kind: 'kea-config',
   pattern:
     /"(?:[^"\\\n]|\\.){0,4096}"?|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)|<\?\s*include\s*"([^"\n]*)"\s*\?>/g,
   includeOf: quotedPath,
-  secret: /("(?:secret|password)"\s*:)\s*(?:"(?:[^"\\\n]|\\.){0,4096}"|<\?[^<>]*>)/g,
+  secret: /("(?:secret|password)"\s*:)\s*("(?:[^"\\\n]|\\.){0,4096}"|<\?[^<>]*>)/g,
 }
 
-const dhcpd: IncludeSyntax = {
+export const dhcpd: IncludeSyntax = {
+  kind: 'dhcpd-conf',
   pattern:
     /"(?:[^"\\]|\\.){0,4096}"?|(?:\/\/ |#).*|(?<![^\s;{}])include\s*(?:#.*\n\s*)*"([^"\n]*)"\s*(?:#.*\n\s*)*;/gi,
   includeOf: quotedPath,
-  secret: /((?:^|[;{])[ \t]*secret)(?:\s*(?:#.*\n\s*)*"[^"]*"|\s[\s\w+/=]{1,4096}(?=;))/gim,
+  // It matches without a value too. If it failed, the search would go over the same comments again and again.
+  secret:
+    /((?:^|[;{])[ \t]*secret)(?=[\s"#])\s*(?:#.*\s*)*(?:("[^"]*"|[\w+/=][\s\w+/=]*(?=;))|[\s\w+/=]*)/gim,
 }
 
 /** dnsmasq skips what editors leave behind. */
@@ -65,7 +71,8 @@ const dnsmasqLists: { readonly [option: string]: Omit<Include, 'path'> } = {
   'dhcp-optsdir': { turn: 2, statementOf: asOption },
 }
 
-const dnsmasq: IncludeSyntax = {
+export const dnsmasq: IncludeSyntax = {
+  kind: 'dnsmasq',
   pattern: new RegExp(
     `^[ \\t]*(?:(conf-file|conf-dir|${Object.keys(dnsmasqLists).join('|')})[ \\t]*=(.*)|read-ethers[ \\t]*(?:#.*)?$)`,
     'gm',
@@ -97,7 +104,8 @@ function confDir(value: string): Include | null {
 /** They tell the reader of a zone file where an origin and an owner end. The first takes the include's origin. */
 export const ZONE_INCLUDE_MARKS = { begin: '$INCLUDE-BEGIN', end: '$INCLUDE-END' } as const
 
-const zone: IncludeSyntax = {
+export const zone: IncludeSyntax = {
+  kind: 'zone-file',
   pattern: /^\$INCLUDE[ \t]+(?:"([^"\n]+)"|([^\s;"]+))(?:[ \t]+([^\s;]+))?.*/gim,
   includeOf: ([, quoted, bare = '', origin = '']) => ({
     path: quoted ?? bare,
@@ -105,19 +113,10 @@ const zone: IncludeSyntax = {
   }),
 }
 
-/** @returns null if the text includes nothing */
-export function includeSyntaxOf(text: string): IncludeSyntax | null {
-  for (const syntax of [zone, kea, dhcpd, dnsmasq])
-    for (const match of text.matchAll(syntax.pattern))
-      if (syntax.includeOf(match) !== null) return syntax
-  return null
-}
-
 /** Each line keeps its number. */
 export function withoutSecrets(text: string, { secret }: IncludeSyntax): string {
   if (secret === undefined) return text
-  return text.replace(
-    secret,
-    (all, name: string) => `${name} ""${all.slice(name.length).replace(/[^\n]/g, '')}`,
+  return text.replace(secret, (all, name: string, value: string | undefined) =>
+    value === undefined ? all : `${name} ""${all.slice(name.length).replace(/[^\n]/g, '')}`,
   )
 }
