@@ -249,9 +249,9 @@ history:
   rows_max: 50000000
 
 idempotency:
-  # How long the answer to an Idempotency-Key is kept.
+  # How long the answer to an Idempotency-Key is kept, unless idempotency.keys_max is reached first.
   retention: 24h
-  # Maximum number of Idempotency-Key responses kept.
+  # Maximum number of Idempotency-Key responses kept; the oldest are dropped, however young.
   keys_max: 1000000
 
 # tls:

@@ -118,13 +118,13 @@ export const leaderOptions = [
     type: 'duration',
     default: '24h',
     min: 60_000,
-    help: 'How long the answer to an Idempotency-Key is kept',
+    help: 'How long the answer to an Idempotency-Key is kept, unless idempotency.keys_max is reached first',
   },
   {
     key: 'idempotency.keys_max',
     type: 'integer',
     default: 1_000_000,
     min: 1000,
-    help: 'Maximum number of Idempotency-Key responses kept',
+    help: 'Maximum number of Idempotency-Key responses kept; the oldest are dropped, however young',
   },
 ] as const satisfies readonly OptionSpec[]

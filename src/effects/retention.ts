@@ -30,3 +30,17 @@ export function pruneTarget(
     rowsMax: rowsMax - Math.ceil(rowsMax / SLACK_DIVISOR),
   }
 }
+
+/**
+ * The age of the oldest row, if it is `rowsMax` that ends the rows' lives. null while there is room, or while they
+ * last as long as `keptMs` says.
+ */
+export function shortenedLifeMs(
+  { count, oldestMs }: StoredRows,
+  retention: Retention,
+  nowMs: number,
+): number | null {
+  const { beforeMs, rowsMax } = pruneTarget(retention, nowMs)
+  if (oldestMs === null || count < rowsMax || oldestMs <= beforeMs) return null
+  return Math.max(0, Math.round(nowMs - oldestMs))
+}

@@ -94,6 +94,7 @@ export class MemberFactsExchange {
       foreignNodes = null,
       signIn = null,
       hasDiverged = false,
+      keyLifeMs = null,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -106,6 +107,7 @@ export class MemberFactsExchange {
       foreignNodes,
       signIn,
       hasDiverged,
+      keyLifeMs,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -124,6 +126,7 @@ export class MemberFactsExchange {
       foreignNodes,
       signIn,
       hasDiverged,
+      keyLifeMs,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -138,6 +141,7 @@ export class MemberFactsExchange {
       ...(isListOf(foreignNodes, isForeignNode) && { foreignNodes }),
       ...(isListOf(signIn, isTextPair) && { signIn }),
       ...(hasDiverged === true && { hasDiverged }),
+      ...(isCount(keyLifeMs) && { keyLifeMs }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

@@ -120,6 +120,8 @@ export type MachineFacts = {
   readonly foreignNodes?: readonly ForeignNode[]
   /** The options that decide who gets in, each with its value or a digest of it. Earlier releases do not say. */
   readonly signIn?: readonly (readonly [key: string, value: string])[]
+  /** How long idempotency keys last. Only if its `idempotency.keys_max` cuts that short. */
+  readonly keyLifeMs?: number
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

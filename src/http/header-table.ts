@@ -14,7 +14,8 @@ export const requestHeaders = {
     schema: { type: 'number', format: 'double', minimum: 0.1, maximum: 300 },
   },
   'Idempotency-Key': {
-    description: 'Makes a retry safe: the same key gets the same answer.',
+    description:
+      'Makes a retry safe: the same key gets the same answer. By default a key is kept for 24 hours, but only while it is among the newest 1,000,000.',
     schema: { type: 'string', minLength: 1, maxLength: 255 },
   },
   'If-Match': text('Only if the entity still has this ETag.'),

@@ -8,7 +8,7 @@ import {
   type createRegistry,
   secondsBuckets,
 } from '../observe/index.js'
-import type { Raft, RaftMetrics } from '../raft/index.js'
+import type { RaftDriver, RaftMetrics } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
 import { addScopeGauges } from './scope-metrics.js'
 
@@ -159,7 +159,11 @@ export function addWebhookGauge(registry: Registry, inFlight: () => number): voi
 
 export function addNodeGauges(
   registry: Registry,
-  parts: { readonly raft: Raft; readonly store: StoreView; readonly pendingCount: () => number },
+  parts: {
+    readonly raft: RaftDriver
+    readonly store: StoreView
+    readonly pendingCount: () => number
+  },
 ): void {
   const { raft, store, pendingCount } = parts
   addScopeGauges(registry, store)
@@ -258,7 +262,7 @@ export function addNodeGauges(
       `Age of the oldest of the kept ${description}`,
       () => {
         const { oldestMs } = store.reads.retentionStats()[name]
-        return oldestMs === null ? 0 : Math.max(0, store.appliedTimeMs() - oldestMs) / 1000
+        return oldestMs === null ? 0 : Math.max(0, raft.entryTimeMs() - oldestMs) / 1000
       },
     )
   }

@@ -1,6 +1,7 @@
 // Starts the parts that make a node a cluster member: the Raft driver, the gateway (which submits commands and waits
 // for consistent reads), the comparison of state hashes, and their metrics.
-import { Gateway } from '../gateway/index.js'
+import { shortenedLifeMs } from '../effects/index.js'
+import { Gateway, type MachineFacts } from '../gateway/index.js'
 import { RaftNode } from '../raft/core/index.js'
 import {
   DurableSnapshotStore,
@@ -158,9 +159,20 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
       foreignNodes: opened.joining.foreignNodes(),
       signIn,
+      ...keyFacts(opened, driver),
     }),
     versionLimit: () => versionLimitOf(opened, driver),
   })
+}
+
+function keyFacts(
+  { config, state }: NodeResources,
+  driver: RaftDriver,
+): Pick<MachineFacts, 'keyLifeMs'> {
+  const retention = { keptMs: config.idempotencyRetentionMs, rowsMax: config.idempotencyKeysMax }
+  const stored = state.store.reads.retentionStats().idempotency
+  const keyLifeMs = shortenedLifeMs(stored, retention, driver.entryTimeMs())
+  return keyLifeMs === null ? {} : { keyLifeMs }
 }
 
 /** A mark with a `why` is a conflict of histories, which Raft reports. */

@@ -103,6 +103,12 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [withFacts({ certificateEndMs: NOW_MS - 3 * DAY_MS }), /^certificate 2 .*ended 3 d ago/],
     [{ cluster: { effects: 'off' } }, /^effects-off null .*ipam effects on/],
     [{ more: { setAside: [{ kind: 'number', id: 7, revision: 1 }] } }, /^rule-failed .*number 7/],
+    [withFacts({ keyLifeMs: 480_000 })],
+    [{ ...withFacts({ keyLifeMs: 3_600_000 }), leader: { leaderId: 2 } }],
+    [
+      { ...withFacts({ keyLifeMs: 480_000 }), leader: { leaderId: 2 } },
+      /^keys-dropped null .*only 8 min.*idempotency.keys_max/,
+    ],
     [{ dead: [2], more: { isRemoved: true } }, /^removed null/],
   ]
   for (const [day, ...expected] of rows) {

@@ -22,6 +22,7 @@ export const attentionCodes = [
   'certificate',
   'effects-off',
   'rule-failed',
+  'keys-dropped',
 ] as const
 
 export type Attention = {
@@ -50,6 +51,7 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   certificate: 'high',
   'effects-off': 'medium',
   'rule-failed': 'high',
+  'keys-dropped': 'medium',
 }
 
 /** What the asked node has found out about one member. */
@@ -96,6 +98,7 @@ const DISK_FULL_RATIO = 0.85
 const DISK_AMPLE_BYTES = 10e9
 const DISK_LITTLE_BYTES = 256e6
 const CERTIFICATE_WARNING_MS = 14 * 24 * 3_600_000
+const KEY_LIFE_MIN_MS = 3_600_000
 
 export function healthOf(examination: Examination): Health {
   const { raft, leader, reports, isRemoved } = examination
@@ -129,6 +132,7 @@ export function healthOf(examination: Examination): Health {
         ...mixedVersions(reports),
         ...clusterClockTrouble(examination),
         ...stateTrouble(examination),
+        ...keyTrouble(examination),
       ]
   const rank = ({ code }: Attention) => attentionCodes.indexOf(code)
   attention.sort((left, right) => rank(left) - rank(right))
@@ -294,6 +298,14 @@ function clusterClockTrouble({ leader, cluster }: Examination): Attention[] {
       `All nodes were off for ${roughDuration(waitingMs)}, and what ended meanwhile is not released yet: ipam clock`,
   ]
   return messages.filter(text => text !== false).map(text => ofCluster('clock', text))
+}
+
+/** It is the leader that drops keys, so only its limit counts. */
+function keyTrouble({ leader, reports }: Examination): Attention[] {
+  const lifeMs = reports.find(({ nodeId }) => nodeId === leader?.leaderId)?.facts?.keyLifeMs
+  if (lifeMs === undefined || lifeMs >= KEY_LIFE_MIN_MS) return []
+  const message = `An Idempotency-Key is remembered for only ${roughDuration(lifeMs)}, as there are so many. A later retry is applied a second time. Raise idempotency.keys_max on every node; a million keys take 300 MB of disk.`
+  return [ofCluster('keys-dropped', message)]
 }
 
 /** A command that once met a bug was refused, and needs no more care; what was set aside does. */
