@@ -49,6 +49,7 @@ export {
   wirePlaceOf,
 } from './core/dhcp/shared-wires.js'
 export * from './core/dhcp/unsure.js'
+export { parseWirePlace } from './core/dhcp/wire-touches.js'
 export * from './core/entities.js'
 export * from './core/history/change.js'
 export { DamagedHistoryError } from './core/history/damaged-history-error.js'

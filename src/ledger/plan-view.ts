@@ -24,6 +24,7 @@ import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
 import type { Allocation, Network, NumberClaim } from './core/entities.js'
+import type { Change } from './core/history/change.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
@@ -167,6 +168,11 @@ export class PlanView extends RangeView {
   /** The innermost network with a scope that is this one or lies around it. */
   servingNetwork(networkId: number): Network | null {
     return servingNode(this.state().space.node(networkId))?.network ?? null
+  }
+
+  /** What one log entry did to networks, in order, as far as history has kept it. */
+  networkChangesOf(revision: number): readonly Change[] {
+    return this.rows.changesOf(revision).filter(({ entity }) => entity === 'network')
   }
 
   /** For an address that no scope serves: the wire of the scopes that name it. */

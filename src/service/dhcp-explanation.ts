@@ -3,17 +3,17 @@
 import {
   type AddressRange,
   type Allocation,
-  DEFAULT_DHCP_SCOPE,
   DEFAULT_VRF_ID,
   dhcpOf,
   isDhcpOn,
   makesKnown,
   type Network,
-  readDhcpTerms,
+  parseWirePlace,
   type SharedWire,
   SharedWires,
-  scopeOfFields,
+  WIRE_FIELD,
   WITH_MAC_MAX,
+  wirePlacesIn,
 } from '../ledger/index.js'
 import { assert, isFailure } from '../lib/index.js'
 import type { Access } from './access.js'
@@ -21,6 +21,7 @@ import { type Serving, servingOf } from './dhcp-serving.js'
 import { Refused } from './refusals.js'
 import { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'
 import { waits } from './take-over/take-over.js'
+import { wiresToTakeOver } from './take-over/wires.js'
 import { visitInSlices } from './time-slicer.js'
 import type { View } from './view.js'
 
@@ -124,15 +125,18 @@ export function answeringAt(view: View, address: number): Network | null {
 export async function supposedWires(access: Access): Promise<SharedWires> {
   const { view } = access
   const sharers: { network: Network; places: readonly string[] }[] = []
+  const naming: Network[] = []
   await visitInSlices(access, view.reads.networksInTreeOrder(DEFAULT_VRF_ID), network => {
-    const fields = network.subnet?.customFields ?? {}
-    if (network.dhcp === undefined && !(fields.dhcp_shares_wire_with && waits(view, network)))
-      return
-    const { sharesWireWith = [] } = dhcpOf(network) ?? scopeOfFields(fields)
-    // A field may have been edited; the take-over refuses what is wrong in it.
-    const terms = readDhcpTerms({ ...DEFAULT_DHCP_SCOPE, sharesWireWith })
-    if (!isFailure(terms)) sharers.push({ network, places: terms.sharesWireWith ?? [] })
+    const scope = dhcpOf(network)
+    if (scope !== null) sharers.push({ network, places: scope.sharesWireWith ?? [] })
+    else if (network.subnet?.customFields[WIRE_FIELD] && waits(view, network)) naming.push(network)
   })
+  const named = naming
+    .flatMap(network => wirePlacesIn(network.subnet?.customFields))
+    .flatMap(text => parseWirePlace(text) ?? [])
+    .flatMap(({ first }) => answeringAt(view, Number(first)) ?? [])
+  const arriving = new Map([...naming, ...named].map(network => [network.id, network]))
+  sharers.push(...(await wiresToTakeOver(access, [...arriving.values()])))
   return new SharedWires(sharers, address => answeringAt(view, address))
 }
 

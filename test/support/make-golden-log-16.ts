@@ -23,6 +23,7 @@ import { sightings } from './golden-chapters/sightings.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
 import { troubles } from './golden-chapters/troubles.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
+import { wishes } from './golden-chapters/wishes.js'
 import { zones } from './golden-chapters/zones.js'
 import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
 import { GoldenScript } from './golden-script.js'
@@ -56,6 +57,7 @@ function record(): readonly ApplyEntry[] {
   troubles(script)
   rules(script)
   records(script)
+  wishes(script, users)
   return script.entries
 }
 

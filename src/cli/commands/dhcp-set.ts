@@ -17,6 +17,7 @@ import {
 } from './dhcp-settings.js'
 import { describe, notesOf } from './dhcp-text.js'
 import { isGrave, leftBehindText } from './left-behind.js'
+import { takenWiresText } from './taken-wires.js'
 
 type Options = Scope & SettingOptions & ConfirmOptions & { readonly all?: true }
 type Run = Context & { readonly io: ProcessIo; readonly options: Options }
@@ -70,7 +71,7 @@ async function setOne(run: Run, name: string): Promise<void> {
         })
     : null
   if (!(await listAndAsk(run, takeOver, () => previewScope(client, id, options)))) return
-  const scope = await setScope(run, id, takeOver !== null)
+  const scope = await setScope(run, id, takeOver)
   const text = await describe(client, scope)
   await show(output, scope, () => text)
 }
@@ -95,7 +96,7 @@ async function setAll(run: Run): Promise<void> {
   const scopes: Api.DhcpScope[] = []
   for (const { id, cidr } of networks)
     try {
-      const scope = await setScope(run, id, takeOver !== null)
+      const scope = await setScope(run, id, takeOver)
       scopes.push(scope)
       if (isHumanReadable(output)) output.write(`${scopeLine(scope)}\n`)
     } catch (error) {
@@ -139,10 +140,12 @@ function listAndAsk(
   // The question must not stand alone if the output is redirected.
   const isAsked = graveCount > 0 && canAsk(io) && !options.yes && !options.dryRun
   const write = isHumanReadable(output) && !isAsked ? output.write : io.stderr
-  write(leftBehindText(left_behind))
+  const shared_wires = wiresOf(takeOver, options)
+  write(leftBehindText(left_behind) + takenWiresText(shared_wires))
   return mayGoOn(run, options, async () => {
     const shown = await preview()
-    const answer = output.format === 'csv' ? shown.answer : { ...shown.answer, left_behind }
+    const answer =
+      output.format === 'csv' ? shown.answer : { ...shown.answer, left_behind, shared_wires }
     if (graveCount === 0) return { ...shown, answer }
     return {
       answer,
@@ -154,17 +157,22 @@ function listAndAsk(
   })
 }
 
-/** @param isListed whether what a take-over leaves behind has been printed */
+/** The flag replaces the imported places. An older server does not list them. */
+function wiresOf(takeOver: Api.DhcpTakeOver | null, flags: Options): readonly Api.DhcpTakenWire[] {
+  return flags.sharesWireWith === undefined ? (takeOver?.shared_wires ?? []) : []
+}
+
+/** @param listed what has been printed of the take-over */
 async function setScope(
   { client, options: flags }: Run,
   id: string,
-  isListed: boolean,
+  listed: Api.DhcpTakeOver | null,
 ): Promise<Api.DhcpScope> {
   const params = { id }
   const network = await readNetwork(client, id)
   let scope = network.dhcp ? await client.call({ method: 'GET', path, params }) : null
   const imported = flags.takeOver ? importedParts(network.custom_fields ?? {}) : null
-  const query = isListed ? { listed: true } : {}
+  const query = listed ? { listed: true } : {}
   const put = (more: Api.DhcpSettings) => {
     const body = { ...changedSettings(scope ?? imported, flags), ...more }
     return client.call({
@@ -176,8 +184,11 @@ async function setScope(
       ifMatch: (scope ?? network).revision,
     })
   }
+  const shown = wiresOf(listed, flags).find(one => one.network_id === id && hasPlaces(one))
+  // As it was listed, although the networks before it are served by now.
+  const wire = scope === null && shown && { shares_wire_with: shown.shares_wire_with }
   // First, as it opens the ranges that --range may name.
-  if (flags.takeOver) scope = await put({ take_over: true })
+  if (flags.takeOver) scope = await put({ take_over: true, ...wire })
   if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
   const open = (await servedRanges(client, scope)).filter(
     ({ id }) => !rangesOfRules(scope).includes(id),
@@ -186,6 +197,10 @@ async function setScope(
   return withRanges(client, id, wanted, ranges =>
     put({ ranges: [...new Set([...ranges, ...rangesOfRules(scope)])] }),
   )
+}
+
+function hasPlaces({ shares_wire_with, left_out }: Api.DhcpTakenWire): boolean {
+  return shares_wire_with.length + left_out.length > 0
 }
 
 /** `--range` is about the others. */

@@ -20,6 +20,8 @@ export const scopeWarnings: Sentences<ScopeWarning> = {
     `The DHCP options of ${subject} do not all fit a reply of 548 bytes. A client that asks for all, and takes no larger reply, goes without: ${options}.`,
   'left-behind': ({ cidr, count, list }) =>
     `Clients in ${cidr} may not get what the old server gave them. Entries in the list at ${list}: ${count}.`,
+  'wire-not-joined': ({ cidr, places, scopes }) =>
+    `${cidr} does not share the wire of ${places}: it would answer the clients of ${scopes}, which is served already. To join them, name ${places} in shares_wire_with, or with ipam dhcp set ${cidr} --shares-wire-with.`,
   'address-of-node': ({ ip, node }) =>
     `${ip} is an address of node ${node} of this cluster. Give it to no other machine.`,
 }

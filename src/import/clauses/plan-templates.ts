@@ -63,6 +63,8 @@ export const planTemplates = {
   'row-served': 'an import changes nothing that DHCP serves',
   'row-added-without': 'it is added without {fields}',
   'row-needs-manage': 'DHCP settings and further MACs need the level manage',
+  'row-wire-needs-manage':
+    'it does not share the wire of {places}, which needs the level manage there',
   'row-vrf-not-served': 'DHCP serves only the VRF default',
   'row-other-device': 'the row may mean another device',
   'row-has-other-macs': 'it has further MACs here',

@@ -2,17 +2,23 @@
 
 import {
   type Allocation,
+  DEFAULT_VRF_NAME,
   dhcpOf,
+  formatCidr,
   isDhcpField,
   isImportedLease,
   isImportedScope,
   type Network,
+  parseWirePlace,
+  WIRE_FIELD,
+  wirePlacesIn,
   withoutDhcpFields,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
-import { uncoded } from '../clauses/clause.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import type { AddressItem, Compared, Fields, NetworkItem, RangeItem } from '../rows.js'
 import { claimStep } from './steps.js'
+import type { PlanningState } from './types.js'
 import { addVerdict, type Verdict } from './verdict.js'
 
 /** Whether the row stands for addresses that a server hands out, and not for one client's. */
@@ -54,6 +60,33 @@ export function withServedSettings(
   const settings = Object.entries(item.customFields).filter(([name]) => isDhcpField(name))
   const customFields = withoutDhcpFields(item.customFields)
   return { ...item, customFields, dhcpSettings: Object.fromEntries(settings) }
+}
+
+/** The row without the places on its wire that the caller may not name. The ledger would refuse all of it for them. */
+export function withGrantedWire(
+  state: PlanningState,
+  vrf: string,
+  item: NetworkItem,
+): { readonly item: NetworkItem; readonly lost: Clause | null } {
+  const asIs = { item, lost: null }
+  if (!state.needsGrants || vrf !== DEFAULT_VRF_NAME) return asIs
+  const known = state.network(vrf, item.cidr)
+  // An import changes nothing that is served.
+  if (known !== null && dhcpOf(known) !== null) return asIs
+  const stored = wirePlacesIn(known?.subnet?.customFields)
+  const mayName = (text: string): boolean => {
+    const place = parseWirePlace(text)
+    if (place === null || stored.includes(text)) return true
+    return state.mayManage(vrf, place, state.network(vrf, formatCidr(place)))
+  }
+  const places = wirePlacesIn(item.customFields)
+  const denied = places.filter(text => !mayName(text))
+  if (denied.length === 0) return asIs
+  const { [WIRE_FIELD]: _, ...others } = item.customFields
+  const kept = places.filter(mayName).join(', ')
+  const customFields = kept === '' ? others : { ...others, [WIRE_FIELD]: kept }
+  const lost = clause('row-wire-needs-manage', { places: denied.join(', ') })
+  return { item: { ...item, customFields }, lost }
 }
 
 /** A lease or scope is stored with a tag until it is taken over, and as served afterwards. This gives the row that form. */

@@ -15,7 +15,7 @@ import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { FIELDS_MAX, storableTags } from '../fitting.js'
 import { gives } from '../own-row.js'
 import { emptyNetwork, type ItemRow, type NetworkItem } from '../rows.js'
-import { withServedSettings } from './dhcp.js'
+import { withGrantedWire, withServedSettings } from './dhcp.js'
 import { entryFields } from './entry-fields.js'
 import { type HolderPlanner, heldByOther } from './holders.js'
 import { type Merger, repeatVerdict } from './merger.js'
@@ -25,7 +25,14 @@ import { isAllocatedAsBlock } from './overlaps.js'
 import { withRequiredFields } from './required-fields.js'
 import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState } from './types.js'
-import { addVerdict, plannedRow, refused, unchangedVerdict, type Verdict } from './verdict.js'
+import {
+  addVerdict,
+  plannedRow,
+  refused,
+  unchangedVerdict,
+  type Verdict,
+  withNote,
+} from './verdict.js'
 
 export class NetworkRows {
   /** VRF and CIDR → what all rows with that network say together. */
@@ -64,7 +71,6 @@ export class NetworkRows {
   plan(vrf: string, own: NetworkItem, row: number): Verdict {
     const key = `${vrf} ${own.cidr}`
     const item = this.joined.get(key) ?? own
-    const { cidr: text, description, vlanId, location, tags, customFields } = item
     const firstRow = this.#firstRowOfNetwork.get(key)
     if (firstRow !== undefined)
       return repeatVerdict(
@@ -74,6 +80,13 @@ export class NetworkRows {
         clause('row-row-has-it', { row: firstRow }),
       )
     this.#firstRowOfNetwork.set(key, row)
+    const granted = withGrantedWire(this.state, vrf, item)
+    const verdict = this.#planFirst(vrf, granted.item, row)
+    return verdict.result === 'refused' ? verdict : withNote(verdict, granted.lost)
+  }
+
+  #planFirst(vrf: string, item: NetworkItem, row: number): Verdict {
+    const { cidr: text, description, vlanId, location, tags, customFields } = item
     const known = this.state.network(vrf, text)
     if (known !== null) return this.update(vrf, known, item)
     const usable = item.allUsable && { allUsable: true }

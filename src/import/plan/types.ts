@@ -91,8 +91,8 @@ export interface PlanningState {
   /** Whether the caller may change only what a grant allows. */
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
-  /** Whether the caller has the level `manage` there: for that allocation, or with null for a new one. */
-  mayManage(vrf: string, place: Cidr, allocation: Allocation | null): boolean
+  /** Whether the caller has the level `manage` there: for that allocation or network, or with null for a new one. */
+  mayManage(vrf: string, place: Cidr, stored: Allocation | Network | null): boolean
   /** Whether its network, or one around that, has a DHCP scope. */
   isUnderScope(allocation: Allocation): boolean
   /** Those that the caller sees. */

@@ -85,6 +85,8 @@ export class CommandContext {
   apiTokenId: number | null = null
   /** The caller's permanent token, narrowed or not. Since command version 13. */
   callerTokenId: number | null = null
+  /** Set while somebody else applies a member's import: what it makes is that member's. */
+  authorId: number | null = null
   /** null while there are none. */
   warnings: Warning[] | null = null
 
@@ -127,7 +129,7 @@ export class CommandContext {
 
   /** Whom new allocations, numbers and networks belong to. */
   get creatorId(): number | null {
-    return this.version >= ACCESS_VERSION ? (this.origin.userId ?? null) : null
+    return this.version >= ACCESS_VERSION ? (this.authorId ?? this.origin.userId ?? null) : null
   }
 
   /** Runs the rest of the command on that user's behalf. */

@@ -63,6 +63,9 @@ export const CARRY_VERSION = 17
 /** From this version, a static address may have DHCP settings and further MACs, and a promise may last a year. */
 export const HOST_VERSION = 17
 
+/** From this version, what a take-over or another user's apply would carry out needs its author's rights. */
+export const WISH_VERSION = 18
+
 /** From this version, a refused transaction also takes back what it changed in the cluster's record. */
 export const CLUSTER_ROLLBACK_VERSION = 17
 

@@ -72,12 +72,12 @@ export class ImportState implements PlanningState {
     this.customFields = view.reads.catalogue().customFields()
   }
 
-  mayManage(vrf: string, place: Cidr, allocation: Allocation | null): boolean {
+  mayManage(vrf: string, place: Cidr, stored: Allocation | Network | null): boolean {
     const { rights } = this
     if (rights === null || !this.needsGrants) return true
     const vrfId = this.vrfIdOf(vrf)
     if (vrfId === null) return false
-    const isOwn = allocation === null || allocation.creatorId === rights.userId
+    const isOwn = stored === null || stored.creatorId === rights.userId
     const span = { family: place.family, ...networkRange(place) }
     return rights
       .allowances('manage', { vrfId, span })

@@ -34,6 +34,7 @@ export function isServable({ type, value }: Row): boolean {
 /** Whether the clause names a difference that stays, and that a client would notice. */
 export function changesAnswer({ code, fields: { field, imported } }: Clause): boolean {
   if (code === 'row-gateway-unusable' || code === 'row-added-without') return true
+  if (code === 'row-wire-needs-manage') return true
   if (!DIFFERENCES.includes(code)) return false
   const name = String(field)
   return (

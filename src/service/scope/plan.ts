@@ -84,6 +84,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     scopes: () => shown(plan.scopes()),
     wireOf: ifShown(sight, (id: number) => wireAsSeen(plan.wireOf(id)), null),
     wireNaming: address => wireAsSeen(plan.wireNaming(address)),
+    networkChangesOf: closed(sight),
     // Asked only about an allocation that is visible.
     promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
     // Only the DHCP server asks.

@@ -13,6 +13,7 @@ import { leaseTimeChoices, RareFields, UsualFields } from './SettingsFields'
 import { saveScope, useTakeOver } from './scope'
 import type { Scope } from './scopes'
 import { settingsOfForm } from './settings'
+import { TakenWires } from './TakenWires'
 
 const USUAL_LEASE_SECONDS = 43_200
 
@@ -77,6 +78,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
       </fieldset>
       {offersTakeOver && <LeftBehind entries={takeOver.left_behind} />}
+      {offersTakeOver && takesOver && <TakenWires wires={takeOver.shared_wires} />}
       <SelectField
         key={String(mayInherit)}
         name="lease_time"

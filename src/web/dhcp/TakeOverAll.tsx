@@ -10,6 +10,7 @@ import { showNotice } from '../look/Notice'
 import { networkTreeKey } from '../networks/tree-query'
 import { Form } from '../parts/Form'
 import { takeOverKey, useTakeOver } from './scope'
+import { TakenWires } from './TakenWires'
 
 export function TakeOverAll(): ReactNode {
   const takeOver = useTakeOver(null)
@@ -20,7 +21,7 @@ export function TakeOverAll(): ReactNode {
   if (!takeOver?.networks.length) return null
   const { networks, left_behind: entries } = takeOver
   const send = async (_read: unknown, _form: unknown, signal: AbortSignal): Promise<void> => {
-    setRefusals(await takeOverEach(networks, signal))
+    setRefusals(await takeOverEach(takeOver, signal))
     if (!signal.aborted) setAsking(false)
   }
   return (
@@ -38,6 +39,7 @@ export function TakeOverAll(): ReactNode {
           </p>
           <p className="mono">{networks.map(({ cidr }) => cidr).join(', ')}</p>
           <LeftBehind entries={entries} />
+          <TakenWires wires={takeOver.shared_wires} />
         </Form>
       ) : (
         <Button variant="default" onClick={() => setAsking(true)}>
@@ -50,13 +52,16 @@ export function TakeOverAll(): ReactNode {
 
 /** @returns a sentence for each network that was refused */
 async function takeOverEach(
-  networks: Api.DhcpTakeOver['networks'],
+  { networks, shared_wires: wires = [] }: Api.DhcpTakeOver,
   signal: AbortSignal,
 ): Promise<string[]> {
   const refusals: string[] = []
   for (const { id, cidr } of networks)
     try {
-      await call('PUT', `api/v1/networks/${id}/dhcp?listed=true`, { take_over: true }, { signal })
+      const places = wires.find(({ network_id }) => network_id === id)?.shares_wire_with ?? []
+      // As it was shown, although the networks before it are served by now.
+      const body = { take_over: true, ...(places.length > 0 && { shares_wire_with: places }) }
+      await call('PUT', `api/v1/networks/${id}/dhcp?listed=true`, body, { signal })
     } catch (error) {
       // After Cancel, the user may start the old server again.
       if (signal.aborted) break

@@ -1,7 +1,12 @@
 // /api/v1/dhcp/take-over: what to know before taking over from another DHCP server.
-import { Type } from '@sinclair/typebox'
+import { type Static, Type } from '@sinclair/typebox'
 import { formatCidr, type Network } from '../../../ledger/index.js'
-import { previewTakeOver, visitInSlices } from '../../../service/index.js'
+import {
+  previewTakeOver,
+  type TakenWire,
+  visitInSlices,
+  wiresToTakeOver,
+} from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { formatId } from '../../request/ids.js'
@@ -10,6 +15,20 @@ import { LeftBehind, writeLoss } from './left-behind.js'
 import { findRealNetwork } from './lookups.js'
 import { networkCidr, networkId } from './views.js'
 
+const cidrs = (description: string) => Type.Array(Type.String(), { description })
+
+const DhcpTakenWire = Type.Object(
+  {
+    network_id: networkId,
+    cidr: networkCidr,
+    shares_wire_with: cidrs('The imported places that its scope gets.'),
+    joins: cidrs('The other scopes whose clients it then answers.'),
+    left_out: cidrs('The imported places that it gets only if the request names them.'),
+    would_join: cidrs('The scopes that those reach. They are served already.'),
+  },
+  { title: 'DhcpTakenWire' },
+)
+
 const DhcpTakeOver = Type.Object(
   {
     networks: Type.Array(Type.Object({ id: networkId, cidr: networkCidr }), {
@@ -17,6 +36,7 @@ const DhcpTakeOver = Type.Object(
         'Those that wait: with imported ranges or leases, or with imported settings and static addresses.',
     }),
     left_behind: listOf(LeftBehind),
+    shared_wires: listOf(DhcpTakenWire),
   },
   { title: 'DhcpTakeOver' },
 )
@@ -58,12 +78,30 @@ export const previewNetworkTakeOver = defineRoute({
 async function takeOverAnswer({ access }: Call, only: Network | null): Promise<Answer> {
   const { waiting, losses } = await previewTakeOver(access, only)
   const networks = waiting.map(one => ({ id: formatId.network(one.id), cidr: formatCidr(one) }))
+  const wires = await wiresToTakeOver(access, only ? [only] : waiting)
   const written: string[] = []
   await visitInSlices(access, losses, loss => written.push(writeLoss(loss)))
   return {
     status: 200,
-    body: `{"networks":${JSON.stringify(networks)},"left_behind":[${written.join()}]}`,
+    body: `{"networks":${JSON.stringify(networks)},"left_behind":[${written.join()}],"shared_wires":${JSON.stringify(wires.map(shownWire))}}`,
   }
+}
+
+function shownWire(wire: TakenWire): Static<typeof DhcpTakenWire> {
+  return {
+    network_id: formatId.network(wire.network.id),
+    cidr: formatCidr(wire.network),
+    shares_wire_with: [...wire.places],
+    joins: wire.joined.map(formatCidr),
+    left_out: [...wire.leftOut],
+    would_join: wire.spared.map(formatCidr),
+  }
+}
+
+export function warnOfWire({ access }: Call, { network, leftOut, spared }: TakenWire): void {
+  const places = leftOut.join(', ')
+  const scopes = spared.map(formatCidr).join(', ')
+  access.warn([{ code: 'wire-not-joined', cidr: formatCidr(network), places, scopes }])
 }
 
 export async function warnOfLosses({ access }: Call, network: Network): Promise<void> {

@@ -8,6 +8,7 @@ import {
   type Network,
   type DhcpScope as Scope,
   scopeToTakeOver,
+  wirePlacesIn,
 } from '../../../ledger/index.js'
 import {
   bootAfter,
@@ -18,7 +19,13 @@ import {
   scopeFrom,
   storedBoot,
 } from '../../../lib/index.js'
-import { planAndRetry, Refused, visitInSlices } from '../../../service/index.js'
+import {
+  planAndRetry,
+  Refused,
+  type TakenWire,
+  visitInSlices,
+  wiresToTakeOver,
+} from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -29,7 +36,12 @@ import { listDhcpDecisions } from './dhcp-decisions.js'
 import { explainDhcpClient } from './dhcp-explain.js'
 import { AddressPageQuery, answerAddressPage } from './dhcp-pages.js'
 import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
-import { previewNetworkTakeOver, previewSiteTakeOver, warnOfLosses } from './dhcp-take-over.js'
+import {
+  previewNetworkTakeOver,
+  previewSiteTakeOver,
+  warnOfLosses,
+  warnOfWire,
+} from './dhcp-take-over.js'
 import { DhcpScope, scopeContext } from './dhcp-views.js'
 import { findRealNetwork } from './lookups.js'
 import { ifMatchNetwork } from './networks.js'
@@ -66,6 +78,8 @@ const setDhcpScope = defineRoute({
     const { networkId, ifRevision } = await target(call)
     const kept: Partial<Scope> = body.take_over ? await settingsToTakeOver(call, body) : {}
     const given = { ...givenSettings(body) }
+    const narrowed = await narrowedWire(call, body)
+    if (narrowed !== null) given.sharesWireWith = narrowed.places
     if (given.boot) given.boot = bootAfter(kept.boot ?? null, given.boot)
     // Unlike null, an empty `boot` keeps the parts that older programs do not know.
     const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, boot: NO_BOOT, ...kept, ...given })
@@ -79,6 +93,7 @@ const setDhcpScope = defineRoute({
     // Each slice takes over some more of the imported leases.
     for (let part = 1; result.type === 'slice'; part++)
       ({ result, headers } = await submit(call, command, body, part))
+    if (narrowed !== null) warnOfWire(call, narrowed)
     if (body.take_over && !query.listed) await warnOfLosses(call, expectNetwork(result))
     return scopeAnswer(call, expectNetwork(result), headers)
   },
@@ -220,6 +235,15 @@ async function settingsToTakeOver(call: Call, { rules }: DhcpSettings): Promise<
   const scope = scopeToTakeOver(findRealNetwork(call), imports)
   if (isFailure(scope)) throw new Refused(scope.refusal)
   return scope
+}
+
+/** null unless a take-over leaves out some of the imported places. */
+async function narrowedWire(call: Call, body: DhcpSettings): Promise<TakenWire | null> {
+  if (!body.take_over || body.shares_wire_with !== undefined) return null
+  const network = findRealNetwork(call)
+  if (wirePlacesIn(network.subnet?.customFields).length === 0) return null
+  const [wire] = await wiresToTakeOver(call.access, [network])
+  return wire !== undefined && wire.leftOut.length > 0 ? wire : null
 }
 
 /** @throws ApiError 404 */

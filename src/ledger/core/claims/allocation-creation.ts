@@ -16,6 +16,7 @@ import { checkArrivingHost } from '../dhcp/host-guards.js'
 import { warnOfHost } from '../dhcp/host-warnings.js'
 import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
 import { deviceAt } from '../dhcp/promises.js'
+import { checkMayMarkAsScope } from '../dhcp/scope-marks.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
@@ -115,6 +116,9 @@ export function allocateAt(
   const overlap =
     checkNoRangeAround(node, { first, last, kind, details }) ??
     checkSharing({ kind, details }) ??
+    (kind === 'run'
+      ? checkMayMarkAsScope(context, node, { kind, first, tags: tagList.tags })
+      : null) ??
     (command.force && named !== null ? null : checkNoLostLease(context, node, chosen)) ??
     checkMayEndHold(context, node, held) ??
     (details && checkArrivingHost(context, node, { first, last, kind, details }))

@@ -30,6 +30,7 @@ import {
 import { changesHostTerms, checkEditedHost } from '../dhcp/host-guards.js'
 import { warnOfHost } from '../dhcp/host-warnings.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
+import { checkMayMarkAsScope } from '../dhcp/scope-marks.js'
 import { checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
 import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
@@ -91,6 +92,7 @@ export function changeAllocation(
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMarking(context, networkOf(context, old), allocation, old) ??
+    checkMayMarkAsScope(context, networkOf(context, old), allocation, old) ??
     checkEditedHost(context, networkOf(context, old), { old, edited: allocation }, set) ??
     (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
   if (isFailure(named)) return named

@@ -15,7 +15,7 @@ import {
   settingIn,
 } from '../../../lib/index.js'
 import { COMMAND_VERSION, DHCP_VERSION } from '../../records/command-versions.js'
-import type { CustomFields } from '../../records/image.js'
+import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import type { AddressRange } from '../../space/address/range.js'
 import { RANGES_MAX, type Range } from '../claims/range.js'
 import type { Refused } from '../decision.js'
@@ -24,6 +24,7 @@ import { fieldsOfRules, RULE_FIELD, rulesToTakeOver, spanText } from './rule-fie
 import { DEFAULT_DHCP_SCOPE, type DhcpScope, dhcpOf } from './scope.js'
 
 const PREFIX = 'dhcp_'
+export const WIRE_FIELD = 'dhcp_shares_wire_with'
 
 export type RangeLookup = { range(id: number): AddressRange | null }
 
@@ -76,6 +77,12 @@ export function scopeOfFields(all: CustomFields): Partial<DhcpScope> {
     const value = setting.fields?.read(textsOf(all, setting), setting.name)
     return Array.isArray(value) && isAsIfAbsent(setting, value) ? undefined : value
   })
+}
+
+/** The places that a take-over would name, as they are written. */
+export function wirePlacesIn(fields: CustomFieldChanges = {}): readonly string[] {
+  const value = fields[WIRE_FIELD] ?? null
+  return value === null ? [] : (scopeOfFields({ [WIRE_FIELD]: value }).sharesWireWith ?? [])
 }
 
 /** An empty field means that none is sent. */

@@ -75,6 +75,13 @@ export type ScopeWarning =
       readonly count: number
       readonly list: string
     }
+  /** Given by the node too. A take-over left out these imported `places`, which reach the served `scopes`. */
+  | {
+      readonly code: 'wire-not-joined'
+      readonly cidr: string
+      readonly places: string
+      readonly scopes: string
+    }
   | { readonly code: 'address-of-node'; readonly ip: string; readonly node: number }
 
 /** Without the added settings, which keep their values when they are omitted. */

@@ -8,7 +8,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION, WISH_VERSION } from '../../records/command-versions.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
 import { runImportStep } from './import-steps.js'
@@ -46,7 +46,9 @@ export function advanceImport(
     current.actorId === null
       ? null
       : context.identities.rightsOf(current.actorId, current.narrowing)
-  if (rights !== null && !mayImport(context, rights, current)) {
+  const author = confinedAuthorOf(context, current)
+  const isActorBarred = rights !== null && !mayImport(context, rights, current)
+  if (isActorBarred || (author !== null && author.levelMax !== 'manage')) {
     imports.save({ ...current, state: 'stopped', revision: context.revision })
     return answer({ type: 'slice', rows: 0, more: false })
   }
@@ -56,6 +58,10 @@ export function advanceImport(
   const userIdField = actorId === null ? {} : { userId: actorId }
   context.actFor({ actor, clientAddress, userAgent, ...userIdField })
   if (rights?.permits('update') === false) context.rights = rights
+  if (author !== null) {
+    context.rights = author
+    context.authorId = author.userId
+  }
   // During an undo, `part` is the number of parts left.
   const partIndex = current.state === 'applying' ? current.part : current.part - 1
   const part = parts.byKey(partId(uid, partIndex))
@@ -70,6 +76,15 @@ export function advanceImport(
   const state = after.state === 'applying' ? 'applied' : 'undone'
   imports.save(isFinished ? { ...after, state, ...ended } : after)
   return answer({ type: 'slice', rows: 1, more: !isFinished })
+}
+
+/** The rights of whoever uploaded it, if somebody else applies it and they depend on grants. */
+function confinedAuthorOf({ identities, version }: CommandContext, stored: Import): Rights | null {
+  const { userId, actorId, state, narrowing } = stored
+  if (version < WISH_VERSION || state !== 'applying' || userId === actorId) return null
+  if (userId === null || identities.user(userId) === null) return null
+  const rights = identities.rightsOf(userId, narrowing)
+  return rights.permits('update') ? null : rights
 }
 
 function mayImport(context: CommandContext, rights: Rights, { apiTokenId }: Import): boolean {

@@ -22,14 +22,17 @@ import { heldNetwork } from '../../core/claims/holders.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
 import type { Command } from '../../core/commands.js'
 import { invalid, type Refused } from '../../core/decision.js'
+import { wirePlacesIn } from '../../core/dhcp/dhcp-fields.js'
+import { ofWirePlace, parseWirePlace } from '../../core/dhcp/wire-touches.js'
 import type { SubnetFacet } from '../../core/entities.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
 import type { VrfCidr } from '../../core/vrf-cidr.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION, WISH_VERSION } from '../../records/command-versions.js'
+import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange, rangeContains, rangeSize } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
-import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
+import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import { seenParentOf } from './network-deletion.js'
 import { commonSupernet, subtreeOf } from './network-reshaping.js'
 import { vlanOf, vlanWithId } from './vlan-links.js'
@@ -39,17 +42,23 @@ export function ofNewNetwork(context: Guarded, command: Command<'network.create'
   if (command.among !== undefined) return []
   const { vrf, place, holder } = command
   const link = vlanLink(context, command.vlanClaimId)
+  const fields = command.subnet?.customFields
   if ('cidr' in place)
-    return using(seenSite(context, vrf, place.cidr), site => [occupying(context, site), ...link])
+    return using(seenSite(context, vrf, place.cidr), site => [
+      occupying(context, site),
+      ...link,
+      ...wishedWire(context, site, fields),
+    ])
   return using(seenNetwork(context, place.parentId), parent => {
     const held = holder === undefined ? null : heldNetwork(context, holder, place)
     if (holder !== undefined && held !== null) {
       const what = () => formatCidr(held)
       return [{ ...inNetwork(parent), holder, what, creators: () => [held.creatorId] }]
     }
-    const { family } = parent.network
+    const { family, vrfId } = parent.network
     const size = { family, count: blockSize(family, place.prefixLength) }
-    return [{ ...inNetwork(parent), size }, ...link]
+    const wire = wishedWire(context, { vrfId, cidr: parent.network }, fields)
+    return [{ ...inNetwork(parent), size }, ...link, ...wire]
   })
 }
 
@@ -66,6 +75,7 @@ export function ofSubnetOrPool(
     return [
       touch ?? occupying(context, site),
       ...vlanLink(context, isPool ? null : command.vlanClaimId),
+      ...(isPool ? [] : wishedWire(context, site, command.subnet.customFields)),
     ]
   })
 }
@@ -75,10 +85,16 @@ export function ofNetworkEdit(
   command: Command<'network.update' | 'subnet.update'>,
 ): Touches {
   const claimId = 'vlanClaimId' in command.set ? command.set.vlanClaimId : null
-  return using(seenNetwork(context, command.id), node => [
-    ofNetwork(node),
-    ...vlanLink(context, claimId, node.network.subnet),
-  ])
+  const fields = command.type === 'subnet.update' ? command.set.customFields : undefined
+  return using(seenNetwork(context, command.id), node => {
+    const { network } = node
+    const site = { vrfId: network.vrfId, cidr: network }
+    return [
+      ofNetwork(node),
+      ...vlanLink(context, claimId, network.subnet),
+      ...wishedWire(context, site, fields, network.subnet?.customFields),
+    ]
+  })
 }
 
 export function ofDeletion(context: Guarded, command: Command<'network.delete'>): Touches {
@@ -118,7 +134,8 @@ export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): 
   return using(seenNetwork(context, id), node =>
     using(seenVrfId(context, vrf), vrfId => {
       const { network } = node
-      const leaving = withContents(context, subtreeOf(node))
+      const tree = subtreeOf(node)
+      const leaving = withContents(context, tree)
       if (vrfId === network.vrfId) return [leaving]
       const adds = () =>
         context.state.holdings.count(network.vrfId, network).get(context.rights.userId) ?? 0n
@@ -127,6 +144,9 @@ export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): 
       return [
         leaving,
         { ...arriving, places: arriving.places.slice(leaving.places.length), what, adds },
+        ...tree.flatMap(({ network: cidr }) =>
+          wishedWire(context, { vrfId, cidr }, cidr.subnet?.customFields),
+        ),
       ]
     }),
   )
@@ -227,4 +247,30 @@ function vlanLink(
   const vlan = vlanWithId(context, claimId)
   const isSeen = vlan !== null && sees(context, { poolId: vlan.pool.id })
   return isSeen ? [] : [invalid('vlan', claimId, 'is no VLAN that is allocated')]
+}
+
+/** A take-over names these places with the rights of whoever runs it, so their author needs the same now. */
+function wishedWire(
+  context: Guarded,
+  site: VrfCidr,
+  set: CustomFieldChanges | undefined,
+  old?: CustomFields,
+): Touch[] {
+  const isServable = site.vrfId === DEFAULT_VRF_ID && site.cidr.family === 4
+  if (context.version < WISH_VERSION || !isServable) return []
+  const before = wirePlacesIn(old)
+  return wirePlacesIn(set)
+    .filter(text => !before.includes(text))
+    .flatMap(text => ofWishedPlace(context, text))
+}
+
+/** An import may name a network before it makes it. That takes what making it takes. */
+function ofWishedPlace(context: Guarded, text: string): Touch[] {
+  const cidr = parseWirePlace(text)
+  if (cidr === null) return []
+  const isPlanned =
+    cidr.prefixLength < 32 && context.space.locate(DEFAULT_VRF_ID, cidr).exact === null
+  const touches = ofWirePlace(context, text, isPlanned)
+  if (isPlanned) touches.push(occupying(context, { vrfId: DEFAULT_VRF_ID, cidr }))
+  return touches.map(touch => ({ ...touch, what: () => `${text}, to share its wire` }))
 }
