@@ -1,7 +1,7 @@
 // The part of `Reads` that pages through alerts and counts them, by indexed queries.
-import type { Alert } from '../ledger/index.js'
+import { type Alert, alertKinds } from '../ledger/index.js'
 import type { Database } from './open.js'
-import type { PageRequest } from './reads.js'
+import type { AlertCountFilter, PageRequest } from './reads.js'
 import { type PreparedSelect, RecordTable } from './records/record-table.js'
 import { storedTables } from './records/stored-tables.js'
 import { OPEN_ABOUT_NETWORK } from './tables/alert-rows.js'
@@ -16,8 +16,8 @@ export class AlertPages {
   readonly #toMail: PreparedSelect<[number], Alert>
   readonly #openCount: () => number
   readonly #resolvedCount: () => number
-  readonly #countOfVrf: (vrfId: number) => number
-  readonly #openCountOfVrf: (vrfId: number) => number
+  readonly #countOfVrf: (vrfId: number, exceptKind: number) => number
+  readonly #openCountOfVrf: (vrfId: number, exceptKind: number) => number
 
   constructor(db: Database) {
     const alerts = new RecordTable(db, storedTables.alerts)
@@ -33,7 +33,7 @@ export class AlertPages {
     )
     this.#openCount = alerts.prepareCount(`${open} AND id > 0`)
     this.#resolvedCount = alerts.prepareCount('INDEXED BY alerts_by_end WHERE resolved_ms > -1')
-    const ofVrf = 'INDEXED BY alerts_by_vrf WHERE vrf_id = ?'
+    const ofVrf = 'INDEXED BY alerts_by_vrf WHERE vrf_id = ? AND kind != ?'
     this.#countOfVrf = alerts.prepareCount(ofVrf)
     this.#openCountOfVrf = alerts.prepareCount(`${ofVrf} AND resolved_ms IS NULL`)
   }
@@ -65,9 +65,12 @@ export class AlertPages {
     return this.#toMail.all(limit)
   }
 
-  /** Scans an index, at about 50 ns per alert. */
-  alertCount({ open, vrfId }: { readonly open: boolean; readonly vrfId?: number }): number {
-    if (vrfId !== undefined) return open ? this.#openCountOfVrf(vrfId) : this.#countOfVrf(vrfId)
+  /** Scans an index, at about 50 ns per alert. For a VRF it reads the rows too. */
+  alertCount({ open, vrf }: AlertCountFilter): number {
+    if (vrf !== undefined) {
+      const count = open ? this.#openCountOfVrf : this.#countOfVrf
+      return count(vrf.id, alertKinds.codeOf(vrf.exceptKind))
+    }
     const openCount = this.#openCount()
     return open ? openCount : openCount + this.#resolvedCount()
   }

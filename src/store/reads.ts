@@ -237,13 +237,18 @@ export interface NumberReads {
   numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
 }
 
+export type AlertCountFilter = {
+  readonly open: boolean
+  readonly vrf?: { readonly id: number; readonly exceptKind: Alert['kind'] }
+}
+
 export interface AlertReads {
   alert(id: number): Alert | null
   /** Newest first. Returns ids below `afterId`; 0 starts from the newest. */
   alertPage(filter: { readonly open: boolean }, page: PageRequest): readonly Alert[]
   /** Newest first, read as they are taken. Gives null for a hidden one, so that the caller can pause there too. */
   alerts(filter: { readonly open: boolean }): Iterable<Alert | null>
-  alertCount(filter: { readonly open: boolean; readonly vrfId?: number }): number
+  alertCount(filter: AlertCountFilter): number
   /** In id order. */
   openAlertPage(page: PageRequest): readonly Alert[]
   /** About the network itself, or with `NOWHERE` about no network. In id order. */

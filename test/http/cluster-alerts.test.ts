@@ -30,12 +30,27 @@ t.test('a member learns of her unserved scope, and nothing of the cluster', asyn
   gateway.apply({ type: 'alerts.troubles', troubles: [down] })
   gateway.apply({ type: 'alerts.serving', unservedIds: [3, 4], servedIds: [] })
   t.strictSame(await listed(anna, 'alerts', 'subject'), ['10.1.2.0/24'])
-  t.equal((await admin('GET /api/reports/alerts')).json.data.length, 2)
+  t.strictSame(await listed(admin, 'alerts?vrf=default', 'kind'), [
+    'scope-unserved',
+    'scope-unserved',
+  ])
   grant({ kind: 'vrf', id: 1, cidr: null }, 'manage')
   t.strictSame(await listed(anna, 'alerts?status=all', 'kind'), [
     'scope-unserved',
     'scope-unserved',
   ])
+})
+
+t.test('the report of alerts neither lists nor counts an unserved scope', async t => {
+  const { gateway, admin } = await startScoped(t)
+  for (const id of ['net-3', 'net-4']) await admin(`PUT networks/${id}/dhcp`, {})
+  gateway.apply({ type: 'alerts.serving', unservedIds: [3, 4], servedIds: [] })
+  gateway.apply({ type: 'alerts.serving', unservedIds: [], servedIds: [4] })
+  t.equal((await admin('GET alerts?status=all')).json.length, 2)
+  for (const query of ['status=open', 'status=resolved', 'status=all', 'severity=critical']) {
+    const { data, pagination } = (await admin(`GET /api/reports/alerts?${query}`)).json
+    t.strictSame([data, pagination.total], [[], 0], query)
+  }
 })
 
 t.test('the status names the last backup that was made, and the last that was checked', async t => {

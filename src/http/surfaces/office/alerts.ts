@@ -17,6 +17,9 @@ import {
 } from '../../resources/alerts.js'
 import { defineRoute, type Route } from '../../route.js'
 
+/** As one of the three types, it would be a critical utilization of 0 %. */
+const LEFT_OUT_KIND = 'scope-unserved'
+
 /** Each field is [schema, function that gets its value from the alert]. */
 const AlertView = view<Alert, Call>('Alert', {
   id: [Type.Integer(), ({ id }) => id],
@@ -61,7 +64,7 @@ const listAlerts = defineRoute({
   tag: 'Reports',
   summary: 'List alerts, latest first',
   description:
-    'Alerts are raised and resolved automatically. Those of other VRFs than `default` are at /api/v1/alerts.',
+    'Alerts are raised and resolved automatically. Those of other VRFs than `default`, of the cluster and of unserved DHCP scopes are at /api/v1/alerts.',
   permission: 'read',
   reads: true,
   query: filters,
@@ -107,10 +110,11 @@ async function findAlerts(call: Call, query: Filters, { skip, limit }: Window) {
 }
 
 function countOf(reads: AlertReads, { status = 'open' }: Filters): number {
-  const open = reads.alertCount({ open: true, vrfId: DEFAULT_VRF_ID })
+  const vrf = { id: DEFAULT_VRF_ID, exceptKind: LEFT_OUT_KIND } as const
+  const open = reads.alertCount({ open: true, vrf })
   if (status === 'open') return open
   // `open: false` counts all alerts, not only the resolved ones.
-  const all = reads.alertCount({ open: false, vrfId: DEFAULT_VRF_ID })
+  const all = reads.alertCount({ open: false, vrf })
   return status === 'all' ? all : all - open
 }
 
@@ -127,7 +131,8 @@ function* matching(
   const open = (query.status ?? 'open') === 'open'
   for (const alert of allPages(page => reads.alertPage({ open }, page))) {
     if (yielded === max) return
-    const isMatch = alert.vrfId === DEFAULT_VRF_ID && matchesAlertFilters(alert, query)
+    const isReported = alert.vrfId === DEFAULT_VRF_ID && alert.kind !== LEFT_OUT_KIND
+    const isMatch = isReported && matchesAlertFilters(alert, query)
     yield isMatch ? alert : null
     if (isMatch) yielded += 1
   }
