@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
+import { Importer } from '../import/importer.js'
 import { startImportServer } from '../support/import-server.js'
 
 const entries = [
@@ -209,6 +210,16 @@ t.test(
     t.match(await text('format=netbox-vrfs'), 'name,description,comments\r\nguests,,\r\n')
   },
 )
+
+t.test("a NAT link is in the comments of NetBox's address", async t => {
+  const importer = await Importer.start(t)
+  importer.import(`entry,vrf,network,address,nat_inside
+address,default,10.0.0.0/24,10.0.0.5,
+address,default,192.0.2.0/24,192.0.2.5,10.0.0.5
+`)
+  const { text } = await importer.harness.call('GET', '/api/v1/export?format=netbox-ip-addresses')
+  t.match(text, '192.0.2.5/24,active,,,,nat_inside: 10.0.0.5\r\n')
+})
 
 t.test('filters select a subset, and invalid parameters are refused', async t => {
   const { text } = await setUp(t)

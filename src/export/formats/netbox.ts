@@ -28,6 +28,7 @@ const fieldLabels: { readonly [Field in EntryField]?: string } = {
   location: 'Location',
   expires_at: 'Until',
   tags: 'Tags',
+  nat_inside: 'nat_inside',
 }
 
 /** Stateful row generator for one file. */
