@@ -1,7 +1,9 @@
-// Rows as CSV: a column for every field that any row has, in order of appearance.
+// Rows as CSV: a column for every field that any row has.
 import { type Options, stringify } from 'csv-stringify/sync'
 import { stringify as stringifyJson } from 'lossless-json'
+import { escapeControls } from '../lib/index.js'
 import { chooseColumns } from './columns.js'
+import { headerOf } from './csv-order.js'
 import type { ColumnChoice } from './output.js'
 
 type Row = { readonly [field: string]: unknown }
@@ -11,6 +13,9 @@ const NOT_ASCII = /[^\p{ASCII}]/u
 const BYTE_ORDER_MARK = '\uFEFF'
 /** Fields that hold several figures. Each figure gets a column at the end, such as `fullness_used`. */
 const FIGURE_FIELDS = ['fullness', 'adopted']
+/** A cell can hold tabs and line breaks, and scripts read those as they are. */
+const CONTROLS_IN_TEXT = /[^\P{Cc}\t\n\r]/gu
+const BETWEEN_BREAKS = /[^\t\n\r]+/g
 
 const CELL_OPTIONS: Options = {
   // Cells that look like formulas get an apostrophe.
@@ -19,11 +24,14 @@ const CELL_OPTIONS: Options = {
   cast: {
     boolean: String,
     bigint: String,
-    object: value =>
-      Array.isArray(value) && value.every(item => typeof item !== 'object')
-        ? value.join(',')
-        : (stringifyJson(value) ?? ''),
+    string: text => text.replace(CONTROLS_IN_TEXT, escapeControls),
+    object: value => nestedText(value).replace(BETWEEN_BREAKS, escapeControls),
   },
+}
+
+function nestedText(value: object): string {
+  const isFlatList = Array.isArray(value) && value.every(item => typeof item !== 'object')
+  return isFlatList ? value.join(',') : (stringifyJson(value) ?? '')
 }
 
 /** @throws UsageError if a chosen column is unknown */
@@ -31,20 +39,11 @@ export function csvOf(answers: readonly object[], choice: ColumnChoice | null): 
   const rows = (answers as readonly Row[]).map(withFigures)
   const header =
     choice === null
-      ? headerOf(answers, rows)
+      ? headerOf(answers as readonly Row[], rows)
       : chooseColumns(choice, rows).map(({ title }) => title)
   const cells = rows.map(row => header.map(field => row[field]))
   const text = header.length === 0 ? '\n' : stringify([header, ...cells], CELL_OPTIONS)
   return NOT_ASCII.test(text) ? BYTE_ORDER_MARK + text : text
-}
-
-/** What the dry run of a reshaping has after `adopted` is newer than that field's figures, whose columns must not move. */
-function headerOf(answers: readonly object[], rows: readonly Row[]): string[] {
-  const fieldsOf = (all: readonly object[]) => [...new Set(all.flatMap(row => Object.keys(row)))]
-  const fields = fieldsOf(answers)
-  const figures = fieldsOf(rows).filter(field => !fields.includes(field))
-  const end = fields.includes('carry') ? fields.indexOf('adopted') + 1 : fields.length
-  return [...fields.slice(0, end), ...figures, ...fields.slice(end)]
 }
 
 /** One row of a stream, with every cell in quotes. */

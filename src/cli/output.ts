@@ -102,9 +102,10 @@ export function formatCell(value: unknown): string {
   if (value === null || value === undefined || value === '') return '-'
   if (Array.isArray(value))
     return value.length === 0 ? '-' : escapeControls(value.map(String).join(','))
-  return typeof value === 'object'
-    ? JSON.stringify(value, bigintReplacer)
-    : escapeControls(String(value))
+  // JSON leaves DEL, C1 and bidi controls as they are.
+  return escapeControls(
+    typeof value === 'object' ? JSON.stringify(value, bigintReplacer) : String(value),
+  )
 }
 
 export function isHumanReadable({ format }: Pick<Output, 'format'>): boolean {
