@@ -187,6 +187,11 @@ const columnOrder: readonly EntryField[] = [
   'strings',
 ]
 
+/** The columns that no release before 1.3.0 wrote or read. */
+export const laterColumns: ReadonlySet<string> = new Set(
+  columnOrder.slice(columnOrder.indexOf('nat_inside')),
+)
+
 /** The host name, for a file from which DNS is answered; null if there is none or it is unpublished. */
 export function publishedNameOf(entry: Entry): string | null {
   return entry.unpublished ? null : entryFieldText(entry, 'hostname')

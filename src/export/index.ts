@@ -25,6 +25,7 @@ export {
   entryKinds,
   fieldsByEntryKind,
   hostDetailNames,
+  laterColumns,
 } from './entry.js'
 export type { ExportContext, Format } from './format.js'
 export { BYTE_ORDER_MARK, csvText, escapeFormula } from './formats/table.js'

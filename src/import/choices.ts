@@ -33,6 +33,8 @@ export type Choices = {
   readonly fileName: string | null
   /** The addresses of the DHCP server that the file is from, such as 10.0.0.1/24. */
   readonly oldServer: readonly string[]
+  /** Let our own format clear fields, also if it has none of the columns that tell so. */
+  readonly clearEmpty: boolean
   /** The time against which leases and expiry dates are checked. */
   readonly nowMs: number
 }
@@ -48,5 +50,6 @@ export const noChoices: Choices = {
   origin: null,
   fileName: null,
   oldServer: [],
+  clearEmpty: false,
   nowMs: 0,
 }

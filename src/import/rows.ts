@@ -26,11 +26,13 @@ export const rowTypes = [
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }
 
-/** A row of our own export, where an empty cell says that the field is empty. */
+/** A row of our own export, where an empty cell can say that the field is empty. */
 export type OwnRow = {
   readonly kind: EntryKind
   /** One bit for each field of that kind, set if the row has its column or key. */
   readonly given: number
+  /** Those of `given` whose cell removes nothing: it is empty or a list, in a file that does not clear. */
+  readonly spared: number
   /** The fields that the item lacks or has in another form, as the row has them. */
   readonly written: Omit<Entry, 'entry'>
 }

@@ -2,9 +2,11 @@
 
 import xlsx from 'node-xlsx'
 import t, { type Test } from 'tap'
+import { noChoices } from '../../src/import/choices.js'
 import { type Entry, Importer, type Preview } from './importer.js'
 
 const overwrite = { existing: 'overwrite' } as const
+const clearEmpty = { ...noChoices, clearEmpty: true }
 const vrf = 'default'
 const network = '10.51.0.0/24'
 const fileOf = (...entries: Entry[]): string => JSON.stringify({ revision: 1, entries })
@@ -70,7 +72,7 @@ t.test('an empty cell clears only in our own export, and only on request', async
   t.same(said(importer.import(file)), [
     'left-out: it already exists: owner is Ann here and empty in the file',
   ])
-  t.match(importer.import(file, overwrite).rows, [
+  t.match(importer.import(file, overwrite, clearEmpty).rows, [
     { reason: 'owner: empty instead of Ann', changes: [{ field: 'owner', from: 'Ann', to: '' }] },
   ])
   t.strictSame(await importer.entries('&entries=address'), [

@@ -94,6 +94,19 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     t.equal(await phone.evaluate('document.documentElement.scrollWidth > innerWidth'), false)
   })
 
+  await t.test('empty cells of our own format clear on request', async t => {
+    const other = await world.openAs(t, 'admin', 'import')
+    const own = 'entry,vrf,address,hostname\naddress,default,10.91.0.9,\n'
+    await other
+      .getByLabel('File', { exact: true })
+      .setInputFiles({ name: 'own.csv', mimeType: 'text/csv', buffer: Buffer.from(own) })
+    await other.getByLabel('Existing entries').selectOption('Overwrite')
+    await other.getByText('that stays unless you choose to clear').waitFor()
+    await other.getByLabel('Empty cells').selectOption('Clear the field')
+    await other.locator('del', { hasText: 'alt' }).waitFor()
+    t.equal(await other.getByText('that stays unless').count(), 0)
+  })
+
   await t.test('an unsupported file is refused with an explanation', async () => {
     await page.getByLabel('File', { exact: true }).setInputFiles({
       ...{ name: 'plan.xlsx', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') },

@@ -15,6 +15,7 @@ export type UploadOptions = {
   readonly vrf?: string
   readonly encoding?: string
   readonly existing?: string
+  readonly clearEmpty?: boolean
   readonly column: readonly string[]
   readonly dayOrder?: string
   readonly leases?: boolean
@@ -90,6 +91,7 @@ async function postForm(
       day_order,
       columns,
       old_server: options.oldServer,
+      clear_empty: options.clearEmpty,
     }),
   )
   if (included.length > 0) form.set('included', JSON.stringify(included))

@@ -69,6 +69,10 @@ export function importCommand(io: ProcessIo): Command {
       ).choices(['fill', 'overwrite', 'keep']),
     )
     .option(
+      '--clear-empty',
+      'with --existing overwrite, in our own format: an empty cell clears its field',
+    )
+    .option(
       '--column <header=meaning>',
       'what a column is: hostname, owner, field (a custom field), none …; may be repeated',
       (mapping: string, previous: readonly string[]) => [...previous, mapping],

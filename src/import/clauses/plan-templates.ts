@@ -71,6 +71,7 @@ export const planTemplates = {
   'row-derived': 'that follows from where it lies',
   'row-no-such-field': 'this kind of pool has no such field',
   'row-needed': 'it cannot be empty',
+  'row-not-cleared': 'that stays unless you choose to clear (--clear-empty)',
   'row-bad-hostname': 'that is no valid host name',
   'row-other-thing': 'the row may mean another one, so nothing is filled in',
   'row-never-expires': 'only our own export gives an expiry to what has none',

@@ -1,12 +1,12 @@
 // Reads the output of `ipam export` (CSV, XLSX or JSON). Every field round-trips.
 // `lines` are the rows of the input, and `rows` collects what is parsed from them.
 
-import { type EntryKind, entryKinds, fieldsByEntryKind } from '../../export/index.js'
+import { type EntryKind, entryKinds, fieldsByEntryKind, laterColumns } from '../../export/index.js'
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../asn-cell.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
-import { givenBits } from '../own-row.js'
+import { fieldBits } from '../own-row.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { type RowType, rowTypes } from '../rows.js'
 import type { Cell, Sheet } from '../sheet.js'
@@ -25,6 +25,9 @@ const knownFields: ReadonlyMap<unknown, ReadonlySet<string>> = new Map(
   entryKinds.map(kind => [kind, new Set(['entry', ...fieldsByEntryKind[kind]])]),
 )
 const allColumns: ReadonlySet<string> = new Set(Object.values(fieldsByEntryKind).flat())
+/** A cell of these adds to what is there, unless its file clears. */
+const MERGED_FIELDS: readonly string[] = ['tags', 'custom_fields']
+const BLANK = /^\s*(?:\[\s*\]\s*)?$/
 const NAT_ID = clause('row-nat-id')
 const NOT_SERVED = uncoded(
   'An import does not switch DHCP on: use ipam dhcp set NETWORK --take-over.',
@@ -51,10 +54,24 @@ function normalizedName(cell: Cell | undefined): string {
   return (rawText(cell) ?? '').trim().toLowerCase().replaceAll(' ', '_')
 }
 
+function columnNames(lines: SheetRows): string[] {
+  return lines.get(headerIndex(lines))?.cells.map(normalizedName) ?? []
+}
+
+/**
+ * Scripts for releases before 1.3.0 leave empty what is to stay. Only a later column tells that a file is not theirs.
+ * @param names the columns or keys of the whole file, as a workbook's sheet of networks has no later one
+ */
+function clearsFields(names: readonly string[], { choices }: RowEmitter): boolean {
+  return choices.clearEmpty || names.some(name => laterColumns.has(name))
+}
+
 export function readOwnTables(sheets: readonly Sheet[], rows: RowEmitter): void {
+  const names = sheets.flatMap(sheet => (isOwnTable(sheet.rows) ? columnNames(sheet.rows) : []))
+  const isClearing = clearsFields(names, rows)
   for (const sheet of sheets) {
     rows.sheet = sheets.length > 1 ? sheet.name : null
-    if (isOwnTable(sheet.rows)) readLines(sheet.rows, rows, rawText)
+    if (isOwnTable(sheet.rows)) readLines(sheet.rows, rows, rawText, isClearing)
     else
       rows.note(
         uncoded(`Sheet '${excerptOf(sheet.name ?? '')}' is no part of the export and is left out.`),
@@ -65,13 +82,14 @@ export function readOwnTables(sheets: readonly Sheet[], rows: RowEmitter): void 
 export const ownTable: TableFormat = {
   kind: 'ipam',
   recognizes: isOwnTable,
-  read: (lines, rows) => readLines(lines, rows, unescaped),
+  read: (lines, rows) => readLines(lines, rows, unescaped, clearsFields(columnNames(lines), rows)),
 }
 
 function readLines(
   lines: SheetRows,
   rows: RowEmitter,
   textOf: (cell: Cell | undefined) => string | null,
+  isClearing: boolean,
 ): void {
   const headerAt = headerIndex(lines)
   const header = lines.get(headerAt)?.cells ?? []
@@ -81,12 +99,13 @@ function readLines(
   const valueIn = isPadded ? (cell?: Cell) => textOf(cell)?.trim() || null : textOf
   const names = header.map(normalizedName)
   const has = (field: string) => columns.has(field)
+  const clears = () => isClearing
   for (const { row, cells } of lines.slice(headerAt + 1)) {
     const filled: string[] = []
     for (let at = 0; at < cells.length; at++)
       if (valueIn(cells[at]) !== null) filled.push(names[at] || `column ${at + 1}`)
     const get = (field: string) => valueIn(cells[columns.get(field) ?? -1])
-    readEntry(row, { get, has, filled }, rows)
+    readEntry(row, { get, has, clears, filled }, rows)
   }
 }
 
@@ -102,6 +121,7 @@ export const ownJson: TextFormat = {
       return readLists(document, rows)
     for (const key of isWrapped ? otherKeys(document, /^(?:revision|entries)$/) : [])
       rows.unreadKeys.add(key)
+    const isClearing = entries.some(entry => clearsFields(Object.keys(entry), rows))
     for (const [at, entry] of entries.entries()) {
       const get = (field: string) => {
         const value = entry[field]
@@ -109,7 +129,8 @@ export const ownJson: TextFormat = {
         return typeof value === 'object' ? JSON.stringify(value) : String(value)
       }
       const filled = Object.keys(entry).filter(key => isFilled(entry[key]))
-      readEntry(at + 1, { get, has: field => field in entry, filled }, rows)
+      const clears = (field: string) => isClearing || entry[field] === null
+      readEntry(at + 1, { get, has: field => field in entry, clears, filled }, rows)
     }
   },
 }
@@ -131,11 +152,19 @@ type Line = {
   readonly get: FieldGetter
   /** Whether it has that column or key, even if that is empty. */
   readonly has: (field: string) => boolean
+  /** Whether that field loses what the line does not have. */
+  readonly clears: (field: string) => boolean
   /** The fields that have a value. */
   readonly filled: readonly string[]
 }
 
-function readEntry(row: number, { get, has, filled }: Line, rows: RowEmitter): void {
+function isSpared({ get, has, clears }: Line, field: string): boolean {
+  if (!has(field) || clears(field)) return false
+  return MERGED_FIELDS.includes(field) || BLANK.test(get(field) ?? '')
+}
+
+function readEntry(row: number, line: Line, rows: RowEmitter): void {
+  const { get, has, filled } = line
   const entry = normalizedName(get('entry'))
   if (entry === '' && filled.length > 0) rows.leaveOut(row, 'address', '', clause('row-no-kind'))
   if (entry === '') return
@@ -148,7 +177,12 @@ function readEntry(row: number, { get, has, filled }: Line, rows: RowEmitter): v
     const ofKind: FieldGetter = field => (known?.has(field) ? get(field) : null)
     const item = itemOf(entry, get('kind') === 'asn' ? withPlainAsns(ofKind) : ofKind)
     const kind = entry as EntryKind
-    const own = { kind, given: givenBits(kind, has), written: writtenOf(item, ofKind) }
+    const own = {
+      kind,
+      given: fieldBits(kind, has),
+      spared: fieldBits(kind, field => isSpared(line, field)),
+      written: writtenOf(item, ofKind),
+    }
     const expiryMs = 'expiresMs' in item ? (item.expiresMs ?? null) : null
     if (expiryMs !== null && expiryMs <= rows.choices.nowMs)
       rows.leaveOut(row, typeOf(entry), get('address') ?? get('block') ?? '', clause('row-expired'))

@@ -5,7 +5,7 @@ import type { Entry, EntryField } from '../../export/index.js'
 import { IMPORTED_TAG, timestamp } from '../../lib/index.js'
 import { type Clause, clause } from '../clauses/clause.js'
 import { keyOfTag } from '../fitting.js'
-import { gives } from '../own-row.js'
+import { gives, spares } from '../own-row.js'
 import type { Compared, Fields } from '../rows.js'
 import type { FieldRule } from './entry-fields.js'
 import type { FieldChange, MergeMode } from './types.js'
@@ -17,8 +17,11 @@ type Subject = {
   readonly rule: FieldRule
   readonly obstacle: Clause | null
   readonly isWhole: boolean
+  /** What the row lacks is named, and stays. */
+  readonly isSpared: boolean
 }
 
+export const NOT_CLEARED = clause('row-not-cleared')
 const isRulePiece = (name: string) => /^dhcp_rules(?:_\d+)?$/.test(name)
 
 export class Comparison {
@@ -39,11 +42,15 @@ export class Comparison {
   field(field: EntryField, rule: FieldRule, here: Value, obstacle: Clause | null): void {
     const there = valueIn(this.item, field, rule)
     const isGiven = gives(this.item, field)
-    const subject = { rule, obstacle, isWhole: isGiven && !rule.isDerived }
+    const isWhole = isGiven && !rule.isDerived
+    const isSpared = isWhole && this.mode === 'overwrite' && spares(this.item, field)
+    const subject = { rule, obstacle, isWhole, isSpared }
     if (here === there) this.isOther ??= rule.identifies && here !== undefined ? false : undefined
     else if (rule.form === 'tags') this.#tags(subject, here as string[], there as string[])
     else if (rule.form === 'fields') this.#fields(subject, here as Fields, there as Fields)
     else if (rule.form === 'holders') this.#holders(subject, here as string[], there as string[])
+    // For an empty cell, the item may have a default.
+    else if (isSpared) this.#spare(subject, rule.label ?? field, here, there)
     // Without its column, an item of our own has only a default.
     else if (there === undefined ? subject.isWhole : isGiven || !this.item.own)
       this.#value(subject, rule.label ?? field, here, there)
@@ -62,6 +69,10 @@ export class Comparison {
     this.#write(subject, value ?? rule.empty ?? null)
   }
 
+  #spare(subject: Subject, name: string, here: Value, there: Value): void {
+    if (!isDeepStrictEqual(here, there)) this.#value(subject, name, here, undefined)
+  }
+
   /** A key has only one value, so another one replaces it or is left out. */
   #tags(subject: Subject, here: readonly string[] = [], there: readonly string[] = []): void {
     const { length: changesBefore } = this.changes
@@ -77,15 +88,19 @@ export class Comparison {
     }
     const added = [...wanted.values()]
     if (added.length > 0 && this.#decide(subject, 'tags', undefined, added)) tags.push(...added)
-    if (this.changes.length > changesBefore)
-      this.#write(subject, subject.isWhole && this.mode === 'overwrite' ? there : tags)
+    const isReplaced = subject.isWhole && !subject.isSpared && this.mode === 'overwrite'
+    if (this.changes.length > changesBefore) this.#write(subject, isReplaced ? there : tags)
   }
 
   #fields(subject: Subject, here: Fields = {}, there: Fields = {}): void {
     const patch = new Map<string, Value | null>()
     // The rules of a DHCP scope are one text in several fields, so they are replaced or kept as a whole.
     const pieces = 'dhcp_rules' in there ? Object.keys(here).filter(isRulePiece) : []
-    const ofRules = { ...subject, rule: { ...subject.rule, isNeverFilled: true as const } }
+    const ofRules = {
+      ...subject,
+      isSpared: false,
+      rule: { ...subject.rule, isNeverFilled: true as const },
+    }
     const names = Object.keys(subject.isWhole ? { ...here, ...there } : there)
     for (const name of new Set([...names, ...pieces])) {
       const [old, value] = [here, there].map(one =>
@@ -110,13 +125,9 @@ export class Comparison {
   }
 
   /** Records one difference. @returns whether it is written */
-  #decide(
-    { rule, obstacle }: Subject,
-    field: string,
-    here: Value,
-    there: Value,
-    key = field,
-  ): boolean {
+  #decide(subject: Subject, field: string, here: Value, there: Value, key = field): boolean {
+    const { rule, isSpared } = subject
+    const obstacle = subject.obstacle ?? (isSpared && there === undefined ? NOT_CLEARED : null)
     const isFilled = this.mode === 'fill' && here === undefined && !rule.isNeverFilled
     const shown = (value: Value) => oneLine(value === '' ? (rule.blank ?? '') : value)
     const [from, to] = [shown(here), shown(there)]

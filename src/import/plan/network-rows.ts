@@ -13,7 +13,7 @@ import {
 import { addressFrom } from '../address-from.js'
 import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { FIELDS_MAX, storableTags } from '../fitting.js'
-import { gives } from '../own-row.js'
+import { clearing, gives, spares } from '../own-row.js'
 import { emptyNetwork, type ItemRow, type NetworkItem } from '../rows.js'
 import { withGrantedWire, withServedSettings } from './dhcp.js'
 import { entryFields } from './entry-fields.js'
@@ -128,9 +128,12 @@ export class NetworkRows {
     return verdict
   }
 
-  #merge(vrf: string, known: Network, item: NetworkItem): Verdict {
+  #merge(vrf: string, known: Network, row: NetworkItem): Verdict {
     const storedId = known.subnet?.vlanId ?? null
-    const vlanId = item.vlanId ?? (item.own && !gives(item, 'vlan') ? storedId : null)
+    const keepsVlan = row.own && (!gives(row, 'vlan') || spares(row, 'vlan'))
+    const vlanId = row.vlanId ?? (keepsVlan ? storedId : null)
+    // The link to a pool's VLAN ends with its number.
+    const item = vlanId === storedId ? row : clearing(row, 'vlan_pool')
     const link = this.numbers.linkOf({ ...item, vlanId })
     const entry = networkEntry(vrf, known, this.state.vlanOf(known), {
       range: id => this.state.ranges(known, networkRange(known)).find(one => one.id === id) ?? null,

@@ -13,8 +13,9 @@ import {
 import { isFailure } from '../../lib/index.js'
 import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
-import { gives } from '../own-row.js'
+import { gives, spares } from '../own-row.js'
 import type { ItemRow, RecordItem } from '../rows.js'
+import { NOT_CLEARED } from './comparison.js'
 import { entryFields } from './entry-fields.js'
 import type { Merger } from './merger.js'
 import { type PlannedZones, refusedFor } from './planned-zones.js'
@@ -140,6 +141,10 @@ export class RecordPlanner {
       ? !gives(item, 'ttl') || ttl === (stored.ttl ?? null)
       : item.ttl === null || from === to
     if (isSame) return null
+    if (this.merger.mode === 'overwrite' && spares(item, 'ttl')) {
+      const kept = clause('row-empty-in-file', { field: 'ttl', stored: `${from}` })
+      return leftOut(clause('row-exists'), kept, NOT_CLEARED)
+    }
     const setKey = `${stored.name} ${stored.type}`
     if (this.#ttls.has(setKey)) {
       const note = this.#secondTtl(setKey, ttl)

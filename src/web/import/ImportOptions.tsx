@@ -45,6 +45,17 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
           ['keep', t('keepUnchanged')],
         ]}
       />
+      {importJob.kind === 'ipam' && choices.existing === 'overwrite' && (
+        <SelectField
+          label={t('emptyCells')}
+          value={String(choices.clear_empty ?? false)}
+          onChange={value => changeChoices({ clear_empty: value === 'true' })}
+          options={[
+            ['false', t('auto')],
+            ['true', t('clearTheField')],
+          ]}
+        />
+      )}
       {importJob.kind === 'dnsmasq' && (
         <TypedOption
           name="old_server"

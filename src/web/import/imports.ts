@@ -31,6 +31,8 @@ export type Choices = {
   readonly cells: readonly Cell[]
   /** How to treat objects that already exist: `fill`, `overwrite` or `keep`. */
   readonly existing?: string
+  /** Whether empty cells of our own format clear their fields, whatever columns it has. */
+  readonly clear_empty?: boolean
   /** For the rows that name none. */
   readonly vrf?: string
   readonly encoding?: string

@@ -39,7 +39,7 @@ const importOptions = {
     Type.String({
       enum: [...mergeModes],
       description:
-        "How to treat existing entries that differ. fill (default): fill in empty fields only; overwrite: use the file's values, and clear the fields that our own export leaves empty; keep: change nothing.",
+        "How to treat existing entries that differ. fill (default): fill in empty fields only; overwrite: use the file's values, and see `clear_empty`; keep: change nothing.",
     }),
   ),
   day_order: Type.Optional(
@@ -74,6 +74,12 @@ const importOptions = {
       ...singleLineOptions(1, 20_000),
       description:
         'For dnsmasq: the addresses of the machine that it ran on, such as `10.0.0.1/24,eth1=10.0.1.1/24`.',
+    }),
+  ),
+  clear_empty: Type.Optional(
+    Type.Boolean({
+      description:
+        'With `overwrite`, in our own format: an empty cell clears its field, and tags and custom fields are replaced as a whole. A file with a column that 1.3.0 added, such as `nat_inside`, does so anyway.',
     }),
   ),
 }

@@ -75,7 +75,7 @@ export async function idempotencyOfUpload(
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   // A node of an earlier release, which knows no zones, must come to the same hash.
-  const { zones, zonesHere: _, fileName: _name, origin, oldServer, ...others } = choices
+  const { zones, zonesHere: _, fileName: _name, origin, oldServer, clearEmpty, ...others } = choices
   const file = await hashOf(call, bytes)
   const request = {
     name,
@@ -86,6 +86,7 @@ export async function idempotencyOfUpload(
     ...(zones && { zones }),
     ...(origin !== null && { origin }),
     ...(oldServer.length > 0 && { oldServer }),
+    ...(clearEmpty && { clearEmpty }),
     ...(included && { included: await hashOf(call, included) }),
   }
   return idempotencyOf(call, call.access.idempotencyScope, request)
@@ -121,6 +122,7 @@ function uploadOf(
       origin: parseOrigin(requestOptions.origin),
       fileName: name,
       oldServer: parseOldServer(requestOptions.old_server),
+      clearEmpty: requestOptions.clear_empty === true,
       columns: columns as Choices['columns'],
       cells: cells.map(cell => ({ ...cell, sheet: cell.sheet ?? null })),
       nowMs: app.nowMs(),
