@@ -128,6 +128,7 @@ export function claimEntry(
   network: string | undefined,
   allocation: Allocation,
   inside: NatInside | null = null,
+  isTtlCapped = false,
 ): Entry {
   const { family, first, last, prefixLength, details, expiresMs } = allocation
   const address = formatAddress(family, first)
@@ -161,6 +162,7 @@ export function claimEntry(
     host_details: details?.host ? hostDetailsOf(details.host) : undefined,
     dhcp_host_settings: settings === null ? undefined : fieldsOfHost(settings),
     other_macs: details?.otherMacs,
+    ttl_capped: (isSingle && isTtlCapped) || undefined,
   }
 }
 

@@ -63,6 +63,8 @@ export const fieldsByEntryKind = {
     /** Its own, named as in `dhcp_settings`. An empty text means that none is sent. */
     'dhcp_host_settings',
     'other_macs',
+    /** Its `dns_ttl` counts only up to the TTL of its zone. */
+    'ttl_capped',
   ],
   /** A run: one allocation of several addresses. */
   range: [...range, ...allocationFields],
@@ -185,6 +187,7 @@ const columnOrder: readonly EntryField[] = [
   'other_macs',
   'ns_ttl',
   'strings',
+  'ttl_capped',
 ]
 
 /** The columns that no release before 1.3.0 wrote or read. */

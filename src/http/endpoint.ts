@@ -19,7 +19,7 @@ import {
 import { applyRequestTimeout } from './request/request-headers.js'
 import type { Shown } from './request/sent-back.js'
 import type { Route } from './route.js'
-import { withWarnings } from './warnings/warnings.js'
+import { withFieldWarnings, withWarnings } from './warnings/warnings.js'
 
 export class Endpoint {
   readonly metrics: RouteMetrics = new Map()
@@ -75,7 +75,8 @@ export class Endpoint {
       const answer = await this.route.handle(call, { query, body })
       if (answer === null) return
       const { warnings } = call.access
-      send(call, warnings && call.surface.givesWarnings ? withWarnings(answer, warnings) : answer)
+      const tell = call.surface.givesWarnings ? withWarnings : withFieldWarnings
+      send(call, warnings ? tell(answer, warnings) : answer)
     } catch (error) {
       sendFailure(call, error)
     }

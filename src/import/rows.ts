@@ -118,6 +118,7 @@ export type AddressItem = {
   /** Whether it is an allocation if it is the gateway too. By default, it is if it has any detail. */
   readonly isHost?: boolean
   readonly unpublished?: true
+  readonly ttlCapped?: true
   /** The planner adds `id` if that address exists, or `isMissing` if it will not. */
   readonly natInside?: {
     readonly vrf: string | null

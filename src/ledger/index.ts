@@ -57,6 +57,7 @@ export { allocationImage, claimText, clusterImage } from './core/history/images.
 export * from './core/names/name-fields.js'
 export * from './core/names/names.js'
 export * from './core/names/published.js'
+export { isCapWorthTelling, isTtlCapped, ttlZoneIdFor } from './core/names/ttl-rights.js'
 export * from './core/outcomes.js'
 export * from './core/ports.js'
 export * from './core/region-facts.js'

@@ -12,8 +12,8 @@ type Raw = [
   fields: string | null,
 ]
 
-/** Only few hosts have them. For the place of custom fields, see `detailsToRaw`. */
-const NAME_FIELDS = `iif(instr(details, '"dns_'), details -> '$[2]', NULL)`
+/** Only few hosts have them. For the places of the custom fields and `ttlZoneId`, see `detailsToRaw`. */
+const NAME_FIELDS = `iif(instr(details, '"dns_'), json_extract(details, '$[2]', '$[18]'), NULL)`
 const NAMED = `SELECT vrf_id, family, first, hostname, ${NAME_FIELDS} FROM claims INDEXED BY claims_by_name
   WHERE status = 0 AND kind = 0 AND name_key = ?`
 
@@ -30,6 +30,11 @@ function publisherFromRaw([vrfId, family, first, hostname, fields]: Raw): Publis
     hostname,
     kind: 'address',
     status: 'allocated',
-    details: fields === null ? null : { customFields: JSON.parse(fields) },
+    details: fields === null ? null : detailsOf(fields),
   }
+}
+
+function detailsOf(fields: string): NonNullable<Publisher['details']> {
+  const [customFields, ttlZoneId] = JSON.parse(fields)
+  return ttlZoneId === null ? { customFields } : { customFields, ttlZoneId }
 }

@@ -56,6 +56,7 @@ const records: readonly (readonly [keyof typeof ledger, EntryKind, Fates])[] = [
       history: 'former_macs release_reason moved_from moved_to',
       'DHCP clients': 'promises promises_at_ms is_named confirmed_at is_pxe',
       host_details: 'host',
+      ttl_capped: 'ttl_zone_id',
       dhcp_host_settings: 'dhcp_settings',
     },
   ],

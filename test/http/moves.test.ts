@@ -101,3 +101,42 @@ t.test('an address stays that of its creator, who can move it at her limit', asy
   const held = await anna('POST allocations/alloc-3/move', { ip: '10.1.9.10' })
   t.equal(held.json.reason, 'grant-limit', 'a hold counts')
 })
+
+t.test('a member undoes her move, also with NAT links that she may not see or edit', async t => {
+  const { admin, anna, make, grant } = await startScoped(t)
+  grant(inDefault('10.2.0.0/24'), 'view')
+  await anna('POST allocations', { ip: '10.1.2.5' })
+  for (const ip of ['10.9.0.1', '10.2.0.1', '10.1.9.1'])
+    await make('allocations', { ip, custom_fields: { nat_inside: 1 } })
+  const insideIds = async () =>
+    (await listed(admin, 'allocations', 'custom_fields'))
+      .map(fields => (fields as { nat_inside?: number } | undefined)?.nat_inside)
+      .filter(id => id !== undefined)
+  let { revision } = (await anna(MOVE, { ip: '10.1.2.6' })).json
+  // Each undo is undone in turn.
+  for (const id of [1, 5, 1]) {
+    const { status, text } = await anna(`POST changes/${revision}/undo`, {})
+    t.same([status, await insideIds()], [200, [id, id, id]])
+    t.notMatch(text, '10.9.0.1')
+    revision = (await anna(`GET allocations/alloc-${id}`)).json.revision
+  }
+})
+
+t.test(
+  'a revision that is partly hidden says so, and one that is all hidden does not exist',
+  async t => {
+    const { admin, anna, make } = await startScoped(t)
+    const undoOf = async (id: string) => {
+      const { revision } = (await admin(`GET allocations/${id}`)).json
+      return anna(`POST changes/${revision}/undo`, {})
+    }
+    await make('transactions', {
+      steps: ['10.1.2.5', '10.2.0.5'].map(ip => ({ allocate: { ip } })),
+    })
+    await make('allocations', { ip: '10.2.0.6' })
+    const partly = await undoOf('alloc-1')
+    t.match(partly, { status: 409, text: /something that you may not see/ })
+    t.notMatch(partly.text, '10.2.0')
+    t.equal((await undoOf('alloc-3')).status, 404)
+  },
+)

@@ -25,6 +25,8 @@ const emptyState: PlanningState = {
   needsGrants: false,
   mayManage: () => true,
   isUnderScope: () => false,
+  isTtlCapped: () => false,
+  wouldCapTtl: () => false,
   customFields: [],
   zones: () => [],
   zoneNetworks: () => [],

@@ -18,7 +18,7 @@ const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
   ],
   ['read', /^(share|preferences|filter|notification|rule)\./],
   ['release', /\.(release|drop|cancel|dismiss|retire)$|^holder\./],
-  ['allocate', /^range\.open$|^allocation\.move$/],
+  ['allocate', /^range\.open$|^allocation\.(move|relink)$/],
   ['allocate', /^reservation\.|\.(allocate|renew|restore)$|^(allocation|region|hosts)\.create$/],
 ]
 

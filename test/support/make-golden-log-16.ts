@@ -12,7 +12,7 @@ import { hostSettings } from './golden-chapters/host-settings.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
-import { moves } from './golden-chapters/moves.js'
+import { moves, natUndo } from './golden-chapters/moves.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
@@ -22,6 +22,7 @@ import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
 import { troubles } from './golden-chapters/troubles.js'
+import { ttlRights } from './golden-chapters/ttl-rights.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { wishes } from './golden-chapters/wishes.js'
 import { zones } from './golden-chapters/zones.js'
@@ -56,8 +57,10 @@ function record(): readonly ApplyEntry[] {
   hostSettings(script)
   troubles(script)
   rules(script)
-  records(script)
+  records(script, 18)
   wishes(script, users)
+  ttlRights(script)
+  natUndo(script)
   return script.entries
 }
 

@@ -91,6 +91,9 @@ export function publisherOf(image: Image): Publisher | null {
   if (image.unpublished === true) return null
   const [vrfId, hostname] = [image.vrf_id as number, image.hostname as string | null]
   const { family, value: first } = address
-  const details = { customFields: (image.custom_fields ?? {}) as CustomFields }
+  const details = {
+    customFields: (image.custom_fields ?? {}) as CustomFields,
+    ...(typeof image.ttl_zone_id === 'number' && { ttlZoneId: image.ttl_zone_id }),
+  }
   return { vrfId, family, first, kind: 'address', status: 'allocated', hostname, details }
 }

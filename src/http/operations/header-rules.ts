@@ -27,6 +27,9 @@ export function answerHeadersOf(route: Route, surface: Surface, status: number):
   if (status >= 400) return errorHeadersOf(surface)
   const { schema, files } = route.answers[status] ?? {}
   const isWrite = route.method !== 'GET'
+  const warnsInHeader = surface.givesWarnings
+    ? schema?.type !== 'object'
+    : route.body !== undefined && !route.sends?.includes('IPAM-Warnings')
   return [
     ...when(status === 304 || (schema !== undefined && sendsEtag(route, surface)), 'ETag'),
     // A holder that asks again gets 200, with the same headers.
@@ -34,7 +37,7 @@ export function answerHeadersOf(route: Route, surface: Surface, status: number):
     ...when(route.query?.properties.cursor !== undefined, 'Link', 'IPAM-Next-Cursor'),
     ...when(files !== undefined, 'Content-Disposition'),
     ...(route.sends ?? []),
-    ...when(isWrite && surface.givesWarnings && schema?.type !== 'object', 'IPAM-Warnings'),
+    ...when(isWrite && warnsInHeader, 'IPAM-Warnings'),
     ...when(isWrite, 'IPAM-Original-Revision'),
     ...commonHeadersOf(surface),
   ]

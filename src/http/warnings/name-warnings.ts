@@ -26,4 +26,10 @@ export const nameWarnings: Sentences<NameWarning> = {
     `${name} is also the name of ${ip}, so DNS answers with both. Unless they are to share its traffic, choose another name.`,
   'name-taken-from-client': ({ name, ip }) =>
     `The DHCP client at ${ip} had the name ${name}, and loses it.`,
+  'dns-ttl-capped': ({ ip }) =>
+    `The dns_ttl of ${ip} is stored, but counts only up to the TTL of its zone. For more, somebody who manages the zone must set a new value.`,
+  'dns-ttl-ignored': () =>
+    'The custom field dns_ttl is stored, but has no effect on DNS. For that it must be a whole number of seconds, such as 30.',
+  'dns-only-ignored': () =>
+    'The custom field dns_only is stored, but has no effect on DNS. For that it must be address or ptr.',
 }

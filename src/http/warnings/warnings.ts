@@ -64,6 +64,15 @@ export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answ
   return { ...answer, headers: [...headers, ...warningsHeader(warnings)] }
 }
 
+/** These say that a value does not count as it was written, which no caller can tell from the answer. */
+const FIELD_WARNINGS = ['dns-ttl-capped', 'dns-ttl-ignored', 'dns-only-ignored'] as const
+
+/** For the APIs whose bodies have no place for warnings. One of each code, as proxies limit the size of headers. */
+export function withFieldWarnings(answer: Answer, warnings: readonly Warning[]): Answer {
+  const told = FIELD_WARNINGS.flatMap(code => warnings.find(one => one.code === code) ?? [])
+  return { ...answer, headers: [...(answer.headers ?? []), ...warningsHeader(told)] }
+}
+
 /** Its name and value; nothing if there is no warning. */
 export function warningsHeader(warnings: readonly Warning[]): string[] {
   const escaped = (text: string) => `\\u${text.charCodeAt(0).toString(16).padStart(4, '0')}`

@@ -78,6 +78,8 @@ export const planTemplates = {
   'row-cuts-short': 'the file may be out of date, so shorten the expiry with ipam renew',
   'row-several-holders': 'it has several holders',
   'row-no-hostname': 'it has no host name',
+  'row-dns-field-ignored': '{field} is stored, but this value has no effect on DNS',
+  'row-dns-ttl-capped': 'dns_ttl counts only up to the TTL of its zone, as you do not manage that',
   'row-inside-missing': 'its inside address {address} is missing',
   'row-no-such-vlan': 'that pool has no VLAN with its number',
   'row-region-alone': 'an import makes a region only together with its network',

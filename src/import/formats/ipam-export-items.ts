@@ -77,6 +77,7 @@ export function itemOf(entry: string, get: FieldGetter): Item {
         ...natIn(get),
         ...dhcpHostIn(get),
         ...(flagIn(get, 'unpublished') && { unpublished: true }),
+        ...(flagIn(get, 'ttl_capped') && { ttlCapped: true }),
         ...(flagIn(get, 'outside') && { outside: true }),
       }
     case 'named-range':

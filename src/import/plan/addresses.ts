@@ -44,6 +44,7 @@ import {
   networkFor,
 } from './implied-networks.js'
 import type { Merger } from './merger.js'
+import { plannedHost, withNameFieldNotes } from './name-field-notes.js'
 import { NamedRangePlanner } from './named-ranges.js'
 import { type EnclosingNetwork, type NetworkPlanner, prefixContaining } from './networks.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
@@ -245,7 +246,8 @@ export class AddressPlanner {
       // It lies in a reserved CIDR, whose holder may reserve single addresses too.
       if (item.own === undefined) return leftOut(takenAs.reservation)
     }
-    return withRequiredFields(this.state, addVerdict(reserveStep(site.vrf, item)))
+    const added = withNameFieldNotes(this.state, addVerdict(reserveStep(site.vrf, item)))
+    return withRequiredFields(this.state, added)
   }
 
   #add(site: Site, item: AddressItem | RangeItem, where: Where = {}): Verdict {
@@ -256,7 +258,10 @@ export class AddressPlanner {
       addVerdict(step, ...(host?.lost ?? [])),
       where.outside ? clause('row-outside') : null,
     )
-    return withRequiredFields(this.state, withNote(added, missingInside(item, 'row-no-nat')))
+    const hostOf =
+      item.type === 'address' ? () => plannedHost(this.state, site.vrf, item) : undefined
+    const noted = withNameFieldNotes(this.state, added, hostOf)
+    return withRequiredFields(this.state, withNote(noted, missingInside(item, 'row-no-nat')))
   }
 
   /** Splits the range around addresses that have their own rows. @returns one row per piece */

@@ -140,6 +140,7 @@ const claim: FieldTable<
     tags,
     custom_fields,
     unpublished: { ...edit('unpublished'), empty: false, isNeverFilled: true, isLater: true },
+    ttl_capped: { ...edit('ttlCapped'), empty: false, isNeverFilled: true },
     nat_inside: edit('natText'),
     host_details: { ...edit('hostDetails'), form: 'fields', isLater: true },
     holders,

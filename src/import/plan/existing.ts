@@ -5,12 +5,14 @@ import {
   type Allocation,
   type Cidr,
   type ClaimEditStep,
+  dnsTtlOf,
   type Family,
   formatAddress,
   formatCidr,
   holdersOf,
   isDhcpLease,
   type Reservation,
+  TTL_MAX,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import { clause, uncoded } from '../clauses/clause.js'
@@ -26,10 +28,11 @@ import { asKnownHost, hostEdits, onlyHere } from './dhcp-hosts.js'
 import { CANNOT_CHANGE, type ClaimChanges, entryFields, SERVED } from './entry-fields.js'
 import { heldByOther } from './holders.js'
 import type { Merger, Obstacles } from './merger.js'
+import { withNameFieldNotes } from './name-field-notes.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
 import { withRequiredFields } from './required-fields.js'
 import { hostFactsOf, missingInside } from './steps.js'
-import type { Holder, Step } from './types.js'
+import type { Holder, PlanningState, Step } from './types.js'
 import { leftOut, NEEDS_UPGRADE, refused, type Verdict } from './verdict.js'
 
 type ClaimItem = AddressItem | RangeItem | BlockItem
@@ -84,7 +87,10 @@ export function allocationVerdict(
   const item = inStoredForm(host?.item ?? row, isLease, stored.tags)
   const other = isLease ? null : heldByOther(item, holdersOf(stored))
   if (other !== null) return other
-  const entry = claimEntry(vrf, networkText(site), stored, state.natInsideOf(stored))
+  // A `dns_ttl` that is filled in brings its cap along.
+  const isTtlFilled = dnsTtlOf(stored) === undefined && item.customFields?.dns_ttl !== undefined
+  const isCapped = isTtlFilled ? item.ttlCapped : state.isTtlCapped(stored)
+  const entry = claimEntry(vrf, networkText(site), stored, state.natInsideOf(stored), isCapped)
   // A name that is filled in brings its `unpublished` flag along.
   const isNamedNow = !stored.hostname && item.hostname !== null && state.hasEditVersion
   const here = isNamedNow ? { ...entry, unpublished: item.unpublished } : entry
@@ -97,19 +103,23 @@ export function allocationVerdict(
     here,
     { ...item, natText: inside },
     {
-      obstacles: Object.assign(obstaclesOf(stored, item, state.hasEditVersion), host?.obstacles),
+      obstacles: Object.assign(obstaclesOf(stored, item, state), host?.obstacles),
       lost: host ? onlyHere(entry, host.item) : [],
       step: isOutdated ? null : set => editStep(stored, item, set, state.hasEditVersion),
     },
   )
-  return withRequiredFields(state, verdict, stored.details?.customFields)
+  const hostOf = () => ({ ...stored, hostname: item.hostname ?? stored.hostname })
+  const noted = withNameFieldNotes(state, verdict, hostOf)
+  return withRequiredFields(state, noted, stored.details?.customFields)
 }
 
-function obstaclesOf(stored: Allocation, item: ClaimItem, hasEditVersion: boolean): Obstacles {
+function obstaclesOf(stored: Allocation, item: ClaimItem, state: PlanningState): Obstacles {
   const ofLease = isDhcpLease(stored) && SERVED
+  const mayNotLiftCap =
+    !item.ttlCapped && state.isTtlCapped(stored) && state.wouldCapTtl(stored, TTL_MAX)
   return {
     // An older node would publish it.
-    hostname: !hasEditVersion && item.unpublished && NEEDS_UPGRADE,
+    hostname: !state.hasEditVersion && item.unpublished && NEEDS_UPGRADE,
     mac: ofLease,
     // An older file of leases must not cut one short.
     expires_at:
@@ -118,6 +128,9 @@ function obstaclesOf(stored: Allocation, item: ClaimItem, hasEditVersion: boolea
       (cutsShort(stored, item) && clause('row-cuts-short')),
     shared: ofLease || (holdersOf(stored).length > 1 && clause('row-several-holders')),
     unpublished: !stored.hostname && clause('row-no-hostname'),
+    ttl_capped:
+      (dnsTtlOf(stored) === undefined && clause('row-derived')) ||
+      (mayNotLiftCap && clause('row-dns-ttl-capped')),
     nat_inside: missingInside(item, 'row-inside-missing'),
   }
 }
@@ -145,6 +158,7 @@ function editStep(
   if (set.unpublished !== undefined && set.hostname === undefined) set.hostname = stored.hostname
   const staysUnpublished = item.unpublished || (item.own && stored.details?.unpublished)
   if (set.hostname && staysUnpublished) set.unpublished ??= true
+  if (item.ttlCapped && set.customFields?.dns_ttl != null) set.ttlCapped = true
   const command: ClaimEditStep = {
     ...{ type: 'allocation.update', id: stored.id, ifRevision: null, set },
     ...(expiresMs !== undefined && { expiresMs }),
@@ -163,12 +177,12 @@ export function reservationVerdict(
   const item = { ...row, reason: row.description, description: null, ...row.details }
   const target = { type: 'reservation.update', id: stored.id, ifRevision: null } as const
   const entry = reservationEntry(site.vrf, networkText(site), stored)
-  return (
+  const verdict =
     ('cidr' in row && merger.repeated(entryFields.reservation, `reservation ${stored.id}`, item)) ||
     merger.verdict(entryFields.reservation, entry, item, {
       step: set => ({ phase: 'address', command: { ...target, set } }),
     })
-  )
+  return withNameFieldNotes(merger.state, verdict)
 }
 
 function networkText({ network }: Site): string | undefined {

@@ -23,7 +23,7 @@ export function withRequiredFields(
   return withNote(verdict, uncoded(`it is imported without ${lack}`))
 }
 
-function fieldsWrittenBy({ step }: Verdict) {
+export function fieldsWrittenBy({ step }: Verdict) {
   const command = step?.command
   switch (command?.type) {
     case 'subnet.create':

@@ -78,6 +78,7 @@ function withAllocationFields(
   const { holders = null, shared = null, isHold = null, hostDetails, natInside } = item
   const host = hostDetails === undefined ? null : hostFactsOf(hostDetails)
   const unpublished = (item.type === 'address' && item.unpublished) || null
+  const ttlCapped = (item.type === 'address' && item.ttlCapped) || null
   const customFields = natInside?.id
     ? { ...item.customFields, nat_inside: natInside.id }
     : unlessEmpty(item.customFields)
@@ -99,6 +100,7 @@ function withAllocationFields(
         host,
         dhcpSettings,
         otherMacs,
+        ttlCapped,
       },
     ),
   )

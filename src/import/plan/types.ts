@@ -15,6 +15,7 @@ import type {
   NumberClaim,
   NumberKind,
   NumberPool,
+  Publisher,
   Range,
   Reservation,
   Tag,
@@ -95,6 +96,10 @@ export interface PlanningState {
   mayManage(vrf: string, place: Cidr, stored: Allocation | Network | null): boolean
   /** Whether its network, or one around that, has a DHCP scope. */
   isUnderScope(allocation: Allocation): boolean
+  /** Whether its `dns_ttl` counts only up to the TTL of its zone. */
+  isTtlCapped(host: Publisher): boolean
+  /** Whether the caller is to be told of a cap if she gives the host this `dns_ttl`. */
+  wouldCapTtl(host: Publisher, ttl: number): boolean
   /** Those that the caller sees. */
   zones(): readonly Zone[]
   /** Likewise. */

@@ -4,12 +4,12 @@ import {
   type Allocation,
   addressBits,
   type CustomFieldChanges,
-  dnsTtlOf,
   overrulesPtr,
   type PublishedRecord,
   type Publisher,
   rangeContains,
   reverseNameOf,
+  servedTtlOf,
   usableRange,
   withBothRecords,
   type Zone,
@@ -47,7 +47,10 @@ export function fieldsVerdict(host: Allocation, customFields: CustomFieldChanges
   })
   if (changes.length === 0) return unchangedVerdict()
   const target = { type: 'allocation.update', id: host.id, ifRevision: null } as const
-  return changeVerdict({ phase: 'address', command: { ...target, set: { customFields } } }, changes)
+  // The file may have the very TTL that somebody without the right has stored.
+  const isTakenOver = 'dns_ttl' in customFields && host.details?.ttlZoneId !== undefined
+  const set = isTakenOver ? { customFields, ttlCapped: false } : { customFields }
+  return changeVerdict({ phase: 'address', command: { ...target, set } }, changes)
 }
 
 export class ZoneHostPlanner {
@@ -234,5 +237,5 @@ export class ZoneHostPlanner {
 const typeOf = ({ ip }: AddressItem): string => (ip.includes(':') ? 'AAAA' : 'A')
 
 function ttlOf(host: Allocation | null, zone: Zone): number {
-  return (host && dnsTtlOf(host)) ?? zone.ttl
+  return (host && servedTtlOf(host, zone)) ?? zone.ttl
 }

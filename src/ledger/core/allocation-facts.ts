@@ -1,8 +1,13 @@
 // An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
 
 import { byValue, since } from '../records/command.js'
-import { HOLDER_VERSION, HOST_VERSION, PROMISE_VERSION } from '../records/command-versions.js'
-import { customFieldChanges, flag, maybe, text, texts } from '../records/field.js'
+import {
+  HOLDER_VERSION,
+  HOST_VERSION,
+  PROMISE_VERSION,
+  TTL_RIGHTS_VERSION,
+} from '../records/command-versions.js'
+import { count, customFieldChanges, flag, maybe, text, texts } from '../records/field.js'
 import { changes, type ValueOf } from '../records/record.js'
 import { hostFacts } from './region-facts.js'
 
@@ -30,6 +35,10 @@ export const factFields = {
   dhcpSettings: since(HOST_VERSION, maybe(text)),
   /** They replace all that it had. While it has some, `mac` changes only together with them. */
   otherMacs: since(HOST_VERSION, texts),
+  /** For imports: true caps `dns_ttl` in every zone; false makes the caller its author, even if it is unchanged. */
+  ttlCapped: since(TTL_RIGHTS_VERSION, flag),
+  /** For undo, which brings `dns_ttl` back with its author's rights. It is not checked, so no request may set it. */
+  ttlZoneId: since(TTL_RIGHTS_VERSION, maybe(count)),
 }
 
 /**
@@ -51,6 +60,8 @@ export const singleLineFacts: {
     | 'isNamed'
     | 'dhcpSettings'
     | 'otherMacs'
+    | 'ttlCapped'
+    | 'ttlZoneId'
   >]: {
     readonly name: string
     readonly charactersMax: number

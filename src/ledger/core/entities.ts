@@ -192,6 +192,8 @@ export const AllocationDetails = record({
   /** Of a static address, and never empty: see `hostSettingsOf` and `macsOf`. `allocationImage` writes them too. */
   dhcpSettings: optional(notInHistory(text)),
   otherMacs: optional(notInHistory(texts)),
+  /** The only zone whose TTL its `dns_ttl` may exceed, or `NO_ZONE_ID`. Absent if its author managed all zones. */
+  ttlZoneId: optional(count),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

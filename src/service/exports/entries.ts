@@ -23,6 +23,7 @@ import {
   formatCidr,
   isDhcpLease,
   isImportedLease,
+  isTtlCapped,
   type Network,
   type NumberKind,
   networkRange,
@@ -221,7 +222,9 @@ function* allocations(
         yield holdEntry(vrf.name, networkCidr, occupant.allocation)
       if (occupant.kind !== 'allocation' || !filter.occupant(occupant)) continue
       const { allocation } = occupant
-      const entry = claimEntry(vrf.name, networkCidr, allocation, natInsideOf(reads, allocation))
+      const inside = natInsideOf(reads, allocation)
+      const isCapped = isTtlCapped(allocation, reads.zones())
+      const entry = claimEntry(vrf.name, networkCidr, allocation, inside, isCapped)
       if (!kinds.has(entry.entry)) continue
       if (servedZone === null) yield entry
       else yield* publishedEntries(reads, servedZone, allocation)

@@ -15,6 +15,8 @@ import {
   formatNumber,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
+  isCapWorthTelling,
+  isTtlCapped,
   MODEL_VERSION,
   type NameRows,
   type Network,
@@ -22,6 +24,7 @@ import {
   type NumberKind,
   type NumberPool,
   networkRange,
+  type Publisher,
   parseCidr,
   type Range,
   RECORD_VERSION,
@@ -29,6 +32,8 @@ import {
   type Rights,
   rdOf,
   type Tag,
+  TTL_RIGHTS_VERSION,
+  ttlZoneIdFor,
   type Vlan,
   type Vrf,
   ZONE_VERSION,
@@ -86,6 +91,19 @@ export class ImportState implements PlanningState {
 
   isUnderScope({ networkId }: Allocation): boolean {
     return this.view.reads.plan.servingNetwork(networkId) !== null
+  }
+
+  isTtlCapped(host: Publisher): boolean {
+    return isTtlCapped(host, this.view.reads.zones())
+  }
+
+  wouldCapTtl(host: Publisher, ttl: number): boolean {
+    const { reads } = this.view
+    if ((reads.cluster()?.commandVersion ?? 1) < TTL_RIGHTS_VERSION) return false
+    const ttlZoneId = ttlZoneIdFor(this.rights, host, reads.zones())
+    if (ttlZoneId === undefined) return false
+    const details = { customFields: { dns_ttl: ttl }, ttlZoneId }
+    return isCapWorthTelling(this.rights, { ...host, details }, reads.zones())
   }
 
   zones(): readonly Zone[] {

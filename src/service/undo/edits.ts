@@ -8,7 +8,7 @@ import type {
   ReservationChanges,
   TransactionStep,
 } from '../../ledger/index.js'
-import { hostSettingsOfImage } from '../../ledger/index.js'
+import { hostSettingsOfImage, NO_ZONE_ID } from '../../ledger/index.js'
 import { factNames } from '../fact-names.js'
 import type { NetChange, UndoContext } from './steps.js'
 
@@ -57,13 +57,15 @@ const DERIVED: ReadonlySet<string> = new Set(['revision', 'updated_at', 'created
 
 export function undoAllocationEdit(
   { id, revision, before, after }: NetChange,
-  { nowMs, hasNameRules }: UndoContext,
+  context: UndoContext,
 ): readonly TransactionStep[] {
+  const { nowMs, hasNameRules } = context
   const host = oldValues(before, after, hostFields)
   const set = {
     ...oldValues(before, after, allocationFields),
     ...oldHostTerms(before, after),
     ...(hasNameRules && oldName(before, after)),
+    ...oldTtlRights(before, after, context),
     ...revertedCustomFields(before, after),
     ...(Object.keys(host).length === 0 ? {} : { host }),
   } as EditOf<'allocation.update'>['set']
@@ -105,6 +107,15 @@ function oldName(before: Image | null, after: Image | null): object {
     ...(before?.unpublished === true && { unpublished: true }),
     ...(before?.dhcp === true && !before.is_named && { isNamed: false }),
   }
+}
+
+/** Set plainly, a `dns_ttl` would count as written by whoever undoes. */
+function oldTtlRights(before: Image | null, after: Image | null, context: UndoContext): object {
+  const ttlOf = (image: Image | null) => (image?.custom_fields as CustomFields | undefined)?.dns_ttl
+  const ttlZoneId = before?.ttl_zone_id ?? null
+  const isSame = ttlOf(before) === ttlOf(after) && ttlZoneId === (after?.ttl_zone_id ?? null)
+  if (isSame || !context.hasTtlRights) return {}
+  return context.restoresRights || ttlZoneId === NO_ZONE_ID ? { ttlZoneId } : {}
 }
 
 /** @returns the undo steps, or a phrase explaining why the edit cannot be undone */

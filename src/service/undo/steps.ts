@@ -31,6 +31,10 @@ export type UndoContext = {
   readonly isFresh: boolean
   /** Whether the cluster knows who gave a lease its name. */
   readonly hasNameRules?: boolean
+  /** Whether the cluster knows what the author of a `dns_ttl` was allowed. */
+  readonly hasTtlRights?: boolean
+  /** False if the caller depends on grants and undoes another's change: she must not bring back what that took away. */
+  readonly restoresRights?: boolean
   /** The network that contains the reservation's address now; null if that cannot be told. */
   readonly networkIdOf: (reservation: NetChange) => number | null
   readonly nameOf: NameOf

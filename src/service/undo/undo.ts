@@ -3,17 +3,20 @@ import {
   type Change,
   imageOf,
   isSignedInAdmin,
+  NAT_UNDO_VERSION,
   PROMISE_VERSION,
   permissionOfStep,
   Reservation,
   type Rights,
   type TransactionCommand,
   type TransactionStep,
+  TTL_RIGHTS_VERSION,
 } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import type { View } from '../view.js'
 import { changedFields, reservationChanges } from './edits.js'
+import { type NatUndo, undoNatLinks } from './nat.js'
 import { reservationLocator, retainedChangesOf } from './reads.js'
 import { undoReshaping } from './reshaping.js'
 import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
@@ -24,6 +27,8 @@ import { isEditedRecord, namer } from './zones.js'
  * undo to be applied.
  */
 const RECENT_MS = 9 * 60_000
+
+const PARTLY_HIDDEN = 'it also changed something that you may not see, so ask a manager to undo it'
 
 const CHANGED_SINCE: ReadonlySet<string> = new Set([
   'revision-mismatch',
@@ -53,8 +58,8 @@ export async function undoRevision<Answer>(
   await access.read()
   // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
   const { store } = access.service.internal
-  const changes = changesOf(store, revision, access.rights)
-  const steps = stepsFor(access, store, changes)
+  const { rest: changes, steps: natSteps } = changesOf(store, revision, access.rights)
+  const steps = [...stepsFor(access, store, changes), ...natSteps]
   // Also where anybody may undo, only an admin changes grants.
   const principal = access.caller && { ...access.caller.principal, permission: 'read' as const }
   if (
@@ -72,27 +77,34 @@ export async function undoRevision<Answer>(
   }
 }
 
-/** All changes of the revision. One that is not wholly shown to the caller does not exist. */
-function changesOf(view: View, revision: number, rights: Rights | null): readonly Change[] {
+/** All changes of the revision. One of which the caller is shown nothing does not exist. */
+function changesOf(view: View, revision: number, rights: Rights | null): NatUndo {
   const changes = retainedChangesOf(view, revision)
   const [first] = changes
   const visible = rights?.visible ?? null
+  const seenOf = (change: Change) =>
+    visible === null ? change : view.reads.changeInScope(visible, change)
   const isHidden = (change: Change) => {
-    const seen = visible === null ? change : view.reads.changeInScope(visible, change)
+    const seen = seenOf(change)
     // All that an allocation's image may lack is its host's other address, which no undo sets.
     if (change.entity !== 'allocation' || seen === null) return seen !== change
     return !seen.before !== !change.before || !seen.after !== !change.after
   }
-  if (first === undefined || changes.some(isHidden))
+  if (first === undefined || changes.every(change => seenOf(change) === null))
     throw new ServiceRefused({ code: 'change-not-found', revision })
+  const needsGrants = rights !== null && !rights.permits('update')
+  const canRelink = (view.reads.cluster()?.commandVersion ?? 1) >= NAT_UNDO_VERSION
+  const planned = needsGrants && canRelink ? undoNatLinks(changes) : { steps: [], rest: changes }
+  if (planned.rest.some(isHidden))
+    throw new ServiceRefused({ code: 'not-undoable', why: PARTLY_HIDDEN })
   // Retention deletes the oldest changes first, and may stop in the middle of a revision.
-  if (first.n === 0) return changes
+  if (first.n === 0) return planned
   const oldestRevision = view.reads.oldestRevision()
   throw new ServiceRefused({ code: 'partly-pruned', revision, oldestRevision })
 }
 
 function stepsFor(
-  { caller, service }: Access,
+  { caller, rights, service }: Access,
   view: View,
   changes: readonly Change[],
 ): readonly TransactionStep[] {
@@ -103,8 +115,16 @@ function stepsFor(
   const isFresh = isCallersChange && nowMs - (first?.timeMs ?? 0) < RECENT_MS
   const { steps: opposites, rest } = undoReshaping(view.reads, netChangesOf(changes))
   const lookups = { networkIdOf: reservationLocator(view), nameOf: namer(view, rest) }
-  const hasNameRules = (view.reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
-  const context = { userId, nowMs, isFresh, hasNameRules, ...lookups }
+  const version = view.reads.cluster()?.commandVersion ?? 1
+  const context = {
+    userId,
+    nowMs,
+    isFresh,
+    hasNameRules: version >= PROMISE_VERSION,
+    hasTtlRights: version >= TTL_RIGHTS_VERSION,
+    restoresRights: isCallersChange || (rights?.permits('update') ?? true),
+    ...lookups,
+  }
   const reopened = reopenedRunsOf(rest)
   const renumbered = rest.filter(
     ({ entity, before, after }) =>

@@ -54,7 +54,12 @@ const defaults: Fields = {
 }
 
 /** An edit of the first field may empty the second, which means nothing without it. */
-export const dependents: Fields = { vlan: 'vlan_pool', hostname: 'unpublished', type: 'options' }
+export const dependents: Fields = {
+  vlan: 'vlan_pool',
+  hostname: 'unpublished',
+  type: 'options',
+  custom_fields: 'ttl_capped',
+}
 
 export function isIdentifying(kind: EntryKind, field: string): boolean {
   return identifying[kind].includes(field)

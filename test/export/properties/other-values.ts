@@ -54,6 +54,7 @@ export const otherValues: { readonly [Field in EntryField]: Values } = {
   shared: flag,
   dhcp: flag,
   unpublished: flag,
+  ttl_capped: flag,
   required: flag,
   nat_inside: (_, { entry, entries }) =>
     entries

@@ -255,9 +255,15 @@ function addUnusual(node: TestNode): void {
   const expires_at = new Date(node.nowMs + 3_600_000).toISOString()
   const hold = { entry: 'hold', vrf: 'edge', address: '172.26.0.9', outside: true, expires_at }
   const hidden = { entry: 'address', address: '172.29.1.70', hostname: 'hidden', unpublished: true }
+  const capped = {
+    entry: 'address',
+    address: '172.29.1.71',
+    custom_fields: { dns_ttl: 86_400 },
+    ttl_capped: true,
+  }
   const vrf = { entry: 'vrf', vrf: 'edge', title: 'The edge' }
   const number = { entry: 'number', pool: 'floor-1', kind: 'vlan', number: '77', title: 'Lab' }
-  apply(node, preview(node, fileOf('json', [hold, hidden, vrf, number]), 'fill'))
+  apply(node, preview(node, fileOf('json', [hold, hidden, capped, vrf, number]), 'fill'))
 }
 
 async function addScope({ send, pick }: Client, node: TestNode): Promise<void> {

@@ -168,6 +168,11 @@ export const addressGenerators = {
     return { ...target, networkId: network.id, ip: 'ip' in place ? place.ip : null }
   },
 
+  'allocation.relink': draw => ({
+    id: draw.id(draw.liveAllocations()),
+    fromId: draw.id(draw.allocations()),
+  }),
+
   'allocations.repair': draw => ({
     ids: draw.rarely(
       tooManyIds(),

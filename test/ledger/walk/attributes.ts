@@ -10,7 +10,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { type Draw, FIRST_PAGE } from './draw.js'
 import { hostFacts } from './host-generators.js'
-import { hostname, nameFields } from './zone-generators.js'
+import { hostname, nameFields, ttlFacts } from './zone-generators.js'
 
 export function customFields(draw: Draw) {
   return draw.some({ ada: draw.oneOf('one', 7, true), bob: '2024-01-15', rd: '65000:1' }, 0.15)
@@ -38,10 +38,10 @@ export function facts(draw: Draw): AllocationFacts {
     deviceType: draw.text(),
     location: draw.text(),
     owner: draw.text(),
-    customFields: customFieldChanges(draw),
+    customFields: { ...customFieldChanges(draw), ...nameFields(draw) },
     host: draw.some({ osType: draw.text(), notes: draw.text() }),
   })
-  return { ...plain, ...hostFacts(draw, 0.12) }
+  return { ...plain, ...hostFacts(draw, 0.12), ...ttlFacts(draw) }
 }
 
 export function subnetFacts(draw: Draw, cidr: Cidr): SubnetFacts {

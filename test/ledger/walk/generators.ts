@@ -66,6 +66,7 @@ const referringFields: {
   'allocation.release': 'id',
   'allocation.restore': null,
   'allocation.move': null,
+  'allocation.relink': null,
   'reservation.add': 'networkId',
   'reservation.drop': null,
   'zone.create': null,

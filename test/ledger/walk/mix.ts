@@ -7,6 +7,7 @@ import {
   type Request,
   refuseCommand,
   reshapeCommands,
+  TTL_RIGHTS_VERSION,
   UNCORRECTED_TIME,
   type User,
 } from '../../../src/ledger/index.js'
@@ -202,7 +203,11 @@ function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command
     networkIdOf: reservationLocator(view),
     nameOf: namer(view, [...changes.values()]),
   }
-  const rules = { isFresh: draw.chance(0.5), hasNameRules: hasPromises(draw.reads) }
+  const rules = {
+    isFresh: draw.chance(0.5),
+    hasNameRules: hasPromises(draw.reads),
+    hasTtlRights: (draw.reads.cluster()?.commandVersion ?? 1) >= TTL_RIGHTS_VERSION,
+  }
   const context = { userId: null, nowMs: draw.nowMs, ...rules, ...lookups }
   const { steps: opposites, rest } = oppositesOf(draw, [...changes.values()])
   const steps = rest

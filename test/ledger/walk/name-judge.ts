@@ -4,9 +4,11 @@
 import { deepStrictEqual } from 'node:assert'
 import {
   type Allocation,
+  type Command,
   formatAddress,
   type Outcome,
   recordsOf,
+  TTL_RIGHTS_VERSION,
   type Zone,
 } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
@@ -61,6 +63,7 @@ export class NameJudge {
       if (owners.some(owner => this.scopes.isOutOfReach(owner)))
         throw new Error(`${command.type} took a name from beyond the caller's grants\n  ${name}`)
     }
+    this.#checkTtl(command, outcome, namedBefore)
     for (const [id, { zone, byHand, all }] of this.#seen) {
       const old = before.get(id)
       const hasRisen = zone.changed === revision
@@ -75,6 +78,24 @@ export class NameJudge {
       if (hasRisen && command.type === 'allocation.renew') throw new Error('a renewal set a serial')
       if (hasRisen && zone.floor !== revision) this.hasPublished = true
     }
+  }
+
+  /** A TTL that a caller writes exceeds that of the zone only if she manages it. */
+  #checkTtl(command: Command, outcome: Outcome, before: readonly { claim: Allocation }[]): void {
+    const { reads } = this
+    if ((reads.cluster()?.commandVersion ?? 1) < TTL_RIGHTS_VERSION) return
+    if (command.type !== 'allocation.create' && command.type !== 'allocation.update') return
+    if (!outcome.ok || outcome.result.type !== 'allocation') return
+    const { allocation } = outcome.result
+    const old = before.find(({ claim }) => claim.id === allocation.id)?.claim
+    const isWritten =
+      command.type === 'allocation.create'
+        ? !outcome.result.repeated && allocation.holders === undefined
+        : old && old.details?.customFields.dns_ttl !== allocation.details?.customFields.dns_ttl
+    const [line] = linesOf(allocation, reads.zones().all(), [])
+    if (!isWritten || line?.ttl === undefined || line.ttl <= line.zone.ttl) return
+    if (this.scopes.isUnmanaged(line.zone.id))
+      throw new Error(`${command.type} exceeded the TTL of a zone that the caller does not manage`)
   }
 
   /** Whether the claim is that allocation, or took its place by moves in this step. */
@@ -153,7 +174,9 @@ function linesOf(claim: Allocation, zones: readonly Zone[], aliases: readonly st
   const [forward, reverse] = [longest(name), longest(pointer)]
   const lines: Line[] = []
   const { dns_ttl: ttl, dns_only: only } = claim.details?.customFields ?? {}
-  const own = typeof ttl === 'number' && ttl >= 0 ? { ttl } : {}
+  const mayExceed = [undefined, forward?.id].includes(claim.details?.ttlZoneId)
+  const ttlMax = mayExceed ? Infinity : (forward?.ttl ?? 0)
+  const own = typeof ttl === 'number' && ttl >= 0 && ttl <= ttlMax ? { ttl } : {}
   if (forward && around.includes(forward) && !aliases.includes(name) && only !== 'ptr')
     lines.push({ zone: forward, name, type: family === 4 ? 'A' : 'AAAA', data, ...own })
   if (reverse?.vrfId === vrfId && only !== 'address')

@@ -81,6 +81,13 @@ export class ScopeJudge {
     return !isKept || !terms.some(({ level, scope }) => level !== 'view' && isCovered(scope))
   }
 
+  /** Whether the caller of the last step has nothing that lets them manage the zone. */
+  isUnmanaged(zone: number): boolean {
+    if (this.#lastCaller === null) return false
+    const { terms } = this.#lastCaller
+    return !terms.some(({ level, scope }) => level === 'manage' && covers(scope, { zone }))
+  }
+
   /** null if the role allows every change. */
   #callerOf({ command, principal }: Step): Caller | null {
     const { users, apiTokens, imports } = this.rows

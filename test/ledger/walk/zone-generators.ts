@@ -1,11 +1,13 @@
 // Generators of the commands for DNS zones and records, and of host names. The names are few, so that they nest and clash.
 import {
+  type AllocationFacts,
   type Command,
   type CustomFieldChanges,
   formatCidr,
   isReverseName,
   PROMISE_VERSION,
   RECORD_VERSION,
+  TTL_RIGHTS_VERSION,
   ZONE_VERSION,
 } from '../../../src/ledger/index.js'
 import type { Draw, Generators } from './draw.js'
@@ -89,8 +91,16 @@ export function hostname<Usual>(draw: Draw, usual: Usual): Usual | string {
 /** The custom fields by which a host says how it is published. */
 export function nameFields(draw: Draw): CustomFieldChanges {
   if (!hasNewRecords(draw) || draw.reads.zones().isEmpty) return {}
-  const dns_ttl = draw.rarely(-1, draw.oneOf(30, 86_400, null))
-  return draw.some({ dns_ttl, dns_only: draw.oneOf('address', 'ptr', null) }, 0.2)
+  const dns_ttl = draw.rarely(draw.oneOf(-1, '1h'), draw.oneOf(30, 86_400, 2 ** 31 - 1, null))
+  const dns_only = draw.rarely(true, draw.oneOf('address', 'ptr', null))
+  return { ...draw.some({ dns_ttl }, 0.5), ...draw.some({ dns_only }, 0.2) }
+}
+
+/** As the import of an export gives them. */
+export function ttlFacts(draw: Draw): Pick<AllocationFacts, 'ttlCapped'> {
+  const version = draw.reads.cluster()?.commandVersion ?? 1
+  if (version < TTL_RIGHTS_VERSION || draw.reads.zones().isEmpty) return {}
+  return draw.some({ ttlCapped: draw.chance(0.7) }, 0.1)
 }
 
 function zone(draw: Draw): string {

@@ -18,3 +18,14 @@ export function moves(script: GoldenScript): void {
   const steps = [release(next), restore(id), moveHost(id, { ip: '198.19.96.9' })]
   script.run({ type: 'transaction', steps })
 }
+
+/** Since command version 18. */
+export function natUndo(script: GoldenScript): void {
+  const networkId = script.runAndGetId(network('198.19.98.0/24'))
+  const id = script.runAndGetId(allocate(networkId))
+  script.run({ ...allocate(networkId), facts: { customFields: { nat_inside: id } } })
+  const fromId = script.runAndGetId(moveHost(id, { ip: '198.19.98.9' }))
+  const relink = { type: 'allocation.relink', id, fromId } as const
+  script.expectRefusal('allocation-ended', relink)
+  script.run({ type: 'transaction', steps: [release(fromId), restore(id), relink] })
+}

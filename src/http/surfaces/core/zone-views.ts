@@ -204,7 +204,7 @@ export const PublishedName = view<PublishedRow>('PublishedName', {
   ip: [Type.String(), ({ allocation: { family, first } }) => formatAddress(family, first)],
   network_id: [networkId, ({ allocation }) => formatId.network(allocation.networkId)],
   ttl: [
-    ttlOrNull("The host's custom field `dns_ttl`; null is the zone's."),
+    ttlOrNull("The host's custom field `dns_ttl`, if it counts; null is the zone's."),
     ({ ttl }) => ttl ?? null,
   ],
 })

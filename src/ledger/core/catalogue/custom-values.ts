@@ -87,7 +87,7 @@ export function checkCustomFields(
     const definition = definitions.get(name) ?? null
     const refused =
       checkFieldName(name) ??
-      (isNameField(name) ? checkNameField(name, value) : null) ??
+      (isNameField(name) ? checkNameField(context, name, value) : null) ??
       checkValue(context, `custom_fields.${name}`, value, definition)
     if (refused !== null) return refused
   }

@@ -22,6 +22,7 @@ import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
 import { decidePublication } from '../names/published-names.js'
+import { warnIfTtlCapped, withTtlRights } from '../names/ttl-rights.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { warnOfAllocation } from './allocation-warnings.js'
 import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocations.js'
@@ -46,6 +47,7 @@ type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags'
   /** null = never expires. */
   readonly ttlMs: number | null
   readonly holder?: string | undefined
+  readonly ttlCapped?: boolean | undefined
   /** The host's allocation before a move, whose creator and holders stay. */
   readonly former?: Allocation
 }
@@ -136,7 +138,9 @@ export function allocateAt(
           status: 'allocated',
         })
   if (isFailure(publication)) return publication
-  const given = { hostname, description, owner, tags: tagList.tags, details, ttlMs, holder }
+  const { tags } = tagList
+  const ttlCapped = parsed?.facts.ttlCapped
+  const given = { hostname, description, owner, tags, details, ttlMs, holder, ttlCapped }
   const facts = publication.unpublished ? withNaming(given, publication) : given
   return answer({ type: 'allocation', allocation: claimPlace(context, node, chosen, held, facts) })
 }
@@ -239,7 +243,7 @@ export function claimChosenAddresses(
   const { former } = facts
   const creatorId = former === undefined ? context.creatorId : (former.creatorId ?? null)
   const { id: networkId, vrfId, family, pool } = node.network
-  const allocation: Allocation & { creatorId?: number; holders?: readonly string[] } = {
+  const made: Allocation & { creatorId?: number; holders?: readonly string[] } = {
     id: rows.nextId('allocation'),
     networkId,
     vrfId,
@@ -261,9 +265,11 @@ export function claimChosenAddresses(
     heldUntilMs: null,
     revision: context.revision,
   }
-  if (creatorId !== null) allocation.creatorId = creatorId
-  if (facts.holder !== undefined) allocation.holders = [facts.holder]
-  if (former?.holders !== undefined) allocation.holders = former.holders
+  if (creatorId !== null) made.creatorId = creatorId
+  if (facts.holder !== undefined) made.holders = [facts.holder]
+  if (former?.holders !== undefined) made.holders = former.holders
+  const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined
+  const allocation = hasNewTtl ? withTtlRights(context, made, null, facts) : made
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction in progress must know of every new or changed expiry time ("end").
@@ -274,6 +280,7 @@ export function claimChosenAddresses(
   )
   recordAllocationChange(context, 'allocation.created', null, allocation)
   if (facts.hostname !== null) publishName(context, allocation)
+  if (allocation.details?.ttlZoneId !== undefined) warnIfTtlCapped(context, allocation, former)
   if (facts.details?.dhcp) return allocation
   if (facts.details?.dhcpSettings) warnOfHost(context, allocation)
   warnOfNodeAddress(context, allocation)

@@ -35,7 +35,8 @@ import { checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
 import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
 import { withNameIfFree } from '../names/lease-names.js'
-import { decidePublication } from '../names/published-names.js'
+import { decideAddressRecord, decidePublication } from '../names/published-names.js'
+import { warnIfTtlCapped, withTtlRights } from '../names/ttl-rights.js'
 import { changesNothing } from '../no-change.js'
 import {
   changedDetails,
@@ -96,8 +97,12 @@ export function changeAllocation(
     checkEditedHost(context, networkOf(context, old), { old, edited: allocation }, set) ??
     (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
   if (isFailure(named)) return named
-  const after = hasNewTerms ? keepingPromises(context, old, named) : named
+  const publication = decideAddressRecord(context, named, old)
+  if (isFailure(publication)) return publication
+  const judged = withTtlRights(context, withNaming(named, publication ?? {}), old, set)
+  const after = hasNewTerms ? keepingPromises(context, old, judged) : judged
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
+  warnIfTtlCapped(context, after, set.customFields?.dns_ttl === undefined ? old : undefined)
   if (hasNewMac || set.otherMacs || set.hostname !== undefined) publishName(context, after, old)
   if (details?.dhcpSettings !== old.details?.dhcpSettings) warnOfHost(context, after)
   return decision

@@ -1,12 +1,13 @@
 // Keeps a caller who depends on grants from drawing the traffic of somebody else's DNS name to their own address.
 
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION, TTL_RIGHTS_VERSION } from '../../records/command-versions.js'
 import { type Guarded, refuseTouches } from '../access/touch.js'
 import { placeOf } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
+import { dnsOnlyOf } from './name-fields.js'
 import { areTwins, keysOf, type NameUse, obstacleTo, readNameUse } from './name-rule.js'
 import { keyOfName } from './names.js'
 import { fqdnOf, isUnpublished, type Publisher, recordsOf, withBothRecords } from './published.js'
@@ -56,6 +57,24 @@ export function decidePublication(
   if (reason === null) return PUBLISHED
   context.warn({ code: 'name-not-published', name, reason })
   return UNPUBLISHED
+}
+
+/**
+ * Whoever named a host with `dns_only: ptr` gave it no address record. So taking that away is judged like giving the
+ * name. @returns null if the edit does not do that
+ */
+export function decideAddressRecord(
+  context: CommandContext,
+  edited: Allocation,
+  before: Allocation,
+): Publication | Refused | null {
+  const isJudged = context.version >= TTL_RIGHTS_VERSION && context.rights !== null
+  if (!isJudged || dnsOnlyOf(before) !== 'ptr') return null
+  const name = fqdnOf(edited, context.state.zones)
+  if (name === null) return null
+  const use = readNameUse(context, name)
+  const namesakes = use.namesakes.filter(({ id }) => id !== edited.id)
+  return decidePublication(context, edited, null, new Map([[name, { ...use, namesakes }]]))
 }
 
 function checkInReach(

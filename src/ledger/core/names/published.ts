@@ -5,7 +5,7 @@ import type { ZoneView } from '../../features/zones/zone-table.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { addressBits } from '../../space/address/family.js'
 import type { Allocation, AllocationDetails } from '../entities.js'
-import { dnsOnlyOf, dnsTtlOf } from './name-fields.js'
+import { dnsOnlyOf, servedTtlOf } from './name-fields.js'
 import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, nameKeyOf, reverseNameOf } from './names.js'
 
 /** All that decides what an allocation publishes. */
@@ -14,7 +14,7 @@ export type Publisher = Pick<
   'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
 > & {
   readonly details?: Partial<
-    Pick<AllocationDetails, 'mac' | 'otherMacs' | 'unpublished' | 'customFields'>
+    Pick<AllocationDetails, 'mac' | 'otherMacs' | 'unpublished' | 'customFields' | 'ttlZoneId'>
   > | null
 }
 
@@ -40,6 +40,10 @@ export type NameWarning =
   /** In these two, `ip` had the name before. */
   | AnswerWarning<'name-shared'>
   | AnswerWarning<'name-taken-from-client'>
+  /** These three name no zone, as the caller may not see it. */
+  | { readonly code: 'dns-ttl-capped'; readonly ip: string }
+  | { readonly code: 'dns-ttl-ignored' }
+  | { readonly code: 'dns-only-ignored' }
 
 export type PublishedRecord = {
   readonly zone: Zone
@@ -64,7 +68,7 @@ export function recordsOf(
   const { vrfId, family, first } = allocation
   const records: PublishedRecord[] = []
   const zone = forwardZoneOf(allocation, zones, name)
-  const ttl = dnsTtlOf(allocation)
+  const ttl = zone === null ? undefined : servedTtlOf(allocation, zone)
   if (zone !== null && !hasCname(name))
     records.push({
       zone,

@@ -71,6 +71,7 @@ function publishesTheSame({ version }: CommandContext, a: Allocation, b: Allocat
     a.vrfId === b.vrfId &&
     a.first === b.first &&
     isUnpublished(a) === isUnpublished(b) &&
+    a.details?.ttlZoneId === b.details?.ttlZoneId &&
     (version < RECORD_VERSION || (dnsTtlOf(a) === dnsTtlOf(b) && dnsOnlyOf(a) === dnsOnlyOf(b)))
   )
 }

@@ -119,6 +119,8 @@ export const allocationCommands = {
     networkId: maybe(number),
     rangeId: maybe(number),
   }).asStep(17),
+  /** For the undo of a move: the NAT links of the ended allocation `fromId` go to this one. */
+  'allocation.relink': command(291, 18, 'allocate', { id: number, fromId: number }).asStep(18),
   /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */
   'allocations.repair': command(201, 9, 'cluster', { ids }),
 }

@@ -9,9 +9,9 @@ import {
 import type { Feature } from '../../core/feature.js'
 import { decideBulk } from './bulk.js'
 import { allocationCommands } from './commands.js'
-import { ofAllocation, ofMove, ofNewAllocation, ofRestoration } from './grants.js'
+import { ofAllocation, ofMove, ofNewAllocation, ofRelinking, ofRestoration } from './grants.js'
 import { repairAllocations } from './misplaced.js'
-import { moveAllocation } from './moving.js'
+import { moveAllocation, relinkAllocation } from './moving.js'
 import { restoreAllocation } from './restoring.js'
 
 export const allocations: Feature<typeof allocationCommands> = {
@@ -24,6 +24,7 @@ export const allocations: Feature<typeof allocationCommands> = {
     'allocation.renew': [renewAllocation, 'allocate', ofAllocation],
     'allocation.restore': [restoreAllocation, 'allocate', ofRestoration],
     'allocation.move': [moveAllocation, 'allocate', ofMove],
+    'allocation.relink': [relinkAllocation, 'allocate', ofRelinking],
     'allocations.repair': [repairAllocations],
   },
 }

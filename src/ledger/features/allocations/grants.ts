@@ -60,6 +60,16 @@ export function ofMove(context: Guarded, command: Command<'allocation.move'>): T
   )
 }
 
+/** As in a move, the outside addresses do not count. */
+export function ofRelinking(context: Guarded, command: Command<'allocation.relink'>): Touches {
+  return using(seenAllocation(context, command.id), host =>
+    using(seenAllocation(context, command.fromId), former => [
+      changing(context, host),
+      changing(context, former),
+    ]),
+  )
+}
+
 function atDestination(
   context: Guarded,
   { networkId: id, place }: Destination,

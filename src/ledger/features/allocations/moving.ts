@@ -62,9 +62,8 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   const chosen = checkMayAllocate(node) ?? held ?? chooseAddresses(context, node, destination.place)
   if (isFailure(chosen)) return chosen
   const planned = { ...old, networkId, vrfId, first: chosen.first, last: chosen.last }
-  const mapped = context.rows.natOutside(old.id, COMMAND_ROWS_MAX + 1)
-  if (mapped.length > COMMAND_ROWS_MAX)
-    return refuse({ code: 'too-many-rows', rows: mapped.length, rowsMax: COMMAND_ROWS_MAX })
+  const mapped = outsideIdsOf(context, old.id)
+  if (isFailure(mapped)) return mapped
   const publication =
     checkMayEndHold(context, node, held) ??
     checkArrival(context, node, planned) ??
@@ -78,8 +77,23 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   releaseClaim(context, old, leftDetails(old, next))
   const facts = withNaming({ ...old, details: movedDetails(old), ttlMs, former: old }, publication)
   const allocation = claimPlace(context, node, chosen, held, facts)
-  for (const { id } of mapped) pointNatAt(context, id, allocation)
+  for (const id of mapped.ids) pointNatAt(context, id, allocation)
   return answer({ type: 'allocation', allocation })
+}
+
+export function relinkAllocation(
+  context: CommandContext,
+  { id, fromId }: Command<'allocation.relink'>,
+): Decision {
+  const host = liveAllocation(context, { id, ifRevision: null })
+  if (isFailure(host)) return host
+  const former = context.rows.allocation(fromId)
+  if (former === null) return refuse({ code: 'allocation-not-found', id: fromId })
+  if (former.status === 'allocated') return invalid('nat_inside', fromId, 'is still in use')
+  const mapped = outsideIdsOf(context, fromId)
+  if (isFailure(mapped)) return mapped
+  for (const outsideId of mapped.ids) pointNatAt(context, outsideId, host)
+  return answer({ type: 'none' })
 }
 
 /** In the terms of a new allocation. */
@@ -116,6 +130,16 @@ function checkArrival(
     checkNoLostLease(context, node, planned) ??
     checkHoldersFree(context, planned.networkId, planned)
   )
+}
+
+function outsideIdsOf(
+  { rows }: CommandContext,
+  insideId: number,
+): { readonly ids: readonly number[] } | Refused {
+  const mapped = rows.natOutside(insideId, COMMAND_ROWS_MAX + 1)
+  return mapped.length > COMMAND_ROWS_MAX
+    ? refuse({ code: 'too-many-rows', rows: mapped.length, rowsMax: COMMAND_ROWS_MAX })
+    : { ids: mapped.map(({ id }) => id) }
 }
 
 /** An outside address names its inside address by id. */

@@ -23,7 +23,9 @@ import type { CommandContext } from '../../core/command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Origin } from '../../core/entities.js'
+import { dnsTtlOf } from '../../core/names/name-fields.js'
 import { resolveVrfCidr } from '../../core/vrf-cidr.js'
+import { TTL_RIGHTS_VERSION } from '../../records/command-versions.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
@@ -163,6 +165,11 @@ export function importReservation(context: CommandContext, step: ReserveStep): D
   if (isFailure(changed)) return changed
   const importer = context.origin
   const holder = step.holder === undefined ? importer : originForUsername(context, step.holder)
+  const ttl = dnsTtlOf(changed)
+  // The holder alone edits and converts it, so its `dns_ttl` will count as hers.
+  const isForAnother = context.rights !== null && holder.userId !== importer.userId
+  if (context.version >= TTL_RIGHTS_VERSION && isForAnother && ttl !== undefined)
+    return invalid('custom_fields.dns_ttl', ttl, 'is for the holder of the reservation to set')
   // Check as the holder, since only one holder's reservations may nest. History still names the importer.
   context.actFor(holder)
   // `allowOutsideNetworks`: a CIDR may be reserved outside all networks, until one is created around it.

@@ -15,6 +15,7 @@ import {
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
+  TTL_RIGHTS_VERSION,
 } from '../../records/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { formatAddress } from '../../space/address/address-text.js'
@@ -177,9 +178,13 @@ function previousAllocation(
     ...(isUnpublished(before) && { unpublished: true }),
     ...(version >= PROMISE_VERSION && isClientNamed(before) && { isNamed: false }),
   }
+  const changesTtl =
+    set.customFields?.dns_ttl !== undefined || 'ttlCapped' in set || 'ttlZoneId' in set
+  const keepsAuthor = changesTtl && version >= TTL_RIGHTS_VERSION
   return {
     ...pick(previous, set),
     ...naming,
+    ...(keepsAuthor && { ttlZoneId: details?.ttlZoneId ?? null }),
     ...previousCustomFields(customFields, set.customFields),
   }
 }

@@ -1,5 +1,6 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
 
+import type { AllocationFacts } from '../../core/allocation-facts.js'
 import type { Command } from '../../core/commands.js'
 import type { Refusal } from '../../core/outcomes.js'
 import type { RegionFacet } from '../../core/region-facts.js'
@@ -12,6 +13,7 @@ import {
   MODEL_VERSION,
   PROMISE_VERSION,
   RECORD_VERSION,
+  TTL_RIGHTS_VERSION,
   ZONE_VERSION,
 } from '../../records/command-versions.js'
 import { FIRST_RECORD_TYPES } from '../../records/record-types.js'
@@ -115,6 +117,7 @@ export type ImportCommand =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (factsOf(step)?.ttlCapped !== undefined) return TTL_RIGHTS_VERSION
   if (needsRecordVersion(step)) return RECORD_VERSION
   if (needsHostVersion(step)) return HOST_VERSION
   if (needsEditVersion(step)) return IMPORT_EDIT_VERSION
@@ -143,8 +146,12 @@ function needsRecordVersion(step: ImportCommand): boolean {
   }
 }
 
+function factsOf(step: ImportCommand): AllocationFacts | undefined {
+  return step.type === 'allocation.update' ? step.set : 'facts' in step ? step.facts : undefined
+}
+
 function needsHostVersion(step: ImportCommand): boolean {
-  const facts = step.type === 'allocation.update' ? step.set : 'facts' in step ? step.facts : null
+  const facts = factsOf(step)
   return facts?.dhcpSettings !== undefined || facts?.otherMacs !== undefined
 }
 
