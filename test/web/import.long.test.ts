@@ -134,7 +134,8 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       )
       // No rule can spare this host, so the restriction is lost.
       const odd = 'host odd { hardware infiniband 1:2:3; }'
-      const buffer = Buffer.from(['deny unknown-clients;', odd, ...subnets].join('\n'))
+      const wire = ['shared-network wire {', ...subnets, '}']
+      const buffer = Buffer.from(['deny unknown-clients;', odd, ...wire].join('\n'))
       const page = await world.openAs(t, 'admin', 'import')
       const restriction = page.locator('.left-behind.restriction').getByText('deny unknown').first()
       await page
@@ -146,6 +147,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       await page.goto(new URL('/ui/dhcp', page.url()).href)
       await page.getByRole('button', { name: 'Review the take-over' }).click()
       await restriction.waitFor()
+      await page.getByText('10.93.0.0/24 will also answer the clients of 10.92.0.0/24.').waitFor()
       t.same(await accessibilityViolations(page), [])
 
       // Cancelled while the node does not answer, it must not go on when the node is back.
@@ -167,6 +169,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       await page.getByText('Networks taken over: 2.').waitFor()
       await page.getByRole('link', { name: '10.93.0.0/24' }).waitFor()
       await page.locator('.dhcp-take-over').waitFor({ state: 'detached' })
+      t.has(await world.get('api/v1/dhcp/scopes'), [{ wire: { length: 1 } }])
     },
   )
 })
