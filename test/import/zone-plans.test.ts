@@ -164,3 +164,18 @@ t.test('our own export carries TTLs and strings, and an edited one is applied', 
   target.import(edited, { existing: 'overwrite' })
   t.same(await target.importer.entries(), JSON.parse(edited).entries)
 })
+
+t.test('the stored records of a crowded name are not read again for each row', async t => {
+  const site = await Site.start(t)
+  const file = `${head('lab.example')}$GENERATE 1-100 one TXT v$\n`
+  site.import(file)
+  const { names } = site.importer.harness.gateway.store.reads
+  const recordsNamed = names.recordsNamed.bind(names)
+  let readCount = 0
+  names.recordsNamed = key => {
+    if (key === 'example.lab.one') readCount++
+    return recordsNamed(key)
+  }
+  t.match(site.import(`${file}one TXT more\n`).lines, { length: 1, 0: /^add / })
+  t.equal(readCount, 1)
+})

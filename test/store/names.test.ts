@@ -35,6 +35,7 @@ t.test('names are found across pages, in the order of key and id', async t => {
       record(`n${n % 3}`, 'TXT', `${n}`),
     ]).flat(),
     ...[release(1), release(2), restore(2), rename(3, 'web'), rename(4, null), deleteRecord(5)],
+    { ...record('split', 'TXT', ''), strings: '"a" "\\000b"', ttl: 0 },
   ]
   const [world, sqlite] = [new World(false), openSqliteRows()]
   const ledger = new Ledger(sqlite.rows)
@@ -58,9 +59,13 @@ t.test('names are found across pages, in the order of key and id', async t => {
   for (const read of ['claimsNamed', 'claimsBelow', 'recordsNamed', 'recordsBelow'] as const)
     for (const key of ['example', 'example.corp', 'example.corp.a', 'example.corp.n1', 'web'])
       t.equal(ids(actual[read](key)), ids(expected[read](key)), `${read} ${key}`)
+  const briefs = (names: typeof expected, key: string) =>
+    names.briefsNamed(key).map(({ id, type, data, strings, ttl }) => [id, type, data, strings, ttl])
+  for (const key of ['example.corp.n1', 'example.corp.www', 'example.corp.split', 'web'])
+    t.strictSame(briefs(actual, key), briefs(expected, key), `briefsNamed ${key}`)
   t.equal([...actual.claimsNamed('example.corp.a')].length, 39)
   t.equal(ids(actual.recordPage(1, { afterId: 3, limit: 2 })), '4,6')
-  t.equal(actual.recordCount(1), 200)
+  t.equal(actual.recordCount(1), 201)
   t.strictSame(['www.corp.example', 'n1.corp.example'].map(actual.hasCname), [true, false])
   sqlite.close()
 })

@@ -5,6 +5,7 @@ import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
 import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
+import { crowdedImport } from './golden-chapters/crowded-import.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { growth } from './golden-chapters/growth.js'
 import { holders } from './golden-chapters/holders.js'
@@ -61,6 +62,7 @@ function record(): readonly ApplyEntry[] {
   wishes(script, users)
   ttlRights(script)
   natUndo(script)
+  crowdedImport(script)
   return script.entries
 }
 

@@ -19,6 +19,7 @@ export function memoryNameRows(
     claimsNamed: key => allocations().filter(claim => claimKey(claim) === key),
     claimsBelow: key => below(allocations(), claimKey, key),
     recordsNamed: key => records().filter(record => recordKey(record) === key),
+    briefsNamed: key => records().filter(record => recordKey(record) === key),
     recordsBelow: key => below(records(), recordKey, key),
     otherClaimsNamed: (keys, exceptId) =>
       [...keys]

@@ -6,8 +6,10 @@ import {
   keyOfName,
   type PublishedRecord,
   type Publisher,
+  type RecordData,
   type Refusal,
   recordsOf,
+  recordText,
   ZONES_MAX,
   type Zone,
   ZoneTable,
@@ -18,12 +20,38 @@ import { excerptOf } from '../fitting.js'
 import type { PlanningState } from './types.js'
 import { refused, type Verdict } from './verdict.js'
 
+/** A name with so many records is read once, and not for each row that has it. */
+const CROWDED_RECORDS = 16
+
+/** The records of one name. */
+class StoredRecords {
+  readonly #byText = new Map<string, DnsRecord>()
+  readonly #firstByType = new Map<string, DnsRecord>()
+
+  constructor(readonly all: readonly DnsRecord[]) {
+    for (const record of all) {
+      this.#byText.set(recordText(record), record)
+      if (!this.#firstByType.has(record.type)) this.#firstByType.set(record.type, record)
+    }
+  }
+
+  same(record: RecordData): DnsRecord | undefined {
+    return this.#byText.get(recordText(record))
+  }
+
+  firstOf(type: string): DnsRecord | undefined {
+    return this.#firstByType.get(type)
+  }
+}
+
 export class PlannedZones {
   /** As they are before the import. */
   readonly stored: ZoneView
   planned: ZoneView
   /** Stand-ins for the ids of the VRFs that the import creates. */
   readonly #newVrfIds = new Map<string, number>()
+  /** By zone id and name. */
+  readonly #crowded = new Map<string, StoredRecords>()
 
   constructor(readonly state: PlanningState) {
     this.stored = ZoneTable.of(state.zones())
@@ -40,15 +68,20 @@ export class PlannedZones {
   }
 
   /** Those that are stored. */
-  recordsAt({ id }: Zone, name: string): DnsRecord[] {
-    if (id < 0) return []
-    return [...this.state.names().recordsNamed(keyOfName(name))].filter(one => one.zoneId === id)
+  recordsAt({ id }: Zone, name: string): StoredRecords {
+    const key = `${id} ${name}`
+    const known = this.#crowded.get(key)
+    if (known !== undefined) return known
+    const named = id < 0 ? [] : [...this.state.names().recordsNamed(keyOfName(name))]
+    const records = new StoredRecords(named.filter(one => one.zoneId === id))
+    if (named.length >= CROWDED_RECORDS) this.#crowded.set(key, records)
+    return records
   }
 
   publishedBy(host: Publisher, zones: ZoneView = this.planned): PublishedRecord[] {
     return recordsOf(host, zones, name => {
       const zone = zones.longestFor(name)
-      return zone !== null && this.recordsAt(zone, name).some(({ type }) => type === 'CNAME')
+      return zone !== null && this.recordsAt(zone, name).firstOf('CNAME') !== undefined
     })
   }
 }

@@ -119,9 +119,7 @@ export class ZoneHostPlanner {
   *#forward(subject: Subject, names: readonly NameInZone[]): HostPlan {
     const { item, zone, host, stored } = subject
     const isRecord = (name: string) =>
-      this.zones
-        .recordsAt(zone, name)
-        .some(one => one.type === typeOf(item) && one.data === item.ip)
+      this.zones.recordsAt(zone, name).same({ type: typeOf(item), data: item.ip }) !== undefined
     const own = this.#unmarked(host).find(record => record.zone.id === zone.id)?.name
     const matching = names.find(({ name }) => name.toLowerCase() === own)
     if (stored !== null && own !== undefined && matching !== undefined) {
@@ -187,7 +185,7 @@ export class ZoneHostPlanner {
     const [name, ttl] = [written.toLowerCase(), given ?? zone.ttl]
     const ownName = reverseNameOf({ ...host, prefixLength: addressBits(host.family) })
     if (stored !== null && owner === ownName) this.inFile.add(stored.id)
-    const isRecord = this.zones.recordsAt(zone, owner).some(overrulesPtr)
+    const isRecord = this.zones.recordsAt(zone, owner).all.some(overrulesPtr)
     const gives = (publisher: Publisher) =>
       names.length === 1 &&
       !isRecord &&

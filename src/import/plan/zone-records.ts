@@ -75,11 +75,11 @@ export class RecordPlanner {
     if (firstRow !== undefined)
       return [row(unchangedVerdict(clause('row-row-has-it', { row: firstRow })))]
     this.#types.add(setKey)
-    const set = this.zones.recordsAt(zone, record.name).filter(({ type }) => type === record.type)
-    const stored = set.find(other => recordText(other) === text)
+    const named = this.zones.recordsAt(zone, record.name)
+    const stored = named.same(record)
     // A zone file gives every TTL; only one that differs from the zone's is kept.
     const ttl = !item.own && item.ttl === zone.ttl ? null : item.ttl
-    const member = stored ?? set[0]
+    const member = stored ?? named.firstOf(record.type)
     const ofSet = member && this.#retimed(zone, member, item, ttl)
     if (stored !== undefined) {
       this.inFile.add(stored.id)

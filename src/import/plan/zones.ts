@@ -103,7 +103,7 @@ export class ZonePlanner {
     const upper = zones.stored.longestFor(name)
     const mayDelete = networks === null && this.merger.mode !== 'keep' && !state.needsGrants
     if (!mayDelete || upper === null || upper.name === name) return []
-    const atTop = zones.recordsAt(upper, name)
+    const atTop = zones.recordsAt(upper, name).all
     if (!atTop.some(({ type }) => type === 'NS') || zones.stored.all().length >= ZONES_MAX)
       return []
     const below = [...state.names().recordsBelow(keyOfName(name))]

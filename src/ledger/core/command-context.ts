@@ -28,6 +28,7 @@ import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
 import type { Allocation, Origin } from './entities.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
+import type { Namesakes } from './names/namesakes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
 import { WARNINGS_MAX, type Warning } from './warnings.js'
 
@@ -89,6 +90,8 @@ export class CommandContext {
   authorId: number | null = null
   /** null while there are none. */
   warnings: Warning[] | null = null
+  /** null until the command meets a host name that many have. */
+  namesakes: Namesakes | null = null
 
   constructor(
     readonly rows: LedgerRows,
@@ -229,6 +232,7 @@ export class CommandContext {
         return committed
       })
       if (!committed) this.changeCount = changeCount
+      if (!committed) this.namesakes = null
       if (!committed && this.version >= CLUSTER_ROLLBACK_VERSION) this.state.cluster = cluster
       return committed
     })

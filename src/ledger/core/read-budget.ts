@@ -5,7 +5,15 @@ import type { CommandContext } from './command-context.js'
 /** For each purpose. More would stall the log. */
 export const READS_MAX = 65_536
 
-type Purpose = 'contents' | 'creators' | 'macs' | 'history' | 'leases' | 'networks' | 'hosts'
+type Purpose =
+  | 'contents'
+  | 'creators'
+  | 'macs'
+  | 'history'
+  | 'leases'
+  | 'networks'
+  | 'hosts'
+  | 'names'
 type Budget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
 const budgets = new WeakMap<CommandContext, Budget>()
@@ -41,6 +49,7 @@ function budgetOf(context: CommandContext): Budget {
       leases: 0,
       networks: 0,
       hosts: 0,
+      names: 0,
       answers: new Map(),
     }
     budgets.set(context, budget)

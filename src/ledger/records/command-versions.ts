@@ -72,6 +72,9 @@ export const CLUSTER_ROLLBACK_VERSION = 17
 /** From this version on, what changes somebody's DNS answer warns. */
 export const DNS_WARNING_VERSION = 17
 
+/** From this version, a batch of an import also ends once it has read many rows. */
+export const BATCH_READS_VERSION = 18
+
 /** From this version, every write of the NetBox API can be a step, and the limits below apply. */
 export const WHOLE_LISTS_VERSION = 9
 

@@ -19,6 +19,8 @@ const CNAMES_MAX = 8
 /** As many as a DHCP option holds. */
 const ADDRESSES_MAX = 63
 
+type NameAnswer = { readonly cname: string | undefined; readonly ips: readonly string[] }
+
 /** @returns the IPv4 addresses of the names that are known and not ambiguous */
 export async function readNameAddresses(
   access: Access,
@@ -37,6 +39,8 @@ class NameSearch {
   readonly #addresses = new Map<string, Set<string>>()
   /** For the end of each chain of CNAMEs, the wanted names that lead there. */
   readonly #askers = new Map<string, string[]>()
+  /** By name: one with many records is met once for each of them. */
+  readonly #answers = new Map<string, NameAnswer>()
 
   constructor(
     private readonly access: Access,
@@ -77,13 +81,23 @@ class NameSearch {
   }
 
   #follow(asker: string, name: string, cnameCount = 0): void {
+    const { cname, ips } = this.#answers.get(name) ?? this.#readAnswer(name)
+    if (cname === undefined) valueAt(this.#askers, name, []).push(asker)
+    else if (cnameCount < CNAMES_MAX) this.#follow(asker, cname, cnameCount + 1)
+    for (const ip of ips) this.#add(asker, ip)
+  }
+
+  #readAnswer(name: string): NameAnswer {
     const records = [...this.access.view.reads.names.recordsNamed(keyOfName(name))].filter(
       ({ zoneId }) => this.#zoneIds.has(zoneId),
     )
-    const cname = records.find(({ type }) => type === 'CNAME')
-    if (cname === undefined) valueAt(this.#askers, name, []).push(asker)
-    else if (cnameCount < CNAMES_MAX) this.#follow(asker, cname.data, cnameCount + 1)
-    for (const { type, data } of records) if (type === 'A') this.#add(asker, data)
+    const addresses = records.filter(({ type }) => type === 'A').slice(0, ADDRESSES_MAX + 1)
+    const answer = {
+      cname: records.find(({ type }) => type === 'CNAME')?.data,
+      ips: addresses.map(({ data }) => data),
+    }
+    this.#answers.set(name, answer)
+    return answer
   }
 
   #add(name: string, ip: string): void {

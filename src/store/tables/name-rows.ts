@@ -6,6 +6,7 @@ import {
   NAMESAKES_MAX,
   type NameRows,
   nameKeyOf,
+  type RecordBrief,
   recordTypes,
 } from '../../ledger/index.js'
 import type { Database } from '../open.js'
@@ -23,6 +24,7 @@ export class SqliteNameRows implements NameRows {
   readonly otherClaimsNamed: NameRows['otherClaimsNamed']
   readonly recordsTo: NameRows['recordsTo']
   readonly hasType: NameRows['hasType']
+  readonly briefsNamed: NameRows['briefsNamed']
   readonly #claims: ByKey<Allocation>
   readonly #records: ByKey<DnsRecord>
   readonly #page: PreparedSelect<[number, number, number], DnsRecord>
@@ -54,6 +56,14 @@ export class SqliteNameRows implements NameRows {
     this.recordsTo = (type, data, limit) => withData.all(recordTypes.codeOf(type), data, limit)
     const ofType = reader.select<[number]>('INDEXED BY dns_records_by_data WHERE type = ? LIMIT 1')
     this.hasType = type => ofType.all(recordTypes.codeOf(type)).length > 0
+    // As one text, because the driver pays for each value that it hands over.
+    const briefs = db
+      .prepare<[string], string>(
+        `SELECT json_group_array(json_array(id, type, data, strings, ttl))
+         FROM dns_records INDEXED BY dns_records_by_name WHERE name_key = ?`,
+      )
+      .pluck()
+    this.briefsNamed = key => JSON.parse(briefs.get(key) ?? '[]').map(briefOf)
   }
 
   claimsNamed(key: string): Iterable<Allocation> {
@@ -80,6 +90,18 @@ export class SqliteNameRows implements NameRows {
     // A CNAME is alone under its name.
     const [first] = this.recordsNamed(keyOfName(name))
     return first?.type === 'CNAME'
+  }
+}
+
+type BriefRaw = [id: number, type: number, data: string, strings: string | null, ttl: number | null]
+
+function briefOf([id, code, data, strings, ttl]: BriefRaw): RecordBrief {
+  return {
+    id,
+    type: recordTypes.nameOf(code),
+    data,
+    ...(strings !== null && { strings }),
+    ...(ttl !== null && { ttl }),
   }
 }
 

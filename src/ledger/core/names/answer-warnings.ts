@@ -8,13 +8,17 @@ import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
+import { spendReads } from '../read-budget.js'
 import { displaceClients } from './lease-names.js'
 import { keysOf } from './name-rule.js'
 import { keyOfName } from './names.js'
+import { Namesakes } from './namesakes.js'
 import { fqdnOf, NAMESAKES_MAX } from './published.js'
 
 /** Of a run, so many addresses are looked up. */
 const RUN_ADDRESSES_MAX = 16n
+/** From so many on, they are kept for the command's later steps. */
+const MANY_NAMESAKES = 4
 
 /** Call it when an allocation has been given a host name: clients yield it, and others who have it are warned of. */
 export function publishName(context: CommandContext, claim: Allocation, before?: Allocation): void {
@@ -28,7 +32,9 @@ export function publishName(context: CommandContext, claim: Allocation, before?:
     displaceClients(context, [claim])
     return
   }
-  const others = rows.names.otherClaimsNamed(keysOf(name), claim.id)
+  const others = (context.namesakes ?? rows.names).otherClaimsNamed(keysOf(name), claim.id)
+  if (others.length >= MANY_NAMESAKES) context.namesakes ??= new Namesakes(context)
+  spendReads(context, 'names', others.length)
   const rival = others.find(other => !isSameHost(claim, other) && isSeenAs(context, other, name))
   if (rival !== undefined) warnOfRival(context, name, rival)
   else if (zones.hasAddressRecords(rows.names)) warnOfRecordNamed(context, claim, name)
@@ -68,7 +74,9 @@ export function warnOfRecordsTo(
 /** Call it for a new record, before clients yield its name. */
 export function warnOfHostsAt(context: CommandContext, { name, type, data }: DnsRecord): void {
   if (context.version < DNS_WARNING_VERSION) return
-  for (const host of context.rows.names.otherClaimsNamed(keysOf(name), 0)) {
+  const hosts = context.rows.names.otherClaimsNamed(keysOf(name), 0)
+  spendReads(context, 'names', hosts.length)
+  for (const host of hosts) {
     if (!isSeenAs(context, host, name)) continue
     if (isClientNamed(host) || (type === typeOf(host) && data !== ipOf(host)))
       warnOfRival(context, name, host)
@@ -83,7 +91,7 @@ function warnOfRival(context: CommandContext, name: string, rival: Allocation): 
 
 function warnOfRecordNamed(context: CommandContext, claim: Allocation, name: string): void {
   let readCount = 0
-  for (const record of context.rows.names.recordsNamed(keyOfName(name))) {
+  for (const record of (context.namesakes ?? context.rows.names).recordsNamed(keyOfName(name))) {
     const isRival = record.type === typeOf(claim) && record.data !== ipOf(claim)
     if (isRival && seesZone(context, record))
       context.warn({ code: 'name-shared', name, ip: record.data })

@@ -4,6 +4,7 @@
 import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
 import type { Allocation } from '../entities.js'
+import { spendReads } from '../read-budget.js'
 import { keyOfName } from './names.js'
 import {
   fqdnOf,
@@ -35,7 +36,8 @@ export function readNameUse(context: CommandContext, name: string): NameUse {
   const use = { name, hasRecord: hasRecord === true, namesakes: [] as Allocation[] }
   let readCount = 0
   for (const key of keysOf(name))
-    for (const other of context.rows.names.claimsNamed(key)) {
+    for (const other of (context.namesakes ?? context.rows.names).claimsNamed(key)) {
+      spendReads(context, 'names', 1)
       if (fqdnOf(withBothRecords(other), context.state.zones) === name) use.namesakes.push(other)
       if (++readCount === NAMESAKES_MAX) return { ...use, isComplete: false }
     }
@@ -94,9 +96,9 @@ function isUnderWildcard(context: CommandContext, name: string): boolean {
 }
 
 /** null if there are too many other records to tell. */
-function hasRecordAt({ rows }: CommandContext, name: string): boolean | null {
+function hasRecordAt({ rows, namesakes }: CommandContext, name: string): boolean | null {
   let readCount = 0
-  for (const { type } of rows.names.recordsNamed(keyOfName(name))) {
+  for (const { type } of (namesakes ?? rows.names).recordsNamed(keyOfName(name))) {
     if (drawsTraffic(type)) return true
     if (++readCount === NAMESAKES_MAX) return null
   }

@@ -8,7 +8,12 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
-import { PROMISE_VERSION, WISH_VERSION } from '../../records/command-versions.js'
+import { readsSpent } from '../../core/read-budget.js'
+import {
+  BATCH_READS_VERSION,
+  PROMISE_VERSION,
+  WISH_VERSION,
+} from '../../records/command-versions.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
 import { runImportStep } from './import-steps.js'
@@ -18,6 +23,8 @@ import type { ImportExceptions, ImportStep, RowUndoRecord, UndoRecord } from './
 
 /** A batch stops early after this many changes, since creating a network also moves its contents. */
 const BATCH_CHANGES = 500
+/** Or after reading so many records and hosts by name. Above the records of a zone, or a crowded name would allow one step. */
+const BATCH_READS = 12_000
 /** These refusals mean that someone else has created the entity in the meantime. */
 const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
   'tag-exists',
@@ -100,6 +107,11 @@ export function isDoneAlready(decision: Decision, undoRecord: UndoRecord | null)
   return undoRecord === null && (decision.ok || alreadyExists.has(decision.refusal.code))
 }
 
+function hasRoom(context: CommandContext): boolean {
+  if (context.changesMade >= BATCH_CHANGES) return false
+  return context.version < BATCH_READS_VERSION || readsSpent(context, 'names') < BATCH_READS
+}
+
 function apply(context: CommandContext, current: Import, part: ImportPart): Import {
   const steps = parseSteps(part.steps, context.version)
   const undoRecords = parseUndoRecords(part.done)
@@ -108,7 +120,7 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   const recordCountBefore = undoRecords.length
   let next = current.step
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
-  for (; next < last && context.changesMade < BATCH_CHANGES; next++) {
+  for (; next < last && hasRoom(context); next++) {
     const { row, command } = steps[next] as ImportStep
     const { decision, undoRecord } = runImportStep(context, command)
     if (undoRecord !== null) undoRecords.push({ row, ...undoRecord })
@@ -137,7 +149,7 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const kept = [...exceptions.kept]
   const recordCountBefore = undoRecords.length
-  while (undoRecords.length > 0 && context.changesMade < BATCH_CHANGES) {
+  while (undoRecords.length > 0 && hasRoom(context)) {
     const undoRecord = undoRecords.pop() as RowUndoRecord
     const refusal = undoImportStep(context, undoRecord)
     if (refusal !== null) kept.push([undoRecord.row, refusal])

@@ -13,12 +13,16 @@ import { restartGlue, restartSerials } from '../../core/names/zone-serials.js'
 import { CHANGES_PER_REVISION } from '../../records/limits.js'
 import { imageOf } from '../../records/record.js'
 import { recordText, stringsOfTexts, textsOfStrings, withFinalDot } from './data/record-data.js'
-import { DnsRecord, RECORDS_OF_ZONE_MAX, type Zone } from './entities.js'
+import { DnsRecord, RECORDS_OF_ZONE_MAX, type RecordBrief, type Zone } from './entities.js'
+import { RecordSets } from './record-sets.js'
 import { type RecordTerms, readRecord, withTtl } from './record-terms.js'
 import { seenZone } from './zones.js'
 
 /** A new TTL goes to this many other records at most. */
 const SET_MAX = 500
+
+/** The other records of one name and type. They have one TTL, so a `sample` tells it. */
+type RecordSet = { readonly sample: RecordBrief | null; readonly size: number; all(): DnsRecord[] }
 
 /** @param former what a deleted record had, to bring it back */
 export function createRecord(
@@ -33,9 +37,9 @@ export function createRecord(
   if (isFailure(terms)) return terms
   const set = readSet(context, terms, 0)
   if (isFailure(set)) return set
-  if (rows.names.recordCount(zone.id) >= RECORDS_OF_ZONE_MAX)
+  if (RecordSets.of(context).countIn(zone.id) >= RECORDS_OF_ZONE_MAX)
     return refuse({ code: 'too-many-records', name: zone.name, max: RECORDS_OF_ZONE_MAX })
-  const ttl = terms.ttl ?? set[0]?.ttl
+  const ttl = terms.ttl ?? set.sample?.ttl
   const refused = checkSetSize(context, set, ttl)
   if (refused !== null) return refused
   const { id, ...times } = former ?? { id: rows.nextId('record'), createdMs, revision }
@@ -53,7 +57,7 @@ export function updateRecord(context: CommandContext, command: Command<'record.u
   if (isFailure(terms)) return terms
   const set = readSet(context, terms, old.id)
   if (isFailure(set)) return set
-  const ttl = command.set.ttl === undefined ? (set[0] ?? old).ttl : terms.ttl
+  const ttl = command.set.ttl === undefined ? (set.sample ?? old).ttl : terms.ttl
   if (isSame(old, terms) && ttl === old.ttl) return answer({ type: 'record', record: old })
   const { id, zoneId, createdMs } = old
   const record = { id, zoneId, ...withTtl(terms, ttl), createdMs, revision: context.revision }
@@ -64,7 +68,7 @@ export function deleteRecord(context: CommandContext, command: Command<'record.d
   const found = seenRecord(context, command)
   if (isFailure(found)) return found
   const [zone, record] = found
-  context.rows.dnsRecords.delete(record.id)
+  RecordSets.of(context).delete(record)
   noteChange(context, zone, record)
   context.record('record.deleted', 'record', record.id, imageOf(DnsRecord, record), null)
   return done()
@@ -102,27 +106,35 @@ const isSame = (a: RecordTerms, b: RecordTerms): boolean =>
   a.name === b.name && recordText(a) === recordText(b)
 
 /** The other records of that name and type, unless one of any type is in the way. */
-function readSet(context: CommandContext, terms: RecordTerms, id: number): DnsRecord[] | Refused {
+function readSet(context: CommandContext, terms: RecordTerms, id: number): RecordSet | Refused {
   const { name, nameKey, type, data } = terms
-  const set: DnsRecord[] = []
-  for (const other of context.rows.names.recordsNamed(nameKey)) {
-    if (other.id === id) continue
-    if (isSame(other, terms))
-      return refuse({ code: 'record-exists', name, value: `${type} ${data}` })
-    if (other.type === 'CNAME' || type === 'CNAME') return refuse({ code: 'cname-conflict', name })
-    if (other.type === type) set.push(other)
+  const named = RecordSets.of(context).named(nameKey)
+  const same = named.same(terms)
+  if (same !== null && same.id !== id)
+    return refuse({ code: 'record-exists', name, value: `${type} ${data}` })
+  // A CNAME is alone under its name, so any one record tells.
+  const other = named.other(id)
+  if (other !== null && (other.type === 'CNAME' || type === 'CNAME'))
+    return refuse({ code: 'cname-conflict', name })
+  return {
+    sample: named.other(id, type),
+    size: named.otherCount(id, type),
+    all: () => named.others(id, type).flatMap(one => context.rows.dnsRecords.byKey(one.id) ?? []),
   }
-  return set
+}
+
+function changesTtl({ sample }: RecordSet, ttl: number | undefined): boolean {
+  return sample !== null && sample.ttl !== ttl
 }
 
 function checkSetSize(
   { changesMade }: CommandContext,
-  set: readonly DnsRecord[],
+  set: RecordSet,
   ttl: number | undefined,
 ): Refused | null {
-  if (set.every(other => other.ttl === ttl)) return null
-  return set.length > SET_MAX || changesMade + set.length > CHANGES_PER_REVISION / 2
-    ? invalid('ttl', ttl, `would change ${set.length} other records of the name, which is too many`)
+  if (!changesTtl(set, ttl)) return null
+  return set.size > SET_MAX || changesMade + set.size > CHANGES_PER_REVISION / 2
+    ? invalid('ttl', ttl, `would change ${set.size} other records of the name, which is too many`)
     : null
 }
 
@@ -131,12 +143,12 @@ function store(
   zone: Zone,
   old: DnsRecord | null,
   record: DnsRecord,
-  set: readonly DnsRecord[],
+  set: RecordSet,
 ): Decision {
-  save(context, old, record)
   // RFC 2181, section 5.2.
-  for (const other of set)
-    if (other.ttl !== record.ttl) save(context, other, withTtl(other, record.ttl))
+  const followers = changesTtl(set, record.ttl) ? set.all() : []
+  save(context, old, record)
+  for (const other of followers) save(context, other, withTtl(other, record.ttl))
   if (old !== null) noteChange(context, zone, old)
   noteChange(context, zone, record)
   if (drawsTraffic(record.type) && (old === null || !isSame(old, record))) {
@@ -152,7 +164,7 @@ function store(
 }
 
 function save(context: CommandContext, old: DnsRecord | null, record: DnsRecord): void {
-  context.rows.dnsRecords.save(record)
+  RecordSets.of(context).save(old, record)
   const action = old === null ? 'record.created' : 'record.updated'
   const before = old && imageOf(DnsRecord, old)
   context.record(action, 'record', record.id, before, imageOf(DnsRecord, record))

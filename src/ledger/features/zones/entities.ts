@@ -84,6 +84,8 @@ export const DnsRecord = record({
   strings: optional(text),
 })
 export type DnsRecord = RecordOf<typeof DnsRecord>
+/** What tells the records of one name apart, and their TTL. */
+export type RecordBrief = Pick<DnsRecord, 'id' | 'type' | 'data' | 'strings' | 'ttl'>
 
 /**
  * Finds records and live claims by the key of their name (`keyOfName`). Iterables read a page at a time, in the order
@@ -95,6 +97,8 @@ export interface NameRows {
   claimsBelow(key: string): Iterable<Allocation>
   recordsNamed(key: string): Iterable<DnsRecord>
   recordsBelow(key: string): Iterable<DnsRecord>
+  /** Like `recordsNamed`, but all at once, in no order, and several times faster. */
+  briefsNamed(key: string): RecordBrief[]
   /** Up to `NAMESAKES_MAX` live claims that have one of the one or two keys, by key and id. */
   otherClaimsNamed(keys: readonly string[], exceptId: number): Allocation[]
   /** Those of any zone with exactly this data, in id order. */
