@@ -30,7 +30,7 @@ import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
 import { prepareSubnet } from './features/networks/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-links.js'
-import { type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
+import { isLongPreview, type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
 import { type Fullness, RangeView } from './features/ranges/range-view.js'
 import type { SightingReads } from './features/sightings/entities.js'
 import { TIME_MS_MAX } from './records/iso-time.js'
@@ -249,8 +249,19 @@ export class PlanView extends RangeView {
     const context = this.#context(principal, 0, nowMs)
     const prepared = refuseUngranted(context, command) ?? prepareNetworkCommand(context, command)
     if (isFailure(prepared)) return { refusal: prepared.refusal }
-    const effects = prepared.effects()
+    const effects = { ...prepared.effects(), ...(prepared.impact && { impact: prepared.impact() }) }
     return context.warnings === null ? effects : { ...effects, warnings: context.warnings }
+  }
+
+  /** Whether `preview` would keep other requests waiting. */
+  isLongPreview(command: NetworkCommand, principal: Principal | null): boolean {
+    return isLongPreview(this.#context(principal), command)
+  }
+
+  /** Like `preview`, but only what happens to the networks; null if the command would be refused. */
+  effectsOf(command: NetworkCommand): NetworkEffects | null {
+    const prepared = prepareNetworkCommand(this.#context(null, 0, TIME_MS_MAX), command)
+    return isFailure(prepared) ? null : prepared.effects()
   }
 
   /** Why the command would be refused; null if it would be applied. */

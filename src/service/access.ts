@@ -157,12 +157,13 @@ export class Access {
   }
 
   /** What the command would do. Call `read` first. @throws Refused as the command would be */
-  preview(command: NetworkCommand): NetworkEffects {
-    const effects = this.service.internal.store.reads.plan.preview(
-      command,
-      this.#principal(this.#namedPermission()),
-      this.service.nowMs(),
-    )
+  async preview(command: NetworkCommand): Promise<NetworkEffects> {
+    const principal = this.#principal(this.#namedPermission())
+    const question = { command, principal, nowMs: this.service.nowMs() }
+    const gone = new AbortController()
+    const unsubscribe = this.client.onGone(reason => gone.abort(reason))
+    const { store } = this.service.internal
+    const effects = await store.preview(question, gone.signal).finally(unsubscribe)
     if ('refusal' in effects) throw new Refused(this.refusalAsSeen(effects.refusal))
     this.warn(effects.warnings)
     return effects

@@ -1,4 +1,4 @@
-// Reads all claims (live or held allocations) at startup, for the ledger's in-memory structures. SQLite aggregates each
+// Reads claims (live or held allocations) in bulk: all at startup, and a network's to reshape it. SQLite aggregates each
 // page into one row, because returning a million rows with two blobs each takes several times as long. Consecutive
 // addresses that are alike become one item, so most rows need no object and no bigint.
 import {
@@ -23,11 +23,23 @@ const START = Buffer.alloc(0)
  */
 type Page = { readonly firsts: Buffer | null; readonly lines: string | null }
 
-/** Pages by (network, address), which is unique because claims in a network never overlap. */
 export function* readClaims(db: Database): Generator<LoadedClaims> {
   const nextNetwork = db
     .prepare<[number], number | null>('SELECT min(network_id) FROM claims WHERE network_id > ?')
     .pluck()
+  const claimsIn = prepareStretches(db, 'tags')
+  for (let id = nextNetwork.get(-1); typeof id === 'number'; id = nextNetwork.get(id))
+    yield* claimsIn(id)
+}
+
+/**
+ * Pages by address, which is unique because claims in a network never overlap.
+ * @param tags `no tags` leaves them out, so that they end no stretch
+ */
+export function prepareStretches(
+  db: Database,
+  tags: 'tags' | 'no tags',
+): (networkId: number) => Generator<LoadedClaims> {
   const rows = 'claims INDEXED BY claims_by_address WHERE network_id = ? AND first > ?'
   // Finding the end in the index first is quicker than aggregating over a subquery with a limit.
   const pageEnd = db
@@ -35,19 +47,19 @@ export function* readClaims(db: Database): Generator<LoadedClaims> {
       `SELECT first FROM ${rows} ORDER BY first LIMIT 1 OFFSET ${PAGE_ROWS - 1}`,
     )
     .pluck()
+  const tagsSql = tags === 'tags' ? 'tags' : `'[]'`
   const readPage = db.prepare<[number, Buffer, Buffer], Page>(
     `SELECT CAST(group_concat(first, '') AS BLOB) AS firsts,
-       group_concat(CASE WHEN kind = 0 AND status = 0 AND last = first THEN tags
-         ELSE concat_ws('\t', tags, kind, status, iif(last = first, '', hex(last))) END, '\n') AS lines
+       group_concat(CASE WHEN kind = 0 AND status = 0 AND last = first THEN ${tagsSql}
+         ELSE concat_ws('\t', ${tagsSql}, kind, status, iif(last = first, '', hex(last))) END, '\n') AS lines
      FROM ${rows} AND first <= ?`,
   )
-  let networkId = nextNetwork.get(-1)
-  let after: Buffer = START
-  while (typeof networkId === 'number') {
-    const end = pageEnd.get(networkId, after)
-    yield* unpack(networkId, readPage.get(networkId, after, end ?? END) as Page)
-    if (end === undefined) networkId = nextNetwork.get(networkId)
-    after = end ?? START
+  return function* (networkId) {
+    for (let after: Buffer | undefined = START; after !== undefined; ) {
+      const end: Buffer | undefined = pageEnd.get(networkId, after)
+      yield* unpack(networkId, readPage.get(networkId, after, end ?? END) as Page)
+      after = end
+    }
   }
 }
 

@@ -20,6 +20,7 @@ import type {
   Sequence,
   Settings,
 } from '../ledger/index.js'
+import { prepareStretches } from './image-claims.js'
 import type { Database } from './open.js'
 import { PlainTables } from './records/record-table.js'
 import { type RowGuard, Savepoint, sqlSavepoint } from './savepoint.js'
@@ -63,6 +64,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly ends: SqliteExpiryRows
   /** Guards a whole command. It leaves out sessions, which the ledger writes only once the command is decided. */
   readonly commandSavepoint: Savepoint
+  readonly claimStretches: LedgerRows['claimStretches']
   readonly #claims: ClaimRows
   readonly #numbers: NumberRows
   /** Deleted pools whose claims have not all been released yet. */
@@ -92,6 +94,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.dhcp = new SqliteDhcpRows(db)
     this.sightings = new SqliteSightingRows(db)
     this.regions = new SqliteRegionRows(db)
+    this.claimStretches = prepareStretches(db, 'no tags')
     this.#claims = new ClaimRows(db)
     this.#numbers = new NumberRows(db)
     this.#deletions = new DeletionRows(db)

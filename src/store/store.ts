@@ -25,6 +25,7 @@ import { IN_MEMORY, openState, openStateAt } from './open-state.js'
 import { packHistory } from './pack-history.js'
 import { PendingStateHash } from './pending-state-hash.js'
 import type { Reads } from './reads.js'
+import { FilePreviews, type Preview, type PreviewQuestion } from './rehearsal/previews.js'
 import {
   FileRehearsals,
   type Rehearsal,
@@ -49,6 +50,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #dependencies: StoreDependencies
   readonly #snapshots: FileSnapshots | MemorySnapshots
   readonly #rehearsals = new FileRehearsals((work, signal) => this.#whileReading(work, signal))
+  readonly #previews = new FilePreviews((work, signal) => this.#whileReading(work, signal))
   readonly #listeners = new Set<AppliedListener>()
   readonly #finder: StoreFinder
   /** The current state: its SQLite connection, its ledger and, unless it is in memory, its `background` worker. */
@@ -226,6 +228,14 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#rehearsals.start(terms, room, signal)
   }
 
+  async preview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview> {
+    const { plan } = this.reads
+    const { command, principal, nowMs } = question
+    return this.#options.directory !== IN_MEMORY && plan.isLongPreview(command, principal)
+      ? this.#previews.run(question, signal)
+      : plan.preview(command, principal, nowMs)
+  }
+
   /** What rehearsals under way may yet take of the disk. */
   get rehearsalBytes(): number {
     return this.#rehearsals.reservedBytes
@@ -264,6 +274,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     this.#wantedHash.cancel()
     try {
       await this.#rehearsals.close()
+      await this.#previews.close()
       await this.#finder.close()
       if (this.#snapshots instanceof FileSnapshots) await this.#snapshots.close()
       for (const [state, retired] of this.#retiring) {

@@ -3,6 +3,7 @@ import type { Outcome, RehearsalTerms } from '../ledger/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Finder } from './finder-queries.js'
 import type { Reads } from './reads.js'
+import type { Preview, PreviewQuestion } from './rehearsal/previews.js'
 import type { Rehearsal, RehearsalRoom } from './rehearsal/rehearsals.js'
 import type { Scans } from './scan/scans.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
@@ -85,4 +86,9 @@ export interface StoreView {
    * @throws NoRoomError, the signal's reason, or an I/O error; the state itself is unaffected
    */
   rehearse(terms: RehearsalTerms, room: RehearsalRoom, signal: AbortSignal): Promise<Rehearsal>
+  /**
+   * A dry run, as `reads.plan.preview` gives it. A long one is worked out in another thread.
+   * @throws ScanError, the signal's reason, or an I/O error; the state itself is unaffected
+   */
+  preview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview>
 }

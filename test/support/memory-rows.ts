@@ -147,6 +147,12 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return overlapping.slice(0, limit)
   }
 
+  claimStretches(networkId: number) {
+    return this.claimsOf(networkId).map(({ first, last, kind, status }) => {
+      return { networkId, first, last, kind, status, count: 1 }
+    })
+  }
+
   claimGroups(networkId: number, from: bigint, to: bigint, limit?: number) {
     return this.claimsOf(networkId)
       .filter(claim => from <= claim.first && claim.last <= to)

@@ -147,6 +147,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   updateAllocation(allocation: Allocation): void
   /** Up to `limit` live or held claims directly in the network that overlap first..last. Disjoint and sorted. */
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[]
+  /** The live and held claims directly in the network, in address order, read as they are asked for. */
+  claimStretches(networkId: number): Iterable<ClaimStretch>
   /** Live and held claims directly in the network that lie wholly in first..last, in no order. */
   claimGroups(networkId: number, first: bigint, last: bigint, limit?: number): ClaimGroup[]
   /**
@@ -221,12 +223,12 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
 }
 
 /** One claim, or `count` claims of consecutive single addresses that differ in none of these fields. */
-export type LoadedClaims = Pick<
-  Allocation,
-  'networkId' | 'first' | 'last' | 'kind' | 'status' | 'tags'
-> & {
+export type ClaimStretch = Pick<Allocation, 'networkId' | 'first' | 'last' | 'kind' | 'status'> & {
   readonly count: number
 }
+
+/** Its claims have the same tags too. */
+export type LoadedClaims = ClaimStretch & Pick<Allocation, 'tags'>
 
 /** Everything the ledger keeps in memory, read once at startup. */
 export interface LedgerImage {

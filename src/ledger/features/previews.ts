@@ -1,16 +1,22 @@
 // Says what a command would do, by running the part of its rule that writes nothing.
 
+import { isFailure } from '../../lib/index.js'
+import { placeOfNetwork } from '../core/access/places.js'
+import { sees } from '../core/access/touch.js'
 import { findFreeBlock } from '../core/claims/placement.js'
 import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
+import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
+import { nodesWithin } from '../space/networks/tree-queries.js'
 import { prepareCreation } from './networks/network-creation.js'
 import { prepareDeletion } from './networks/network-deletion.js'
 import type { Prepared } from './networks/network-effects.js'
 import {
+  commonSupernet,
   prepareMerge,
   prepareMove,
   prepareResize,
@@ -38,6 +44,43 @@ export function prepareNetworkCommand(
       return prepareMove(context, command)
     case 'network.delete':
       return prepareDeletion(context, command)
+  }
+}
+
+/** A preview takes up to 0.1 ms for each allocation that the command reaches. */
+const QUICK_CLAIMS_MAX = 1000
+
+/** From memory alone. */
+export function isLongPreview(context: CommandContext, command: NetworkCommand): boolean {
+  const node = command.type === 'network.create' ? null : context.space.node(command.id)
+  if (node === null || !sees(context, placeOfNetwork(node.network))) return false
+  const area = otherCidrsOf(context, command, node)
+    .filter(({ family }) => family === node.network.family)
+    .reduce(commonSupernet, node.network)
+  let claimCount = 0
+  for (const { liveClaims } of nodesWithin(context.space, node.network.vrfId, area)) {
+    claimCount += liveClaims
+    if (claimCount > QUICK_CLAIMS_MAX) return true
+  }
+  return false
+}
+
+function otherCidrsOf(
+  { space }: CommandContext,
+  command: NetworkCommand,
+  { parent }: NetworkNode,
+): Cidr[] {
+  switch (command.type) {
+    case 'network.resize': {
+      const cidr = parseCidr(command.cidr)
+      return isFailure(cidr) ? [] : [cidr]
+    }
+    case 'network.merge':
+      return command.others.flatMap(id => space.node(id)?.network ?? [])
+    case 'network.delete':
+      return command.toParent && parent !== null ? [parent.network] : []
+    default:
+      return []
   }
 }
 

@@ -95,6 +95,8 @@ export function scopedPlan(sight: Sight): PlanReads {
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(sight),
     preview: closed(sight),
+    isLongPreview: closed(sight),
+    effectsOf: closed(sight),
     subnetRefusal: closed(sight),
   }
 }

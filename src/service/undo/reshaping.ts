@@ -129,9 +129,9 @@ function undoResizeAndMove(
 
 /** Whatever came since, into the network or into the space that it left, is not the undo's to take along. */
 function checkAdoptsNothing(reads: Reads, command: Opposite, revision: number): void {
-  const effects = reads.plan.preview(command)
+  const effects = reads.plan.effectsOf(command)
   // The transaction reports a refusal, unless an earlier step removes its cause.
-  if ('refusal' in effects) return
+  if (effects === null) return
   const { allocations, reservations, ranges } = effects.adopted
   const isNewer = ({ id }: { readonly id: number }) => reads.network(id)?.revision !== revision
   if (allocations + reservations + ranges > 0 || effects.changed.some(isNewer))

@@ -34,7 +34,10 @@ export type RehearsalReport =
   | { readonly error: { readonly message: string; readonly stack: string } }
 
 /** Runs work on the current state file, holding off WAL resets meanwhile. */
-type WhileReading = <T>(work: (statePath: string) => Promise<T>, signal: AbortSignal) => Promise<T>
+export type WhileReading = <T>(
+  work: (statePath: string) => Promise<T>,
+  signal: AbortSignal,
+) => Promise<T>
 
 const MEMORY_CACHE_BYTES = 1 << 20
 

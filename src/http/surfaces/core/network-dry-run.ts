@@ -66,5 +66,7 @@ export async function answerDryRun(
   const { reads } = await call.awaitLinearizableRead()
   const submitted: Command = steps.length > 1 ? { type: 'transaction', steps } : command
   requireVersion(reads, commandVersionOf(submitted))
-  return { status: 200, body: DryRun.toJson(call.access.preview(command), reads) }
+  const effects = await call.access.preview(command)
+  // A snapshot may have replaced the state meanwhile.
+  return { status: 200, body: DryRun.toJson(effects, call.view.reads) }
 }

@@ -15,6 +15,7 @@ import { type Refused, refuse } from '../../core/decision.js'
 import { checkNotServed } from '../../core/dhcp/dhcp-guards.js'
 import { type Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
+import type { ClaimStretch } from '../../core/ports.js'
 import { COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { imageOf } from '../../records/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
@@ -138,7 +139,7 @@ function checkParentGateway(
 }
 
 export type NetworkContents = Pick<Adoption, 'reservations' | 'ranges'> & {
-  readonly claims: readonly Allocation[]
+  readonly stretches: readonly ClaimStretch[]
 }
 
 /**
@@ -150,12 +151,16 @@ export function adopt(
   context: CommandContext,
   network: Network,
   plan: Adoption,
-  inherited: NetworkContents = { claims: [], reservations: [], ranges: [] },
+  inherited: NetworkContents = { stretches: [], reservations: [], ranges: [] },
 ): void {
   const parent = context.space.locate(network.vrfId, network).parent?.network ?? null
   if (parent !== null && gatewayIn(parent, network) !== null) clearGateway(context, parent)
-  const inheritedPlan = { moved: inherited.claims, reservations: inherited.reservations }
-  context.space.addNetwork(network, rangesOf(plan), plan.enclosure, rangesOf(inheritedPlan))
+  context.space.addNetwork(
+    network,
+    rangesOf(plan.moved, plan.reservations),
+    plan.enclosure,
+    rangesOf(inherited.stretches, inherited.reservations),
+  )
   for (const claim of plan.moved) {
     const moved = { ...claim, networkId: network.id, revision: context.revision }
     context.rows.updateAllocation(moved)
@@ -166,9 +171,13 @@ export function adopt(
   for (const range of [...plan.ranges, ...inherited.ranges]) moveRange(context, range, node)
 }
 
-function rangesOf({ moved, reservations }: Pick<Adoption, 'moved' | 'reservations'>): ClaimRange[] {
-  const claims = moved.map(({ first, last, status, kind }): ClaimRange => {
-    return { first, last, state: status === 'allocated' ? 'live' : 'held', block: kind === 'block' }
+function rangesOf(
+  stretches: readonly (Omit<ClaimStretch, 'count'> & { readonly count?: number })[],
+  reservations: readonly Reservation[],
+): ClaimRange[] {
+  const claims = stretches.map(({ first, last, status, kind, count = 1 }): ClaimRange => {
+    const state = status === 'allocated' ? 'live' : 'held'
+    return { first, last, state, block: kind === 'block', count }
   })
   const reserved = reservations.map((reservation): ClaimRange => {
     return { ...networkRange(reservation), state: 'reserved', block: false }

@@ -30,7 +30,12 @@ export type NetworkEffects = {
 }
 
 /** A command that has passed all its checks. */
-export type Prepared = { effects(): NetworkEffects; write(): Decision }
+export type Prepared = {
+  /** Without the impact, which may take much longer. */
+  effects(): NetworkEffects
+  impact?(): Impact
+  write(): Decision
+}
 
 export function written(prepared: Pick<Prepared, 'write'> | Refused): Decision {
   return isFailure(prepared) ? prepared : prepared.write()

@@ -11,6 +11,7 @@ import { type Refused, refuse } from '../../core/decision.js'
 import type { Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimHolder } from '../../core/outcomes.js'
+import type { ClaimStretch, LedgerRows } from '../../core/ports.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import {
@@ -24,6 +25,7 @@ import {
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import type { Adoption, NetworkContents } from './adoption.js'
 import type { Carry } from './carry/carry.js'
+import { claimCountOf, claimsOf, cutAfter, firstClaimOf } from './stretches.js'
 
 /** A network's desired state; `id` is 0 for a new one. */
 export type TargetNetwork = Network
@@ -31,6 +33,9 @@ export type TargetNetwork = Network
 export type TargetPlan = {
   readonly target: TargetNetwork
   readonly adoption: Adoption
+  /** All its claims from the sources. */
+  readonly stretches: ClaimStretch[]
+  /** Of those, the ones that change their network or VRF. */
   readonly claims: Allocation[]
   readonly reservations: Reservation[]
   readonly ranges: Range[]
@@ -63,10 +68,16 @@ export function movedClaims({ plans, unpublishedIds }: Reshaping): Allocation[] 
   )
 }
 
+type PlanFinder = (
+  networkId: number | null,
+  fits: (target: TargetNetwork) => boolean,
+) => TargetPlan | undefined
+
 /** Assigns each claim, reservation and range to a target, preferring its current network. @returns a refusal, or null */
 export function distribute(
+  { rows }: CommandContext,
   sources: readonly NetworkNode[],
-  { claims, reservations, ranges }: NetworkContents,
+  { stretches, reservations, ranges }: NetworkContents,
   plans: readonly TargetPlan[],
   movesMax: number,
 ): Refused | null {
@@ -74,17 +85,19 @@ export function distribute(
   const leftOutside = (what: string, holder: ClaimHolder) =>
     refuse({ code: 'left-outside', cidr, what, holder })
   const plansById = new Map(plans.map(plan => [plan.target.id, plan]))
-  const planFor = (networkId: number | null, fits: (target: TargetNetwork) => boolean) => {
+  const planFor: PlanFinder = (networkId, fits) => {
     const plan = plansById.get(networkId ?? 0)
     return plan !== undefined && fits(plan.target) ? plan : plans.find(other => fits(other.target))
   }
-  let moveCount = 0
-  for (const claim of claims) {
-    const plan = planFor(claim.networkId, target => rangeContains(usableRange(target), claim))
-    if (plan === undefined) return leftOutside(claimText(claim), holderOf(claim))
-    plan.claims.push(claim)
-    if (mustMove(plan, claim)) moveCount++
+  const homeless = placeStretches(stretches, plans, planFor)
+  if (homeless !== null) {
+    const claim = firstClaimOf(rows, homeless)
+    return leftOutside(claimText(claim), holderOf(claim))
   }
+  const vrfId = sources[0]?.network.vrfId ?? 0
+  const movingIn = (plan: TargetPlan) =>
+    plan.stretches.filter(({ networkId }) => mustMove(plan, { networkId, vrfId }))
+  let moveCount = claimCountOf(plans.flatMap(movingIn))
   for (const reservation of reservations) {
     const plan = planFor(reservation.networkId, target => mayReserve(target, reservation))
     if (plan === undefined)
@@ -105,7 +118,7 @@ export function distribute(
   const overlapping = plans
     .map(
       plan =>
-        checkNoOverlap(plan) ??
+        checkNoOverlap(rows, plan) ??
         checkRangeCount(plan.target, plan.ranges.length + plan.adoption.ranges.length),
     )
     .find(refused => refused !== null)
@@ -116,16 +129,41 @@ export function distribute(
       formatAddress(networkLosingGateway.family, gatewayOf(networkLosingGateway) ?? 0n),
       gatewayHolder(networkLosingGateway),
     )
-  if (moveCount <= movesMax) return null
-  return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: movesMax })
+  if (moveCount > movesMax)
+    return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: movesMax })
+  for (const plan of plans) plan.claims.push(...claimsOf(rows, movingIn(plan)))
+  return null
+}
+
+/** Cuts them where a target ends. @returns what begins with the first claim that fits no target */
+function placeStretches(
+  stretches: readonly ClaimStretch[],
+  plans: readonly TargetPlan[],
+  planFor: PlanFinder,
+): ClaimStretch | null {
+  // The parts of a split are many and disjoint, so the one that fitted last is tried first.
+  const isSplit = plans[1]?.target.id === 0
+  let plan: TargetPlan | undefined
+  for (const stretch of stretches)
+    for (let rest: ClaimStretch | null = stretch; rest !== null; ) {
+      const head: AddressRange = rest.count > 1 ? { first: rest.first, last: rest.first } : rest
+      const fits = (target: TargetNetwork) => rangeContains(usableRange(target), head)
+      const fitsLastPart = isSplit && plan !== undefined && fits(plan.target)
+      if (!fitsLastPart) plan = planFor(rest.networkId, fits)
+      if (plan === undefined) return rest
+      const [taken, left] = cutAfter(rest, usableRange(plan.target).last)
+      plan.stretches.push(taken)
+      rest = left
+    }
+  return null
 }
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
-function checkNoOverlap({ target, claims }: TargetPlan): Refused | null {
-  const sorted = [...claims].sort(byFirstAddress)
+function checkNoOverlap(rows: LedgerRows, { target, stretches }: TargetPlan): Refused | null {
+  const sorted = [...stretches].sort(byFirstAddress)
   const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
-  const claim = sorted[index]
-  return claim === undefined ? null : claimInTheWay(target, claim)
+  const stretch = sorted[index]
+  return stretch === undefined ? null : claimInTheWay(target, firstClaimOf(rows, stretch))
 }
 
 /**
@@ -141,14 +179,19 @@ export function checkBlocksEmpty(
     const block = occupiedBlockOf(plan)
     if (block === null) continue
     if (context.version < 9) return refuse({ code: 'internal-error' })
-    return claimInTheWay(plan.target, block)
+    return claimInTheWay(plan.target, firstClaimOf(context.rows, block))
   }
   return null
 }
 
-function occupiedBlockOf({ adoption, claims, reservations }: TargetPlan): Allocation | null {
-  const allClaims = [...adoption.moved, ...claims]
+function occupiedBlockOf({
+  adoption,
+  stretches,
+  reservations,
+}: TargetPlan): Allocation | ClaimStretch | null {
+  const allClaims = [...adoption.moved, ...stretches]
   const blocks = allClaims.filter(({ kind }) => kind === 'block')
+  if (blocks.length === 0) return null
   const others = [
     ...allClaims.filter(({ kind }) => kind !== 'block'),
     ...[...adoption.reservations, ...reservations].map(networkRange),
@@ -163,7 +206,7 @@ function occupiedBlockOf({ adoption, claims, reservations }: TargetPlan): Alloca
   return blocks.find(block => occupied.has(block)) ?? null
 }
 
-function byFirstAddress(a: AddressRange, b: AddressRange): number {
+export function byFirstAddress(a: AddressRange, b: AddressRange): number {
   return a.first < b.first ? -1 : a.first > b.first ? 1 : 0
 }
 

@@ -4,17 +4,17 @@
 import { isFailure } from '../../../lib/index.js'
 import { spanOf } from '../../core/access/touch.js'
 import { holderOf, reservationHolderOf } from '../../core/claims/address-holders.js'
-import { checkNoClash } from '../../core/claims/holders.js'
 import { rangeInTheWay } from '../../core/claims/range-places.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
-import type { Allocation, Network } from '../../core/entities.js'
+import type { Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { NameUse } from '../../core/names/name-rule.js'
 import { decidePublication } from '../../core/names/published-names.js'
+import type { ClaimStretch } from '../../core/ports.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
 import { CARRY_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../records/limits.js'
@@ -25,7 +25,7 @@ import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.j
 import { type Adoption, type NetworkContents, planAdoption } from './adoption.js'
 import { carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
 import type { CarriedKind } from './carry/followers.js'
-import { checkChildrenMayRegroup } from './holder-clashes.js'
+import { checkChildrenMayRegroup, checkClaimsMayMeet } from './holder-clashes.js'
 import { impactOf } from './impact/impact.js'
 import { nameChanges } from './impact/names.js'
 import { effectsOf, type Prepared } from './network-effects.js'
@@ -74,7 +74,8 @@ export function prepareReshaping(
   const reshaping = { sources, plans, carry, unpublishedIds }
   if (context.version >= CARRY_VERSION) warnOfReshaping(context, reshaping)
   return {
-    effects: () => ({ ...effectsOf(context, before, plans), impact: impactOf(context, reshaping) }),
+    effects: () => effectsOf(context, before, plans),
+    impact: () => impactOf(context, reshaping),
     write: () => answerWith(writeReshaping(context, reshaping)),
   }
 }
@@ -114,10 +115,11 @@ function planTargets(
     if (isFailure(adoption)) return adoption
     const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
     if (taken !== null) return taken
-    plans.push({ target, adoption, claims: [], reservations: [], ranges: [] })
+    plans.push({ target, adoption, stretches: [], claims: [], reservations: [], ranges: [] })
   }
   return (
     distribute(
+      context,
       sources,
       content,
       plans,
@@ -136,10 +138,12 @@ function checkHolders(
   plans: readonly TargetPlan[],
 ): Refused | null {
   // A move leaves all as it is inside the first target, and the parts of a split only share out what one network had.
-  const [{ target, claims, adoption }, second] = plans as [TargetPlan, ...TargetPlan[]]
+  const [plan, second] = plans as [TargetPlan, ...TargetPlan[]]
   if (second?.target.id === 0) return null
-  const live = [...claims, ...adoption.moved].filter(({ status }) => status === 'allocated')
-  return checkNoClash(live) ?? checkChildrenMayRegroup(context, sources, target)
+  return (
+    checkClaimsMayMeet(context, sources, plan) ??
+    checkChildrenMayRegroup(context, sources, plan.target)
+  )
 }
 
 /** Before version 9, a command that overran the room threw. */
@@ -201,20 +205,26 @@ function contentOf(
   context: CommandContext,
   sources: readonly NetworkNode[],
 ): NetworkContents | Refused {
-  const claims: Allocation[] = []
+  const stretches: ClaimStretch[] = []
+  let claimCount = 0
   const reservations: Reservation[] = []
   const spent = readsSpent(context, 'contents')
   for (const node of sources) {
     const { id, vrfId } = node.network
-    const limit = READS_MAX + 1 - spent - claims.length - reservations.length
-    claims.push(...context.rows.claimsIn(id, node.range.first, node.range.last, limit))
+    const limit = READS_MAX + 1 - spent - claimCount - reservations.length
+    const claimCountMax = claimCount + limit
+    for (const stretch of context.rows.claimStretches(id)) {
+      stretches.push(stretch)
+      claimCount = Math.min(claimCount + stretch.count, claimCountMax)
+      if (claimCount === claimCountMax) break
+    }
     reservations.push(...reservationsAt(context, { node, vrfId, cidr: node.network }, limit))
-    const rows = spent + claims.length + reservations.length
+    const rows = spent + claimCount + reservations.length
     if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
   }
-  spendReads(context, 'contents', claims.length + reservations.length)
+  spendReads(context, 'contents', claimCount + reservations.length)
   const ranges = sources.flatMap(node => node.ranges?.overlapping(node.range) ?? [])
-  return { claims, reservations, ranges }
+  return { stretches, reservations, ranges }
 }
 
 /** Sightings move with the outermost source, in one statement. */

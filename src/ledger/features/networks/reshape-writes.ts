@@ -89,7 +89,6 @@ function moveContents(
   const location = { networkId: network.id, vrfId: network.vrfId, revision }
   const savedPlan = { ...plan, target: network }
   for (const claim of plan.claims) {
-    if (!mustMove(savedPlan, claim)) continue
     const after = withNaming(
       { ...claim, ...location },
       { unpublished: unpublishedIds.has(claim.id) || isUnpublished(claim) },

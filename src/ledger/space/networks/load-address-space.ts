@@ -46,7 +46,7 @@ export function* loadAddressSpace(
       )
     const state = live ? 'live' : 'held'
     const { first, last, kind, count } = claim
-    filler?.addClaim({ first, last, state, block: kind === 'block' }, count)
+    filler?.addClaim({ first, last, state, block: kind === 'block', count })
     if (batch.isFull(count)) yield
   }
   filler?.finish()

@@ -10,6 +10,8 @@ export type ClaimRange = AddressRange & {
   readonly state: 'live' | 'held' | 'reserved'
   /** Whether it was allocated as an aligned block. */
   readonly block: boolean
+  /** Above 1, the range stands for that many claims of one address each. */
+  readonly count?: number
 }
 
 /** A run is a live allocation of several consecutive addresses, other than an aligned block. */
@@ -59,10 +61,10 @@ export class SpaceFiller {
   /**
    * Call in address order, with a reserved CIDR before the addresses in it.
    * A claim may contain children and the gateway, but must not partly overlap a child.
-   * @param count above 1, the range stands for that many claims of one address each
    */
-  addClaim(claim: ClaimRange, count = 1): void {
+  addClaim(claim: ClaimRange): void {
     const { node } = this
+    const { count = 1 } = claim
     if (claim.state === 'reserved' && this.addReservation(claim)) return
     this.takeFixedBefore(claim.first)
     // Child networks inside the claim do not count as allocated in this network.

@@ -2,11 +2,13 @@
 import type { CommandContext } from '../../../core/command-context.js'
 import { promisesIn } from '../../../core/dhcp/dhcp-guards.js'
 import { servingNode } from '../../../core/dhcp/served.js'
+import type { Allocation } from '../../../core/entities.js'
 import { claimText } from '../../../core/history/images.js'
 import { READS_MAX } from '../../../core/read-budget.js'
 import type { NetworkNode } from '../../../space/networks/network-node.js'
 import { claimsWithin } from '../claims-within.js'
 import type { Reshaping } from '../reshape-contents.js'
+import { claimsOf } from '../stretches.js'
 import { type Some, someOf } from './some.js'
 
 export type AffectedClient = {
@@ -30,8 +32,13 @@ export function affectedClients(
   const isServedInside = (node: NetworkNode) =>
     node.liveClaims > 0 && !own.has(node) && getsNewMask(node)
   const inner = scoped ? claimsWithin(context, scoped.network, READS_MAX, isServedInside) : []
-  const clients = [...plans.flatMap(({ claims }) => claims), ...inner].flatMap(claim => {
-    if (claim.status !== 'allocated' || !getsNewMask(context.space.node(claim.networkId))) return []
+  const isAffected = ({ status, networkId }: Pick<Allocation, 'status' | 'networkId'>) =>
+    status === 'allocated' && getsNewMask(context.space.node(networkId))
+  const direct = claimsOf(
+    context.rows,
+    plans.flatMap(({ stretches }) => stretches).filter(isAffected),
+  )
+  const clients = [...direct, ...inner.filter(isAffected)].flatMap(claim => {
     const [promise] = promisesIn(context, claim)
     return promise ? { ip: claimText(claim), mac: promise.mac, hostname: claim.hostname } : []
   })

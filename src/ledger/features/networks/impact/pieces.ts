@@ -15,6 +15,7 @@ import { cidrContains, networkRange, rangeSize } from '../../../space/address/ra
 import { nodesWithin } from '../../../space/networks/tree-queries.js'
 import { carried } from '../carry/carry.js'
 import { areaOf, leavesVrf, type Reshaping, type TargetPlan } from '../reshape-contents.js'
+import { claimCountOf } from '../stretches.js'
 
 export type Piece = {
   readonly cidr: string
@@ -34,7 +35,9 @@ export function piecesOf(context: CommandContext, reshaping: Reshaping): Piece[]
     )
   const own =
     plans.length > 1
-      ? plans.map(({ target, claims }) => pieceOf(from, target, liveCount(claims)))
+      ? plans.map(({ target, stretches }) =>
+          pieceOf(from, target, claimCountOf(stretches.filter(isLive))),
+        )
       : sources.map(({ network, liveClaims }) => pieceOf(network, main.target, liveClaims))
   // These keep their place, so only a grant that follows can change who has them.
   const area = areaOf(reshaping)
@@ -91,5 +94,9 @@ function gainedPieces(
 }
 
 function liveCount(claims: readonly Allocation[]): number {
-  return claims.filter(({ status }) => status === 'allocated').length
+  return claims.filter(isLive).length
+}
+
+function isLive({ status }: Pick<Allocation, 'status'>): boolean {
+  return status === 'allocated'
 }
