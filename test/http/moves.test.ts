@@ -122,21 +122,20 @@ t.test('a member undoes her move, also with NAT links that she may not see or ed
   }
 })
 
-t.test(
-  'a revision that is partly hidden says so, and one that is all hidden does not exist',
-  async t => {
-    const { admin, anna, make } = await startScoped(t)
-    const undoOf = async (id: string) => {
-      const { revision } = (await admin(`GET allocations/${id}`)).json
-      return anna(`POST changes/${revision}/undo`, {})
-    }
-    await make('transactions', {
-      steps: ['10.1.2.5', '10.2.0.5'].map(ip => ({ allocate: { ip } })),
-    })
-    await make('allocations', { ip: '10.2.0.6' })
-    const partly = await undoOf('alloc-1')
-    t.match(partly, { status: 409, text: /something that you may not see/ })
-    t.notMatch(partly.text, '10.2.0')
-    t.equal((await undoOf('alloc-3')).status, 404)
-  },
-)
+t.test("her own revision says that it is partly hidden, and another's does not exist", async t => {
+  const { admin, anna, make } = await startScoped(t)
+  const undoOf = async (id: string) => {
+    const { revision } = (await admin(`GET allocations/${id}`)).json
+    return anna(`POST changes/${revision}/undo`, {})
+  }
+  const steps = ['net-3', 'net-4'].map(network_id => ({ allocate: { network_id } }))
+  const scope = { cidr: '10.2.0.0/24' }
+  const { id } = await make('grants', { user: 'anna', scope, level: 'allocate' })
+  await anna('POST transactions', { steps })
+  await make('transactions', { steps })
+  await admin(`DELETE grants/${id}`)
+  const own = await undoOf('alloc-1')
+  t.match(own, { status: 409, text: /something that you may not see/ })
+  t.notMatch(own.text, '10.2.0')
+  t.equal((await undoOf('alloc-3')).status, 404)
+})

@@ -7,7 +7,6 @@ import {
   PROMISE_VERSION,
   permissionOfStep,
   Reservation,
-  type Rights,
   type TransactionCommand,
   type TransactionStep,
   TTL_RIGHTS_VERSION,
@@ -58,7 +57,7 @@ export async function undoRevision<Answer>(
   await access.read()
   // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
   const { store } = access.service.internal
-  const { rest: changes, steps: natSteps } = changesOf(store, revision, access.rights)
+  const { rest: changes, steps: natSteps } = changesOf(access, store, revision)
   const steps = [...stepsFor(access, store, changes), ...natSteps]
   // Also where anybody may undo, only an admin changes grants.
   const principal = access.caller && { ...access.caller.principal, permission: 'read' as const }
@@ -77,8 +76,8 @@ export async function undoRevision<Answer>(
   }
 }
 
-/** All changes of the revision. One of which the caller is shown nothing does not exist. */
-function changesOf(view: View, revision: number, rights: Rights | null): NatUndo {
+/** All changes of the revision. One that is not wholly shown to the caller does not exist, unless it is her own. */
+function changesOf({ caller, rights }: Access, view: View, revision: number): NatUndo {
   const changes = retainedChangesOf(view, revision)
   const [first] = changes
   const visible = rights?.visible ?? null
@@ -96,7 +95,11 @@ function changesOf(view: View, revision: number, rights: Rights | null): NatUndo
   const canRelink = (view.reads.cluster()?.commandVersion ?? 1) >= NAT_UNDO_VERSION
   const planned = needsGrants && canRelink ? undoNatLinks(changes) : { steps: [], rest: changes }
   if (planned.rest.some(isHidden))
-    throw new ServiceRefused({ code: 'not-undoable', why: PARTLY_HIDDEN })
+    throw new ServiceRefused(
+      first.origin.userId === caller?.user.id
+        ? { code: 'not-undoable', why: PARTLY_HIDDEN }
+        : { code: 'change-not-found', revision },
+    )
   // Retention deletes the oldest changes first, and may stop in the middle of a revision.
   if (first.n === 0) return planned
   const oldestRevision = view.reads.oldestRevision()
