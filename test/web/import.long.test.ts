@@ -103,7 +103,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
     await other.getByLabel('Existing entries').selectOption('Overwrite')
     await other.getByText('that stays unless you choose to clear').waitFor()
     await other.getByLabel('Empty cells').selectOption('Clear the field')
-    await other.locator('del', { hasText: 'alt' }).waitFor()
+    await other.getByText(/: empty instead of alt/).waitFor()
     t.equal(await other.getByText('that stays unless').count(), 0)
   })
 
