@@ -69,9 +69,11 @@ function unpack(networkId: number, { firsts, lines: text }: Page): LoadedClaims[
   assert(firsts.length === lines.length * ADDRESS_BYTES, 'a claim has one address and one line')
   const words = new DataView(firsts.buffer, firsts.byteOffset, firsts.length)
   const claims: LoadedClaims[] = []
+  let fields: string[] = []
   for (let start = 0, end = 1; start < lines.length; start = end++) {
     const line = lines[start] as string
-    const [tags = '', kindCode = '0', statusCode = '0', last = ''] = line.split('\t')
+    if (line !== lines[start - 1]) fields = line.split('\t')
+    const [tags = '', kindCode = '0', statusCode = '0', last = ''] = fields
     const kind = allocationKinds.nameOf(Number(kindCode))
     if (kind === 'address' && last === '')
       while (lines[end] === line && followsPrevious(words, end * ADDRESS_BYTES)) end++
@@ -80,7 +82,7 @@ function unpack(networkId: number, { firsts, lines: text }: Page): LoadedClaims[
     claims.push({
       networkId,
       first,
-      last: last === '' ? first + BigInt(count - 1) : BigInt(`0x${last}`),
+      last: last !== '' ? BigInt(`0x${last}`) : count === 1 ? first : first + BigInt(count - 1),
       count,
       kind,
       status: allocationStatuses.nameOf(Number(statusCode)),

@@ -141,17 +141,20 @@ function placeStretches(
   plans: readonly TargetPlan[],
   planFor: PlanFinder,
 ): ClaimStretch | null {
-  // The parts of a split are many and disjoint, so the one that fitted last is tried first.
-  const isSplit = plans[1]?.target.id === 0
+  // The target that fitted last is tried first. Only those of a move lie inside each other.
+  const areDisjoint = plans.length === 1 || plans[1]?.target.id === 0
   let plan: TargetPlan | undefined
+  let usable: AddressRange = { first: 1n, last: 0n }
   for (const stretch of stretches)
     for (let rest: ClaimStretch | null = stretch; rest !== null; ) {
       const head: AddressRange = rest.count > 1 ? { first: rest.first, last: rest.first } : rest
-      const fits = (target: TargetNetwork) => rangeContains(usableRange(target), head)
-      const fitsLastPart = isSplit && plan !== undefined && fits(plan.target)
-      if (!fitsLastPart) plan = planFor(rest.networkId, fits)
-      if (plan === undefined) return rest
-      const [taken, left] = cutAfter(rest, usableRange(plan.target).last)
+      const isPreferred = areDisjoint || plan?.target.id === rest.networkId
+      if (plan === undefined || !isPreferred || !rangeContains(usable, head)) {
+        plan = planFor(rest.networkId, target => rangeContains(usableRange(target), head))
+        if (plan === undefined) return rest
+        usable = usableRange(plan.target)
+      }
+      const [taken, left] = cutAfter(rest, usable.last)
       plan.stretches.push(taken)
       rest = left
     }
@@ -160,6 +163,8 @@ function placeStretches(
 
 /** Refuses overlapping claims, which arise when a block and the allocations inside it end up in one network. */
 function checkNoOverlap(rows: LedgerRows, { target, stretches }: TargetPlan): Refused | null {
+  // They come network by network, and those of one never overlap.
+  if (stretches[0]?.networkId === stretches.at(-1)?.networkId) return null
   const sorted = [...stretches].sort(byFirstAddress)
   const index = sorted.findIndex((claim, n) => claim.first <= (sorted[n - 1]?.last ?? -1n))
   const stretch = sorted[index]

@@ -366,6 +366,7 @@ export class AddressSpace {
 /** Both lists must be in address order, with no item in common. */
 function mergeByAddress(a: readonly ClaimRange[], b: readonly ClaimRange[]): readonly ClaimRange[] {
   if (b.length === 0) return a
+  if (a.length === 0) return b
   return [...a, ...b].sort(inAddressOrder)
 }
 
