@@ -1,8 +1,9 @@
 // Runs the 31 curl examples of the /ipam specification (test/fixtures/document-000.md) in order, against three nodes
 // behind HAProxy. Each response must have the documented status and fields, and echo the values of the request. Only
 // the server address, the token and placeholder ids are replaced.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
+import { t } from '../support/tap.js'
 import { haproxyFor } from '../system/haproxy.js'
 import { type CurlAnswer, runCurl } from './document-examples.js'
 import {

@@ -3,9 +3,10 @@
 // tokens and ports are replaced. Test titles start with the section number in the specification.
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { promisify } from 'node:util'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { haproxyFor } from '../system/haproxy.js'
 import { until } from '../system/until.js'
 import { readExampleProgram } from './ipam-spec-examples.js'

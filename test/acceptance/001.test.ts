@@ -1,7 +1,7 @@
 // Calls every /ipam endpoint of a real daemon, anonymously and as each role, at both /ipam and /api/v1/ipam. Checks the
 // status and the fields listed in ipam-endpoints.ts, and that no secret ends up in the daemon's log.
 import { readFileSync } from 'node:fs'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { type IpamEndpoint, ipamEndpoints } from './ipam-endpoints.js'
 import { FAST_ALERTS_ENVIRONMENT, IpamTestClient, stringField } from './ipam-test-client.js'

@@ -3,8 +3,9 @@
 // specification deletes its pools before it allocates from them.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { makeCluster, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import {
   type CurlAnswer,

@@ -1,7 +1,7 @@
 // Calls every endpoint under /api (the "office" API) of a real daemon, anonymously and as each role. Checks the status
 // and the fields listed in office-endpoints.ts, and that no secret ends up in the daemon's log.
 import { readFileSync } from 'node:fs'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type OfficeEndpoint, officeEndpoints } from './office-endpoints.js'
 import {
   ADMIN_PASSWORD,

@@ -1,6 +1,6 @@
 // Tests that no endpoint group (/api/v1, its pools, /api, /ipam) on any node hands out reserved addresses. Only the
 // holder gets them, by converting the reservation into a region or a host.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { ADMIN_PASSWORD, sendRequest, signIn, startSignedInCluster } from './signed-in-cluster.js'
 
 type Body = { readonly [field: string]: unknown }

@@ -1,6 +1,7 @@
 // Tests that the endpoint groups ("surfaces") share their data: what is written through /api/v1 ("core"), /api
 // ("office") or the pool endpoints can be read through the others, on another node.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { sendRequest, startSignedInCluster } from './signed-in-cluster.js'
 
 type Body = { readonly [field: string]: unknown }

@@ -4,7 +4,6 @@
 // to invalidate all of their tokens.
 import { generateKeyPairSync } from 'node:crypto'
 import { decodeJwt, decodeProtectedHeader, SignJWT } from 'jose'
-import t from 'tap'
 import {
   issueAccessToken,
   makeSigningKey,
@@ -12,6 +11,7 @@ import {
   verifyAccessToken,
 } from '../../src/auth/index.js'
 import { keyObject } from '../../src/auth/signing-key.js'
+import { t } from '../support/tap.js'
 import {
   anna,
   CLUSTER_UUID,

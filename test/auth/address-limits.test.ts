@@ -1,6 +1,7 @@
 // The CIDR allow-list of an API token. Each row: the list, the client's address, whether it is allowed, a label.
-import t from 'tap'
+
 import { isAddressAllowed } from '../../src/auth/index.js'
+import { t } from '../support/tap.js'
 
 const rows: readonly (readonly [readonly string[], string | null, boolean, string])[] = [
   [[], '192.0.2.1', true, 'no limit'],

@@ -1,7 +1,7 @@
 // The format of API tokens: fixed length, checksum, stored hash and displayed hint.
 import { createHash } from 'node:crypto'
-import t from 'tap'
 import { hashApiToken, isApiTokenText, makeApiToken, systemRandom } from '../../src/auth/index.js'
+import { t } from '../support/tap.js'
 
 t.test('a token has a fixed length, whatever its random bytes', async t => {
   for (const byte of [0, 1, 127, 255]) {

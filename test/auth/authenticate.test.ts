@@ -5,7 +5,6 @@
 
 import crypto from 'node:crypto'
 import { inspect } from 'node:util'
-import t from 'tap'
 import {
   authenticate,
   type Bearer,
@@ -14,6 +13,7 @@ import {
   VerifiedTokens,
 } from '../../src/auth/index.js'
 import type { ApiToken } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import {
   anna,
   countCrypto,

@@ -1,8 +1,9 @@
 // The concurrency limiter: a bounded number of running jobs, and a bounded FIFO queue with a timeout.
-import t from 'tap'
+
 import { ConcurrencyLimiter } from '../../src/auth/concurrency-limiter.js'
 import { type Deferred, deferred } from '../../src/lib/index.js'
 import { SimClock, settle } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 function arrange(options: Partial<ConstructorParameters<typeof ConcurrencyLimiter>[0]> = {}) {
   const clock = new SimClock()

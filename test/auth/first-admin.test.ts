@@ -2,8 +2,9 @@
 import { chmodSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { inspect } from 'node:util'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { FirstAdminError, firstAdminPassword, systemRandom } from '../../src/auth/index.js'
+import { t } from '../support/tap.js'
 
 const noSources = { environment: {}, file: null }
 

@@ -1,6 +1,6 @@
 // A node's key ring decrypts ("opens") the encrypted ("sealed") signing keys once per change of the key list, and skips
 // keys that its cluster secret cannot decrypt. The imported `key` is a plaintext signing key.
-import t from 'tap'
+
 import {
   issueAccessToken,
   KeyRing,
@@ -9,6 +9,7 @@ import {
   VerifiedTokens,
 } from '../../src/auth/index.js'
 import type { SigningKey } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import {
   anna,
   CLUSTER_UUID,

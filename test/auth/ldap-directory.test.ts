@@ -1,10 +1,11 @@
 // The LDAP client against OpenLDAP: both kinds of TLS, nested groups, and a directory that is set up wrongly or fails.
-import t from 'tap'
+
 import { LdapDirectory } from '../../src/auth/index.js'
 import { type LdapOptions, subjectOf } from '../../src/auth/providers/ldap-directory.js'
 import { loadConfig } from '../../src/config/index.js'
 import { newAuthority } from '../support/certificates.js'
 import { noSlapd, passwordOf, startSlapd } from '../support/slapd.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 
 t.test("objectGUID is written as Active Directory's tools write it", async t => {

@@ -1,7 +1,8 @@
 // How the client's secret reaches a real provider that holds the client to its registered method.
-import t from 'tap'
+
 import { OidcProvider } from '../../src/auth/index.js'
 import { CLIENT, TestProvider } from '../support/oidc-provider.js'
+import { t } from '../support/tap.js'
 
 const [BASIC, POST] = ['client_secret_basic', 'client_secret_post'] as const
 const CALLBACK = 'https://ipam.example/api/v1/session/oidc/callback'

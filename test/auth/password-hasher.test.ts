@@ -1,5 +1,5 @@
 // Password hashing with Argon2id: parameters, rehashing, equal cost for unknown users, and the concurrency limit.
-import t from 'tap'
+
 import {
   type Argon2,
   nativeArgon2,
@@ -10,6 +10,7 @@ import {
   TooBusyError,
 } from '../../src/auth/index.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const timer = new SimClock().node()
 /** Argon2's minimum parameters, to keep the tests fast. */

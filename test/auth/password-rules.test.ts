@@ -1,10 +1,11 @@
 // The rules for new passwords. Each row: the password, why it is refused (null if accepted), a label.
-import t from 'tap'
+
 import {
   findPasswordProblem,
   type PasswordProblem,
   passwordProblemMessages,
 } from '../../src/auth/index.js'
+import { t } from '../support/tap.js'
 
 const rows: readonly (readonly [string, PasswordProblem | null, string])[] = [
   ['1234567', 'too-short', 'seven characters'],

@@ -1,7 +1,8 @@
 // Which role has which permission.
-import t from 'tap'
+
 import { type OfficeFunction, officePermissions, permits } from '../../src/auth/index.js'
 import type { Role } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 
 /** What each role may do in the office API (`/api`). Columns: admin, manager, read-only user. */
 const matrix: readonly (readonly [OfficeFunction, string])[] = [

@@ -1,7 +1,8 @@
 // UUIDs and random strings made from a source of random bytes.
-import t from 'tap'
+
 import { systemRandom } from '../../src/auth/index.js'
 import { randomText, randomUuid } from '../../src/auth/random.js'
+import { t } from '../support/tap.js'
 import { seededBytes } from './identities.js'
 
 t.test('a UUID is of version 4, whatever the bytes, and keeps its other 122 bits', async t => {

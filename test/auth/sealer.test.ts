@@ -1,7 +1,8 @@
 // Sealing (authenticated encryption): a sealed text opens only with the same secret and for the same purpose.
-import t from 'tap'
+
 import { Sealer } from '../../src/auth/index.js'
 import { isSealed } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { seededBytes } from './identities.js'
 
 const SECRET = 'a secret for tests only'

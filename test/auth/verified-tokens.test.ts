@@ -1,7 +1,8 @@
 // The LRU cache of access tokens whose signature has already been verified. `verificationContext` is what a token is verified
 // against: the signing keys and the cluster's UUID.
-import t from 'tap'
+
 import { VerifiedTokens, verifyAccessToken } from '../../src/auth/index.js'
+import { t } from '../support/tap.js'
 import {
   CLUSTER_UUID,
   countVerifications,

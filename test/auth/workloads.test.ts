@@ -3,10 +3,11 @@ import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { exportJWK, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Workloads } from '../../src/auth/index.js'
 import { workloadsOf } from '../../src/config/workload-options.js'
 import { fetchKeys } from '../../src/node/fetch-keys.js'
+import { t } from '../support/tap.js'
 
 const NOW_MS = Date.UTC(2030, 0)
 const NOW = NOW_MS / 1000

@@ -2,7 +2,6 @@
 // detected and located.
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
-import t from 'tap'
 import {
   BackupDamagedError,
   type BackupHeader,
@@ -12,6 +11,7 @@ import {
   writeBackup,
 } from '../../src/backup/index.js'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 
 const MIB = 1 << 20
 

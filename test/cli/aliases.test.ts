@@ -1,10 +1,11 @@
 // Walks the whole command tree: the five common verbs, their help and their completion.
-import t from 'tap'
+
 import { ALIASES } from '../../src/cli/aliases.js'
 import { headingOf } from '../../src/cli/help-groups.js'
 import { createProgram, type ProcessIo } from '../../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 const SYNONYMS = {
   add: /^(create|new|make|allocate)$/,

@@ -1,11 +1,12 @@
 // Tests that `ipam cluster` sees a membership change through despite lost or late responses, leader changes and
 // departing nodes.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { deferred } from '../../src/lib/index.js'
 import { type Harness, startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 /** `known` means that the request certainly had no effect; `unknown`, used below, that it may have had one. */
 const NO_LEADER = new GatewayError('no-leader', 'known', 'the cluster has no leader')

@@ -4,7 +4,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { BackupReader } from '../../src/backup/index.js'
 import { createProgram, runProgram } from '../../src/cli/index.js'
 import { localCommands } from '../../src/cli/local/index.js'
@@ -17,6 +17,7 @@ import { genesis } from '../store/support.js'
 import { fakeSnapshot } from '../support/fake-snapshot.js'
 import { misplacing } from '../support/misplaced.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 /** A state of several chunks, as the server sends it, after these commands and that SQL. */
 async function stateAfter(t: Test, commands: readonly Command[], sql = ''): Promise<Buffer> {

@@ -1,9 +1,10 @@
 // Tests which certificates `serve --check` refuses, which of them stop a start, and which only give a warning.
-import t from 'tap'
+
 import { checkCertificates } from '../../src/cli/local/check-certificates.js'
 import { loadConfig } from '../../src/config/index.js'
 import type { PeerTls } from '../../src/raft/ws-transport/link-context.js'
 import { newAuthority, usages, writeCertificates } from '../support/certificates.js'
+import { t } from '../support/tap.js'
 
 const issue = newAuthority('an authority')
 const limitedTo = (usage: Buffer) => issue(undefined, usage)

@@ -1,11 +1,12 @@
 // Which CAs and hosts `serve --check` refuses for the certificate that a node makes itself.
-import t from 'tap'
+
 import { checkCertificates } from '../../src/cli/local/check-certificates.js'
 import { loadConfig } from '../../src/config/index.js'
 import { certificatesIn } from '../../src/lib/authority.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { caLimits, companyAuthority } from '../support/company-authority.js'
 import { writeAuthority } from '../support/own-authority.js'
+import { t } from '../support/tap.js'
 
 const issue = newAuthority('an authority')
 

@@ -1,7 +1,8 @@
 // Tests both families at once, lists of networks and filters, against a real HTTP server.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { startScoped } from '../http/scoped.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 /** The networks are net-5 and up. */
 async function start(t: Test, networks: readonly string[]) {

@@ -2,12 +2,12 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import t from 'tap'
 import { clusterNowMs } from '../../src/cli/cluster-time.js'
 import { Client } from '../../src/client/index.js'
 import { Harness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 t.test('what is to end at a time, or after some hours, does', async t => {
   const gateway = await StoreGateway.open()

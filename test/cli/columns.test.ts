@@ -1,13 +1,13 @@
 // Tests --columns, and the cells of CSV.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { csvLine, csvOf } from '../../src/cli/csv.js'
 import { formatCell } from '../../src/cli/output.js'
 import { startHarness } from '../http/harness.js'
 import { PASSWORD, startOffice } from '../http/office.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 t.test('--columns picks and orders the columns of CSV and of tables', async t => {
   const harness = await startHarness(t, {}, '10.0.0.0/24')

@@ -1,9 +1,10 @@
 // Tests the client commands against a real HTTP server: text output, JSON output and exit codes.
-import t from 'tap'
+
 import { Harness, startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { freePorts } from '../support/processes.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const [closedPort] = await freePorts(1)
 

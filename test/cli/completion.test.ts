@@ -1,10 +1,10 @@
 // Tests the completion script in a real bash: commands, options, and names fetched from the server.
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import t from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 /** Splits each command line as bash does (also at colons), calls the completion function and prints its result. */
 const COMPLETE = `

@@ -4,7 +4,6 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { rootCertificates } from 'node:tls'
-import t from 'tap'
 import {
   type Connection,
   type ConnectionFlags,
@@ -15,6 +14,7 @@ import {
 import { learnMembers } from '../../src/cli/known-members.js'
 import type { LocalNode } from '../../src/cli/local-node.js'
 import type { Profile } from '../../src/cli/profiles.js'
+import { t } from '../support/tap.js'
 
 const [ONE, TWO, OTHER] = ['https://n1.test:8080', 'https://n2.test:8080', 'https://x.test:8080']
 const profile: Profile = { servers: [ONE], token: 't', token_id: null, user: null, ca: '/saved' }

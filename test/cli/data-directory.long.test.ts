@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 function ipam(args: readonly string[], env: Record<string, string>) {
   const run = spawnSync(process.execPath, [ipamProgram(), ...args], { env, encoding: 'utf8' })

@@ -1,7 +1,8 @@
 // A network engineer's day on the command line: three nodes, two VRFs and IPv6, with questions at a real terminal.
-import t from 'tap'
+
 import { ipam } from '../support/command-line.js'
 import { makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { Terminal } from '../support/terminal.js'
 
 process.env.TZ = 'Europe/Berlin'

@@ -2,8 +2,9 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 const MAC = '02:00:00:00:00:07'
 const row = {

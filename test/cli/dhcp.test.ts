@@ -1,9 +1,10 @@
 // Tests `ipam dhcp` against a real HTTP server.
-import t from 'tap'
+
 import { lease } from '../http/dhcp-leases.js'
 import { startHarness } from '../http/harness.js'
 import { startPlan } from '../http/plan.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('one command starts a scope, and later ones change only what they name', async t => {
   const { harness, gateway, json } = await startPlan(t)

@@ -1,10 +1,10 @@
 // Tests how the program exits when its stdout is closed or full (in a child process), and the help command.
 import { spawn } from 'node:child_process'
 import { openSync } from 'node:fs'
-import t from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 /** @param stdout a file descriptor, or 'closed' for a pipe whose reader closes it at once */
 function runWithStdout(args: readonly string[], server: string, stdout: number | 'closed') {

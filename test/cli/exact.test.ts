@@ -1,7 +1,8 @@
 // Tests the options that name one thing exactly, against a real HTTP server.
-import t from 'tap'
+
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('addresses are listed by their whole name or MAC', async t => {
   const harness = await startHarness(t)

@@ -1,8 +1,8 @@
 // Tests the startup warning about world-readable secret files.
 import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { exposedSecretWarnings } from '../../src/cli/local/exposed-secrets.js'
+import { t } from '../support/tap.js'
 
 t.test(
   'a world-readable secret gives one warning, with the chmod command that fixes it',

@@ -1,10 +1,10 @@
 // Tests the output formats (table, JSON, YAML, CSV), sorting, truncation to the terminal, and escaping of control
 // characters.
 
-import t from 'tap'
 import { parse as parseYaml } from 'yaml'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('lists can be printed in every format, and sorted', async t => {
   const harness = await startHarness(t)

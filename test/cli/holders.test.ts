@@ -1,7 +1,8 @@
 // Tests --holder and `ipam holder` against a real HTTP server.
-import t from 'tap'
+
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('a pipeline that runs twice prints the same, and lets go by name', async t => {
   const harness = await startHarness(t)

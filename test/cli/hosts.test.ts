@@ -1,7 +1,8 @@
 // Tests host names in place of addresses, and the networks in tables, against a real HTTP server.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 type Step = readonly [line: string, printed?: string | RegExp, code?: number]
 

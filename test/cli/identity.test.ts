@@ -1,7 +1,8 @@
 // Tests `ipam user` and `ipam token` against a real server with authentication, which `startOffice` starts.
-import t from 'tap'
+
 import { PASSWORD, startOffice } from '../http/office.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('an admin adds, changes and deletes a user', async t => {
   const server = await startOffice(t)

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo, Server } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Newcomer, preview } from '../../src/cli/local/join-exchange.js'
 import {
   fingerprintOf,
@@ -11,6 +11,7 @@ import {
   JOIN_SERVER_NAME,
   makeAuthority,
 } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 
 const [ours, theirs] = [await makeAuthority(), await makeAuthority()]
 

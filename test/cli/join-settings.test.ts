@@ -1,8 +1,9 @@
 // The sign-in and the id that a newcomer takes from the cluster's answer.
-import t from 'tap'
+
 import { settingsOf, signInNotes } from '../../src/cli/local/join-settings.js'
 import { machineOf } from '../../src/cli/local/machine.js'
 import { checkConfiguration } from '../../src/cli/local/member-files.js'
+import { t } from '../support/tap.js'
 
 const address = '127.0.0.1'
 

@@ -3,9 +3,10 @@
 import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { PASSWORD, startOffice } from '../http/office.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 function temporaryHome(t: Test) {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-home-'))

@@ -4,7 +4,6 @@ import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import t from 'tap'
 import { type MachineOptions, machineOf } from '../../src/cli/local/machine.js'
 import { chooseAddress } from '../../src/cli/local/machine-address.js'
 import { requireFreePorts, requirePermittedPorts } from '../../src/cli/local/machine-ports.js'
@@ -12,6 +11,7 @@ import { checkConfiguration, writeMemberFiles } from '../../src/cli/local/member
 import { isKeptFromLowPorts, parseVariables } from '../../src/cli/local/service-unit.js'
 import { formatHostPort } from '../../src/config/index.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const names: Record<string, string[]> = {
   'node1.example.com': ['10.0.0.1'],

@@ -2,10 +2,11 @@
 // between servers, list filters and search.
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Client } from '../../src/client/index.js'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 async function startCli(t: Test) {
   const harness = await startHarness(t)

@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import t from 'tap'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('the message names the flag that the server is too old for', async t => {
   const server = createServer(({ method }, response) => {

@@ -1,10 +1,10 @@
 // The command line on bad days, with three real nodes that have the cluster's CA: one dies, then another.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { makeAuthority } from '../../src/lib/index.js'
 import { ipam } from '../support/command-line.js'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { until } from '../system/until.js'
 

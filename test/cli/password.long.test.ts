@@ -1,6 +1,7 @@
 // Tests that passwords can be typed or piped in, and are never echoed.
-import t from 'tap'
+
 import { PASSWORD, startOffice } from '../http/office.js'
+import { t } from '../support/tap.js'
 import { runPiped, Terminal } from '../support/terminal.js'
 
 const LIST = ['token', 'list', '--user', 'manager']

@@ -1,7 +1,8 @@
 // Tests `ipam pool`, `ipam rtrd` (route targets and route distinguishers) and `ipam number` against a real HTTP server.
-import t from 'tap'
+
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('an address pool is created, used and deleted', async t => {
   const harness = await startHarness(t)

@@ -2,10 +2,10 @@
 // `-o csv`, and allows only additions. `npm run record` records the lines that have no result yet; with RECORD=all it
 // takes in the additions too. Neither overwrites a result that this build breaks.
 import type { Command } from 'commander'
-import t from 'tap'
 import { createProgram, type ProcessIo } from '../../src/cli/index.js'
 import { localClusterCommands, localCommands } from '../../src/cli/local/index.js'
 import { isRecording, isRecordingRelease } from '../support/recording.js'
+import { t } from '../support/tap.js'
 import { breaks } from './recorded-outputs-compare.js'
 import { readSteps, writeSteps } from './recorded-outputs-file.js'
 import { startWorld } from './recorded-outputs-world.js'

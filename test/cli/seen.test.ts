@@ -1,7 +1,8 @@
 // Tests `ipam seen` against a real HTTP server.
-import t from 'tap'
+
 import { startPlan } from '../http/plan.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('seen lists the verdicts in every format, and acts on them', async t => {
   const { harness, gateway, json } = await startPlan(t)

@@ -1,7 +1,8 @@
 // Tests the advice that is printed when a node cannot start.
-import t from 'tap'
+
 import { explainStartFailure } from '../../src/cli/local/start-failure.js'
 import { loadConfig } from '../../src/config/index.js'
+import { t } from '../support/tap.js'
 
 const { config } = loadConfig({ file: null, environment: {}, flags: {} })
 

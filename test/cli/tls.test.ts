@@ -4,11 +4,12 @@ import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Client } from '../../src/client/index.js'
 import { startHarness } from '../http/harness.js'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 async function listen(t: Test, server: Server): Promise<string> {
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))

@@ -2,11 +2,11 @@
 // recorded with the first release; `RECORD=all npm run record` takes in what was added, unless something broke.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { PASSWORD, startOffice } from '../http/office.js'
 import { ipam } from '../support/command-line.js'
 import { projectRoot } from '../support/processes.js'
 import { isRecordingRelease } from '../support/recording.js'
+import { t } from '../support/tap.js'
 
 const FILE = join(projectRoot(), 'test', 'cli', 'transcript.txt')
 

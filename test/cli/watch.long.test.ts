@@ -1,11 +1,12 @@
 // Tests that `ipam watch` describes each change, and resumes after a lost connection.
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { createProgram, runProgram } from '../../src/cli/index.js'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 /** Thrown from stdout to end the command, which would otherwise run forever. */
 class Stop extends Error {}

@@ -1,7 +1,8 @@
 // Tests `ipam zone` and `ipam record` against a real HTTP server.
-import t from 'tap'
+
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 async function start(t: Parameters<typeof startHarness>[0], dnsListen: string[]) {
   const { url } = await startHarness(t, { dnsListen })

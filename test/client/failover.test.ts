@@ -2,8 +2,9 @@
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import { type AddressInfo, createServer as createSilentServer, type Socket } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Client } from '../../src/client/index.js'
+import { t } from '../support/tap.js'
 
 const WRITE = { method: 'POST', path: '/api/v1/vrfs', body: { name: 'lab' } } as const
 

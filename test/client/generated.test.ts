@@ -1,11 +1,12 @@
 // Tests that the client's generated files are current. `npm run record` writes them first.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import ts from 'typescript'
 import { startHarness } from '../http/harness.js'
 import { projectRoot } from '../support/processes.js'
 import { isRecording, RECORD_COMMAND } from '../support/recording.js'
+import { t } from '../support/tap.js'
 import { generateTypes } from './generate-types.js'
 
 function checkGenerated(t: Test, path: string, source: string, lines: readonly string[]): void {

@@ -3,11 +3,11 @@ import { execFile, spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import t from 'tap'
 import { documentChoices } from '../../src/http/operations/documents.js'
 import { startHarness } from '../http/harness.js'
 import { projectRoot } from '../support/processes.js'
 import { patternsIn } from '../support/schema-patterns.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 
 const run = promisify(execFile)

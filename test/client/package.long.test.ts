@@ -5,8 +5,8 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { transformSync } from 'esbuild'
-import t from 'tap'
 import { Daemon, freePorts, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const root = projectRoot()
 const project = mkdtempSync(join(tmpdir(), 'ipam-client-'))

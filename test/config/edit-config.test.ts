@@ -1,9 +1,9 @@
 // Options are set in a cluster.yaml however it is written, and the rest of it stays.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { editConfigText, loadGivenOptions } from '../../src/config/index.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const file = join(t.testdir(), 'cluster.yaml')
 const given = () => loadGivenOptions({ file, environment: {}, flags: {} })

@@ -1,9 +1,9 @@
 // Tests that the comments in cluster.example.yaml match the help texts of the option table. `npm run record` rewrites them.
 import { readFileSync, writeFileSync } from 'node:fs'
-import t from 'tap'
 import { parse } from 'yaml'
 import { type OptionSpec, optionTable } from '../../src/config/index.js'
 import { isRecording, RECORD_COMMAND } from '../support/recording.js'
+import { t } from '../support/tap.js'
 
 const EXAMPLE = 'cluster.example.yaml'
 const COLUMNS = 120

@@ -2,7 +2,6 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t from 'tap'
 import {
   ConfigError,
   formatEffectiveConfig,
@@ -11,6 +10,7 @@ import {
 } from '../../src/config/index.js'
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { httpOptions } from '../../src/node/options.js'
+import { t } from '../support/tap.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-config-'))
 t.teardown(() => rmSync(directory, { recursive: true }))

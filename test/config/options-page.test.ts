@@ -1,9 +1,10 @@
 // Generates docs/reference/options.md from the option table, and tests that the page is current. `npm run record` rewrites it.
-import t from 'tap'
+
 import { serveCommand } from '../../src/cli/local/serve.js'
 import { environmentName, type OptionSpec, optionTable } from '../../src/config/index.js'
 import { formatValue } from '../../src/config/parse-option.js'
 import { checkGeneratedPage, markdownTable } from '../support/generated-page.js'
+import { t } from '../support/tap.js'
 
 const INTRODUCTION = `# Options
 

@@ -1,7 +1,7 @@
 // Mistakes in the options of identity providers are reported at the start, and their secrets are never printed.
 import { join } from 'node:path'
-import t from 'tap'
 import { formatEffectiveConfig, loadConfig } from '../../src/config/index.js'
+import { t } from '../support/tap.js'
 
 type Environment = { readonly [name: string]: string | undefined }
 const load = (environment: Environment) => loadConfig({ file: null, environment, flags: {} })

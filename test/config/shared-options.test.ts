@@ -1,8 +1,8 @@
 // What a newcomer is given of a member's options.
 import { join } from 'node:path'
-import t from 'tap'
 import { type ConfigSources, loadConfig } from '../../src/config/index.js'
 import { makeAuthority } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 
 const load = (flags: ConfigSources['flags']) => loadConfig({ file: null, environment: {}, flags })
 

@@ -5,9 +5,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import t from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { isRecording, RECORD_COMMAND } from '../support/recording.js'
+import { t } from '../support/tap.js'
 import { type Figures, findRaises, withoutRises } from './figures.js'
 
 type Reason = { readonly why: string; readonly raised: readonly string[] }

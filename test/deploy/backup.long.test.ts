@@ -2,8 +2,8 @@
 // backup is deleted to make room for it.
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { Daemon, freePorts, ipamProgram, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { call, createNetwork } from '../system/http.js'
 import { runIpam } from '../system/run-ipam.js'

@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { parse } from 'yaml'
 import { ipamProgram, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { environmentWithoutTestHooks } from '../system/workflow.js'
 import { imageEnvironment } from './container.js'
 

@@ -10,9 +10,10 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { parseAllDocuments } from 'yaml'
 import { freePorts, ipamProgram, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { runIpam } from '../system/run-ipam.js'
 import { callAs, signIn } from '../system/signed-in.js'

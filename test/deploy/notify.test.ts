@@ -3,8 +3,8 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import t from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 

@@ -1,8 +1,8 @@
 // Tests a node and its commands where only the data directory can be written, as under Compose and Kubernetes.
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'

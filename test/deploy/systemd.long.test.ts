@@ -1,8 +1,8 @@
 // Tests the systemd units under a real systemd, in a container without a network.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import t from 'tap'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { boot, skipReason, TIMEOUT_MS } from './systemd-container.js'
 
 t.setTimeout(TIMEOUT_MS)

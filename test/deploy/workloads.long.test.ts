@@ -2,10 +2,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t from 'tap'
 import { Client } from '../../src/client/index.js'
 import { ipam } from '../support/command-line.js'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { missingProgram, startKubernetes } from './kube-api.js'
 

@@ -1,6 +1,7 @@
 // Real clients and relays get their addresses from three real nodes.
-import t from 'tap'
+
 import { create } from '../dns/nodes.js'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { Client, PATIENT } from './clients.js'

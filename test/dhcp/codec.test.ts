@@ -1,9 +1,10 @@
 // What the DHCP codec accepts, and that no packet makes it or the responder throw.
-import t from 'tap'
+
 import { reasons } from '../../src/dhcp/reasons.js'
 import { encodeReply, type Request, readRequest, type Unreadable } from '../../src/dhcp/wire.js'
 import { cases, isDeep } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { openDesk, US } from './desk.js'
 import { numberOf, option, packet, readReply } from './messages.js'
 

@@ -1,9 +1,9 @@
 // Many clients on the wire: while leaders die, when they renew, and as a flood.
 // Full size: DHCP_CLIENTS=10000 DHCP_FLOOD_SECONDS=30 TAP_TIMEOUT=600 node --import tsx test/dhcp/crowd.long.test.ts
 import { setImmediate } from 'node:timers/promises'
-import t from 'tap'
 import { create, metricOf } from '../dns/nodes.js'
 import { dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { leaderAmong, statusOf } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 import { runIpam } from '../system/run-ipam.js'

@@ -1,10 +1,11 @@
 // The decisions that a node keeps, and who may see them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
 import { Decisions } from '../../src/dhcp/decisions.js'
 import type { DhcpDecision } from '../../src/service/index.js'
 import { startPlan } from '../http/plan.js'
 import { startScoped } from '../http/scoped.js'
+import { t } from '../support/tap.js'
 
 const decision = (timeMs: number, networkId: number | null): DhcpDecision => ({
   ...{ timeMs, networkId, mac: `02:00:00:00:00:0${timeMs % 2}`, relay: null, ip: null },

@@ -1,5 +1,5 @@
 // What a RELEASE or DECLINE ends, and what the client is offered after a DECLINE.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { openDesk, US } from './desk.js'
 import { numberOf } from './messages.js'
 

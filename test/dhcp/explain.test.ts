@@ -1,11 +1,12 @@
 // What an explanation says of its sources, whom it finds, and that it changes and betrays nothing.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
 import type { DhcpScope } from '../../src/ledger/index.js'
 import { NO_BOOT } from '../../src/lib/index.js'
 import { Harness } from '../http/harness.js'
 import { startScoped } from '../http/scoped.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 import { option } from './messages.js'
 

@@ -1,7 +1,7 @@
 // A network with real clients, a zone and a team grows from a /24 to a /23 on three real nodes, while it serves.
 import { readFileSync } from 'node:fs'
-import t from 'tap'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { Client, PATIENT, type Told } from './clients.js'

@@ -1,6 +1,7 @@
 // When the silence of a pinged address counts.
-import t from 'tap'
+
 import { Hearing } from '../../src/dhcp/hearing.js'
+import { t } from '../support/tap.js'
 
 const [NOBODY, ITSELF, ROUTER] = [new Set<string>(), new Set(['127.0.0.1']), new Set(['10.0.0.1'])]
 

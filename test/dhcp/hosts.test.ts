@@ -1,6 +1,7 @@
 // A static address is answered with its own settings, under each of its MACs.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type HostSettings, NO_BOOT } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 import { openDesk, US } from './desk.js'
 
 const [WIRED, WIRELESS] = ['02:00:00:00:00:01', '02:00:00:00:00:02']

@@ -1,8 +1,8 @@
 // A real node with 64 interfaces, real clients that meet rules on a shared wire, and a relay that selects the network.
 import { once } from 'node:events'
-import t from 'tap'
 import type { Api } from '../../src/client/index.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { Client, PATIENT } from './clients.js'

@@ -1,10 +1,11 @@
 // Which DHCP packets are let in, and which options a node refuses.
-import t from 'tap'
+
 import { loadConfig } from '../../src/config/index.js'
 import { Limits } from '../../src/dhcp/limits.js'
 import { Ports } from '../../src/dhcp/ports.js'
 import { REMEMBERED_MAX, RecentMap } from '../../src/dhcp/recent-map.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
+import { t } from '../support/tap.js'
 import { type Message, numberOf, packet } from './messages.js'
 
 /** @returns a function that tells why a packet is refused; without `source` it is a broadcast */

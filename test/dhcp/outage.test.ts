@@ -1,6 +1,7 @@
 // What clients and operators are told when an outage has kept a scope's leases.
-import t from 'tap'
+
 import { describeClock } from '../../src/cli/commands/clock.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 
 const DAY_MS = 86_400_000

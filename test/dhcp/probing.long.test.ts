@@ -1,5 +1,5 @@
 // Three nodes probe with the real fping and neighbour table, and real clients get the addresses that nobody uses.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { Client } from './clients.js'
 import { needsLab, openLab, SERVING } from './lab.js'

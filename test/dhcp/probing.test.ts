@@ -1,7 +1,8 @@
 // Which addresses are probed before they are given, and what an answer means.
-import t from 'tap'
+
 import { deferred } from '../../src/lib/index.js'
 import { expire } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 import { ROUTER_MAC } from './fake-prober.js'
 

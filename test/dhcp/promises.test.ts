@@ -1,9 +1,10 @@
 // Static and held addresses, equipment, and networks inside a served one.
-import t from 'tap'
+
 import { GatewayError } from '../../src/gateway/index.js'
 import { DEFAULT_VRF_ID } from '../../src/ledger/index.js'
 import { allocationAt } from '../../src/service/index.js'
 import { createSubnet } from '../store/sample-commands.js'
+import { t } from '../support/tap.js'
 import { openDesk, US } from './desk.js'
 import { numberOf } from './messages.js'
 

@@ -1,7 +1,8 @@
 // What each DHCP message gets, where that goes, and what it writes.
-import t from 'tap'
+
 import { GatewayError } from '../../src/gateway/index.js'
 import { deferred } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 import { BROADCAST, openDesk, US } from './desk.js'
 import { type Message, octets, option } from './messages.js'
 

@@ -1,9 +1,10 @@
 // Random rules on a wire of two networks, beside a slow reading of them: who gets an address, from where, and for how long.
-import t from 'tap'
+
 import type { DhcpRule, RuleMatch } from '../../src/lib/index.js'
 import { rule } from '../ledger/dhcp-scopes.js'
 import { cases } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { openDesk, US } from './desk.js'
 import { numberOf, option } from './messages.js'
 

@@ -1,9 +1,10 @@
 // Rules of a scope, as clients meet them: whom they match, what they give, and what becomes of a lease under them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type DhcpScope, leaseMsOf } from '../../src/ledger/index.js'
 import { type DhcpRule, NO_BOOT, type RuleMatch } from '../../src/lib/index.js'
 import { rule } from '../ledger/dhcp-scopes.js'
 import { createAllocation } from '../store/support.js'
+import { t } from '../support/tap.js'
 import { openDesk, US } from './desk.js'
 import { type Message, numberOf, option } from './messages.js'
 

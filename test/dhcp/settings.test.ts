@@ -1,10 +1,10 @@
 // The options of a reply: their values, order and size; network boot; names.
 
-import t from 'tap'
 import { hostnameOf } from '../../src/dhcp/settings.js'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
 import { NO_BOOT } from '../../src/lib/index.js'
 import { createAllocation } from '../store/support.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 import { option, packet } from './messages.js'
 

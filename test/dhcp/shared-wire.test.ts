@@ -1,9 +1,10 @@
 // Several networks on one wire, and the ways in which a relay names the client's network.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Request, readRequest } from '../../src/dhcp/wire.js'
 import type { DhcpScope } from '../../src/ledger/index.js'
 import { rule } from '../ledger/dhcp-scopes.js'
 import { createAllocation } from '../store/support.js'
+import { t } from '../support/tap.js'
 import { BROADCAST, openDesk, US } from './desk.js'
 import { type Message, numberOf, octets, option, packet } from './messages.js'
 

@@ -1,9 +1,10 @@
 // DHCP and scans: who is offered a discovered address, and how ACKs become sightings.
-import t from 'tap'
+
 import { AckReports } from '../../src/dhcp/ack-reports.js'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import type { Command } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 import { numberOf } from './messages.js'
 

@@ -1,9 +1,10 @@
 // Whatever reaches a real node and gets no answer, the node can say why.
-import t from 'tap'
+
 import type { Api } from '../../src/client/index.js'
 import { ipam } from '../support/command-line.js'
 import { cases } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { needsLab, openLab } from './lab.js'

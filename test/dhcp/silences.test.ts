@@ -1,8 +1,9 @@
 // A flood of junk is noted within bounds, and nothing of a packet reaches a reader as it was sent.
-import t from 'tap'
+
 import { Decisions } from '../../src/dhcp/decisions.js'
 import { SilenceBudget, silenceOf } from '../../src/dhcp/silences.js'
 import { readRequest } from '../../src/dhcp/wire.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 import { option, packet } from './messages.js'
 

@@ -1,6 +1,6 @@
 // What takes real clients minutes: rebinding by their own timers, and booting an emulated machine.
 // DHCP_SLOW=1 node --import tsx test/dhcp/slow-clients.long.test.ts
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { Client } from './clients.js'
 import { needsLab, openLab } from './lab.js'

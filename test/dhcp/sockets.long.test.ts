@@ -1,7 +1,7 @@
 // What a node says when it cannot serve DHCP, and that it gives its port back. In network namespaces.
 import { join } from 'node:path'
-import t from 'tap'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { needsLab, openLab } from './lab.js'
 
 t.test('a node that cannot serve DHCP ends, and says why', needsLab(), async t => {

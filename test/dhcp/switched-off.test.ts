@@ -1,6 +1,7 @@
 // What clients and alerts notice of a scope that is switched off.
-import t from 'tap'
+
 import { createSubnet } from '../store/sample-commands.js'
+import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 
 const IP = '10.1.0.100'

@@ -1,9 +1,9 @@
 // Three nodes are upgraded one by one while real clients renew. IPAM_OLDER_PROGRAM is the dist/bin/ipam.js of 1.1.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { create } from '../dns/nodes.js'
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { Client, type RunningClient } from './clients.js'

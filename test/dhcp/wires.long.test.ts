@@ -1,9 +1,9 @@
 // Interfaces come, go and change under three real nodes, and the operator can ask what a client was answered.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import type { Api } from '../../src/client/index.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { Client } from './clients.js'

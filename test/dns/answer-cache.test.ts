@@ -1,6 +1,6 @@
 // A kept answer equals a new one byte for byte, whatever is applied meanwhile, and a change forgets few others.
 import dnsPacket, { type Packet } from 'dns-packet'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { AnswerCache } from '../../src/dns/answer-cache.js'
 import { resolve } from '../../src/dns/resolve.js'
 import { encodeReply, readAnyQuery, readQuery, udpBytesMax } from '../../src/dns/wire.js'
@@ -21,6 +21,7 @@ import { EntryMaker, genesis, openStore, temporaryDirectory } from '../store/sup
 import { cases, isDeep } from '../support/depth.js'
 import { plantBugFor } from '../support/planted-bug.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 
 const SEEDS = Number(process.env.IPAM_CACHE_SEEDS ?? cases(2))
 const ROUNDS = cases(250)

@@ -1,8 +1,8 @@
 // Floods the leader with more questions than it can answer.
 // Full size: DNS_FLOOD_SECONDS=30 TAP_TIMEOUT=300 node --import tsx test/dns/flood.long.test.ts
 import { join } from 'node:path'
-import t from 'tap'
 import { formatStatistics, SteadyLoad } from '../bench/steady-load.js'
+import { t } from '../support/tap.js'
 import { leaderAmong, statusOf, temporaryDirectory } from '../system/cluster-of-three.js'
 import { allocate } from '../system/http.js'
 import { until } from '../system/until.js'

@@ -1,10 +1,10 @@
 // Whatever the parser of plain questions accepts, the library reads in the same way.
 import { isDeepStrictEqual } from 'node:util'
 import dnsPacket, { type Packet } from 'dns-packet'
-import t from 'tap'
 import { readPlainQuery } from '../../src/dns/plain-query.js'
 import { isQuestion, type Query, readAnyQuery } from '../../src/dns/wire.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 
 const random = seededRandom(1)
 const below = (limit: number) => Math.floor(random() * limit)

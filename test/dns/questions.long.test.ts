@@ -1,5 +1,5 @@
 // Asks one node every kind of question with `dig`, over UDP and over TCP.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { allocate, call, createNetwork } from '../system/http.js'
 import { exchange, questionFor } from './ask.js'
 import { dig, needs } from './dig.js'

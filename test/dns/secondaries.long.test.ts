@@ -1,8 +1,9 @@
 // BIND, Knot and NSD follow three real nodes.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { dataDirectoryOf, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { allocate, call } from '../system/http.js'
 import { runIpam } from '../system/run-ipam.js'

@@ -1,10 +1,11 @@
 // When the history can tell a difference, on a real store.
-import t from 'tap'
+
 import { readDifference, revisionOfSerial } from '../../src/dns/transfer/difference.js'
 import type { Zone } from '../../src/ledger/index.js'
 import { allocate, network, release } from '../ledger/world.js'
 import { record, rename, zone } from '../ledger/zone-commands.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 /** `a` is added after the revision `since`. */
 async function zoneWithOneChange() {

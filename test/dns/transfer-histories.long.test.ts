@@ -1,6 +1,7 @@
 // Over random histories, a copy that follows by IXFR equals what AXFR gives, and that equals the node's answers.
-import t from 'tap'
+
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { call, createNetwork } from '../system/http.js'
 import { ask } from './ask.js'
 import { create, startDnsNodes } from './nodes.js'

@@ -1,10 +1,10 @@
 // TSIG on its own. That other programs agree with it is tested in secondaries.long.test.ts.
 import { encode } from 'dns-packet'
-import t from 'tap'
 import { answerSigner, errorSigner, signRequest, tsigErrorOf } from '../../src/dns/transfer/tsig.js'
 import { appendTsig, readTsig, type Signed, wireName } from '../../src/dns/transfer/tsig-record.js'
 import { cases, isDeep } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 
 const KEY = { name: 'transfer.lab.example', secret: Buffer.alloc(32, 7) }
 const NOW_MS = 1_800_000_000_000

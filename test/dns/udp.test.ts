@@ -1,9 +1,9 @@
 // Tests the answers that cannot be sent. Only a raw socket sends from port 0, so that datagram is handed in directly.
 import dgram, { type Socket } from 'node:dgram'
 import { syncBuiltinESMExports } from 'node:module'
-import t from 'tap'
 import { listenUdp } from '../../src/dns/udp.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 t.test('an answer that cannot be sent is counted, and throws nothing', async t => {

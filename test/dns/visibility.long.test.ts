@@ -3,7 +3,7 @@
 // Full size: DNS_NAMES=10000 DNS_KILLS=5 TAP_TIMEOUT=900 node --import tsx test/dns/visibility.long.test.ts
 import { randomUUID } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
 import { type Allocation, type CallOptions, call } from '../system/http.js'
 import { until } from '../system/until.js'

@@ -1,6 +1,7 @@
 // Tests what the CNI plugin answers before it asks the cluster.
-import t from 'tap'
+
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { runCni } from './run-cni.js'
 
 const [unusedPort] = await freePorts(1)

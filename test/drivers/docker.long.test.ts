@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import t from 'tap'
 import { pollPause } from '../support/poll-pause.js'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { Engine, whyNoEngine } from './docker-engine.js'
 import { startWorld } from './docker-world.js'
 

@@ -2,11 +2,12 @@
 // alerts are out of date. An alert's `figure` is the utilization in hundredths of a percent, or the number of MACs.
 // `world.createFilledNetwork(cidr, n)` creates a network and allocates n addresses in it; `world.allocateAddresses(id, n)` allocates n more.
 // The job runs every ALERT_JOB_INTERVAL_MS.
-import t from 'tap'
+
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Command, REVIEW_SUBJECTS_MAX } from '../../src/ledger/index.js'
 import { allocate, deleteNetwork, network, release, renew } from '../ledger/world.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import {
   ALERT_JOB_INTERVAL_MS,
   AlertingWorld,

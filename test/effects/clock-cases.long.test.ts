@@ -1,7 +1,7 @@
 // What happens to leases and timestamps when wall clocks are wrong, or after a "standstill" (all nodes were off).
 // `world.clusterTimeErrorMs()` is cluster time minus true time. `world.msUntilReleased(lease)` runs the cluster until the lease is
 // released, and returns how long that took. `world.standstill(offMs, errorMs)` restarts with clocks wrong by `errorMs`.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS, YEAR_MS } from './clock-world.js'
 
 /** The tolerance: cluster time slews towards the voters' clocks by at most 1 %, and leases are polled once a minute. */

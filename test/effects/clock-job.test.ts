@@ -1,10 +1,11 @@
 // What the leader's clock job does and logs when it cannot set cluster time, because a member runs an older version. A
 // "standstill" is a period in which all nodes were off.
-import t from 'tap'
+
 import { ClockJob, mayForgetByAge } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type ClusterTime, type Command, UNCORRECTED_TIME } from '../../src/ledger/index.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS

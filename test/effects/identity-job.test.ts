@@ -1,11 +1,12 @@
 // The leader's identity job, on virtual time: it rotates signing keys, creates the first admin and deletes expired
 // records. It proposes nothing without a reason, and never logs a password.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { IdentityJob, identityJobDefaults } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Command, commandVersionOf } from '../../src/ledger/index.js'
 import { SimClock, settle } from '../support/sim-clock.js'
 import { openGateway, type StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const SECOND_MS = 1000
 const HOUR_MS = 3_600_000

@@ -1,9 +1,10 @@
 // The leader ends invitations on time, and otherwise adds nothing to the log. Real ledger, virtual time.
-import t from 'tap'
+
 import { startInvitationJob } from '../../src/effects/index.js'
 import { INVITATION_TTL_MS } from '../../src/ledger/index.js'
 import { SimClock } from '../support/sim-clock.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 t.test('an invitee that never connects is cancelled when its hour is over', async t => {
   const [gateway, clock] = [await openGateway(t), new SimClock()]

@@ -1,10 +1,11 @@
 // The leader's housekeeping jobs, on virtual time: expiry, sweeping, pruning and bulk tagging. They propose nothing
 // without a reason, and work in slices (bounded batches) until done.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { LeaderJobs, leaderJobsDefaults } from '../../src/effects/index.js'
 import type { Command, Outcome, TagJob } from '../../src/ledger/index.js'
 import { SimClock } from '../support/sim-clock.js'
 import { openGateway, type StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const SECOND_MS = 1000
 const HOUR_MS = 3_600_000

@@ -1,6 +1,6 @@
 // The mail job, on virtual time: the leader retries each alert's mail until the server accepts it, then records that in
 // the Raft log. A mail that is permanently rejected does not block the others.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type Mail,
   MailJob,
@@ -10,6 +10,7 @@ import {
 import { GatewayError } from '../../src/gateway/index.js'
 import { settle } from '../support/sim-clock.js'
 import { openGateway, type StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { AlertingWorld, HOUR_MS, SECOND_MS } from './alerting-world.js'
 
 const MINUTE_MS = 60 * SECOND_MS

@@ -1,13 +1,14 @@
 // Sending mail to a real SMTP server: what arrives, login and TLS, and how failures are classified.
 // `server.acceptedMails` lists the accepted mails. `server.judge` and `judgeRecipient` return an SMTP error, or null to accept.
 import type { SMTPServerOptions } from 'smtp-server'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { openMailer } from '../../src/effects/index.js'
 import { classifyMailFailure } from '../../src/effects/mail-failure.js'
 import { composeMail, type MailContext } from '../../src/effects/mail-text.js'
 import type { Alert } from '../../src/ledger/index.js'
 import { MailServer } from '../support/mail-server.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const RAISED_MS = Date.UTC(2026, 0, 31, 12)
 /** Offers STARTTLS with the untrusted certificate that ships with the smtp-server package. */

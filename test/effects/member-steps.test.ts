@@ -1,7 +1,7 @@
 // `nextMemberStep` picks the leader's next step to bring Raft's configuration in line with the address book (the
 // replicated member list), also halfway through a change. A member is "bound" once the UUID of its data directory is
 // recorded.
-import t from 'tap'
+
 import {
   type ConnectedNode,
   type MembersView,
@@ -9,6 +9,7 @@ import {
   TRANSFERS_MAX,
 } from '../../src/effects/member-steps.js'
 import type { Member } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 
 const member = (nodeId: number, set: Partial<Member> = {}): Member => ({
   nodeId,

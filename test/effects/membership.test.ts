@@ -1,6 +1,6 @@
 // A simulated cluster on virtual time: members are added, removed and replaced while leaders crash and clients write.
 // The address book is the replicated member list. The leader's membership job makes the Raft configuration follow it.
-import t from 'tap'
+
 import { jobWakeups, MemberJob } from '../../src/effects/index.js'
 import type { Command } from '../../src/ledger/index.js'
 import { cases } from '../support/depth.js'
@@ -13,6 +13,7 @@ import {
   watch,
 } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 /** A learner is promoted after it has lagged by at most `lagMax` entries for `stableMs`. */
 const options = { everyMs: 50, stableMs: 300, lagMax: 50 }

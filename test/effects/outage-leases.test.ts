@@ -1,9 +1,10 @@
 // All nodes restart with clocks that are ahead. A DHCP client counts true time, and nobody else gets its address.
-import t from 'tap'
+
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
 import { lease, promise, serve, withMac } from '../ledger/dhcp-commands.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, release } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from './clock-world.js'
 
 const [LEASED, STATIC, HELD] = ['10.0.0.100', '10.0.0.5', '10.0.0.6']

@@ -1,11 +1,12 @@
 // The leader's job that moves misplaced allocations, on a real store in virtual time.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { RepairJob } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import type { Command, Outcome } from '../../src/ledger/index.js'
 import { EntryMaker, genesis, openStore, silentLog } from '../store/support.js'
 import { misplacing, repair } from '../support/misplaced.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const POLL_MS = 100
 

@@ -1,7 +1,8 @@
 // A task sleeps until there may be work, and misses no wake-up.
-import t from 'tap'
+
 import { RepeatingTask, type Sleep } from '../../src/effects/repeating-task.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 /** A task with a pause of 100 ms. `rounds` has the times at which its rounds began. */
 function start(work: (round: number) => Promise<Sleep> = async () => {}) {

@@ -1,6 +1,7 @@
 // Which of the two limits ends the lives of stored rows.
-import t from 'tap'
+
 import { shortenedLifeMs } from '../../src/effects/index.js'
+import { t } from '../support/tap.js'
 
 t.test('a life is cut short only by a full table whose oldest row is not due yet', async t => {
   const retention = { keptMs: 60_000, rowsMax: 1000 }

@@ -1,7 +1,7 @@
 // The leader's check of notification rules, on virtual time. It proposes a `rules.review` command only when a region or
 // country crosses a rule's utilization threshold (in hundredths of a percent), in either direction. A "crossing" names
 // the rule and that region or country.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { RuleJob } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import {
@@ -14,6 +14,7 @@ import {
   ruleAppliesTo,
 } from '../../src/ledger/index.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const EVERY_MS = 5_000
 const [CANADA, BRAZIL] = [2, 3]

@@ -1,10 +1,11 @@
 // The alerts of DHCP scopes, through the leader's job on virtual time.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Command, type DhcpScope, PROMISE_VERSION } from '../../src/ledger/index.js'
 import { lease, serve, stopServing } from '../ledger/dhcp-commands.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, network, release } from '../ledger/world.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { ALERT_JOB_INTERVAL_MS, AlertingWorld } from './alerting-world.js'
 
 /** The range has 40 addresses, from 10.0.0.100. */

@@ -1,5 +1,5 @@
 // Tests that the leader's jobs go on when a rule throws for one row, import or tag job.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   ImportJob,
   importJobDefaults,
@@ -11,6 +11,7 @@ import { COMMAND_VERSION, type Command, type Result } from '../../src/ledger/ind
 import { allocateBlock, allocateNumber, createNumberPool, createPool } from '../store/support.js'
 import { allocate, GatewayCluster } from '../support/gateway-cluster.js'
 import { plantBug } from '../support/planted-bug.js'
+import { t } from '../support/tap.js'
 
 const FOR_EVER = { keptMs: 2 ** 40, rowsMax: 1_000_000 }
 

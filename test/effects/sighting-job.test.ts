@@ -1,9 +1,10 @@
 // The leader's sweep of sightings, on a real store in virtual time.
-import t from 'tap'
+
 import { SightingJob } from '../../src/effects/index.js'
 import { network } from '../ledger/world.js'
 import { SimClock } from '../support/sim-clock.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const DAY_MS = 86_400_000
 

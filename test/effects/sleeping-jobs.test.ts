@@ -1,9 +1,10 @@
 // The leader's jobs on whole nodes: they sleep while there is nothing to do, and whatever brings work wakes them.
-import t from 'tap'
+
 import { jobWakeups, LeaderJobs, leaderJobsDefaults } from '../../src/effects/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import type { Command } from '../../src/ledger/index.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 const FOR_EVER = { keptMs: 2 ** 40, rowsMax: 1_000_000 }
 const HOUR_MS = 3_600_000

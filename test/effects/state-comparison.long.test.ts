@@ -1,10 +1,11 @@
 // Nodes compare hashes of their state at the same log index while clients write. A node that differs from the majority
 // is detected, even if it is the leader.
-import t from 'tap'
+
 import { StateComparison } from '../../src/effects/index.js'
 import { Store } from '../../src/store/index.js'
 import { openSerializedDatabase } from '../../src/store/open.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 const EVERY_MS = 1000
 const MINUTE_MS = 60_000

@@ -1,6 +1,6 @@
 // Tests the trial webhook call and trial mail that a user can request ("test deliveries"), against a real receiver and
 // a real mail server.
-import t from 'tap'
+
 import {
   openMailer,
   openWebhookTransport,
@@ -9,6 +9,7 @@ import {
 } from '../../src/effects/index.js'
 import type { Settings } from '../../src/ledger/index.js'
 import { MailServer } from '../support/mail-server.js'
+import { t } from '../support/tap.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 
 const signal = new AbortController().signal

@@ -1,11 +1,12 @@
 // The alerts about the cluster and about unserved DHCP scopes, through the leader's jobs on virtual time.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { ServingJob, type TroubleFindings, TroubleJob } from '../../src/effects/index.js'
 import { composeMail } from '../../src/effects/mail-text.js'
 import { type Alert, COMMAND_VERSION, NOWHERE } from '../../src/ledger/index.js'
 import { serve, stopServing } from '../ledger/dhcp-commands.js'
 import { network } from '../ledger/world.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { AlertingWorld, HOUR_MS, SECOND_MS } from './alerting-world.js'
 
 const MINUTE_MS = 60 * SECOND_MS

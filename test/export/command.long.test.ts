@@ -4,10 +4,11 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 async function setUp(t: Test) {

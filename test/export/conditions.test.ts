@@ -1,7 +1,8 @@
 // Tests that an export accepts the same filters as the lists and the search.
-import t from 'tap'
+
 import { startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 
 t.test('only entries that match the filters are exported', async t => {
   const harness = await startHarness(t)

@@ -1,7 +1,6 @@
 // Tests our CSV writer against csv-stringify, and the refusal of a cell that no workbook can hold.
 import { stringify } from 'csv-stringify/sync'
 import fc from 'fast-check'
-import t from 'tap'
 import { columnsOf } from '../../src/export/entry.js'
 import { cellsOf } from '../../src/export/formats/table.js'
 import {
@@ -13,6 +12,7 @@ import {
   Warnings,
 } from '../../src/export/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const pieces = [...'",;\r\n\t\0 \'=+-@[\\a办', '😀', '$&']
 const text = fc.array(fc.constantFrom(...pieces), { maxLength: 4 }).map(all => all.join(''))

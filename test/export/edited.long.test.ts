@@ -1,8 +1,9 @@
 // A property: an edit of any one field of an export is applied or named. See properties/run.ts for longer runs.
 import { isDeepStrictEqual } from 'node:util'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { entryKinds, fieldsByEntryKind } from '../../src/export/index.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { type Fate, judgeEdit, stateOf } from './properties/edit-judge.js'
 import { fileFormats } from './properties/edited-file.js'
 import { drawEdits } from './properties/edits.js'

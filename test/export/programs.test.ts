@@ -4,9 +4,10 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Importer } from '../import/importer.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const entries = [
   { entry: 'network', vrf: 'default', network: '10.0.0.0/24', gateway: '10.0.0.1', vlan: 30 },

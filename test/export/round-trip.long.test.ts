@@ -1,11 +1,12 @@
 // Tests that exports round-trip: importing one into an empty cluster gives the same state, and importing it again
 // changes nothing.
 import fc from 'fast-check'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { entryKinds } from '../../src/export/index.js'
 import type { Command } from '../../src/ledger/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { netboxForms, netboxImportErrors } from './netbox-form.js'
 
 type Server = Awaited<ReturnType<typeof startImportServer>>

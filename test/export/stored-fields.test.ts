@@ -2,12 +2,12 @@
 // fails here until it is in one of the two.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { type EntryKind, fieldsByEntryKind, hostDetailNames } from '../../src/export/index.js'
 import * as ledger from '../../src/ledger/index.js'
 import type { OpenStoreOptions } from '../../src/store/index.js'
 import { IN_MEMORY, openState } from '../../src/store/open-state.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 /** An exported field, a line of the manual's list, or `parts` → the stored names that it stands for. */
 type Fates = { readonly [fate: string]: string }

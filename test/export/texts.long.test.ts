@@ -1,7 +1,8 @@
 // Tests that our own formats give back every text unchanged, in every field that holds one.
 import fc from 'fast-check'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 type Server = Awaited<ReturnType<typeof startImportServer>>
 

@@ -1,6 +1,7 @@
 // A property: after our JSON is imported into an empty node, both nodes answer alike. See properties/run.ts for longer runs.
-import t from 'tap'
+
 import { entryKinds, fieldsByEntryKind } from '../../src/export/index.js'
+import { t } from '../support/tap.js'
 import { runSeeds } from './properties/run.js'
 import { checkWholePlan } from './properties/whole-plan.js'
 

@@ -1,5 +1,5 @@
 // Tests a node whose disk hangs: its clients are refused quickly, so that they can try another node.
-import t from 'tap'
+
 import { readinessChecks } from '../../src/node/readiness.js'
 import {
   allocate,
@@ -8,6 +8,7 @@ import {
   type GatewayNode,
   watch,
 } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 const STALL_MS = 1_000
 

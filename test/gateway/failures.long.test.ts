@@ -1,7 +1,7 @@
 // Tests the errors of failed submits. An error's outcome is `known` only if the command was not applied and never will
 // be; otherwise it is `unknown`. `watch(promise).ending` is null until the promise settles, then holds its value or
 // error. `allocationOf` throws unless the command made an allocation, so it also serves as an assertion.
-import t from 'tap'
+
 import { GatewayError } from '../../src/gateway/index.js'
 import {
   allocate,
@@ -12,6 +12,7 @@ import {
   release,
   watch,
 } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 /** Starts the cluster with one network. Returns the network's id, the leader and both followers. */
 async function begin(cluster: GatewayCluster) {

@@ -1,7 +1,6 @@
 // Tests the codec of the frames in which a follower forwards commands to the leader: round trips and invalid input.
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import t from 'tap'
 import {
   decodeForwardFrame,
   encodeForwardFrame,
@@ -11,6 +10,7 @@ import {
   splitIntoFrames,
 } from '../../src/gateway/forward-frame.js'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 
 const count = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
 /** `start` is the forwarding node's start count, which tells its runs apart. `sequence` numbers its commands. */

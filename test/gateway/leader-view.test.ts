@@ -1,9 +1,10 @@
 // Tests that the request for the leader's view of the cluster works between older and newer program versions.
-import t from 'tap'
+
 import { packr, unpackFrame } from '../../src/gateway/frame-fields.js'
 import { LeaderViewExchange } from '../../src/gateway/leader-view.js'
 import type { Raft, RaftStatus, RoleStatus } from '../../src/raft/index.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 /** The leader's replication progress for one node. */
 const peer = { nodeId: 1, state: 'replicate', match: 5, active: true }

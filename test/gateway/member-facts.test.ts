@@ -1,10 +1,10 @@
 // Tests how a node collects machine facts (name, disk usage) from its peers. Peers that do not answer are left out.
 import { setImmediate } from 'node:timers/promises'
-import t from 'tap'
 import { packr } from '../../src/gateway/frame-fields.js'
 import type { MachineFacts } from '../../src/gateway/index.js'
 import { MemberFactsExchange } from '../../src/gateway/member-facts.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 /** Three connected nodes, of which node 3 receives nothing. */
 function nodes(machine: (nodeId: number) => Promise<MachineFacts>) {

@@ -1,7 +1,7 @@
 // Tests nodes whose disk was restored from an older backup ("put back"). A node tags its commands with a session
 // number, which counts its starts. A restored node reuses a number and would get old outcomes for new commands, so it
 // must detect the rollback from its own commands in the log. It then records a conflict of type 'forgot'.
-import t from 'tap'
+
 import { readinessChecks } from '../../src/node/readiness.js'
 import {
   allocate,
@@ -9,6 +9,7 @@ import {
   GatewayCluster,
   type GatewayNode,
 } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 /** Backs up node 3, restarts it, writes through it, then restores it. The others restart, so they cannot notice. */
 async function putBackUnseen(cluster: GatewayCluster, writes: number): Promise<GatewayNode> {

@@ -1,7 +1,7 @@
 // Runs a cluster under random faults. No address may be allocated twice, no acknowledged write may be lost, and no
 // refused request may take effect. A scenario's `findings` are the violations.
 // CI runs 8 seeds. More: SEEDS=500 node --import tsx test/gateway/random.long.test.ts; one: SEED=17.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { Scenario } from './scenario.js'
 
 const SEEDS_IN_CI = 8

@@ -1,7 +1,7 @@
 // Tests reads through the gateway of a simulated cluster: what each consistency level guarantees, and when it fails.
 // cluster.outcome() runs simulated time until a promise settles. In an error, `outcome: 'known'` means that the request
 // had no effect. watch(promise).ending is null while the promise is pending, and then its value or error.
-import t from 'tap'
+
 import type { ReadContext } from '../../src/gateway/index.js'
 import {
   allocate,
@@ -10,6 +10,7 @@ import {
   type GatewayNode,
   watch,
 } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 async function startCluster(options: ConstructorParameters<typeof GatewayCluster>[0] = {}) {
   const cluster = new GatewayCluster(options)

@@ -1,5 +1,5 @@
 // Tests a whole cluster in which a rule throws: on every node (a bug), or on one (damage).
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import {
   allocate,
@@ -9,6 +9,7 @@ import {
   watch,
 } from '../support/gateway-cluster.js'
 import { plantBug, plantBugFor } from '../support/planted-bug.js'
+import { t } from '../support/tap.js'
 
 const internalError = { ok: false, refusal: { code: 'internal-error' } }
 

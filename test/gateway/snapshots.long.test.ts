@@ -1,6 +1,6 @@
 // Tests that a follower that was down while the log was compacted catches up by snapshot, under various faults.
 // A node's `record` collects its log lines and fatal errors.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   allocate,
   GatewayCluster,
@@ -8,6 +8,7 @@ import {
   type InstallStep,
   watch,
 } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 const OPTIONS = {
   snapshots: true,

@@ -1,7 +1,7 @@
 // Tests submitting commands through the gateway of a simulated cluster: each is applied exactly once, however often the
 // leader changes. `cluster.outcome` advances simulated time until a promise settles. Tests that must keep their leader
 // set a high `electionTicks`.
-import t from 'tap'
+
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import {
   allocate,
@@ -11,6 +11,7 @@ import {
   release,
   watch,
 } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 function firstOf(nodes: readonly GatewayNode[]): GatewayNode {
   const [node] = nodes

@@ -1,7 +1,8 @@
 // Tests that commands the leader cannot decode, from a newer or broken peer, never enter the log.
-import t from 'tap'
+
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import { allocate, allocationOf, GatewayCluster, watch } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 const undecodable: readonly { readonly what: string; readonly bytes: Uint8Array }[] = [
   { what: 'no bytes', bytes: new Uint8Array(0) },

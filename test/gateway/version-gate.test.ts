@@ -1,10 +1,11 @@
 // Tests clusters with mixed program versions: a command that an older member cannot apply never enters the log.
-import t from 'tap'
+
 import { encodeForwardFrame } from '../../src/gateway/forward-frame.js'
 import { COMMAND_VERSION, type Command, commandVersionOf } from '../../src/ledger/index.js'
 import { pack } from '../../src/store/codec/packed.js'
 import { encodeRequest } from '../../src/store/index.js'
 import { allocate, allocationOf, GatewayCluster } from '../support/gateway-cluster.js'
+import { t } from '../support/tap.js'
 
 /** A command that was introduced in command version 2. */
 const VERSION_2_COMMAND: Command = { type: 'effects.switch', on: false }

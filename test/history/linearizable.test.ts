@@ -2,9 +2,9 @@
 // `checkRevisions` verifies the order that their revisions give. Both must accept correct histories (`makeValidHistory`,
 // on the network `range`) and reject planted faults, and the search must agree with brute force.
 import fc from 'fast-check'
-import t from 'tap'
 import { cases, isDeep, runs } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { isLinearizableByForce } from './brute-force.js'
 import { faultyHistories } from './faulty-histories.js'
 import { checkLinearizable } from './linearizable.js'

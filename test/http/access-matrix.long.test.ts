@@ -1,8 +1,9 @@
 // Every operation of every API description, asked by every kind of caller. What each should get follows from
 // access-classes.ts alone.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import type { Level, Role } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import type { AccessClass } from './access-class.js'
 import { accessClasses } from './access-classes.js'
 import { AccessWorld, type Case, type Side, UNKNOWN_ID } from './access-world.js'

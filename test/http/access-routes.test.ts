@@ -1,6 +1,7 @@
 // /api/v1/teams, grants, access, tokens, service-accounts and the link to an identity provider.
-import t from 'tap'
+
 import { issueTestToken } from '../auth/identities.js'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { startIpam } from './ipam.js'
 import { PASSWORD } from './office.js'

@@ -1,6 +1,7 @@
 // A confined caller sends the same requests to two clusters, which differ only outside the scope. Any difference
 // between the answers tells the caller something about what is hidden.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { ask } from './access-class.js'
 import { accessClasses } from './access-classes.js'
 import { AccessWorld, type Case, LAST_WORD, type Request, type Side } from './access-world.js'

@@ -1,7 +1,8 @@
 // `/api/v1/addresses` lists the addresses of all networks, and follows every change.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

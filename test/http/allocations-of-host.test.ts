@@ -1,5 +1,5 @@
 // Finds allocations by their exact host name and MAC address.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Ask, listed, startScoped } from './scoped.js'
 
 const MAC = 'aa:bb:cc:00:00:01'

@@ -1,6 +1,6 @@
 // Sends the request examples of the OpenAPI document in order; each must succeed. The browser version of this test is
 // test/web/docs.long.test.ts.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import {
   ADMIN,
@@ -10,6 +10,7 @@ import {
   startMemberStubs,
   startOneNodeCluster,
 } from '../support/api-examples.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 for (const [path, examplesMin] of [

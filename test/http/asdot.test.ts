@@ -1,5 +1,5 @@
 // AS numbers typed as `1.10` (RFC 5396) reach the ledger as plain numbers.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

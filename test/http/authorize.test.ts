@@ -1,7 +1,6 @@
 // Authentication and permissions on `/api/v1` ("core") and `/api` ("office"), also on a node that lags behind the log.
 // Commands in `gateway.unapplied` are committed, but not yet applied on this node.
 import { networkInterfaces } from 'node:os'
-import t from 'tap'
 import { WebSocket } from 'ws'
 import { issueAccessToken, makeSigningKey, systemRandom } from '../../src/auth/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
@@ -9,6 +8,7 @@ import { coreSurface } from '../../src/http/surfaces/core/surface.js'
 import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
 import type { Command } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { leaderlessFollower } from './harness.js'
 import { type OfficeHarness, rotateKey, startOffice, statusAndCode } from './office.js'
 

@@ -2,10 +2,10 @@
 // the switch for background jobs ("effects").
 import { randomBytes } from 'node:crypto'
 import { connect } from 'node:net'
-import t from 'tap'
 import { BackupReader } from '../../src/backup/index.js'
 import { NoRoomError } from '../../src/store/index.js'
 import { fakeSnapshot } from '../support/fake-snapshot.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 /** Five MiB plus a partial chunk. */

@@ -1,5 +1,5 @@
 // Tests the routes behind `ipam login --browser`, and that no limited token becomes a session.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startOffice } from './office.js'
 
 const CONFIRM = '/api/v1/logins/confirm'

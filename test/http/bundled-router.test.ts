@@ -1,6 +1,7 @@
 // The built program loads Express when a request first needs its Router (bin/prepare/bundle.mjs).
-import t from 'tap'
+
 import { makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 
 t.test('the built program answers a path that only the Router decodes', async t => {

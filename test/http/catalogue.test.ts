@@ -1,5 +1,5 @@
 // Tag definitions and custom fields in the `/api` endpoints (the "office" API).
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startOffice, statusAndCode } from './office.js'
 
 const TAGS = '/api/tags'

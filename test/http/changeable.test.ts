@@ -1,5 +1,5 @@
 // What the console asks before it shows a member a button or a form.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 
 t.test('the rows that are called changeable are those that a change is accepted for', async t => {

@@ -1,5 +1,5 @@
 // A number of a pool is named by a JSON number as well as by a string.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startScoped } from './scoped.js'
 
 t.test('a VLAN is taken, changed and released by its number', async t => {

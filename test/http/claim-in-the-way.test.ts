@@ -1,13 +1,13 @@
 // A network that an allocation is in the way of is refused with the one reason that applies.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
 import type { Command } from '../../src/ledger/index.js'
 import { reserve } from '../ledger/office.js'
 import { allocate, network, release } from '../ledger/world.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { importWebModule } from '../web/module.js'
 import { startPlan } from './plan.js'
 

@@ -1,8 +1,9 @@
 // The cluster clock over HTTP and on the command line: its status, and the operator's choice about leases that expired
 // during a "standstill" (all nodes were off).
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { ipam } from '../support/command-line.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 
 const HOUR_MS = 3_600_000

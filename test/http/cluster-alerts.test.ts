@@ -1,6 +1,7 @@
 // Who sees the alerts about the cluster, and what the status says of backups.
-import t from 'tap'
+
 import { fakeSnapshot } from '../support/fake-snapshot.js'
+import { t } from '../support/tap.js'
 import { listed, startScoped } from './scoped.js'
 
 const down = {

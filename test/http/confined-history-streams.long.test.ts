@@ -1,9 +1,9 @@
 // Watches, webhooks and imports of a confined caller: each is checked again as it goes on.
 import { once } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
-import t from 'tap'
 import { WebSocket } from 'ws'
 import { webhookAccess } from '../../src/effects/index.js'
+import { t } from '../support/tap.js'
 import { OWN, startPlan } from './confined-history-world.js'
 
 const url = 'http://127.0.0.1:9/hook'

@@ -1,5 +1,5 @@
 // What a confined caller finds in searches, the address table, history and exports, and what it may undo.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { OWN, startPlan, startWorld } from './confined-history-world.js'
 
 type Row = Record<string, string>

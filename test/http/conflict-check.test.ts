@@ -1,5 +1,5 @@
 // A conflict check of many addresses does not block the event loop.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startOffice } from './office.js'
 
 t.test('many addresses are checked a few at a time, so other requests are not blocked', async t => {

@@ -1,7 +1,8 @@
 // Headers and parameters common to all endpoints: revisions, ETags, idempotency keys, read levels, timeouts, methods
 // and authentication.
-import t from 'tap'
+
 import { GatewayError } from '../../src/gateway/index.js'
+import { t } from '../support/tap.js'
 import { harnessStarter, startHarness } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/24')

@@ -1,6 +1,7 @@
 // /api/v1/webhooks and /api/v1/alerts. Nothing is sent here: see test/system/change-webhooks.test.ts.
-import t from 'tap'
+
 import { defaultHttpOptions } from '../../src/http/index.js'
+import { t } from '../support/tap.js'
 import { startIpam } from './ipam.js'
 
 const PATH = '/api/v1/webhooks'

@@ -1,7 +1,8 @@
 // The main `/api/v1` endpoints (the "core" API): networks, allocations, VRFs, the audit log and cluster status.
-import t from 'tap'
+
 import { HOLD_HOURS_MAX } from '../../src/ledger/index.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

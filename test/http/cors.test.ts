@@ -1,6 +1,7 @@
 // CORS: which origins may use this server from a browser, and which headers they get.
-import t from 'tap'
+
 import { WebSocket } from 'ws'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 import { startOffice, statusAndCode } from './office.js'
 

@@ -1,8 +1,9 @@
 // A row of history that cannot be read is reported as damage on this node, never as pruning.
 import { once } from 'node:events'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { WebSocket } from 'ws'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/24')

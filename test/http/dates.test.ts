@@ -1,5 +1,5 @@
 // Validation of dates and timestamps, in every query parameter and body field that takes one.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startIpam } from './ipam.js'
 
 const IMPOSSIBLE = { day: '2027-02-30', time: '2027-02-30T00:00:00Z' }

@@ -1,6 +1,7 @@
 // A static address's own DHCP settings and further MACs, over HTTP and on the command line.
-import t from 'tap'
+
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { lease } from './dhcp-leases.js'
 import { startPlan } from './plan.js'
 import { listed, startScoped } from './scoped.js'

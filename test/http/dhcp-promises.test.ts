@@ -1,7 +1,8 @@
 // Warnings, holds for DHCP clients and `force`, over HTTP and on the command line.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { client, promise } from '../ledger/dhcp-commands.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { lease } from './dhcp-leases.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 

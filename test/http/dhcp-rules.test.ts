@@ -1,9 +1,10 @@
 // Rules and shared wires over HTTP and on the command line: refusals, grants, explanations, fullness, and a move by export.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { fieldsOfRules, rulesOfFields } from '../../src/ledger/index.js'
 import { rule } from '../ledger/dhcp-scopes.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { lease } from './dhcp-leases.js'
 import { inDefault, startScoped } from './scoped.js'
 

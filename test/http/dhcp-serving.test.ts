@@ -1,6 +1,7 @@
 // What a scope says of who serves it, of probing and of its fullness, and the warnings about its ranges.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { MemberDhcp } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { lease } from './dhcp-leases.js'
 import { leaderlessFollower } from './harness.js'
 import { listed, startScoped } from './scoped.js'

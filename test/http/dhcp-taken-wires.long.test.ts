@@ -1,7 +1,8 @@
 // Whose clients a take-over answers besides the network's own, and what a member's import may ask of it.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { type Ask, startScoped } from './scoped.js'
 
 const subnet = (prefix: string) =>

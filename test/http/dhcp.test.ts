@@ -1,7 +1,8 @@
 // DHCP scopes and leases over HTTP, on every surface.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { commandVersionOf } from '../../src/ledger/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { lease } from './dhcp-leases.js'
 import { Harness } from './harness.js'
 import { inDefault, listed, startScoped } from './scoped.js'

@@ -1,11 +1,12 @@
 // What scans have reserved, in undo, export, import and alerts.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Command, formatIpv4 } from '../../src/ledger/index.js'
 import { mayBeUndone } from '../../src/service/index.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, network, release } from '../ledger/world.js'
 import { startImportServer } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const ip = (octet: number) => `10.0.0.${octet}`
 

@@ -1,5 +1,5 @@
 // The lists behind a dashboard: leases and reservations that expire next, conflicts, and changes since a given time.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

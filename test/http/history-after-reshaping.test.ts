@@ -1,6 +1,7 @@
 // The history of an address on each surface that shows it, after its network was moved or reshaped.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

@@ -1,12 +1,13 @@
 // What each role may see and do, as docs/operate/security.md says it: history shows no more than a thing's own routes.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { actionNames } from '../../src/http/history/actions.js'
 import type { EntityKind } from '../../src/ledger/index.js'
 import { isForEveryone } from '../../src/service/changes/readers.js'
 import { projectRoot } from '../support/processes.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

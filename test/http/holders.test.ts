@@ -1,5 +1,5 @@
 // Holders on /api/v1: asking again, sharing, listing, letting go and cleaning up.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Ask, startScoped } from './scoped.js'
 
 async function names(ask: Ask, query = ''): Promise<string[]> {

@@ -1,9 +1,10 @@
 // Finding by name: full DNS names, records, zones, and the addresses that a MAC or a name had.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
 import type { AllocationFacts } from '../../src/ledger/index.js'
 import { setHost } from '../ledger/dhcp-commands.js'
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { startPlan } from './confined-history-world.js'
 import { lease } from './dhcp-leases.js'
 

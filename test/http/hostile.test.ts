@@ -1,6 +1,6 @@
 // Hostile clients: deeply nested JSON, connections that are held open, and repeated protocol upgrades.
 import { connect, type Socket } from 'node:net'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { type Harness, startHarness } from './harness.js'
 import { startIpam, statusAndCode } from './ipam.js'

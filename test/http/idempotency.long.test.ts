@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { inventoryStubRoutes } from '../../src/http/surfaces/netbox/inventory-stubs.js'
 import { netboxSurface } from '../../src/http/surfaces/netbox/surface.js'
@@ -14,6 +14,7 @@ import {
   startMemberStubs,
   startOneNodeCluster,
 } from '../support/api-examples.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { netboxAvailable, netboxBodies } from './netbox-bodies.js'
 

@@ -1,7 +1,8 @@
 // An upload is refused while any member lacks the disk space for it.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { MachineFacts } from '../../src/gateway/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const MIB = 2 ** 20
 const rows = Array.from({ length: 250 }, (_, at) => `10.1.0.${at + 1},${'x'.repeat(1000)}`)

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { loadConfig } from '../../src/config/index.js'
 import { COMMAND_VERSION, INVITATION_TTL_MS } from '../../src/ledger/index.js'
 import {
@@ -17,6 +17,7 @@ import {
 } from '../../src/lib/index.js'
 import { admissionOf } from '../../src/node/admission.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness, leaderlessFollower } from './harness.js'
 import { startOffice } from './office.js'
 

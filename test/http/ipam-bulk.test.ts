@@ -1,6 +1,6 @@
 // Bulk tagging of regions (/24 networks) and hosts under `/ipam`: done at once, or as a background job.
 // `ipam.region(x, y)` creates the region 10.x.y.0/24, and `ipam.hosts` creates hosts in one. Both return ids.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/bulk/tags'

@@ -1,5 +1,5 @@
 // Saved filters under `/ipam/preferences`: the newest fifty of each user are kept.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/preferences/filters'

@@ -1,8 +1,9 @@
 // Tests the forecast of when a network will be full, with daily allocation counts simple enough to check by hand.
 // `points` is the number of allocations that a forecast is based on.
-import t from 'tap'
+
 import { forecastOf } from '../../src/service/forecast.js'
 import type { RegionDay } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 
 /** In days since 1970. */
 const TODAY = 20_000

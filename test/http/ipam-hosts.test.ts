@@ -1,6 +1,6 @@
 // The `/ipam/hosts` endpoints. A host is an allocation in a region (a network 10.X.Y.0/24, where X identifies the
 // country), whichever API created it.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'

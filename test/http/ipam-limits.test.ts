@@ -1,8 +1,9 @@
 // The rate limits of the `/ipam` endpoints, as clients see them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { defaultHttpOptions, type IpamLimits } from '../../src/http/index.js'
 import { limitTable } from '../../src/http/surfaces/ipam/limits.js'
 import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { startIpam, statusAndCode } from './ipam.js'
 import { PASSWORD } from './office.js'

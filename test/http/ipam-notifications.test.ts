@@ -1,5 +1,6 @@
 // The notifications that utilization rules raise: listing them, marking them as read and dismissing them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications'

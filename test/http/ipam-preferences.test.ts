@@ -1,5 +1,5 @@
 // `/ipam/preferences`: a JSON document per user, merged over the defaults.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/preferences'

@@ -1,5 +1,5 @@
 // Countries and regions under `/ipam`. A region is a network 10.X.Y.0/24, and each country owns a range of X.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const NOW = '2025-11-12T10:00:00Z'

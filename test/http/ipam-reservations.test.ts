@@ -1,6 +1,6 @@
 // `/ipam/reservations`: reserving a region (a network 10.X.Y.0/24) or a host address, and converting the reservation
 // into a real region or host.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/reservations'

@@ -1,5 +1,6 @@
 // Notification rules (utilization thresholds for regions or countries): creation, validation, updates and deletion.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/notifications/rules'

@@ -1,7 +1,8 @@
 // `/ipam/search`: what each filter matches, the order of results, and paging over regions (/24 networks) and hosts
 // together.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { FinderBusyError } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000

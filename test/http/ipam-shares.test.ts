@@ -1,6 +1,7 @@
 // Shares (public links to a country, region or host): who creates them, what they show, and how views are counted.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000

@@ -1,5 +1,6 @@
 // `/ipam/statistics`: the dashboard, forecasts and trends, over regions and hosts created on known days.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const DAY_MS = 86_400_000

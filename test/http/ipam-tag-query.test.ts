@@ -1,6 +1,7 @@
 // Parsing the `tags` parameter of a search: JSON in which duplicate keys are all kept, unlike with JSON.parse.
-import t from 'tap'
+
 import { readTagQuery } from '../../src/http/surfaces/ipam/tag-query.js'
+import { t } from '../support/tap.js'
 
 t.test('a key that appears twice keeps both values', async t => {
   const text =

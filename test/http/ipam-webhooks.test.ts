@@ -1,6 +1,7 @@
 // `/ipam/webhooks`: creation (the secret is shown only once), updates, deletion, and the list of deliveries.
-import t from 'tap'
+
 import { WEBHOOK_SECRET_PURPOSE } from '../../src/auth/index.js'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
 const PATH = '/ipam/webhooks'

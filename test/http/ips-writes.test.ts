@@ -1,5 +1,5 @@
 // Allocating, reserving and releasing addresses through `/api/ips` (part of the "office" API).
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { OfficeHarness } from './office.js'
 import { startOffice, statusAndCode } from './office.js'
 

@@ -1,9 +1,9 @@
 // Reading addresses through `/api/ips` (part of the "office" API): lists, search, single addresses, history and
 // conflicts.
 
-import t from 'tap'
 import { addressOrders } from '../../src/store/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 import { makeFinderBusy } from './store-faults.js'

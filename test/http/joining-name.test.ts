@@ -1,8 +1,8 @@
 // The server name that is reserved for joining, on a node with a company's certificate that demands one of clients.
 import { type ConnectionOptions, connect } from 'node:tls'
-import t from 'tap'
 import { issueCertificate, JOIN_SERVER_NAME, makeAuthority } from '../../src/lib/index.js'
 import { newAuthority } from '../support/certificates.js'
+import { t } from '../support/tap.js'
 import { startHarness } from './harness.js'
 
 const authority = await makeAuthority()

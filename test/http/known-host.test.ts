@@ -1,8 +1,8 @@
 // Protection against DNS rebinding: where no token is needed, the server rejects an unknown Host header.
 import { request } from 'node:http'
-import t from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { openGateway, type StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

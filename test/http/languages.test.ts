@@ -1,6 +1,7 @@
 // The messages of the `/api` endpoints (the "office" API) follow Accept-Language: English or Chinese.
-import t from 'tap'
+
 import { languageOf } from '../../src/http/request/language.js'
+import { t } from '../support/tap.js'
 import { startOffice, statusAndCode } from './office.js'
 
 t.test("the client's preferred language is chosen, otherwise the server's locale", t => {

@@ -1,8 +1,8 @@
 // Reads every route on a plan in which everything is larger than 2^64. The document must declare each such count, and the
 // answer must also have it as text.
 import { isLosslessNumber, parse } from 'lossless-json'
-import t from 'tap'
 import { Client } from '../../src/client/index.js'
+import { t } from '../support/tap.js'
 import { startHarness } from './harness.js'
 import { startIpam } from './ipam.js'
 import { OpenApiValidator } from './openapi-validator.js'

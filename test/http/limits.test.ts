@@ -1,6 +1,6 @@
 // The rate limiter without a server: counting requests in windows, and queueing those over the limit.
 import { Counter } from 'prom-client'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Call } from '../../src/http/call.js'
 import { LimitQueues, QueuedRequestCap } from '../../src/http/limits/limit-queues.js'
 import { Limits } from '../../src/http/limits/limits.js'
@@ -13,6 +13,7 @@ import { coreSurface } from '../../src/http/surfaces/core/surface.js'
 import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
 import { rateLimitAddress } from '../../src/service/rate-limit-address.js'
+import { t } from '../support/tap.js'
 
 /** The window length. Long, so that the rate-limiter library's real timers never end a window during a test. */
 const HOUR = 3_600_000

@@ -1,8 +1,9 @@
 // Lists under `/api/v1`: streamed in full without `limit`, paged with it, and never silently truncated.
 import { connect } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
 import { ScanError } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { type Harness, startHarness } from './harness.js'
 import { beforeEachSlice } from './store-faults.js'
 

@@ -1,6 +1,7 @@
 // What counts as local: a request from this machine that no proxy has passed on.
-import t from 'tap'
+
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 
 const proxied = [

@@ -1,10 +1,10 @@
 // Malformed requests get a 4xx with the standard JSON error body, never a 500.
 import { connect } from 'node:net'
 import fc from 'fast-check'
-import t from 'tap'
 import { jsonErrorPosition } from '../../src/http/request/json-position.js'
 import { canonicalJson } from '../../src/http/request/request-headers.js'
 import { cases, runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/24')

@@ -1,7 +1,8 @@
 // Headers that node:http would drop silently: those beyond the hundredth, and duplicates.
 import { request } from 'node:http'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
+import { t } from '../support/tap.js'
 import { startHarness } from './harness.js'
 
 type HeaderList = readonly (readonly [name: string, value: string])[]

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Command, isDhcpLease } from '../../src/ledger/index.js'
 import { IMPORTED_TAG } from '../../src/lib/index.js'
 import { checkState } from '../../src/store/index.js'
@@ -10,6 +10,7 @@ import { client, lease, promise, serve, withMac } from '../ledger/dhcp-commands.
 import { range } from '../ledger/range-commands.js'
 import { allocate, HOUR_MS, network, numberPool, release, restore } from '../ledger/world.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

@@ -1,7 +1,8 @@
 // Every GET route that is open to a member, asked on a lopsided state and on one ten times as large. The work must not
 // grow with what others have, nor faster than the member's own grants.
-import t from 'tap'
+
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
+import { t } from '../support/tap.js'
 import { ask } from './access-class.js'
 import { accessClasses } from './access-classes.js'
 import { AccessWorld, type Case, UNKNOWN_ID } from './access-world.js'

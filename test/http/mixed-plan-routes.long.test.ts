@@ -1,6 +1,7 @@
 // Reads every route on a plan that has everything. The harness checks each answer against the OpenAPI document.
-import t from 'tap'
+
 import { singleDocuments } from '../../src/http/operations/documents.js'
+import { t } from '../support/tap.js'
 import { startMixedPlan } from './mixed-plan.js'
 import { routes } from './recorded-answers-world.js'
 

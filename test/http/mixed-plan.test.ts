@@ -1,5 +1,5 @@
-import t from 'tap'
 import { DEFAULT_VRF_ID, parseAddress } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { startMixedPlan } from './mixed-plan.js'
 
 type Entry = Record<string, unknown>

@@ -1,7 +1,8 @@
 // While versions are mixed, a network's new fields wait for the upgrade, in a dry run too.
-import t from 'tap'
+
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 
 const PATH = '/api/v1/networks'

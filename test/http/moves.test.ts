@@ -1,5 +1,5 @@
 // A host gets another address, with all that it had.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 

@@ -1,11 +1,12 @@
 // A host's `dns_ttl` and `dns_only` do only what their author may do, and any value can be stored.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { resolve } from '../../src/dns/resolve.js'
 import { readDifference } from '../../src/dns/transfer/difference.js'
 import type { Zone } from '../../src/ledger/index.js'
 import { network } from '../ledger/world.js'
 import { hostWith } from '../ledger/zone-commands.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { type Ask, startScoped } from './scoped.js'
 

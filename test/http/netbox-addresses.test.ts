@@ -1,5 +1,5 @@
 // Prefixes and addresses as NetBox's clients use them, over the real store.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type NetBoxHarness, startNetBox } from './netbox.js'
 
 const IPS = 'ipam/ip-addresses/'

@@ -1,6 +1,7 @@
 // Every write of the NetBox API is one log entry: all or nothing, repeatable with an Idempotency-Key, and right when
 // requests come at once.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { type NetBoxHarness, startNetBox } from './netbox.js'
 

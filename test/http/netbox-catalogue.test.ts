@@ -1,6 +1,6 @@
 // Tags, tenants, sites, roles and RIRs in the NetBox API: referenced by id or slug, and stored as plain tags (such as
 // `tenant=acme`) that the other APIs see too.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 t.test('a tenant is referenced by slug, and cannot be deleted while in use', async t => {

@@ -1,5 +1,5 @@
 // Updates through the NetBox API: sending an object back unchanged, lease expiry, ETags and bulk requests.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 const PREFIX = 'ipam/prefixes/1/'

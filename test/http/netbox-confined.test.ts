@@ -1,5 +1,5 @@
 // What a confined caller sees of NetBox's API. That it is no more than that, access-two-worlds.long.test.ts checks.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { AccessWorld } from './access-world.js'
 
 const world = await AccessWorld.open(t, ['blue', 'red'])

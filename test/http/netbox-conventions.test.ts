@@ -1,5 +1,5 @@
 // Conventions common to all NetBox objects, tested on VRFs: trailing slashes, tokens, lists, bodies and errors.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 t.test('the API version can be read with or without a token', async t => {

@@ -1,7 +1,7 @@
 // Custom fields on every kind of NetBox object, and the settings that limit their values.
 
-import t from 'tap'
 import { type Command, commandVersionOf } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 const FIELDS = 'extras/custom-fields/'

@@ -1,6 +1,7 @@
 // NetBox filters match regardless of how the client spells a value (case, Unicode form, time zone, MAC format).
-import t from 'tap'
+
 import { TAGS_MAX } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 t.test('filters compare normalized values', async t => {

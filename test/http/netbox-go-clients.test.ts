@@ -1,6 +1,6 @@
 // Compatibility with go-netbox, which rejects a whole response if a required field is missing or empty, or an id needs
 // more than 32 bits.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { startNetBox } from './netbox.js'
 

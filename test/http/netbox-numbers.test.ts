@@ -1,6 +1,6 @@
 // VLANs, AS numbers and route targets in the NetBox API. They are stored in number pools; those without a group or
 // range go into hidden pools.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 t.test('VLANs belong to a group with its own id range, or to none', async t => {

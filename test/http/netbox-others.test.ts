@@ -1,5 +1,5 @@
 // The rest of the NetBox API: aggregates, custom fields, tokens, and the requests of inventory tools and Prometheus.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 import { PASSWORD } from './office.js'
 

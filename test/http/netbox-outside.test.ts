@@ -1,5 +1,5 @@
 // Addresses and ranges without a prefix in the NetBox API, and NAT between addresses.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 const RANGES = 'ipam/ip-ranges/'

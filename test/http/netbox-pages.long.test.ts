@@ -1,5 +1,5 @@
 // Paging through NetBox addresses: links, offsets and id cursors all return the same rows.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type NetBoxHarness, startNetBox } from './netbox.js'
 
 const IPS = 'ipam/ip-addresses/'

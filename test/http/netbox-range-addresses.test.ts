@@ -1,5 +1,6 @@
 // Addresses inside IP ranges in the NetBox API. A range starts as a run, and is opened for its first address.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 const RANGES = 'ipam/ip-ranges/'

@@ -1,5 +1,5 @@
 // IP ranges in the NetBox API. netbox-range-addresses.test.ts covers the addresses inside them.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 const RANGES = 'ipam/ip-ranges/'

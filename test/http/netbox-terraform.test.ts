@@ -1,6 +1,6 @@
 // Sends the requests that Terraform's NetBox provider (e-breuninger/netbox) makes. After an apply, the next plan must
 // show no differences.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { type NetBoxHarness, startNetBox } from './netbox.js'
 

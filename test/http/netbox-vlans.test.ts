@@ -1,5 +1,5 @@
 // VLAN groups at several sites, the link from a prefix to its VLAN, and the filters and lists around them.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 const [GROUPS, VLANS, PREFIXES] = ['ipam/vlan-groups/', 'ipam/vlans/', 'ipam/prefixes/']

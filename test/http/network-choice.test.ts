@@ -1,7 +1,8 @@
 // The filters of the list of networks, and requests that leave the choice of the network to the ledger.
 
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { commandVersionOf } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { startPlan } from './plan.js'
 
 const servers = { site: 'berlin', role: 'servers' }

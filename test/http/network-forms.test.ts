@@ -1,7 +1,8 @@
 // Resizing, splitting, merging and moving a network in use, over HTTP and from the command line. Its allocations
 // survive.
-import t from 'tap'
+
 import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

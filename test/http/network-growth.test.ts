@@ -1,9 +1,10 @@
 // A network that is in use is reshaped: its DHCP scope, its zones and its grants, in the dry run and afterwards.
 
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
 import { lease } from '../ledger/dhcp-scopes.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 

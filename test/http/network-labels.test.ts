@@ -1,5 +1,6 @@
 // Tenant, site, role, status and the gateway's name as fields of a network on /api/v1.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 
 async function start(t: Test, fields: object) {

@@ -1,6 +1,6 @@
 // The endpoints behind the web console's network views: the tree with usage figures, the addresses in a range, and
 // forecasts.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

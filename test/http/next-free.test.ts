@@ -1,5 +1,5 @@
 // Reading what a pool would hand out next.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

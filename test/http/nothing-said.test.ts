@@ -1,6 +1,6 @@
 // Forms and API clients send fields without a value. An empty filter is ignored, and null for an optional field is
 // the same as omitting it.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startIpam } from './ipam.js'
 
 t.test('every filter of every list may be empty', async t => {

@@ -1,6 +1,7 @@
 // `/api/v1/number-pools`: pools of VLAN ids, AS numbers, route targets and route distinguishers.
-import t from 'tap'
+
 import { watchEvent } from '../../src/http/history/events.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

@@ -1,5 +1,5 @@
 // The audit log and alerts in the `/api` endpoints (the "office" API). `addSampleData` creates the sample data.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type OfficeHarness, PASSWORD, startOffice, statusAndCode } from './office.js'
 import { addSampleData, apply, DAY_MS } from './office-reports-samples.js'
 import { makeFinderBusy } from './store-faults.js'

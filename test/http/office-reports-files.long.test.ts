@@ -2,7 +2,7 @@
 // `addSampleData` creates the sample networks, allocations and reservation, and leaves the clock at 2024-01-16.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { OfficeHarness } from './office.js'
 import { startOffice } from './office.js'
 import { addSampleData } from './office-reports-samples.js'

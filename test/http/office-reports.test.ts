@@ -1,7 +1,8 @@
 // The `/api/reports` endpoints: what the reports contain, and who may read and export them. `addSampleData` creates the sample
 // data.
-import t from 'tap'
+
 import { defaultHttpOptions } from '../../src/http/index.js'
+import { t } from '../support/tap.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 import { addSampleData, apply } from './office-reports-samples.js'
 import { makeFinderBusy } from './store-faults.js'

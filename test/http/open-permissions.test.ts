@@ -1,6 +1,7 @@
 // With `auth.core: open`, a signed-in caller may do what an anonymous one may, under every command version.
-import t from 'tap'
+
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

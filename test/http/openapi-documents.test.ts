@@ -1,9 +1,10 @@
 // Tests what generators and readers get from the OpenAPI documents: their parts, groups, patterns and headers.
-import t from 'tap'
+
 import { singleDocuments } from '../../src/http/operations/documents.js'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { portablePattern } from '../../src/http/operations/portable-pattern.js'
 import { patternsIn } from '../support/schema-patterns.js'
+import { t } from '../support/tap.js'
 import { startHarness } from './harness.js'
 import { undeclaredHeaders } from './openapi-headers.js'
 import { routes } from './recorded-answers-world.js'

@@ -1,10 +1,11 @@
 // The operational endpoints: health probes, metrics and API documentation.
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { percentTenths } from '../../src/http/answer/percent.js'
 import { goDuration, timestamp } from '../../src/http/answer/timestamps.js'
 import { isLoopback } from '../../src/http/index.js'
 import type { Json, OpenApiDocument } from '../../src/http/operations/openapi.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 import { numberFormats } from './openapi-validator.js'
 

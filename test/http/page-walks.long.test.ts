@@ -1,6 +1,7 @@
 // Paging by page number while rows are added and removed: a row that exists throughout appears exactly once.
-import t from 'tap'
+
 import { StablePagination } from '../../src/http/lists/stable-pagination.js'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam } from './ipam.js'
 
 type Row = { readonly [field: string]: string | number }

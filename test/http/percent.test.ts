@@ -1,6 +1,7 @@
 // Rounding of utilization percentages to one and two decimals.
-import t from 'tap'
+
 import { percentHundredths, percentTenths } from '../../src/http/answer/percent.js'
+import { t } from '../support/tap.js'
 
 t.test('rounding never gives 100 % unless full, nor 0 % unless empty', async t => {
   for (const [part, whole, tenths, hundredths] of [

@@ -1,5 +1,5 @@
 // Networks under /api/v1: all fields at once, named VLANs, fullness, free blocks, dry runs, and names in refusals.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { printers, startPlan } from './plan.js'
 
 const lan = { gateway: '10.1.0.1', vlan_id: 10, location: 'Berlin', custom_fields: { floor: 2 } }

@@ -1,5 +1,5 @@
 // Ranges, addresses outside every network and reservations' details under /api/v1.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { printers, startPlan } from './plan.js'
 
 t.test('a range hands out its addresses, and keeps them when it goes', async t => {

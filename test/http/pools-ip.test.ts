@@ -1,5 +1,5 @@
 // `/api/v1/ip-pools`: pools that hand out address blocks, and how they appear in the other `/api/v1` endpoints.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

@@ -1,7 +1,8 @@
 // Long lists of a pool's allocations are streamed in full, with the right total even while others write.
 // A list is read from the store in slices of 500 rows.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { HttpOptions } from '../../src/http/index.js'
+import { t } from '../support/tap.js'
 import { type Harness, startHarness } from './harness.js'
 import { beforeEachSlice } from './store-faults.js'
 

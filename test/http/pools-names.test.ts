@@ -1,8 +1,8 @@
 // Pool names in URL paths: any script or punctuation works when percent-encoded.
 import { connect } from 'node:net'
 import fc from 'fast-check'
-import t from 'tap'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

@@ -1,6 +1,6 @@
 // Errors of the endpoints for IP pools and RT/RD (route target, route distinguisher) pools. The body has a message in
 // `detail`, and fields such as `reason` for programs.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

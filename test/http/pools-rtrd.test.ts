@@ -1,5 +1,5 @@
 // `/api/v1/rtrd-pools`: pools of route targets (RT) and route distinguishers (RD).
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const startServer = harnessStarter()

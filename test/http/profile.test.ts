@@ -1,6 +1,6 @@
 // What users can read and change about themselves under `/api/auth`: profile, password and permanent (API) tokens.
 // `office` is a test server for `/api`; `office.as(token, ...)` sends a request with that token.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
 const PROFILE = '/api/auth/profile'

@@ -1,6 +1,7 @@
 // Behind a proxy that serves the node under a path prefix and strips it, every link must include the prefix.
-import t from 'tap'
+
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

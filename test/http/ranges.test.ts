@@ -1,7 +1,8 @@
 // Ranges with a given first and last address, reserved CIDRs and link-local gateways, over HTTP and the CLI.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 async function start(t: Test) {
   const { harness } = await startImportServer(t)

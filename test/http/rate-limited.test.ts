@@ -1,6 +1,7 @@
 // The rate limits of the `/api` endpoints (the "office" API), as clients see them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { defaultHttpOptions, type LimitOptions } from '../../src/http/index.js'
+import { t } from '../support/tap.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 
 const PROFILE = '/api/auth/profile'

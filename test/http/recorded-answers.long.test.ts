@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import t from 'tap'
 import { isRecording, RECORD_COMMAND } from '../support/recording.js'
+import { t } from '../support/tap.js'
 import { askEverything } from './recorded-answers-requests.js'
 import {
   type Caller,

@@ -1,10 +1,11 @@
 // Error responses under `/api/v1`: invalid input, and the status, message and reason code of every refusal (a command
 // that the ledger rejects).
-import t from 'tap'
+
 import { refusalMessage, refusalStatus, refusals } from '../../src/http/refusals/refusals.js'
 import { formatId } from '../../src/http/request/ids.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { refusalSamples } from '../support/refusal-samples.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter('10.0.0.0/29')

@@ -1,13 +1,13 @@
 // The schemas of all endpoints, which a server compiles only when they are first used.
 import type { TSchema } from '@sinclair/typebox'
 import fastJson from 'fast-json-stringify'
-import t from 'tap'
 import { querySchemaOf } from '../../src/http/endpoint.js'
 import { compileCheck } from '../../src/http/request/validation.js'
 import { coreSurface } from '../../src/http/surfaces/core/surface.js'
 import { ipamSurface } from '../../src/http/surfaces/ipam/surface.js'
 import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
+import { t } from '../support/tap.js'
 
 const routes = [coreSurface, poolsSurface, ipamSurface, officeSurface].flatMap(
   surface => surface.routes,

@@ -1,7 +1,7 @@
 // What a member reads: the scope and nothing else, with pages and counts to match.
 import { once } from 'node:events'
-import t from 'tap'
 import { WebSocket } from 'ws'
+import { t } from '../support/tap.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 
 t.test('a route that does not say it is scoped is closed, and the refusal is logged', async t => {

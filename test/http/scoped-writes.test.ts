@@ -1,7 +1,8 @@
 // What the answers to a confined caller's writes give away: nothing from outside the scope.
-import t from 'tap'
+
 import { makeApiToken, systemRandom } from '../../src/auth/index.js'
 import type { Level } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { PASSWORD } from './office.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 

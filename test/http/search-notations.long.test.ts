@@ -1,6 +1,6 @@
 // Every notation of an address or MAC finds the same on every surface. So do custom fields and VLANs.
 
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startIpam } from './ipam.js'
 
 const ipam = await startIpam(t)

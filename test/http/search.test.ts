@@ -1,7 +1,7 @@
 // `/api/v1/search`, one search box for addresses, names, MACs and networks; and the history of an address.
 
-import t from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness, type Reply, startHarness } from './harness.js'
 import { startOffice } from './office.js'
 

@@ -1,5 +1,5 @@
 // A resource returned by GET can be sent back with PUT or PATCH: read-only fields are accepted if unchanged.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type IpamHarness, startIpam } from './ipam.js'
 
 type Json = { readonly [field: string]: unknown }

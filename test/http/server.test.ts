@@ -1,7 +1,7 @@
 // Connection handling: slow and idle clients, too many connections, HTTP/2 upgrade offers, and shutdown.
 import { connect, type Socket } from 'node:net'
-import t from 'tap'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness, startHarness } from './harness.js'
 
 /** A raw connection and what came back on it. */

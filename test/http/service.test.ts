@@ -1,6 +1,7 @@
 // GET / and GET /health: a one-line JSON status for programs, and HTML or a redirect for browsers.
-import t from 'tap'
+
 import { acceptQuality, prefersHtml } from '../../src/http/request/accepts.js'
+import { t } from '../support/tap.js'
 import { harnessStarter } from './harness.js'
 
 const start = harnessStarter()

@@ -1,5 +1,5 @@
 // Browser sessions: an HttpOnly cookie that is renewed while in use, and that pages of other sites cannot use.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { Reply } from './harness.js'
 import { PASSWORD, startOffice } from './office.js'
 

@@ -3,11 +3,11 @@
 import { createRequire } from 'node:module'
 import { Router } from 'express'
 import fc from 'fast-check'
-import t from 'tap'
 import type { RoutedRequest } from '../../src/http/call.js'
 import type { Endpoint } from '../../src/http/endpoint.js'
 import { FastRouteTable } from '../../src/http/fast-route-table.js'
 import { isDeep, runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 
 const routes = [
   ['GET', '/api/networks'],

@@ -5,11 +5,11 @@ import { type AddressInfo, connect, type Socket } from 'node:net'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
 import { Registry } from 'prom-client'
-import t from 'tap'
 import { Listener } from '../../src/http/listener.js'
 import { HttpMetrics } from '../../src/http/metrics.js'
 import { defaultHttpOptions } from '../../src/http/options.js'
 import { newAuthority } from '../support/certificates.js'
+import { t } from '../support/tap.js'
 
 const REQUEST = 'GET / HTTP/1.1\r\nHost: x\r\n\r\n'
 const ANSWER = /^HTTP\/1\.1 200 [\s\S]*\r\n\r\ndone$/

@@ -1,5 +1,6 @@
 // Sightings over HTTP: reports, verdicts and their actions, and what a confined caller learns.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { inDefault, listed, startScoped } from './scoped.js'
 
 const SEEN = 'networks/net-3/sightings'

@@ -1,7 +1,8 @@
 // Signing in and out under `/api/auth`: the responses, lockouts, and that failures reveal nothing to a guesser.
-import t from 'tap'
+
 import { argon2Defaults, nativeArgon2, TooBusyError } from '../../src/auth/index.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { OfficeHarness, PASSWORD, rotateKey, startOffice, statusAndCode } from './office.js'
 

@@ -3,9 +3,10 @@
 import { randomBytes } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { connect } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { readAhead } from '../../src/http/lists/read-ahead.js'
 import { fakeSnapshot } from '../support/fake-snapshot.js'
+import { t } from '../support/tap.js'
 import { type Harness, startHarness } from './harness.js'
 
 const STALL_MS = 1_500

@@ -1,8 +1,9 @@
 // A node that is listening but still starting: requests wait until it is ready, or until they time out.
 import { request } from 'node:http'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { WebSocket } from 'ws'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 
 async function starting(t: Test): Promise<Harness> {

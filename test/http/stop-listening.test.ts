@@ -1,8 +1,8 @@
 // When a stopping node closes its listening sockets. The sockets are real, and the time is faked.
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
-import t from 'tap'
 import { stopListening } from '../../src/http/stop-listening.js'
+import { t } from '../support/tap.js'
 
 const START_MS = 10_000
 

@@ -1,5 +1,5 @@
 // `/api/subnets` (part of the "office" API). A subnet is a network of the default VRF, so `/api/v1` sees it too.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/subnets'

@@ -1,10 +1,11 @@
 // `/api/system/config`: the settings are for admins only, and the SMTP password is never revealed.
 // `office` is a test server with the users admin, manager and reader; `office.as(token, ...)` sends a request to it.
-import t from 'tap'
+
 import { Sealer, SMTP_PASSWORD_PURPOSE, systemRandom } from '../../src/auth/index.js'
 import { openSerializedDatabase } from '../../src/store/open.js'
 import { readSessions } from '../../src/store/tables/session-rows.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice, statusAndCode } from './office.js'
 

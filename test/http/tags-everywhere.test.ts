@@ -1,6 +1,6 @@
 // `/api/v1` accepts any text as a tag or device type. The stricter `/ipam` API, and `/api`, must still be able to read,
 // search, keep and remove such values.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startIpam } from './ipam.js'
 
 const tags = ['ü/ü', 'a b=1+1', 'x,y', 'env=prod']

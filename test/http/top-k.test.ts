@@ -1,8 +1,8 @@
 // Property test: `TopK` keeps the same items as sorting everything and taking the first k.
 import fc from 'fast-check'
-import t from 'tap'
 import { TopK } from '../../src/http/lists/top-k.js'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 
 const items = fc.uniqueArray(fc.record({ id: fc.nat({ max: 200 }), timeMs: fc.nat({ max: 5 }) }), {
   selector: ({ id }) => id,

@@ -1,6 +1,6 @@
 // POST /api/v1/transactions: several steps of any kind, applied atomically. `{ step: n }` refers to the result of an
 // earlier step.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

@@ -1,7 +1,8 @@
 // Finding the client's address from X-Forwarded-For, which is believed only from trusted proxies.
-import t from 'tap'
+
 import { TrustedProxies } from '../../src/http/access/trusted-proxies.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { PASSWORD, startOffice } from './office.js'
 

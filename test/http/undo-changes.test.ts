@@ -1,5 +1,5 @@
 // POST /api/v1/changes/{revision}/undo: everything that one request changed is undone together.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

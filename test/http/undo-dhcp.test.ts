@@ -1,6 +1,6 @@
 // Undo and restore of DHCP scopes and leases, and the lists that leases stay out of.
 
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { type Command, dhcpOf, NO_BOOT } from '../../src/ledger/index.js'
 import { IMPORTED_TAG } from '../../src/lib/index.js'
@@ -9,6 +9,7 @@ import { lease, rule, setScope } from '../ledger/dhcp-scopes.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, HOUR_MS, network, release, renew } from '../ledger/world.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const IP = '10.0.0.10'
 const off = { type: 'dhcp.off', networkId: 1 } as const

@@ -1,9 +1,10 @@
 // POST /api/v1/changes/{revision}/undo for taking, joining, letting go and cleaning up.
-import t from 'tap'
+
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { type Command, holdersOf } from '../../src/ledger/index.js'
 import { allocate, HOUR_MS, network, number, numberPool } from '../ledger/world.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const take = (holder: string): Command => ({
   ...allocate(1, { ip: '10.0.0.5' }, { ttlMs: HOUR_MS }),

@@ -1,8 +1,9 @@
 // POST /api/v1/changes/{revision}/undo for ranges, reservations' details, VLANs and reshaped networks.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import type { Command } from '../../src/ledger/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const noDetails = { hostname: null, description: null, tags: [], ttlMs: null }
 const first = { id: 1, ifRevision: null }

@@ -1,9 +1,10 @@
 // POST /api/v1/changes/{revision}/undo for DNS zones and records.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
 import { mayBeUndone } from '../../src/service/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 type ZoneChanges = Command<'zone.update'>['set']
 type Steps = readonly TransactionStep[]

@@ -1,6 +1,6 @@
 // Reversing recent actions: restoring a released allocation, and releasing without the hold period. Also bulk renewals,
 // reservations and edits.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Harness, harnessStarter } from './harness.js'
 
 const start = harnessStarter()

@@ -1,5 +1,5 @@
 // An unpublished name, and who gave a lease its name, through undo, exports, imports and the check of the state.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Command, isClientNamed } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { lease, setScope } from '../ledger/dhcp-scopes.js'
@@ -8,6 +8,7 @@ import { allocate, network } from '../ledger/world.js'
 import { record, rename, zone } from '../ledger/zone-commands.js'
 import { startImportServer } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const PLAN = [network('10.0.0.0/24'), zone('corp.example', { networks: ['10.0.0.0/24'] })]
 const host = (hostname: string) => allocate(1, { count: 1 }, { hostname })

@@ -1,5 +1,5 @@
 // `/api/users`: user management by admins, and what other users may see.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { PASSWORD, startOffice, statusAndCode } from './office.js'
 
 const USERS = '/api/users'

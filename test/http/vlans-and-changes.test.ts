@@ -1,6 +1,7 @@
 // The list of VLANs, editing a number, the history that readers may search, and the capacity of regions.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

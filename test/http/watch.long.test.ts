@@ -1,9 +1,10 @@
 // `/api/v1/watch` delivers every change once and in order, from the requested position, over server-sent events and
 // WebSocket. An event id is "<revision>.<index within the revision>".
 import { connect } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { WebSocket } from 'ws'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness, harnessStarter } from './harness.js'
 
 type Event = { readonly id: string; readonly event: string; readonly data: Record<string, unknown> }

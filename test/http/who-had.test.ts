@@ -1,6 +1,7 @@
 // "Who had this address then?": `at` on an address's history.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 

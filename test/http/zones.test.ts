@@ -1,7 +1,8 @@
 // Zones, records and published names over HTTP, and what a member sees of them.
-import t from 'tap'
+
 import { Sealer, systemRandom, TSIG_SECRET_PURPOSE } from '../../src/auth/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
 import { startOffice } from './office.js'
 import { type Ask, listed, startScoped } from './scoped.js'

@@ -1,8 +1,8 @@
 // AS numbers in asdot notation, which a spreadsheet takes for fractions.
 
 import workbooks from 'node-xlsx'
-import t from 'tap'
 import { english } from '../../src/import/clauses/clause.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 /** Each row's number with its notes, or why it is refused. */

@@ -1,7 +1,6 @@
 // Tests that a file or form cannot make the node hold much more than was sent.
 
 import workbooks from 'node-xlsx'
-import t from 'tap'
 import type { App } from '../../src/http/app.js'
 import { cappedFile } from '../../src/http/lists/capped-file.js'
 import { readForm } from '../../src/http/request/form.js'
@@ -11,6 +10,7 @@ import { emptyNetwork } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
 import { CapExceeded } from '../../src/lib/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 t.test(
   'the cells of all sheets are counted before they are parsed, without the empty ones',

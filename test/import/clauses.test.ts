@@ -3,11 +3,12 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inflateRawSync } from 'node:zlib'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { templates } from '../../src/import/clauses/templates.js'
 import { type Clause, clause, PlanParts, unpackRows } from '../../src/import/index.js'
 import { PART_CHARACTERS_MAX, SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { Importer } from './importer.js'
 
 const codesOf = (parts: readonly Clause[] = []) => parts.map(({ code, fields }) => [code, fields])

@@ -1,5 +1,5 @@
 // Tests how an import decides what a column means, given its header, its cells and the other columns.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Example, summarizeRows } from './summary.js'
 
 /** Each example is a title, the text of a file, and the expected result: one summary line per item or skipped row. */

@@ -1,7 +1,6 @@
 // Tests the compact forms in which a preview holds its rows, each against the plain form that it stands for.
 
 import { parse } from 'csv-parse/sync'
-import t from 'tap'
 import { AddressSet } from '../../src/import/address-set.js'
 import { clause, uncoded } from '../../src/import/clauses/clause.js'
 import { CsvRecords } from '../../src/import/csv-records.js'
@@ -12,6 +11,7 @@ import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src
 import { readDelimitedText } from '../../src/import/separated.js'
 import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
 import { releaseBytes } from '../../src/lib/release-bytes.js'
+import { t } from '../support/tap.js'
 
 /** Every text of up to `length` of these pieces. */
 function* textsOf(pieces: readonly string[], length: number): Generator<string> {

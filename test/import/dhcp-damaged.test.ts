@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import t from 'tap'
 import { FileRefused, noChoices } from '../../src/import/index.js'
 import type { Item } from '../../src/import/rows.js'
 import { readHostTerms } from '../../src/ledger/core/dhcp/dhcp-terms.js'
 import { hostOfFields, rulesOfFields } from '../../src/ledger/index.js'
 import { isFailure } from '../../src/lib/index.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 const folder = join(projectRoot(), 'test', 'fixtures', 'dhcp-sites')

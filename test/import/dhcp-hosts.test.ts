@@ -1,5 +1,6 @@
 // Tests how an import plans a static address's own DHCP settings and further MACs.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { type Entry, Importer, type Preview } from './importer.js'
 
 const [A, B, C] = ['02:00:00:00:00:0a', '02:00:00:00:00:0b', '02:00:00:00:00:0c']

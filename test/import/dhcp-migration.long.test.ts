@@ -3,10 +3,10 @@ import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import t from 'tap'
 import { Client } from '../dhcp/clients.js'
 import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
 import { ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const FIXED_MAC = '02:00:00:00:00:50'
 /** Each is a /24. The first is the servers' own wire, and the last is behind the relay. */

@@ -1,7 +1,8 @@
 // Tests the rules and shared wires that are read from the files of DHCP servers.
-import t from 'tap'
+
 import { WIRE_SCOPES_MAX } from '../../src/ledger/core/dhcp/shared-wires.js'
 import { type CustomFields, rulesOfFields } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { readRules as read } from './dhcp-rules.js'
 import { Importer } from './importer.js'
 

@@ -1,6 +1,7 @@
 // Tests the settings and client identifiers that are read from the files of DHCP servers.
-import t from 'tap'
+
 import { noChoices } from '../../src/import/choices.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 function read(file: string, ...oldServer: string[]) {

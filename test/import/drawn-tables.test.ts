@@ -1,5 +1,5 @@
 // Tests tables in Markdown and in a terminal's boxes, and the prose around them.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { summarizeRows } from './summary.js'
 
 const switches = [

@@ -1,8 +1,9 @@
 // Tests rows that meet something that exists: what is applied, what is named, and what an undo brings back.
 
 import xlsx from 'node-xlsx'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { noChoices } from '../../src/import/choices.js'
+import { t } from '../support/tap.js'
 import { type Entry, Importer, type Preview } from './importer.js'
 
 const overwrite = { existing: 'overwrite' } as const

@@ -2,10 +2,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import xlsx from 'node-xlsx'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { noChoices } from '../../src/import/choices.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { type Entry, Importer } from './importer.js'
 
 const overwrite = { existing: 'overwrite' } as const

@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import t from 'tap'
 import { FileRefused } from '../../src/import/refusal.js'
 import { readDelimitedText } from '../../src/import/separated.js'
 import { textOf } from '../../src/import/sheet.js'
 import { decode } from '../../src/import/text.js'
 import { readWorkbook } from '../../src/import/workbook.js'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 import { csvOf, type GeneratedRow, type GeneratedTable, tables } from './generated-tables.js'
 import { type Entry, Importer, type Preview } from './importer.js'
 import { samples, samplesFolder } from './samples.js'
@@ -167,40 +167,47 @@ function markedTables(grid: readonly string[][]): Marked[] {
   )
 }
 
-t.test('in the samples, whichever cell is changed', { skip: samplesFolder === null }, async t => {
-  const importer = await Importer.start(t)
-  const all = Object.keys(samples).flatMap(name =>
-    markedFiles(name, readFileSync(join(samplesFolder ?? '', name))).map(one => ({ name, ...one })),
-  )
-  const [order = []] = fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
-    ...runs(),
-    numRuns: 1,
-  })
-  const isLost = ({ file, row, titles }: Marked): boolean => {
-    try {
-      const preview = importer.preview(file)
-      const told = JSON.stringify([
-        preview.notes,
-        preview.rows.map(({ value, reason }) => [value, reason]),
-        Array.from({ length: preview.parts.count }, (_, part) => preview.parts.stepsOf(part)),
-      ])
-      return !(
-        told.includes(MARK) ||
-        told.includes(`unread ${row}:`) ||
-        isSkipped(preview, row) ||
-        titles.some(title => namesColumn(preview, title))
-      )
-    } catch (error) {
-      if (error instanceof FileRefused) return false
-      throw error
+t.test(
+  'in the samples, whichever cell is changed',
+  { skip: samplesFolder === null && 'the sample files are not available' },
+  async t => {
+    const importer = await Importer.start(t)
+    const all = Object.keys(samples).flatMap(name =>
+      markedFiles(name, readFileSync(join(samplesFolder ?? '', name))).map(one => ({
+        name,
+        ...one,
+      })),
+    )
+    const [order = []] = fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
+      ...runs(),
+      numRuns: 1,
+    })
+    const isLost = ({ file, row, titles }: Marked): boolean => {
+      try {
+        const preview = importer.preview(file)
+        const told = JSON.stringify([
+          preview.notes,
+          preview.rows.map(({ value, reason }) => [value, reason]),
+          Array.from({ length: preview.parts.count }, (_, part) => preview.parts.stepsOf(part)),
+        ])
+        return !(
+          told.includes(MARK) ||
+          told.includes(`unread ${row}:`) ||
+          isSkipped(preview, row) ||
+          titles.some(title => namesColumn(preview, title))
+        )
+      } catch (error) {
+        if (error instanceof FileRefused) return false
+        throw error
+      }
     }
-  }
-  const tried = order.slice(0, runs(all.length).numRuns)
-  t.same(
-    tried
-      .filter(isLost)
-      .map(({ name, row, titles }) => `${name}, row ${row}: ${titles.slice(0, 2)}`),
-    [],
-    `${tried.length} cells`,
-  )
-})
+    const tried = order.slice(0, runs(all.length).numRuns)
+    t.same(
+      tried
+        .filter(isLost)
+        .map(({ name, row, titles }) => `${name}, row ${row}: ${titles.slice(0, 2)}`),
+      [],
+      `${tried.length} cells`,
+    )
+  },
+)

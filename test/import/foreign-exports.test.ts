@@ -1,7 +1,8 @@
 // Tests importing the exports of NetBox 4.6 and phpIPAM 1.8: what is imported, and which columns are reported as
 // skipped.
-import t from 'tap'
+
 import { english } from '../../src/import/clauses/clause.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 const NETBOX_LAST_HEADERS = 'Created,Last updated'

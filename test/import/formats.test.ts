@@ -1,6 +1,7 @@
 // Tests importing the configurations, command output and inventories of other programs.
-import t from 'tap'
+
 import { unescaped } from '../../src/import/table-row.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 import { type Example, summarizeRows } from './summary.js'
 

@@ -3,11 +3,11 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import t from 'tap'
 import { readNetBox } from '../../src/cli/netbox.js'
 import { startNetBox } from '../http/netbox.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 t.test("NetBox's data is imported, and a second import changes nothing", async t => {

@@ -1,6 +1,7 @@
 // Exports and imports of holders and shared addresses, from our own formats and from a NetBox.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 type Server = Awaited<ReturnType<typeof startImportServer>>
 type Entry = { readonly [field: string]: unknown }

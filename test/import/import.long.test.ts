@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import t from 'tap'
 import { ipam } from '../support/command-line.js'
 import { startImportServer as start } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 /** A German spreadsheet: Netz = network, belegt = used, frei = free, reserviert = reserved. */
 const planCsv = [

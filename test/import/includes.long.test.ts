@@ -2,7 +2,6 @@
 import assert from 'node:assert'
 import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { collectIncludes } from '../../src/cli/included-files.js'
 import { noChoices } from '../../src/import/choices.js'
 import { readOldServer } from '../../src/import/old-server.js'
@@ -11,6 +10,7 @@ import { withIncludes } from '../../src/import/uploaded-includes.js'
 import { includeSyntaxOf, withoutSecrets } from '../../src/lib/index.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const subnet = 'subnet 10.1.0.0 netmask 255.255.255.0'
 const host = (n: number) =>

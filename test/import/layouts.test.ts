@@ -1,6 +1,6 @@
 // Tests importing tables with hand-made layouts.
 import workbooks from 'node-xlsx'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type Example, summarizeRows } from './summary.js'
 
 /** Each is a name, a file, and the rows expected from it. A note on a row follows it in parentheses. */

@@ -1,11 +1,12 @@
 // What an import and a take-over say is not carried over, and the take-over of a whole site, on the command line.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Api } from '../../src/client/index.js'
 import { inDefault, startScoped } from '../http/scoped.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { Terminal } from '../support/terminal.js'
 
 const subnet = (net: string, more = '') =>

@@ -1,5 +1,5 @@
 // What a sheet's subnets and gateways do to networks that are in use already.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { Importer } from './importer.js'
 
 t.test('a network that DHCP serves is not divided', async t => {

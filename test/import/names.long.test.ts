@@ -1,7 +1,8 @@
 // Names in place of addresses are looked up in what the caller sees of the ledger.
-import t from 'tap'
+
 import { IMPORTED_TAG } from '../../src/lib/index.js'
 import { type Ask, startScoped } from '../http/scoped.js'
+import { t } from '../support/tap.js'
 
 /** What each name means to an administrator, and to anna. */
 const meanings: readonly (readonly [name: string, admin: string, anna: string])[] = [

@@ -1,7 +1,8 @@
 // A reserved region refuses rows inside it, also those of a caller who may not see the region.
-import t from 'tap'
+
 import { fileOf } from '../export/properties/edited-file.js'
 import { TestNode } from '../export/properties/test-node.js'
+import { t } from '../support/tap.js'
 import { Desk } from './preview-desk.js'
 
 const options = { vrf: 'default', existing: 'fill' } as const

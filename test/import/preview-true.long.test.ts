@@ -1,12 +1,13 @@
 // Properties of an import's preview, over the states of the walk. PREVIEW_SECONDS=120 runs each for so long with new
 // seeds, and PREVIEW_SEED names the first.
 import { randomInt } from 'node:crypto'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { mergeModes, results } from '../../src/import/index.js'
 import { runSeeds } from '../export/properties/run.js'
 import type { Fields } from '../export/properties/test-node.js'
 import { walkedNode } from '../export/properties/walked-node.js'
 import { cases, isDeep } from '../support/depth.js'
+import { t } from '../support/tap.js'
 import { callerKinds } from './preview-callers.js'
 import { type Case, runCases } from './preview-cases.js'
 import { Desk } from './preview-desk.js'

@@ -1,10 +1,11 @@
 // Exports and imports of named ranges, addresses outside networks, `all_usable`, VLANs and reservations' details.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { type Command, MODEL_VERSION } from '../../src/ledger/index.js'
 import { netboxForms, netboxImportErrors } from '../export/netbox-form.js'
 import { startImportServer } from '../support/import-server.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 type Server = Awaited<ReturnType<typeof startImportServer>>
 type Entry = { readonly entry: string; readonly [field: string]: unknown }

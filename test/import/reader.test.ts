@@ -2,13 +2,13 @@
 
 import { deflateRawSync } from 'node:zlib'
 import workbooks from 'node-xlsx'
-import t from 'tap'
 import { noChoices } from '../../src/import/choices.js'
 import { english } from '../../src/import/clauses/clause.js'
 import { READING_CAPS } from '../../src/import/limits.js'
 import { readInProcess } from '../../src/import/read-in-process.js'
 import type { ParsedRow } from '../../src/import/rows.js'
 import { checkUnpacked } from '../../src/import/unpacked-size.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 /** Summarizes a row in one line, which starts with its row number. */

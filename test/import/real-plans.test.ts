@@ -1,5 +1,5 @@
 // Tests the habits of network plans that people write by hand.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 import { type Example, summarizeRows } from './summary.js'
 

@@ -1,10 +1,11 @@
 // The rehearsal of a preview in its worker: what it tells, what it leaves behind, and what happens without room.
 import { readdirSync, readlinkSync } from 'node:fs'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { csvOf } from '../bench/bulk-rows.js'
 import { startImportServer } from '../support/import-server.js'
 import { type Daemon, dataDirectoryOf, makeCluster } from '../support/processes.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'

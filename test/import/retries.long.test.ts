@@ -1,7 +1,8 @@
 // Tests uploads that are repeated with one Idempotency-Key.
-import t from 'tap'
+
 import { GatewayError } from '../../src/gateway/index.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 import { startCluster } from '../system/cluster-of-three.js'
 
 /** Its plan has several parts. */

@@ -1,7 +1,7 @@
 // Tests importing real files from other programs, if the samples are available, and small inline examples.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 import { countRowsByType, type Expected, samples, samplesFolder, skipReasonsOf } from './samples.js'
 

@@ -1,6 +1,7 @@
 // Tests that the files of DHCP and DNS servers, other IPAMs and clouds lose nothing in silence.
-import t from 'tap'
+
 import { noChoices } from '../../src/import/choices.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 import { summarizeRows } from './summary.js'
 

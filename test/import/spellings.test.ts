@@ -1,10 +1,10 @@
 // Tests import variants: tables that are not CSV, encodings, date notations, leases and title rows.
 
 import workbooks from 'node-xlsx'
-import t from 'tap'
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import { english } from '../../src/import/clauses/clause.js'
 import type { Item } from '../../src/import/rows.js'
+import { t } from '../support/tap.js'
 import { type ParsedFile, parseImportFile } from './read.js'
 
 const read = (file: string | Uint8Array, choices: Partial<Choices> = {}): ParsedFile =>

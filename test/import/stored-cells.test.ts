@@ -1,5 +1,5 @@
 // Cells of a table that are easily lost or misread: each is stored, or the preview names it.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { testOutcomes } from './outcome.js'
 
 testOutcomes(t, [

@@ -1,9 +1,9 @@
 // The codes and fields of an import's reasons and notes, as they are stored and as the API shows them.
 import { inflateRawSync } from 'node:zlib'
-import t from 'tap'
 import type { Clause } from '../../src/import/index.js'
 import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
 import type { Harness } from '../http/harness.js'
+import { t } from '../support/tap.js'
 import { Importer } from './importer.js'
 
 type Row = { readonly reason: string | null; readonly reason_parts: readonly Clause[] }

@@ -1,5 +1,5 @@
 // The keys of formats other than tables: each is stored, or a note names it.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { testOutcomes } from './outcome.js'
 
 testOutcomes(t, [

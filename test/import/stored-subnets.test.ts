@@ -1,5 +1,5 @@
 // The networks, gateways and VLANs that a table gives, as they are stored.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { testOutcomes } from './outcome.js'
 
 testOutcomes(t, [

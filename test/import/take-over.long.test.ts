@@ -1,9 +1,10 @@
 // Tests the way from a DHCP server's files to a scope, and from a scope through our exports.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { needs } from '../dns/dig.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 type Entry = { readonly [field: string]: unknown }
 

@@ -1,6 +1,7 @@
 // CSV as people type it: blanks around quotes, ditto marks, and commas in a table of semicolons.
-import t from 'tap'
+
 import { readDelimitedText } from '../../src/import/separated.js'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 
 const cellsOf = (text: string) => [...readDelimitedText(text).rows].map(({ cells }) => cells)

@@ -1,8 +1,8 @@
 // The lines that went into no row reach the API and the command line.
 import { join } from 'node:path'
-import t from 'tap'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 const subnet = 'subnet 10.1.0.0 netmask 255.255.255.0 {\n}\n'
 const withUnread = `${subnet}novel 10.3.0.1;\n`

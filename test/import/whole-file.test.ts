@@ -1,7 +1,6 @@
 // Tests that the networks of an import are decided from all rows, whatever their order.
 
 import fc from 'fast-check'
-import t from 'tap'
 import { noChoices } from '../../src/import/choices.js'
 import { english, type Sentence } from '../../src/import/clauses/clause.js'
 import { makePlan, type PlanningState, type PlanOptions } from '../../src/import/index.js'
@@ -11,6 +10,7 @@ import { RowEmitter } from '../../src/import/row-emitter.js'
 import { ImportState } from '../../src/service/imports/import-state.js'
 import type { View } from '../../src/service/view.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const gateway = await StoreGateway.open()
 const empty: PlanningState = new ImportState({ reads: gateway.store.reads } as View)

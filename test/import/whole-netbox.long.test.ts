@@ -3,11 +3,12 @@ import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { readNetBox } from '../../src/cli/netbox.js'
 import { startNetBox } from '../http/netbox.js'
 import { ipam } from '../support/command-line.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 t.setTimeout(120_000)
 

@@ -1,5 +1,5 @@
 // Tests that a table is judged by all its cells, whatever its headers are called and however its rows are ordered.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 import { summarizeRows } from './summary.js'
 

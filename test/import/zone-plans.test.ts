@@ -1,7 +1,8 @@
 // What imported zones answer: as their files do and no more, in any order, and after an undo as before.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { noChoices } from '../../src/import/choices.js'
 import type { PlanOptions } from '../../src/import/index.js'
+import { t } from '../support/tap.js'
 import { Importer } from './importer.js'
 
 const REVERSE = '0.0.10.in-addr.arpa'

@@ -1,9 +1,10 @@
 // How a zone file is read: its name, its TTLs, and its directives.
-import t from 'tap'
+
 import { type Choices, noChoices } from '../../src/import/choices.js'
 import { english } from '../../src/import/clauses/clause.js'
 import { readFile } from '../../src/import/read-file.js'
 import type { ParsedRow } from '../../src/import/rows.js'
+import { t } from '../support/tap.js'
 
 const SOA = '@ IN SOA ns keeper 41 2h 20m 2w 10m\n'
 

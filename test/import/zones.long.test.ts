@@ -3,11 +3,12 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import type { Command } from '../../src/ledger/index.js'
 import { AccessWorld } from '../http/access-world.js'
 import { startImportServer } from '../support/import-server.js'
+import { t } from '../support/tap.js'
 
 type Server = Awaited<ReturnType<typeof startImportServer>>
 type Entry = { readonly [field: string]: unknown }
@@ -216,7 +217,7 @@ t.test('the file of a zone has what the server answers, and imports again', asyn
     writeFileSync(join(folder, name), file)
     const { error, status, stdout } = spawnSync('named-checkzone', [name, join(folder, name)])
     t.equal(status, 0, `named-checkzone: ${stdout}`, {
-      skip: error ? 'it is not installed' : false,
+      skip: error ? 'named-checkzone is not installed' : false,
     })
   }
   t.strictSame((await imported(t, source, await exported(source, forward))).results, ['same'])

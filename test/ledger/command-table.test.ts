@@ -2,7 +2,6 @@
 // them. `npm run record` writes it again, but only if all that was released is unchanged.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import t from 'tap'
 import {
   type CommandDescription,
   commandTable,
@@ -11,6 +10,7 @@ import {
   text,
 } from '../../src/ledger/index.js'
 import { isRecording, RECORD_COMMAND, RELEASED_VERSION } from '../support/recording.js'
+import { t } from '../support/tap.js'
 
 const HEAD = `# type | code | since version | permission | level of a grant | a step since version
 #   field @version, where * says that some values need a later one, and [its values]

@@ -1,9 +1,9 @@
 // Replaying the same log must give the same results and state, with or without restarts.
 import fc from 'fast-check'
-import t from 'tap'
 import { Ledger, type LogEntryStamp, type Outcome, type Request } from '../../src/ledger/index.js'
 import { runs } from '../support/depth.js'
 import { MemoryRows } from '../support/memory-rows.js'
+import { t } from '../support/tap.js'
 import { History } from './history.js'
 import { histories } from './model-requests.js'
 import { GENESIS, World } from './world.js'

@@ -1,6 +1,7 @@
 // The budget of bytes for stored imports: who makes room for whom, and when an upload is refused.
-import t from 'tap'
+
 import { type Command, PROMISE_VERSION } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { asUser, refusalOf } from './office.js'
 import { worldOfUsers } from './users.js'
 import { World } from './world.js'

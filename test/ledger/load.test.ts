@@ -1,7 +1,8 @@
 // Loading a ledger from its rows at startup. A claim is an allocated address, range, block or number.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+
 import { Ledger } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import {
   allocate,
   childNetwork,

@@ -1,7 +1,8 @@
 // Crosses the work that the leader does for a person with each way of losing access, under the rules of the last
 // release and of this one. The other half of the table is test/system/lost-access.long.test.ts.
-import t from 'tap'
+
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { asUser } from './office.js'
 import { region, rule } from './user-data-commands.js'
 import { HOUR_MS, World } from './world.js'

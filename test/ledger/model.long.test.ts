@@ -1,7 +1,6 @@
 // Runs random command sequences through the ledger and a slow reference model, comparing outcomes, queries, rows and
 // history records (Changes) after every command. A claim is an allocation that is live or on hold.
 import fc from 'fast-check'
-import t from 'tap'
 import { Reservation } from '../../src/ledger/core/claims/reservation.js'
 import { allocationImage } from '../../src/ledger/core/history/images.js'
 import {
@@ -14,6 +13,7 @@ import {
   type Request,
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
+import { t } from '../support/tap.js'
 import { lease, setScope } from './dhcp-scopes.js'
 import { History } from './history.js'
 import { Model } from './model.js'

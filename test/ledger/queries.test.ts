@@ -1,7 +1,8 @@
 // Read-only queries on the address space. A network's own addresses are the usable ones outside its child networks.
 // `ownAddresses` and `freeAddresses` take a network id, an offset and a limit.
-import t from 'tap'
+
 import { type AddressRange, formatAddress, formatCidr } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { subnet } from './office.js'
 import { allocate, deleteNetwork, network, pool, World } from './world.js'
 

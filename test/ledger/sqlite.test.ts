@@ -2,9 +2,9 @@
 // compares the results.
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
-import t from 'tap'
 import { Ledger, type Request } from '../../src/ledger/index.js'
 import { isDeep, runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 import { History } from './history.js'
 import { histories } from './model-requests.js'
 import { openSqliteRows } from './open-sqlite-rows.js'

@@ -1,6 +1,7 @@
 // Bugs in the ledger's rules and memory that only showed where two features meet, each with its fewest commands.
-import t from 'tap'
+
 import { type Command, formatCidr } from '../../src/ledger/index.js'
+import { t } from '../support/tap.js'
 import { client, lease, serve, withMac } from './dhcp-commands.js'
 import { Caller, cidrScope, grant, MIA, ROOT, worldOfMembers } from './granted.js'
 import { region, retire } from './regions-world.js'

@@ -3,7 +3,6 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { checkCertificates } from '../../src/cli/local/check-certificates.js'
 import { loadConfig } from '../../src/config/index.js'
 import {
@@ -13,6 +12,7 @@ import {
   makeAuthority,
 } from '../../src/lib/index.js'
 import { writeAuthority } from '../support/own-authority.js'
+import { t } from '../support/tap.js'
 
 const skip = spawnSync('openssl', ['version']).status !== 0 && 'openssl is not installed'
 const P256 = 'ec -pkeyopt ec_paramgen_curve:P-256'

@@ -1,9 +1,9 @@
 // `FastHistogram`, a cheaper histogram, must produce the same /metrics output as prom-client's Histogram.
 import fc from 'fast-check'
 import { Histogram, type Metric, Registry } from 'prom-client'
-import t from 'tap'
 import { FastHistogram } from '../../src/lib/index.js'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 
 t.test('its output equals prom-client’s for any observations', async t => {
   const value = fc.double({ min: 0, max: 20, noNaN: true })

@@ -1,6 +1,7 @@
 // An invitation's token survives a paste, and says so when it has not.
-import t from 'tap'
+
 import { decodeJoinToken, encodeJoinToken } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 
 const content = {
   addresses: ['node1.example.com:8080', '[2001:db8::2]:8443'],

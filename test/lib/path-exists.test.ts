@@ -1,9 +1,9 @@
 // Only "no such file" means that there is none.
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { pathExists } from '../../src/lib/index.js'
 import { readOrCreateOwnSecret } from '../../src/node/index.js'
+import { t } from '../support/tap.js'
 
 t.test('an error is not taken for a missing file', async t => {
   const directory = t.testdir({ file: '' })

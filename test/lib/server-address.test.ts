@@ -5,7 +5,7 @@ import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import tls from 'node:tls'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { KeysSource } from '../../src/auth/index.js'
 import { Client } from '../../src/client/index.js'
 import {
@@ -19,6 +19,7 @@ import {
 import { fetchKeys } from '../../src/node/fetch-keys.js'
 import { dialPeer } from '../../src/raft/ws-transport/dial.js'
 import type { LinkContext } from '../../src/raft/ws-transport/link-context.js'
+import { t } from '../support/tap.js'
 
 const authority = await makeAuthority()
 const ca = authority.cert

@@ -1,6 +1,7 @@
 // Deterministic UUIDs: derived from a namespace (the cluster's UUID), a resource type and a numeric id.
-import t from 'tap'
+
 import { deliveryUuid, idFromUuid, uuidFromId } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 
 const NAMESPACE = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'
 const UUID_V8 = /^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/

@@ -4,8 +4,8 @@ import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t from 'tap'
 import { type NetBoxHarness, startNetBox } from '../http/netbox.js'
+import { t } from '../support/tap.js'
 
 /** Installed by Debian's package `ansible`. */
 const COLLECTION = '/usr/lib/python3/dist-packages/ansible_collections/netbox/netbox'

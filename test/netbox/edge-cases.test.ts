@@ -1,6 +1,7 @@
 // Edge cases in which the NetBox-compatible API could silently return a wrong result.
-import t from 'tap'
+
 import { startHarness } from '../http/harness.js'
+import { t } from '../support/tap.js'
 
 t.test('an allocated address of a /31 is not listed as an available prefix', async t => {
   const server = await startHarness(t, {}, '10.0.0.0/31')

@@ -1,6 +1,7 @@
 // The real pynetbox client with a narrowed token. The assertions are in narrowed.py.
-import t from 'tap'
+
 import { AccessWorld } from '../http/access-world.js'
+import { t } from '../support/tap.js'
 import { pynetboxSkipReason, runPython } from './python.js'
 
 t.test('pynetbox takes an address in its scope', { skip: pynetboxSkipReason }, async t => {

@@ -1,6 +1,7 @@
 // Runs a typical script with the real pynetbox client. The assertions are in calls.py.
-import t from 'tap'
+
 import { startNetBox } from '../http/netbox.js'
+import { t } from '../support/tap.js'
 import { pynetboxSkipReason, runPython } from './python.js'
 
 t.test('pynetbox allocates, lists, renames and releases', { skip: pynetboxSkipReason }, async t => {

@@ -1,5 +1,5 @@
 // Many pynetbox clients allocate the next free address concurrently on three nodes, while the leader is killed.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { leaderAmong, startCluster } from '../system/cluster-of-three.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { loadConfig } from '../../src/config/index.js'
 import type { ClusterIdentity, Member } from '../../src/ledger/index.js'
 import { CleanupStack } from '../../src/node/cleanup-stack.js'
@@ -15,6 +15,7 @@ import {
 import { openLog } from '../../src/node/open-log-and-state.js'
 import { WsTransport } from '../../src/raft/index.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const silentLog = { debug() {}, info() {}, warn() {}, error() {} }
 

@@ -3,11 +3,12 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { RESET_FILE, watchForReset } from '../../src/node/admin-reset.js'
 import { SimClock } from '../support/sim-clock.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 /** How often the node checks for the file. */
 const POLL_MS = 2_000

@@ -4,11 +4,12 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Config, loadConfig, type OptionKey } from '../../src/config/index.js'
 import { openNode } from '../../src/node/index.js'
 import { DataDirectory } from '../../src/raft/index.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 function temporaryDirectory(t: Test): string {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-node-'))

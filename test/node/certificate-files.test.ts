@@ -1,10 +1,11 @@
 // Replacing TLS certificate files while the node runs: valid ones are picked up, unusable ones are ignored.
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { peerCertificateFault } from '../../src/lib/index.js'
 import { CertificateFiles } from '../../src/node/certificate-files.js'
 import { newAuthority, usages, writeCertificates } from '../support/certificates.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 const HOUR_MS = 3_600_000

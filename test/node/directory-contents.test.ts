@@ -1,7 +1,7 @@
 // A directory is given up as unused only if all that it holds was seen, and no other node can depend on it.
 import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { moveContentsAside, readDirectoryContents } from '../../src/node/directory-contents.js'
 import { type ApplyEntry, DataDirectory, LevelLogStore } from '../../src/raft/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
@@ -14,6 +14,7 @@ import {
   openStore,
   temporaryDirectory,
 } from '../store/support.js'
+import { t } from '../support/tap.js'
 
 type Founder = {
   readonly firstIds?: readonly number[]

@@ -1,10 +1,11 @@
 // The `genesis` command initializes a cluster. The leader proposes it again to raise the cluster's command version once
 // all members are upgraded.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { SubmitContext } from '../../src/gateway/index.js'
 import { COMMAND_VERSION, type Command } from '../../src/ledger/index.js'
 import { proposeGenesis } from '../../src/node/genesis.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 const noop = () => {}
 

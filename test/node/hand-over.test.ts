@@ -1,7 +1,8 @@
 // A stopping leader first transfers its leadership. Runs on virtual time.
-import t from 'tap'
+
 import { handOverLeadership } from '../../src/node/hand-over.js'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 const ELECTION_MS = 400
 

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t from 'tap'
 import { loadConfig } from '../../src/config/index.js'
 import { checkFirstPassword, firstAdminPasswordReader } from '../../src/node/identity.js'
 import { openNode } from '../../src/node/index.js'
+import { t } from '../support/tap.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-node-'))
 t.teardown(() => rmSync(directory, { recursive: true, force: true }))

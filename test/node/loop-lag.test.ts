@@ -1,8 +1,9 @@
 // The statistics of event loop lag come from the lateness of Raft's ticks.
-import t from 'tap'
+
 import { addLoopLag, createRegistry } from '../../src/observe/index.js'
 import { Ticker } from '../../src/raft/ticker.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 t.test('a blocked loop shows in the next scrape, and not in the one after', async t => {
   const registry = createRegistry()

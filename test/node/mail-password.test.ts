@@ -1,8 +1,9 @@
 // Tests whether sending the SMTP password requires TLS. By default (`auto`) it does, unless the password was stored
 // before command version 7, so that an upgrade does not break mail. `required` always needs TLS, `offered` never does.
-import t from 'tap'
+
 import { passwordNeedsTls } from '../../src/node/mail-password.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 t.test('an upgrade keeps mail working, and a new password requires TLS', async t => {
   // A cluster at command version 6.

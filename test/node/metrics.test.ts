@@ -1,6 +1,5 @@
 // Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/operate/monitoring.md exists.
 import { readFileSync } from 'node:fs'
-import t from 'tap'
 import { DhcpServer } from '../../src/dhcp/index.js'
 import { Probes } from '../../src/dhcp/probes.js'
 import { DnsServer } from '../../src/dns/index.js'
@@ -22,6 +21,7 @@ import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
 import { silentLog } from '../store/support.js'
 import { allocate, GatewayCluster } from '../support/gateway-cluster.js'
 import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 type PeerProgress = RaftStatus['progress'][number]
 

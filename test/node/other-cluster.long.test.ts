@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   authenticate,
   issueAccessToken,
@@ -22,6 +22,7 @@ import {
 } from '../../src/node/index.js'
 import { openStore } from '../store/support.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const SECRET = 'a secret for tests only, long enough'
 

@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type ConfigSources, loadConfig } from '../../src/config/index.js'
 import type { ClusterIdentity } from '../../src/ledger/index.js'
 import { JOIN_SERVER_NAME, makeAuthority, peerCertificateFault } from '../../src/lib/index.js'
@@ -11,6 +11,7 @@ import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { caLimits, companyAuthority } from '../support/company-authority.js'
 import { writeAuthority } from '../support/own-authority.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 const DAY_MS = 24 * 3_600_000

@@ -1,8 +1,9 @@
 // The reasons that a node gives for not being ready yet.
-import t from 'tap'
+
 import { describeWait } from '../../src/node/cluster-connection.js'
 import { readinessChecks } from '../../src/node/readiness.js'
 import type { ClusterBootstrap } from '../../src/raft/index.js'
+import { t } from '../support/tap.js'
 
 t.test(
   'a member that is still loading its state says so, rather than waiting for a leader',

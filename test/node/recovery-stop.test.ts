@@ -1,10 +1,10 @@
 // Whom a starting node takes for a recovered cluster, and when that stops it.
 import { setImmediate } from 'node:timers/promises'
-import t from 'tap'
 import { deferred } from '../../src/lib/index.js'
 import { asForeignNode, OtherClusters, type OwnCluster } from '../../src/node/other-clusters.js'
 import { findRecovery } from '../../src/node/recovery-stop.js'
 import { type Activity, type NodeIdentity, singleNodeBootstrap } from '../../src/raft/index.js'
+import { t } from '../support/tap.js'
 
 const withDisks = (...ids: number[]): OwnCluster['members'] =>
   ids.map(id => ({ dataUuid: `disk-${id}` }))

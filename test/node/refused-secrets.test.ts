@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 /** Without repeats, so that compression cannot hide it. */
 const SECRET = 'hunter-qzj7wx'

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gunzipSync } from 'node:zlib'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { writeBackup } from '../../src/backup/index.js'
 import { loadConfig, type OptionKey } from '../../src/config/index.js'
 import { checkBackup, checkDirectory, openNode, restoreDirectory } from '../../src/node/index.js'
@@ -20,6 +20,7 @@ import {
   temporaryDirectory,
 } from '../store/support.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const ENTRIES = 60
 const HOUR_MS = 3_600_000

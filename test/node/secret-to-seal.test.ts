@@ -1,9 +1,10 @@
 // Finding the secrets that an older version stored in plaintext, so that they can be sealed (encrypted) one by one.
 // Webhooks whose secret has been sealed are not scanned again.
-import t from 'tap'
+
 import { Sealer, systemRandom } from '../../src/auth/index.js'
 import { SecretsToSeal } from '../../src/node/secret-to-seal.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 
 t.test('each secret is sealed once, including those of webhooks added later', async t => {
   const gateway = await StoreGateway.open()

@@ -1,10 +1,11 @@
 // A node checks a state that an earlier release left. If it is damaged, the node says so and goes on serving.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { readIdentity, replaceIdentity } from '../../src/raft/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, temporaryDirectory } from '../system/cluster-of-three.js'
 import { allocate, call, createNetwork } from '../system/http.js'
 import { until } from '../system/until.js'

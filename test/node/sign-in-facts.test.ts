@@ -1,7 +1,8 @@
 // Which differences in the members' options count as a disagreement on sign-in.
-import t from 'tap'
+
 import { loadConfig, type OptionKey } from '../../src/config/index.js'
 import { signInFacts } from '../../src/node/sign-in-facts.js'
+import { t } from '../support/tap.js'
 
 type Flags = { readonly [Key in OptionKey]?: unknown }
 

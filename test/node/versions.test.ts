@@ -1,7 +1,8 @@
 // Which command version may enter the log while members run different software versions.
-import t from 'tap'
+
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { assertKnownVersion, versionLimit } from '../../src/node/versions.js'
+import { t } from '../support/tap.js'
 
 const peerVersionsOf = (versions: { readonly [nodeId: number]: number }) =>
   new Map(

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import t from 'tap'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const logger = pathToFileURL(join(projectRoot(), 'dist', 'src', 'observe', 'index.js')).href
 

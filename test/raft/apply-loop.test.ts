@@ -1,11 +1,12 @@
 // Tests the apply loop: committed entries reach the state machine in order and exactly once, one slice (batch) per
 // event loop turn.
-import t from 'tap'
+
 import { ApplyLoop } from '../../src/raft/apply-loop.js'
 import type { Entry } from '../../src/raft/core/index.js'
 import { MemoryStateMachine } from '../support/memory-state-machine.js'
 import { RaftCluster } from '../support/raft-cluster.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const MEMBERSHIP = {
   voters: [1],

@@ -1,8 +1,9 @@
 // Three real Raft drivers and cores in virtual time: elections, replication and node failures. Commands are strings;
 // `state.texts` lists those that a node has applied. `cluster.leader(term)` waits for a leader of a later term, and
 // `cluster.runUntilSettled(promise)` advances the time until the promise settles.
-import t from 'tap'
+
 import { RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 t.test('three nodes elect one leader, and what it accepts is applied everywhere', async t => {
   const cluster = await new RaftCluster().start()

@@ -1,8 +1,9 @@
 // Tests log compaction with snapshot transfer off: leader and followers cut (discard) only entries that every member
 // has. `tailEntries` of those are kept anyway, and nothing is cut until `compactEntries` can be.
-import t from 'tap'
+
 import { nextCompactionIndex } from '../../src/raft/compaction.js'
 import { RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 const OPTIONS = { driver: { compactEntries: 20, tailEntries: 5 } }
 

@@ -1,6 +1,7 @@
 // Tests a disk that hangs instead of failing: a leader transfers leadership, and a follower waits without campaigning.
-import t from 'tap'
+
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 const STALL_MS = 1_000
 

@@ -1,7 +1,8 @@
 // Tests fatal errors of the disk, the state machine or an assertion: the node acknowledges nothing more, and reports
 // the error once.
-import t from 'tap'
+
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 function watchMessagesOf(cluster: RaftCluster, node: ClusterNode): string[] {
   const types: string[] = []

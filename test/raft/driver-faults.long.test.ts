@@ -1,8 +1,9 @@
 // Seeded random crashes, pauses, partitions and leadership transfers under load: no acknowledged write is lost, and no
 // read is stale.
-import t from 'tap'
+
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
 import { settle } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const SEEDS = process.env.SEED === undefined ? range(12) : [Number(process.env.SEED)]
 const FAULT_PHASE_MS = 15_000

@@ -1,7 +1,8 @@
 // Tests membership changes on simulated nodes, and the result that the driver returns to the caller.
-import t from 'tap'
+
 import type { MemberChange, MembershipChange } from '../../src/raft/core/index.js'
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 /**
  * @param transition `auto` uses a joint configuration only if needed. `implicit` always does, and leaves it

@@ -1,6 +1,7 @@
 // Tests linearizable reads on simulated nodes: no stale answer from a leader that was cut off, paused or deposed.
-import t from 'tap'
+
 import { type ClusterNode, RaftCluster } from '../support/raft-cluster.js'
+import { t } from '../support/tap.js'
 
 /** Reads as the gateway does. @returns the commands in the node's state at that moment */
 async function read(cluster: RaftCluster, node: ClusterNode, timeoutMs: number): Promise<string[]> {

@@ -1,8 +1,9 @@
 // Tests time on simulated nodes: pauses cause no elections, and clocks that are hours off do not affect entry
 // timestamps.
-import t from 'tap'
+
 import { RaftCluster } from '../support/raft-cluster.js'
 import { SIM_EPOCH_MS } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 const HOUR_MS = 3_600_000
 

@@ -1,6 +1,7 @@
 // Tests ElapsedTime: time spent suspended counts as elapsed, but setting the wall clock does not.
-import t from 'tap'
+
 import { ElapsedTime } from '../../src/raft/elapsed-time.js'
+import { t } from '../support/tap.js'
 
 const HOUR_MS = 3_600_000
 

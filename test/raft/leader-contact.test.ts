@@ -1,8 +1,9 @@
 // Tests LeaderContact: which messages count as contact with the leader, how long ago that was, and how far the leader
 // allows the log to be compacted.
-import t from 'tap'
+
 import type { Message } from '../../src/raft/core/index.js'
 import { LeaderContact } from '../../src/raft/leader-contact.js'
+import { t } from '../support/tap.js'
 
 /** @param compactable the index up to which every member has the log, so that it may be compacted */
 function heartbeat(from: number, term: number, commit: number, compactable: number): Message {

@@ -1,7 +1,8 @@
 // Runs the log store contract tests against the in-memory store, and tests its simulated crashes.
-import t from 'tap'
+
 import { testLogStore } from '../support/log-store-suite.js'
 import { MemoryDisk } from '../support/memory-log-store.js'
+import { t } from '../support/tap.js'
 
 testLogStore(t, () => {
   const disk = new MemoryDisk()

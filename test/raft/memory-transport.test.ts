@@ -1,7 +1,8 @@
 // Runs the transport contract tests against the in-memory network.
-import t from 'tap'
+
 import { MemoryNetwork } from '../support/memory-transport.js'
 import { SimClock, seededRandom } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import { testTransport } from '../support/transport-suite.js'
 
 testTransport(t, () => {

@@ -1,9 +1,10 @@
 // Tests the batching of ReadIndex requests: how concurrent callers share one request, and when it is retried.
 // In `wait(quorum, deadlineMs)`, `quorum` makes the leader confirm that it still leads. A request's `context` is its
 // id, and an answer with index 0 is a refusal.
-import t from 'tap'
+
 import { ReadIndexBatcher } from '../../src/raft/read-index-batcher.js'
 import { SimClock, settle } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 function createReads(options: { callersMax?: number; requestsMax?: number; random?: number } = {}) {
   const clock = new SimClock()

@@ -1,7 +1,8 @@
 // Which stalls of the process are worth a warning.
-import t from 'tap'
+
 import { systemClock } from '../../src/raft/system-clock.js'
 import { Ticker } from '../../src/raft/ticker.js'
+import { t } from '../support/tap.js'
 import { recordingLogger } from './ws-transport/link-support.js'
 
 t.test('only a short stall just after the start is no warning', async t => {

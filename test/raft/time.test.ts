@@ -1,12 +1,12 @@
 // Tests Ticker, which turns elapsed time into Raft ticks, and EntryClock, which derives an entry's timestamp from the
 // voters' clocks.
 import fc from 'fast-check'
-import t from 'tap'
 import { EntryClock } from '../../src/raft/entry-clock.js'
 import type { Membership } from '../../src/raft/index.js'
 import { Ticker } from '../../src/raft/ticker.js'
 import { runs } from '../support/depth.js'
 import { SIM_EPOCH_MS, SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 function createTicker() {
   const clock = new SimClock()

@@ -1,11 +1,11 @@
 // Tests AppliedWaiters and PendingChanges, through which callers wait for an applied index or a membership change.
 import fc from 'fast-check'
-import t from 'tap'
 import { AppliedWaiters } from '../../src/raft/applied-waiters.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { PendingChanges } from '../../src/raft/pending-changes.js'
 import { runs } from '../support/depth.js'
 import { settle } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 
 t.test('waiting for an index that is already applied resolves at once', async t => {
   const waiters = new AppliedWaiters({ waitersMax: 0 }, 5)

@@ -1,6 +1,7 @@
 // CSV output: quoting, line ends, and protection against formula injection.
-import t from 'tap'
+
 import { csvText } from '../../src/reports/index.js'
+import { t } from '../support/tap.js'
 
 t.test('lines end in CRLF, quotes and separators are quoted, null is empty', async t => {
   const rows = [

@@ -1,8 +1,8 @@
 // web-font.ts reaches into fontkit. These tests fail when an update of fontkit breaks the patch, or makes it needless.
 import { create, type Font, openSync } from 'fontkit'
-import t from 'tap'
 import { bundledFontsWith } from '../../src/reports/bundled-fonts.js'
 import { openWebFont } from '../../src/reports/web-font.js'
+import { t } from '../support/tap.js'
 
 const fileWith = (letter: string) => bundledFontsWith(letter.charCodeAt(0))[0] ?? ''
 const glyphOf = (font: Font, letter: string) => font.glyphForCodePoint(letter.charCodeAt(0))

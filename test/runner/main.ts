@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { chooseFiles, findTestFiles, planRounds } from './plan.js'
 import { Report } from './report.js'
-import { runProcess } from './test-process.js'
+import { type Listener, work } from './test-process.js'
 
 const { values, positionals } = parseArgs({
   options: {
@@ -34,22 +34,20 @@ if (values.all) process.env.IPAM_TEST_DEPTH = 'full'
 // Exit explicitly on a signal, so that the 'exit' listeners run and kill the test processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1))
 
-const report = new Report(process.stdout, files.length)
-// Tests wait for timers, disks and other processes, the long ones most, so there are more workers than processors.
-const workerCount = availableParallelism() + (values.all ? 2 : 1)
-
-async function work(waiting: string[][]): Promise<void> {
-  for (let group = waiting.shift(); group; group = waiting.shift()) {
-    const fault = await runProcess(group, {
-      onResult: result => report.result(result),
-      onFileEnd: () => report.fileEnded(),
-      onCost: (file, ms) => report.cost(file, ms),
-    })
-    if (fault) report.broken(group, fault)
-  }
+const report = new Report(process.stdout, {
+  fileCount: files.length,
+  isCi: process.env.CI === 'true',
+})
+const listener: Listener = {
+  onResult: result => report.result(result),
+  onFileEnd: () => report.fileEnded(),
+  onCost: (file, ms) => report.cost(file, ms),
+  onFault: (fault, given) => report.broken(given, fault),
 }
-
-for (const groups of planRounds(files, workerCount))
-  await Promise.all(Array.from({ length: workerCount }, () => work(groups)))
+for (const round of planRounds(files, availableParallelism())) {
+  const waiting = [...round.files]
+  const length = Math.min(round.workerCount, waiting.length)
+  await Promise.all(Array.from({ length }, () => work(waiting, listener)))
+}
 report.end({ costs: values.costs ?? false })
 process.exitCode = report.ok ? 0 : 1

@@ -1,9 +1,9 @@
-// Which test files run, and which of them share a process.
+// Which test files run, and which of them side by side.
 import { readdirSync } from 'node:fs'
 
 /** Slow by nature: simulations, large data, real processes and browsers, and acceptance tests of the API documents. */
 const LONG = /^(acceptance|sim|system)\/|\.long$/
-/** These take longest, so each has its own process and starts first: otherwise one would run alone at the end. */
+/** These take longest, so they start first: otherwise one would run alone at the end. */
 const LONGEST =
   /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console)\.long)/
 /**
@@ -11,6 +11,19 @@ const LONGEST =
  * election timeout allows.
  */
 const ALONE = ['dhcp/crowd.long', 'dns/flood.long']
+/** A real DHCP client gives up after seconds. So these run in a round of their own, where nothing hogs a processor. */
+const WITH_DHCP_CLIENTS = [
+  'dhcp/clients.long',
+  'dhcp/growth.long',
+  'dhcp/interfaces.long',
+  'dhcp/probing.long',
+  'dhcp/slow-clients.long',
+  'dhcp/upgrade.long',
+  'dhcp/wires.long',
+  'import/dhcp-migration.long',
+  'web/dhcp-page.long',
+  'web/growing.long',
+]
 /** The tests that compare with a recording, a generated page or generated types. */
 export const RECORDINGS: readonly string[] = [
   'cli/recorded-outputs.long',
@@ -25,7 +38,6 @@ export const RECORDINGS: readonly string[] = [
   'shape/error-codes',
   'store/golden-log.long',
 ]
-const QUICK_FILES_PER_GROUP_MIN = 30
 
 /** Which tests to run: the quick ones, the long ones, or those under `paths`. */
 export type Choice = {
@@ -38,7 +50,7 @@ export type Choice = {
 }
 
 /** `dist/test/ledger/pools.test.js` and `test/ledger/features/pools/pools.test.ts` are both `ledger/pools`. */
-const nameOf = (path: string) =>
+export const nameOf = (path: string) =>
   path.replace(/^(\.\/)?(dist\/)?test(\/|$)/, '').replace(/\.test(\.[jt]s)?$/, '')
 
 export const isLong = (file: string): boolean => LONG.test(nameOf(file))
@@ -64,39 +76,23 @@ export function chooseFiles(
   })
 }
 
-/** The groups of one round run side by side. A round begins when the one before it has ended. */
-export function planRounds(files: readonly string[], workerCount: number): string[][][] {
+/** Its workers take the files in this order. A round begins when the one before it has ended. */
+export type Round = { readonly files: readonly string[]; readonly workerCount: number }
+
+export function planRounds(files: readonly string[], processorCount: number): Round[] {
   const alone = files.filter(file => ALONE.includes(nameOf(file)))
-  const others = files.filter(file => !alone.includes(file))
-  return [...alone.map(file => [[file]]), groupFiles(others, workerCount)]
-}
-
-/** One list of files for each process, in the order in which to start them. */
-export function groupFiles(files: readonly string[], workerCount: number): string[][] {
-  const isLongest = (file: string) => LONGEST.test(nameOf(file))
-  const long = files.filter(file => isLong(file) && !isLongest(file))
-  const quick = files.filter(file => !isLong(file))
-  return [
-    ...files.filter(isLongest).map(file => [file]),
-    ...inShrinkingGroups(long, workerCount, 1),
-    ...inShrinkingGroups(quick, workerCount, QUICK_FILES_PER_GROUP_MIN),
+  const withClients = files.filter(file => WITH_DHCP_CLIENTS.includes(nameOf(file)))
+  const others = files.filter(file => !alone.includes(file) && !withClients.includes(file))
+  const rankOf = (file: string) => (LONGEST.test(nameOf(file)) ? 0 : isLong(file) ? 1 : 2)
+  // Tests wait for timers, disks and other processes, the long ones most, so there are more workers than processors.
+  const spareWorkers = others.every(isLong) ? 2 : 1
+  const rounds = [
+    { files: alone, workerCount: 1 },
+    { files: withClients, workerCount: processorCount },
+    {
+      files: others.toSorted((a, b) => rankOf(a) - rankOf(b)),
+      workerCount: processorCount + spareWorkers,
+    },
   ]
-}
-
-/**
- * Each process loads and optimizes the same code again, so the first groups are large. The last are small, so that all
- * workers finish at about the same time.
- */
-function inShrinkingGroups(
-  files: readonly string[],
-  workerCount: number,
-  sizeMin: number,
-): string[][] {
-  const left = [...files]
-  const groups: string[][] = []
-  while (left.length > 0) {
-    const size = Math.max(sizeMin, Math.ceil(left.length / (2 * workerCount)))
-    groups.push(left.splice(0, size))
-  }
-  return groups
+  return rounds.filter(round => round.files.length > 0)
 }

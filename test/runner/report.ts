@@ -1,8 +1,14 @@
 // The output of a test run: a progress line, then each failure with its location and a command that reruns it.
 import type { Result } from 'tap-parser'
+import { nameOf } from './plan.js'
+import { isAllowedInCi, type Skip } from './skips.js'
 
 const LOG_LINE_EVERY_MS = 30_000
 const TERMINAL_LINE_EVERY_MS = 100
+const DEAREST_FILES_SHOWN = 10
+
+type Run = { readonly fileCount: number; readonly isCi: boolean }
+type Output = { readonly isTTY?: boolean; write(text: string): unknown }
 
 /** tap's diagnostics for a failed assertion. */
 type Diagnostics = {
@@ -19,21 +25,21 @@ export class Report {
   private passed = 0
   private failed = 0
   private readonly failures: string[] = []
-  private readonly skipped: string[] = []
+  private readonly skipped: Skip[] = []
   private readonly durations: { readonly file: string; readonly ms: number }[] = []
 
   constructor(
-    private readonly out: NodeJS.WriteStream,
-    private readonly fileCount: number,
+    private readonly out: Output,
+    private readonly run: Run,
   ) {}
 
   get ok(): boolean {
-    return this.failed === 0 && this.filesEnded === this.fileCount
+    return this.failed === 0 && this.filesEnded === this.run.fileCount
   }
 
   result(result: Result): void {
-    if (result.skip) this.skipped.push(`${result.fullname}: ${result.skip}`)
-    else if (result.ok || result.todo) this.passed += 1
+    if (result.skip || result.todo) this.skip(result)
+    else if (result.ok) this.passed += 1
     else this.failure(...describeFailure(result.fullname, result.diag))
     this.progress()
   }
@@ -53,13 +59,12 @@ export class Report {
     this.failure(why, `  again: node dist/test/runner/run-files.js ${files.join(' ')}\n`)
   }
 
-  /** Prints the summary; with `costs`, also how long each file took. */
+  /** Prints the summary; with `costs`, also how long each file took. In CI, it names the dearest. */
   end({ costs }: { readonly costs: boolean }): void {
     this.write('')
-    if (costs) this.writeDurations()
+    if (costs || this.run.isCi) this.writeDurations(costs ? Infinity : DEAREST_FILES_SHOWN)
     for (const failure of this.failures) this.write(failure)
-    if (this.skipped.length > 0) this.write('\n')
-    for (const test of this.skipped) this.write(`skipped ${test}\n`)
+    this.writeSkips()
     this.write(`\n${this.filesEnded} files in ${this.elapsedText()}\n`)
     this.write(
       `${this.passed} passed, ${this.failed} failed` +
@@ -67,9 +72,27 @@ export class Report {
     )
   }
 
-  private writeDurations(): void {
+  private skip({ fullname, name, skip, todo }: Result): void {
+    const [path = ''] = fullname.split(' > ')
+    const given = skip || todo
+    const skipped = { file: nameOf(path), reason: typeof given === 'string' ? given : name }
+    if (!this.run.isCi || isAllowedInCi(skipped)) return void this.skipped.push(skipped)
+    const cure = 'CI skips only what test/runner/skips.ts lists.'
+    this.failure(`${name}: skipped, as ${skipped.reason}`, `  at ${path}\n    ${cure}\n`)
+  }
+
+  /** One line for each reason, so that a missing program is named once. */
+  private writeSkips(): void {
+    if (this.skipped.length > 0) this.write('\n')
+    for (const reason of new Set(this.skipped.map(skip => skip.reason))) {
+      const files = this.skipped.filter(skip => skip.reason === reason).map(({ file }) => file)
+      this.write(`skipped, as ${reason}: ${[...new Set(files)].join(', ')}\n`)
+    }
+  }
+
+  private writeDurations(count: number): void {
     this.write('\nseconds by file\n')
-    for (const { file, ms } of this.durations.sort((a, b) => b.ms - a.ms)) {
+    for (const { file, ms } of this.durations.sort((a, b) => b.ms - a.ms).slice(0, count)) {
       this.write(`${(ms / 1000).toFixed(2).padStart(8)}  ${file}\n`)
     }
   }
@@ -90,7 +113,7 @@ export class Report {
     const everyMs = this.out.isTTY ? TERMINAL_LINE_EVERY_MS : LOG_LINE_EVERY_MS
     if (Date.now() - this.lastProgressMs < everyMs) return
     this.lastProgressMs = Date.now()
-    const line = `${this.filesEnded} of ${this.fileCount} files, ${this.passed} passed, ${this.failed} failed, ${this.elapsedText()}`
+    const line = `${this.filesEnded} of ${this.run.fileCount} files, ${this.passed} passed, ${this.failed} failed, ${this.elapsedText()}`
     this.out.write(this.out.isTTY ? `\r\x1b[K${line}` : `${line}\n`)
   }
 

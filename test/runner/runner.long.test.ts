@@ -1,29 +1,40 @@
 // The test runner: shared processes, uncaught errors, crashes, and the choice of files.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
-import { chooseFiles, findTestFiles, groupFiles, planRounds } from './plan.js'
-import { runProcess } from './test-process.js'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
+import { chooseFiles, findTestFiles, planRounds } from './plan.js'
+import { Report } from './report.js'
+import { isAllowedInCi } from './skips.js'
+import { work } from './test-process.js'
+
+const IMPORT_T = `import { t } from '${new URL('../support/tap.js', import.meta.url)}'`
 
 /**
- * Runs the files in one process.
+ * Has one worker run the files.
  * @returns in `seen`, each assertion as `file > test > assertion`, after + (passed) or - (failed); in `fault`, why the
  * process itself failed, or null
  */
-async function run(t: Test, sources: { readonly [name: string]: string }) {
+async function run(t: Test, sources: { readonly [name: string]: string }, report?: Report) {
   const directory = t.testdir(sources)
   const seen: string[] = []
   let filesEnded = 0
-  const fault = await runProcess(
+  let fault: string | null = null
+  await work(
     Object.keys(sources).map(name => join(directory, name)),
     {
-      onResult: ({ ok, fullname }) => {
-        seen.push(`${ok ? '+' : '-'} ${fullname.replaceAll(`${directory}/`, '')}`)
+      onResult: result => {
+        report?.result(result)
+        seen.push(`${result.ok ? '+' : '-'} ${result.fullname.replaceAll(`${directory}/`, '')}`)
       },
       onFileEnd: () => {
+        report?.fileEnded()
         filesEnded += 1
       },
-      onCost: () => {},
+      onCost: (file, ms) => report?.cost(file, ms),
+      onFault: text => {
+        fault = text
+      },
     },
   )
   return { seen, filesEnded, fault }
@@ -31,11 +42,11 @@ async function run(t: Test, sources: { readonly [name: string]: string }) {
 
 t.test('each file in a shared process has its own t', async t => {
   const { seen, filesEnded, fault } = await run(t, {
-    'first.test.js': `import t from 'tap'
+    'first.test.js': `${IMPORT_T}
       t.setTimeout(60_000)
       t.teardown(() => { globalThis.left = true })
       t.test('works', async t => { t.equal(1, 1, 'one'); t.equal(1, 2, 'two') })`,
-    'second.test.js': `import t from 'tap'
+    'second.test.js': `${IMPORT_T}
       t.test('runs after the teardown of the first', async t => { t.ok(globalThis.left, 'it has run') })`,
   })
   t.same(seen, [
@@ -50,7 +61,7 @@ t.test('each file in a shared process has its own t', async t => {
 t.test('a variable that one file sets does not reach the next', async t => {
   const { seen } = await run(t, {
     'a.test.js': "process.env.SET_BY_A = 'yes'",
-    'b.test.js': "import t from 'tap'\nt.equal(process.env.SET_BY_A, undefined, 'unset')",
+    'b.test.js': `${IMPORT_T}\nt.equal(process.env.SET_BY_A, undefined, 'unset')`,
   })
   t.equal(seen.at(-1), '+ b.test.js > unset')
 })
@@ -58,11 +69,11 @@ t.test('a variable that one file sets does not reach the next', async t => {
 t.test('an uncaught error fails the running test', async t => {
   const wait = 'await new Promise(done => setTimeout(done, 50))'
   const { seen } = await run(t, {
-    'a.test.js': `import t from 'tap'
+    'a.test.js': `${IMPORT_T}
       t.test('rejects', async t => { Promise.reject(new Error('stray promise')); ${wait} })
       t.test('throws', async t => { setTimeout(() => { throw new Error('stray timer') }); ${wait} })`,
     'b.test.js': "throw new Error('cannot be read')",
-    'c.test.js': "import t from 'tap'\nt.test('goes on', async t => { t.pass('still') })",
+    'c.test.js': `${IMPORT_T}\nt.test('goes on', async t => { t.pass('still') })`,
   })
   t.same(seen, [
     '- a.test.js > rejects > stray promise',
@@ -74,10 +85,11 @@ t.test('an uncaught error fails the running test', async t => {
 
 t.test('a process that is killed is a fault, reported with its last output', async t => {
   const { filesEnded, fault } = await run(t, {
-    'good.test.js': "import t from 'tap'\nt.test('good', async t => { t.pass() })",
+    'good.test.js': `${IMPORT_T}\nt.test('good', async t => { t.pass() })`,
     'bad.test.js': "console.error('famous last words')\nprocess.kill(process.pid, 'SIGKILL')",
+    'next.test.js': `${IMPORT_T}\nt.pass()`,
   })
-  t.equal(filesEnded, 1)
+  t.equal(filesEnded, 2, 'a new process takes the next file')
   t.match(fault, /^ended with SIGKILL in .*bad\.test\.js\nfamous last words$/)
 })
 
@@ -90,7 +102,7 @@ t.test('results that do not come from tap are a fault, and end no file', async t
 t.test('a child process that a test leaves running is killed', async t => {
   const { seen, fault } = await run(t, {
     'a.test.js': `import { spawn } from 'node:child_process'
-      import t from 'tap'
+      ${IMPORT_T}
       t.test('forgets', async t => {
         spawn('sleep', ['600'], { stdio: 'inherit' }).unref()
         t.pass('it')
@@ -98,6 +110,42 @@ t.test('a child process that a test leaves running is killed', async t => {
   })
   t.same(seen, ['+ a.test.js > forgets > it'])
   t.equal(fault, null)
+})
+
+t.test('a test that waits for nothing fails, and does not hang', async t => {
+  const { seen, fault } = await run(t, {
+    'a.test.js': `${IMPORT_T}\nt.test('waits', () => new Promise(() => {}))`,
+  })
+  t.ok(fault !== null || seen.some(line => line.startsWith('-')))
+})
+
+t.test('a skip names its reason, and fails in CI unless it is listed', async t => {
+  const sources = {
+    'a.test.js': `${IMPORT_T}
+      t.test('whole', { skip: 'dig is not installed' }, () => {})
+      t.test('again', { skip: 'dig is not installed' }, () => {})
+      t.test('inside', async t => { t.pass('there is no ::1', { skip: true }) })
+      t.test('not yet', { todo: true }, () => {})`,
+  }
+  const reported = async (isCi: boolean) => {
+    let text = ''
+    const report = new Report({ write: (more: string) => (text += more) }, { fileCount: 1, isCi })
+    await run(t, sources, report)
+    report.end({ costs: false })
+    return { ok: report.ok, text }
+  }
+  t.match(await reported(false), {
+    ok: true,
+    text: /^skipped, as dig is not installed: \S+\nskipped, as there is no ::1: .*\n0 passed, 0 failed, 4 skipped\n$/ms,
+  })
+  t.match(await reported(true), {
+    ok: false,
+    text: /seconds by file.*FAILED {2}whole: skipped, as dig is not installed.*\n0 passed, 4 failed\n$/s,
+  })
+  const listed = { file: 'dhcp/slow-clients.long', reason: 'DHCP_SLOW is not set' }
+  t.ok(isAllowedInCi(listed))
+  t.notOk(isAllowedInCi({ ...listed, reason: 'dhclient is not installed' }))
+  t.notOk(isAllowedInCi({ ...listed, file: 'dhcp/clients.long' }))
 })
 
 t.test('files are chosen by length or by path, and long ones start first', async t => {
@@ -114,27 +162,25 @@ t.test('files are chosen by length or by path, and long ones start first', async
     'a named file runs even if it is long',
   )
   t.same(choose(true, false, 'ledger'), files.slice(0, 2))
-  t.same(groupFiles(files, 2), [files.slice(3, 4), files.slice(4), files.slice(0, 3)])
-})
-
-t.test('groups of quick files shrink, and hold each file once', async t => {
-  const files = Array.from({ length: 200 }, (_, at) => `dist/test/ledger/${at}.test.js`)
-  const groups = groupFiles(files, 2)
-  t.same(groups.flat(), files)
-  t.same(
-    groups.map(group => group.length),
-    [50, 38, 30, 30, 30, 22],
-  )
-})
-
-t.test('each flood has the machine to itself, and every file runs once', async t => {
-  const files = findTestFiles()
-  const rounds = planRounds(files, 4)
-  t.same(rounds.slice(0, -1), [
-    [['dist/test/dhcp/crowd.long.test.js']],
-    [['dist/test/dns/flood.long.test.js']],
+  t.same(planRounds(files, 2), [
+    { files: [...files.slice(3), ...files.slice(0, 3)], workerCount: 3 },
   ])
-  t.same(rounds.flat(2).sort(), files)
+})
+
+t.test('floods and DHCP clients have rounds of their own, and every file runs once', async t => {
+  const files = findTestFiles()
+  const rounds = planRounds(files, 2)
+  t.same(rounds[0], {
+    files: ['dist/test/dhcp/crowd.long.test.js', 'dist/test/dns/flood.long.test.js'],
+    workerCount: 1,
+  })
+  const hasDhcpClients = (file: string): boolean => {
+    const source = readFileSync(file, 'utf8')
+    return /lab\.js'/.test(source) && /'(?:dhclient|dhcpcd|busybox)'/.test(source)
+  }
+  const others = files.filter(file => !file.includes('/runner/'))
+  t.same(rounds[1], { files: others.filter(hasDhcpClients), workerCount: 2 })
+  t.same(rounds.flatMap(round => round.files).sort(), files)
 })
 
 t.test('npm run record runs every test that can write a recording, and no other', async t => {

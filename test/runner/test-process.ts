@@ -1,5 +1,6 @@
-// Runs a group of test files in a child process and parses its TAP output.
+// Runs test files in child processes, and parses their TAP output.
 import { spawn } from 'node:child_process'
+import type { Duplex, Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 import { hideExtraCertificates } from '../support/extra-certificates.js'
@@ -23,16 +24,45 @@ export type Listener = {
   readonly onFileEnd: () => void
   /** How long a file took. */
   readonly onCost: (file: string, ms: number) => void
+  /** Something went wrong with a process itself, apart from failed assertions. @param files those that it was given */
+  readonly onFault: (fault: string, files: readonly string[]) => void
 }
 
-/** @returns what went wrong with the process itself, apart from failed assertions; null if nothing. */
-export function runProcess(files: readonly string[], listener: Listener): Promise<string | null> {
-  const child = spawn(process.execPath, [...NODE_FLAGS, program, ...files], {
-    stdio: ['ignore', 'pipe', 'pipe'],
+/** Takes files from `waiting` until none is left. A process that ends early is replaced. */
+export async function work(waiting: string[], listener: Listener): Promise<void> {
+  while (waiting.length > 0) {
+    const files: string[] = []
+    const fault = await runProcess(waiting, files, listener)
+    if (fault === null) continue
+    listener.onFault(fault, files)
+    // It could not even start, and neither would the next.
+    if (files.length === 0) return
+  }
+}
+
+/** @param files gets those that the process takes @returns its fault; null if it has none */
+function runProcess(
+  waiting: string[],
+  files: string[],
+  listener: Listener,
+): Promise<string | null> {
+  const child = spawn(process.execPath, [...NODE_FLAGS, program], {
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     env: hideExtraCertificates(process.env),
     // Its own process group, so that anything the tests start can be killed with it.
     detached: true,
   })
+  const stdout = child.stdout as Readable
+  const stderr = child.stderr as Readable
+  const requests = child.stdio[3] as Duplex
+  requests.on('data', () => {
+    const file = waiting.shift()
+    if (file === undefined) return void requests.end()
+    files.push(file)
+    requests.write(`${file}\n`)
+  })
+  // The process has died, which its `close` reports.
+  requests.on('error', () => {})
   const killGroup = () => kill(child.pid)
   process.once('exit', killGroup)
   const parser = new Parser()
@@ -60,11 +90,11 @@ export function runProcess(files: readonly string[], listener: Listener): Promis
     isHung = true
     killGroup()
   }, SILENT_MS_MAX)
-  child.stdout.on('data', chunk => {
+  stdout.on('data', chunk => {
     silence.refresh()
     parser.write(chunk)
   })
-  child.stderr.setEncoding('utf8').on('data', text => {
+  stderr.setEncoding('utf8').on('data', text => {
     stderrTail = (stderrTail + text).slice(-STDERR_CHARACTERS_MAX)
   })
 

@@ -1,8 +1,8 @@
 // `ipam scan` from an empty plan to reserved addresses, in network namespaces.
 // With SCAN_FULL=1 it is the measurement of docs/reference/performance.md: a /18 with 5,000 devices.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import { needsLab, openLab } from '../dhcp/lab.js'
+import { t } from '../support/tap.js'
 import { addDevices, openSite } from './site.js'
 
 t.setTimeout(300_000)

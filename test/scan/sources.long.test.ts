@@ -1,7 +1,8 @@
 // What `ipam scan --dry-run` sees, with the real fping, ip and snmpd in network namespaces.
-import t from 'tap'
+
 import type { Sighting } from '../../src/scan/index.js'
 import { needsLab, openLab } from '../dhcp/lab.js'
+import { t } from '../support/tap.js'
 import { addDevices, openSite, ROUTER, startSnmpd } from './site.js'
 
 t.setTimeout(180_000)

@@ -1,6 +1,7 @@
 // Hosts that drop pings, and are in a table only partly or for a while. With the real fping, ip and snmpd.
-import t from 'tap'
+
 import { needsLab, openLab } from '../dhcp/lab.js'
+import { t } from '../support/tap.js'
 import { openSite, ROUTER, startSnmpd } from './site.js'
 
 const COMMUNITY = ['IPAM_SNMP_COMMUNITY=lab']

@@ -1,10 +1,11 @@
 // How a cluster is judged: who answers, how many voters may fail, and what needs attention.
-import t from 'tap'
+
 import type { LeaderView } from '../../src/gateway/index.js'
 import type { ClusterIdentity } from '../../src/ledger/index.js'
 import type { Service } from '../../src/service/index.js'
 import { examineMembers } from '../../src/service/members/examine.js'
 import { type Examination, healthOf, type MemberReport } from '../../src/service/members/health.js'
+import { t } from '../support/tap.js'
 
 const DAY_MS = 24 * 3_600_000
 const NOW_MS = 1000 * DAY_MS

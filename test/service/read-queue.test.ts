@@ -1,9 +1,10 @@
 // Tests the shared read against a gateway whose reads the test ends, and a clock that it moves.
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { GatewayError } from '../../src/gateway/index.js'
 import { type Deferred, deferred } from '../../src/lib/index.js'
 import { type Reading, ReadQueue, type Service } from '../../src/service/index.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 
 function start(t: Test, onHandle = () => {}, waitingMax = 3) {

@@ -1,7 +1,8 @@
 // `sortInSlices` is a stable sort that yields to the event loop between slices of work.
-import t from 'tap'
+
 import type { Access } from '../../src/service/index.js'
 import { sortInSlices } from '../../src/service/sort-in-slices.js'
+import { t } from '../support/tap.js'
 
 let now = 0
 /** A fake request whose clock advances by a millisecond each time it is read. */

@@ -1,7 +1,8 @@
 // `TimeSlicer` lets long-running work yield to the event loop every few milliseconds.
-import t from 'tap'
+
 import type { Access } from '../../src/service/index.js'
 import { TimeSlicer, visitInSlices } from '../../src/service/time-slicer.js'
+import { t } from '../support/tap.js'
 
 t.test('after a few milliseconds the work pauses and other callbacks run', async t => {
   let nowMs = 0

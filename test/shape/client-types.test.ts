@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { transformSync } from 'esbuild'
-import t from 'tap'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { inspectShape } from './inspect.js'
 
 t.test('the console may not import the client itself', async t => {

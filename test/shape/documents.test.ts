@@ -1,9 +1,9 @@
 // Tests that documents and comments refer only to things that exist in the repository.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import t from 'tap'
 import { parse } from 'yaml'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { deadLinks, foreignMentions, missingPages, missingSources } from './documents.js'
 
 const root = projectRoot()

@@ -1,7 +1,8 @@
 // docs/reference/errors.md has every error that the program gives, and the manual names no other. `npm run record` rewrites the page.
-import t from 'tap'
+
 import { checkGeneratedPage } from '../support/generated-page.js'
 import { refusalSamples } from '../support/refusal-samples.js'
+import { t } from '../support/tap.js'
 import { errorsIn, statusesByCode, textsIn } from './error-codes-in-source.js'
 import { codesOf, errorsPage } from './error-codes-page.js'
 import { topics } from './error-codes-topics.js'

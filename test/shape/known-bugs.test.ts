@@ -1,8 +1,8 @@
 // Tests that every test named in test/raft/known-bugs.md exists.
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 t.test('every test that the list of known bugs names exists', async t => {
   const root = projectRoot()

@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN } from '../../src/auth/password-rules.js'
 import { WORKBOOK_CAPS } from '../../src/export/workbook.js'
 import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/options.js'
@@ -35,6 +34,7 @@ import * as includes from '../../src/lib/includes/expansion.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'
 import { defaultServiceOptions } from '../../src/service/index.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 const { ipam, api, search, download } = http.limits
 

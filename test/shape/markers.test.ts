@@ -1,8 +1,8 @@
 // Holds that the tags and custom fields which are read as markers are spelled in src/lib/markers.ts only.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { programRoot } from '../../src/lib/index.js'
+import { t } from '../support/tap.js'
 
 const spellings = [
   /status=dhcp/,

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { inspectShape, type Sources } from './inspect.js'
 
 /** The project root, found by its tsconfig.json, wherever this file was compiled to. */

@@ -1,8 +1,9 @@
 // Tests the simulator itself and runs it on new random seeds for up to a minute. A failing seed prints its replay
 // command.
-import t from 'tap'
+
 import { createNetwork } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import { randomPlan } from './plan.js'
 import { emptyReport, type SeedReport } from './report.js'
 import { ProcessRunner } from './runner.js'

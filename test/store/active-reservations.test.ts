@@ -1,10 +1,11 @@
 // Paging through active reservations, by id and by expiry time.
-import t from 'tap'
+
 import { ActiveReservations } from '../../src/store/active-reservations.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { openEmptyDatabase } from '../support/empty-state.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import { ids } from '../support/ledger-rows-samples.js'
+import { t } from '../support/tap.js'
 
 t.test('each page continues after the previous one', async t => {
   const db = openEmptyDatabase()

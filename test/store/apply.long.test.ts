@@ -2,10 +2,10 @@
 // trace.
 import { copyFileSync, cpSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import type { AppliedRequest, Store } from '../../src/store/index.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

@@ -2,7 +2,7 @@
 // compiled once.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
+import { t } from '../support/tap.js'
 
 const STORE = join('src', 'store')
 

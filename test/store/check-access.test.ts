@@ -1,10 +1,10 @@
 // `ipam check` on teams, grants, narrowed tokens and the users of identity providers.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState, checkStateFile, resetStateForNewCluster } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import {
   createAllocation,

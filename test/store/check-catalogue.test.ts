@@ -1,8 +1,9 @@
 // `ipam check` on tags, custom fields and settings. It compares rows with their history ("Change 2.0" is the first
 // record of revision 2). `checkDamagedCopy` runs the check after damaging the state with an SQL statement.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { checkDamagedCopy, dataDirectoryAfter } from './damaged-state.js'
 import { genesis, neverAborted, openStore } from './support.js'
 

@@ -1,7 +1,6 @@
 // `ipam check`, backup and restore with DHCP scopes and leases.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { client, withMac } from '../ledger/dhcp-commands.js'
@@ -11,6 +10,7 @@ import { checkEnd } from '../ledger/walk/end-checks.js'
 import { Episode } from '../ledger/walk/episode.js'
 import { GENESIS, network, START_MS } from '../ledger/world.js'
 import { checkDatabaseBytes } from '../sim/watch/state-check.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 
 /** A lease that was renewed twice, and a static address with a setting and a further MAC. */

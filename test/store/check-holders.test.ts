@@ -1,8 +1,9 @@
 // `ipam check` on holders and their index.
-import t from 'tap'
+
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { allocate, childNetwork, GENESIS, network } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, dataDirectoryAfter } from './damaged-state.js'
 
 const commands = [

@@ -1,8 +1,9 @@
 // `ipam check` on users, API tokens and signing keys. It compares rows with their history ("Change 8.0" is the first
 // record of revision 8).
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { checkDamagedCopy, dataDirectoryAfter } from './damaged-state.js'
 import { genesis, neverAborted, openStore, START_MS } from './support.js'
 

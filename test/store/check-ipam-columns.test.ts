@@ -1,7 +1,8 @@
 // `ipam check` reports unreadable or impossible column values in the tables behind the /ipam endpoints.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { checkDamagedCopy } from './damaged-state.js'
 import { EntryMaker, genesis, openStore, temporaryDirectory } from './support.js'
 

@@ -1,6 +1,6 @@
 // `ipam check` must use little memory for a state of any size, because it may run next to the daemon.
 import { execFileSync } from 'node:child_process'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { createNetwork, EntryMaker, genesis, openStore, temporaryDirectory } from './support.js'
 
 const BATCH = 100

@@ -1,7 +1,8 @@
 // `ipam check` on subnets, allocation details, reservations and alerts. It also compares rows with their history
 // ("Change 3.0" is the first record of revision 3, and "left" introduces the value that it recorded).
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { checkDamagedCopy, dataDirectoryAfter } from './damaged-state.js'
 import { reviewAlerts, sampleCommands } from './sample-commands.js'
 import {

@@ -1,9 +1,10 @@
 // `ipam check` on users' shares, preferences, filters, rules and notifications.
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { t } from '../support/tap.js'
 import { checkDamagedCopy, STATE_FILE } from './damaged-state.js'
 import { EntryMaker, genesis, openStore, START_MS, temporaryDirectory } from './support.js'
 

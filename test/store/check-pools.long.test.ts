@@ -1,7 +1,8 @@
 // `ipam check` on IP pools and number pools. It also compares rows with their history ("Change 4.1" is the second
 // record of revision 4).
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, type Damage } from './damaged-state.js'
 import {
   allocateBlock,

@@ -1,8 +1,9 @@
 // `ipam check` on ranges, on what lies outside every network, and on the other states of command version 10.
-import t from 'tap'
+
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { allocate, GENESIS, network, number, numberPool, pool } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, type Damage, dataDirectoryAfter } from './damaged-state.js'
 
 const anywhere = { vrf: 'default', outside: true }

@@ -1,7 +1,7 @@
 // `ipam check` and reads for countries, regions, hosts and comments. A region is a 10.X.Y.0/24 network; X identifies
 // its country.
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import {
   checkState,
@@ -9,6 +9,7 @@ import {
   readOfflineState,
   resetStateForNewCluster,
 } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import {
   createAllocation,

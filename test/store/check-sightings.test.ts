@@ -1,9 +1,10 @@
 // `ipam check` on damaged sightings and scans.
-import t from 'tap'
+
 import { checkColumns } from '../../src/store/check/check-columns.js'
 import { Findings } from '../../src/store/check/findings.js'
 import type { OpenStoreOptions } from '../../src/store/index.js'
 import { IN_MEMORY, openState } from '../../src/store/open-state.js'
+import { t } from '../support/tap.js'
 
 t.test('a sighting without its VRF and a scan without its network are found', async t => {
   const db = await openState({ directory: IN_MEMORY, cachePagesBytes: 1 << 20 } as OpenStoreOptions)

@@ -1,12 +1,12 @@
 // `ipam check` on zones, records and name keys, and what a restore or recovery makes of zones.
 import { join } from 'node:path'
-import t from 'tap'
 import { type Command, serialOf } from '../../src/ledger/index.js'
 import { checkState, resetStateForNewCluster } from '../../src/store/index.js'
 import { readAll } from '../../src/store/ledger-image.js'
 import { openDatabase } from '../../src/store/open.js'
 import { storedTables } from '../../src/store/records/stored-tables.js'
 import { allocate, GENESIS, network } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 
 const zone = 'lab.example'

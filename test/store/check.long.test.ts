@@ -2,9 +2,10 @@
 // they form a hash chain. Change 6.0 is the first of revision 6, stored at position 6 * 4096 + 0.
 import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { goldenLogs, readGoldenLog } from '../support/golden-log.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, type Damage, STATE_FILE } from './damaged-state.js'
 import {
   createAllocation,

@@ -3,8 +3,8 @@
 import { copyFileSync, cpSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import type { ApplyEntry } from '../../src/raft/index.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

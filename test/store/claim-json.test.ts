@@ -1,6 +1,5 @@
 // Tests that an allocation read as JSON is the one that its columns give.
 import fc from 'fast-check'
-import t from 'tap'
 import { connect } from '../../src/store/open.js'
 import {
   ALLOCATION_COLUMNS,
@@ -10,6 +9,7 @@ import {
   allocationFromRaw,
   allocationToRaw,
 } from '../../src/store/tables/allocation-row.js'
+import { t } from '../support/tap.js'
 
 const pieces = [...'"\\/\0\x01\x1f\x7f\n\t []{}1é\u2028\uffff办', '😀', '\ud800', '\udc00', 'null']
 const text = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map(all => all.join(''))

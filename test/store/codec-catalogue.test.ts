@@ -1,10 +1,11 @@
 // The stored encoding of tag, custom field and settings commands and results. It must never change.
 // Each is an array that starts with the numeric code of its type.
-import t from 'tap'
+
 import { type Command, defaultSettings, type Request, type Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { outcomeFields } from '../../src/store/codec/outcome-codec.js'
 import { encodeRequest } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 
 /** A valid request. Tests replace only its command; the other fields do not matter here. */
 const sample: Request = {

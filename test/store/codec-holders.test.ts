@@ -1,10 +1,11 @@
 // Commands and results with holders survive their encodings.
-import t from 'tap'
+
 import type { Command } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { decodeOutcome, encodeOutcome } from '../../src/store/codec/outcome-codec.js'
 import { keep, letGo, take, takeNetwork } from '../ledger/holder-commands.js'
 import { block, network, number, numberPool, pool, World } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 
 const takes = [
   take('a', 1),

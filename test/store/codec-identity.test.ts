@@ -1,10 +1,11 @@
 // The log encoding of user and token commands, and of a request's principal (the authenticated caller). It must never
 // change.
-import t from 'tap'
+
 import type { Command, Principal, Request } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { packWithFormat, unpackWithFormat } from '../../src/store/codec/packed.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 
 /** Wraps a command in the log. `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
 const sample: Request = {

@@ -1,7 +1,7 @@
 // The stored encoding of subnets, allocation details and reservations. These fields are appended only when present, so
 // values without them keep their older encoding. A facet is a network's optional pool, subnet or region part.
 // An encoded command or result is an array: a numeric type code, then the fields in a fixed order.
-import t from 'tap'
+
 import type { Command, Request, Reservation, Result } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { decodeOutcome, outcomeFields } from '../../src/store/codec/outcome-codec.js'
@@ -15,6 +15,7 @@ import {
   poolFacet,
   subnetFacet,
 } from '../support/ledger-rows-samples.js'
+import { t } from '../support/tap.js'
 
 const sample: Request = {
   version: 5,

@@ -1,7 +1,8 @@
 // Decoding rejects corrupt commands. The first field is the command's code: 100 creates a share, 108 and 109 create and
 // update a notification rule, 111 reviews rules, and 112 tidies old rows.
-import t from 'tap'
+
 import { decodeCommand } from '../../src/store/codec/command-codec.js'
+import { t } from '../support/tap.js'
 
 t.test('unknown values and missing fields throw', async t => {
   for (const fields of [

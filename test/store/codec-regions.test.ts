@@ -1,9 +1,10 @@
 // The encoding of commands and history records (Changes) about regions (10.X.Y.0/24 networks) and their hosts.
-import t from 'tap'
+
 import { type Change, type Command, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { parseChangeLine, serializeChange } from '../../src/store/tables/change-encoding.js'
 import { changeRow } from '../support/ledger-rows-samples.js'
+import { t } from '../support/tap.js'
 
 t.test('host details round-trip, and need command version 6', async t => {
   const emptyUpdate: Command = { type: 'allocation.update', id: 1, ifRevision: null, set: {} }

@@ -1,5 +1,5 @@
 // The stored encoding of webhook and tagging job commands and results. It must never change.
-import t from 'tap'
+
 import {
   type Command,
   type Request,
@@ -11,6 +11,7 @@ import { decodeCommand, encodeCommand } from '../../src/store/codec/command-code
 import { decodeOutcome, outcomeFields } from '../../src/store/codec/outcome-codec.js'
 import { packWithFormat } from '../../src/store/codec/packed.js'
 import { encodeRequest } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 
 /** Wraps a command in the log. `session`, `sequence` and `awaitedFrom` detect retries, and do not matter here. */
 const sample: Request = {

@@ -1,7 +1,6 @@
 // Encoding of requests (in the Raft log) and outcomes (in the database): values round-trip exactly, and malformed input
 // throws a readable error. An encoded command or result is an array that starts with its type code.
 import * as fc from 'fast-check'
-import t from 'tap'
 import {
   type Allocation,
   COMMAND_VERSION,
@@ -28,6 +27,7 @@ import { pack, packWithFormat, unpack } from '../../src/store/codec/packed.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { runs } from '../support/depth.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
+import { t } from '../support/tap.js'
 
 const id = fc.nat()
 const count = fc.maxSafeNat()

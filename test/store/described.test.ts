@@ -1,7 +1,6 @@
 // Commands and results that are declared by a schema (a "description") round-trip through the codec, with or without a
 // signed-in caller, and always encode to the same bytes.
 import * as fc from 'fast-check'
-import t from 'tap'
 import {
   answers,
   COMMAND_VERSION,
@@ -18,6 +17,7 @@ import { decodeOutcome, encodeOutcome } from '../../src/store/codec/outcome-code
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { runs } from '../support/depth.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
+import { t } from '../support/tap.js'
 
 const principalFields = {
   userId: fc.maxSafeNat(),

@@ -1,6 +1,5 @@
 // DHCP in a stored state: renewals leave history alone, and `ipam check` agrees with what is left.
 import { join } from 'node:path'
-import t from 'tap'
 import { type Command, parseIpv4 } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -8,6 +7,7 @@ import { SqliteDhcpRows } from '../../src/store/tables/dhcp-rows.js'
 import { lease, serve } from '../ledger/dhcp-commands.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, GENESIS, network, release, renew } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 
 t.test('1,000 renewals write no history, and the state passes the check', async t => {

@@ -1,8 +1,9 @@
 // After an error that may have ended the store's transaction, whoever met it, nothing more is written or answered.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { checkState, type Store } from '../../src/store/index.js'
 import { connect, type Database } from '../../src/store/open.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

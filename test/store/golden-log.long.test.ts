@@ -1,11 +1,12 @@
 // Recorded logs must always replay to the recorded results; a failure means that nodes of two releases would diverge.
 // The first line of a recording holds the expected results. Only its state hash may ever be updated, and only after a
 // schema change, because new columns and tables change the hash even when they are empty. `npm run record` does that.
-import t from 'tap'
+
 import { COMMAND_VERSION, commandVersionOf } from '../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../src/store/index.js'
 import { goldenLogs, readGoldenLog, replayGoldenLog } from '../support/golden-log.js'
 import { isRecording } from '../support/recording.js'
+import { t } from '../support/tap.js'
 import { neverAborted, openStore, temporaryDirectory } from './support.js'
 
 if (isRecording)

@@ -1,5 +1,5 @@
 // Claims are loaded in runs of consecutive addresses. The ledger must be the same as if they came one by one.
-import t from 'tap'
+
 import type { LedgerState } from '../../src/ledger/core/command-context.js'
 import { type Allocation, Ledger, type LedgerImage, type Network } from '../../src/ledger/index.js'
 import { openSqliteRows } from '../ledger/open-sqlite-rows.js'
@@ -12,6 +12,7 @@ import {
   subnetFacet,
 } from '../support/ledger-rows-samples.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 
 const TAGS = [[], [], ['red'], ['red', 'site=a'], ['site=b'], ['tab\tand\nnewline', '東京']]
 /** Each with the address at which its claims begin: at its start, before a carry, and near the last address of all. */

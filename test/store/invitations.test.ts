@@ -1,8 +1,8 @@
 // Invitations on a real store: they outlast a restart, but not a restore or a recovery.
 import { join } from 'node:path'
-import t from 'tap'
 import { readOfflineState, resetStateForNewCluster } from '../../src/store/index.js'
 import { GENESIS } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 
 for (const action of ['cluster.restored', 'cluster.recovered'] as const)

@@ -1,5 +1,5 @@
 // Exactly the stored idempotency keys are found, whatever is pruned, capped, rolled back, migrated or half loaded.
-import t from 'tap'
+
 import { checkKeys } from '../../src/store/check/check-keys.js'
 import { Findings } from '../../src/store/check/findings.js'
 import { encodeOutcome } from '../../src/store/codec/outcome-codec.js'
@@ -9,6 +9,7 @@ import { type Database, openDatabase } from '../../src/store/open.js'
 import { IdempotencyRows } from '../../src/store/tables/idempotency-rows.js'
 import { readState } from '../../src/store/tables/state-row.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 
 const refusal = { code: 'idempotency-key-reused' } as const
 const outcome = { revision: 1, originalRevision: 1, ok: false, refusal } as const

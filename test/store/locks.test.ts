@@ -3,9 +3,10 @@
 // (sqlite.org/howtocorrupt.html, 2.2), so our code must never open the file outside SQLite.
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
+import { t } from '../support/tap.js'
 import { createNetwork, EntryMaker, genesis, openStore, temporaryDirectory } from './support.js'
 
 const LOCKS = '/proc/locks'

@@ -1,9 +1,10 @@
 // Reshaping a full network: it reads whole only the allocations that move, and its dry run leaves the main thread.
-import t from 'tap'
+
 import { type Command, Ledger, type NetworkCommand } from '../../src/ledger/index.js'
 import { openSqliteRows } from '../ledger/open-sqlite-rows.js'
 import { allocate, network, World } from '../ledger/world.js'
 import { zone } from '../ledger/zone-commands.js'
+import { t } from '../support/tap.js'
 import { EntryMaker, genesis, openStore, START_MS, temporaryDirectory } from './support.js'
 
 t.setTimeout(300_000)

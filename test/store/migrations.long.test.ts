@@ -2,11 +2,12 @@
 // usable.
 import { copyFileSync, cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { migrate, SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
 import { readGoldenLog } from '../support/golden-log.js'
+import { t } from '../support/tap.js'
 import {
   createNetwork,
   EntryMaker,

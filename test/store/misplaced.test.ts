@@ -1,12 +1,13 @@
 // Allocations that command version 8 left outside their network's VRF: `ipam check` names them, a scan finds them, and
 // `allocations.repair` moves them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState, type Store } from '../../src/store/index.js'
 import { allocate, deleteNetwork, network, release, World } from '../ledger/world.js'
 import { misplaceAllocations, repairAllocations } from '../support/golden-chapters/repair.js'
 import { GoldenScript } from '../support/golden-script.js'
 import { createVrf, misplacing, move, repair } from '../support/misplaced.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, dataDirectoryAfter } from './damaged-state.js'
 import { EntryMaker, genesis, neverAborted, openStore } from './support.js'
 

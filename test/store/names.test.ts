@@ -1,5 +1,5 @@
 // Zones on SQLite: their commands and results survive the encodings, and names are found as a scan finds them.
-import t from 'tap'
+
 import { type Command, Ledger } from '../../src/ledger/index.js'
 import { decodeCommand, encodeCommand } from '../../src/store/codec/command-codec.js'
 import { decodeOutcome, encodeOutcome } from '../../src/store/codec/outcome-codec.js'
@@ -15,6 +15,7 @@ import {
   rename,
   zone,
 } from '../ledger/zone-commands.js'
+import { t } from '../support/tap.js'
 
 t.test('names are found across pages, in the order of key and id', async t => {
   const names = [

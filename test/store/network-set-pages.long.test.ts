@@ -1,6 +1,7 @@
 // What the store says about a set of networks is what it says about all of them, with the others left out.
-import t from 'tap'
+
 import { startScoped } from '../http/scoped.js'
+import { t } from '../support/tap.js'
 
 const ALL = { afterId: 0, limit: 1000 }
 const NEVER_MS = Number.MAX_SAFE_INTEGER

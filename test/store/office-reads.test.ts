@@ -1,12 +1,13 @@
 // Store reads: occupants (whatever uses an address), reservations, alerts, expiring leases, MAC conflicts and revision
 // times. A claim is an allocation that is live or on hold.
 // In `sampleCommands`, network 1 is 10.0.0.0/24, and the entry at index n has the time START_MS + n.
-import t from 'tap'
+
 import { ClaimPages } from '../../src/store/claim-pages.js'
 import type { Occupant } from '../../src/store/index.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { openEmptyDatabase } from '../support/empty-state.js'
 import { allocationRow, detailsOf, releasedFields } from '../support/ledger-rows-samples.js'
+import { t } from '../support/tap.js'
 import { reserve, reviewAlerts, sampleCommands, updateMac } from './sample-commands.js'
 import { createAllocation, EntryMaker, openStore, releaseAllocation, START_MS } from './support.js'
 

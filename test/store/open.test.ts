@@ -2,8 +2,8 @@
 // invalid is refused with a clear error.
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { openDatabase } from '../../src/store/open.js'
+import { t } from '../support/tap.js'
 import { EntryMaker, genesis, membership, openStoreAsItIs, temporaryDirectory } from './support.js'
 
 const FILE = join('state', '0-0', 'state.db')

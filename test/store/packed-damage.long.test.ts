@@ -2,11 +2,12 @@
 import { cpSync, existsSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deflateSync, inflateSync } from 'node:zlib'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
 import { ChangePacker } from '../../src/store/tables/change-packer.js'
 import { readState } from '../../src/store/tables/state-row.js'
+import { t } from '../support/tap.js'
 import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import {
   createAllocation,

@@ -1,6 +1,5 @@
 // History in blocks reads like a plain list of lines, whatever was written, rolled back, pruned or packed.
 import { createHash } from 'node:crypto'
-import t from 'tap'
 import type { Change } from '../../src/ledger/index.js'
 import { checkChain } from '../../src/store/check/check-chain.js'
 import { Findings } from '../../src/store/check/findings.js'
@@ -17,6 +16,7 @@ import {
 import { ChangeLines, type ChangeRaw } from '../../src/store/tables/change-lines.js'
 import { changeRow } from '../support/ledger-rows-samples.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { silentLog, temporaryDirectory, unpackHistory } from './support.js'
 
 const CACHE_BYTES = 1 << 20

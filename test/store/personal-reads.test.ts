@@ -1,12 +1,13 @@
 // Reads of each user's shares, filters, notification rules and notifications. A crossing records that a rule has
 // already fired for a resource.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { SqlitePersonalReads } from '../../src/store/personal-reads.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { openEmptyDatabase } from '../support/empty-state.js'
 import { filterRow, notificationRow, ruleRow, shareRow } from '../support/ledger-rows-personal.js'
 import { ids } from '../support/ledger-rows-samples.js'
 import { attemptRow, jobRow, userRow } from '../support/ledger-rows-webhooks.js'
+import { t } from '../support/tap.js'
 
 function openRows(t: Test) {
   const db = openEmptyDatabase()

@@ -1,6 +1,5 @@
 // SQLite query plans: every hot-path and paging statement uses an index, with no full table scan and no sort.
 
-import t from 'tap'
 import { Ledger } from '../../src/ledger/index.js'
 import { readLedgerImage } from '../../src/store/ledger-image.js'
 import type { Database } from '../../src/store/open.js'
@@ -14,6 +13,7 @@ import { SqliteNameRows } from '../../src/store/tables/name-rows.js'
 import { SqliteReservationRows } from '../../src/store/tables/reservation-rows.js'
 import { SqliteSightingRows } from '../../src/store/tables/sighting-rows.js'
 import { openEmptyDatabase } from '../support/empty-state.js'
+import { t } from '../support/tap.js'
 
 /** Acceptable plan steps. The allowed scans are small: one row, one row per node, or the first rows in key order. */
 const ALLOWED = [

@@ -1,9 +1,10 @@
 // Reading pools, blocks and numbers by page and by streaming scan. Deleting a pool releases up to 900 allocations at
 // once; sweep commands release the rest.
 import assert from 'node:assert/strict'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Network, Outcome } from '../../src/ledger/index.js'
 import type { CountedSlice, Store } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import {
   allocateBlock,
   allocateNumber,

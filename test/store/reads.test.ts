@@ -2,8 +2,8 @@
 // next expiry.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { Store } from '../../src/store/index.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

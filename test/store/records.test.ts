@@ -2,13 +2,13 @@
 // fields (the array that goes into the binary encoding), and corruption is detected.
 import { join } from 'node:path'
 import * as fc from 'fast-check'
-import t from 'tap'
 import { imageOf, kinds, type RecordDescription, snakeCase } from '../../src/ledger/index.js'
 import { FieldReader } from '../../src/store/codec/field-reader.js'
 import { connect } from '../../src/store/open.js'
 import { RecordCodec } from '../../src/store/records/record-codec.js'
 import { runs } from '../support/depth.js'
 import { arbitraryOf } from '../support/record-arbitrary.js'
+import { t } from '../support/tap.js'
 import { openStore, temporaryDirectory } from './support.js'
 
 // All descriptions, by table name.

@@ -1,7 +1,7 @@
 // How long scopes are unsure after a restore or a recovery, on a real store.
 
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { COMMAND_VERSION, type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
 import { resetStateForNewCluster } from '../../src/store/index.js'
 import { client, lease, promise, serve, stopServing, withMac } from '../ledger/dhcp-commands.js'
@@ -16,6 +16,7 @@ import {
   release,
   restore,
 } from '../ledger/world.js'
+import { t } from '../support/tap.js'
 import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
 import { EntryMaker, openStore, START_MS } from './support.js'
 

@@ -1,6 +1,6 @@
 // Listing reservations for the /ipam endpoints, and how a reserved CIDR appears among a network's occupants (whatever
 // uses its addresses).
-import t from 'tap'
+
 import type { Reservation } from '../../src/ledger/index.js'
 import { occupantsOf, rangeOfOccupant } from '../../src/ledger/space/networks/occupants.js'
 import type { ReservationFilter } from '../../src/store/reads.js'
@@ -9,6 +9,7 @@ import { SqliteRows } from '../../src/store/rows.js'
 import { openEmptyDatabase } from '../support/empty-state.js'
 import { reservationRow } from '../support/ledger-rows-reservations.js'
 import { allocationRow, networkRow, subnetFacet } from '../support/ledger-rows-samples.js'
+import { t } from '../support/tap.js'
 
 const NET_10 = 0x0a000000n
 const ALL: ReservationFilter = { holderId: null, status: null, kind: null }

@@ -1,11 +1,12 @@
 // Runs the shared test suite for the ledger's storage interface (LedgerRows) on the SQLite implementation.
-import t from 'tap'
+
 import { readLedgerImage } from '../../src/store/ledger-image.js'
 import { SqliteRows } from '../../src/store/rows.js'
 import { parseChangeLine } from '../../src/store/tables/change-encoding.js'
 import { ChangeLines } from '../../src/store/tables/change-lines.js'
 import { openEmptyDatabase } from '../support/empty-state.js'
 import { testLedgerRows } from '../support/ledger-rows-suite.js'
+import { t } from '../support/tap.js'
 
 testLedgerRows(t, () => {
   const db = openEmptyDatabase()

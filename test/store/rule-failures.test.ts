@@ -1,9 +1,10 @@
 // Tests that an exception in a rule becomes a refusal, and that trouble of the machine still stops the store.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command, Outcome } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import type { Store } from '../../src/store/index.js'
 import { plantBug, plantBugFor } from '../support/planted-bug.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

@@ -1,7 +1,8 @@
 // ScanSlots admits long scans and brief readers to the database. `hold()` pauses admission so that SQLite's write-ahead
 // log can be reset. Taking a slot returns the function that releases it.
-import t from 'tap'
+
 import { ScanSlots } from '../../src/store/scan/scan-slots.js'
+import { t } from '../support/tap.js'
 
 const neverAborted = new AbortController().signal
 const nextTurn = () => new Promise(resolve => setImmediate(resolve))

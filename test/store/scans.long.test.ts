@@ -1,12 +1,13 @@
 // Scans stream a consistent view of one applied index from a worker thread while writes continue. Four can run at a
 // time, each in a slot.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Allocation } from '../../src/ledger/index.js'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { ScanError, type Store } from '../../src/store/index.js'
 import { FileScans } from '../../src/store/scan/file-scans.js'
 import { ScanSlots } from '../../src/store/scan/scan-slots.js'
 import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

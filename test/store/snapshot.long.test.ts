@@ -13,10 +13,11 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { ApplyEntry, SnapshotHeader, SnapshotSource } from '../../src/raft/index.js'
 import type { Store } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

@@ -1,7 +1,7 @@
 // Stopping the worker thread that runs scans and checkpoints.
 import { join } from 'node:path'
-import t from 'tap'
 import { StateWorker } from '../../src/store/scan/state-worker-client.js'
+import { t } from '../support/tap.js'
 import { openStore, temporaryDirectory } from './support.js'
 
 t.test('two callers can stop the worker at once', async t => {

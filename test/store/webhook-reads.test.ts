@@ -1,10 +1,11 @@
 // Reads of webhooks and tagging jobs, and how `ipam check` verifies them.
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { checkState } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { t } from '../support/tap.js'
 import {
   createNetwork,
   EntryMaker,

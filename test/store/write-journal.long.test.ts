@@ -1,8 +1,9 @@
 // Tests that taking back a command leaves exactly what the commands before it wrote, however the log is cut.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { ApplyEntry } from '../../src/raft/index.js'
 import { goldenLogs, readGoldenLog } from '../support/golden-log.js'
 import { plantBug } from '../support/planted-bug.js'
+import { t } from '../support/tap.js'
 import { neverAborted, openStore, temporaryDirectory } from './support.js'
 
 /** A multiple of no batch size here, and long enough for a savepoint to be renewed between two throws. */

@@ -1,7 +1,8 @@
 // Tests that a serial, which waits in memory for the commit, is stored as if it had been written at once.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import { plantBugFor } from '../support/planted-bug.js'
+import { t } from '../support/tap.js'
 import {
   createAllocation,
   createNetwork,

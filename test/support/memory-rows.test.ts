@@ -1,7 +1,8 @@
 // Runs the LedgerRows contract tests, which the SQLite store also passes, against the in-memory rows.
-import t from 'tap'
+
 import { testLedgerRows } from './ledger-rows-suite.js'
 import { MemoryRows } from './memory-rows.js'
+import { t } from './tap.js'
 
 testLedgerRows(t, () => {
   const rows = new MemoryRows()

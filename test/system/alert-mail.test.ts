@@ -1,9 +1,10 @@
 // Tests alert mail against a real SMTP server while leaders are killed. Every alert must arrive. A mail may arrive
 // twice only if its leader died between the server's reply and recording it. IPAM_MAIL_KILLS sets the number of kills.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { deferred } from '../../src/lib/index.js'
 import { MailServer } from '../support/mail-server.js'
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { type ClusterOfThree, leaderAmong, logOf, startCluster } from './cluster-of-three.js'
 import { bearer, callAs, signIn } from './signed-in.js'
 import { until } from './until.js'

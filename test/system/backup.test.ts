@@ -2,8 +2,8 @@
 // joins. Nothing acknowledged before the backup may be missing.
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
 import { stateHashes } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'

@@ -1,6 +1,7 @@
 // Webhooks of /api/v1, from a real node to a real receiver on loopback.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon, makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { call } from './http.js'

@@ -1,6 +1,7 @@
 // Tests three nodes whose clocks are hours apart, each leading in turn: cluster time follows the median clock and never
 // goes backwards.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { type ClusterOfThree, leaderAmong, logOf, startCluster } from './cluster-of-three.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { withClockShifted } from './shifted-clock.js'

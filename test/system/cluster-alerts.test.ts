@@ -1,9 +1,9 @@
 // Three nodes and a mail server: a rolling restart sends no mail, a dead node does, and without a majority no DHCP
 // scope counts as served.
 import { join } from 'node:path'
-import t from 'tap'
 import { MailServer } from '../support/mail-server.js'
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { leaderAmong, startCluster } from './cluster-of-three.js'
 import { runIpam } from './run-ipam.js'
 import { bearer, callAs, signIn } from './signed-in.js'

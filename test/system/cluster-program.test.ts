@@ -1,6 +1,7 @@
 // Tests `npm run cluster`: the example workflow of /api/v1 runs on each of the three ports, and a write to one node is
 // immediately visible on the others.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { call, createNetwork } from './http.js'
 import { isPortInUse, NpmProgram } from './npm-program.js'
 import { until } from './until.js'

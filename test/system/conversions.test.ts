@@ -2,9 +2,9 @@
 // end up with exactly one allocation, the one in the response. IPAM_CONVERSION_KILLS sets the number of kills (200 for
 // a full run).
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import { Daemon } from '../support/processes.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
 import { callAs, signIn } from './signed-in.js'
 import { until } from './until.js'

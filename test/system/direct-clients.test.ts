@@ -1,5 +1,5 @@
 // Tests restarts with clients that connect to the nodes directly and never retry after an error status.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { killLeaders, restartAll } from './direct-restarts.js'
 
 t.test('a rolling restart causes no client errors', t => restartAll(t, 'http'))

@@ -1,9 +1,10 @@
 // Tests divergence detection: one byte of a node's state is altered. The cluster detects it, and that node stops
 // serving and refuses to restart.
-import t from 'tap'
+
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { leaderAmong, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'

@@ -1,6 +1,7 @@
 // The count of idempotency keys can end them long before their time. Every node then says so.
-import t from 'tap'
+
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 import { call, createNetwork } from './http.js'
 import { until } from './until.js'

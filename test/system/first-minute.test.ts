@@ -2,8 +2,9 @@
 // data survives a restart.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { freePorts, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { bashBlocks } from './doc-code-blocks.js'
 import { call } from './http.js'

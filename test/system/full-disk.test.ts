@@ -2,8 +2,9 @@
 // loses nothing.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { fillDisk, mountDisk } from './small-disk.js'

@@ -2,8 +2,8 @@
 // transferred.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { stateHashes } from './cluster-queries.js'
 import { allocate, call, createNetwork } from './http.js'

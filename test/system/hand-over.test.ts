@@ -1,5 +1,5 @@
 // Tests planned restarts: the leader gets SIGTERM while 16 clients write.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import type { ClientReport } from './allocating-client.js'
 import { leaderAmong, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, createNetwork } from './http.js'

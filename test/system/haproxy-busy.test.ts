@@ -1,7 +1,7 @@
 // Tests a machine too busy to answer HAProxy's health checks: no node appears ready, yet no request is rejected.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 import { haproxyFor } from './haproxy.js'
 import { call, createNetwork } from './http.js'

@@ -1,9 +1,10 @@
 // Tests membership changes behind HAProxy: a fourth node joins by snapshot, a fifth replaces a follower, and the leader
 // is removed. Clients that send idempotency keys notice nothing.
-import t from 'tap'
+
 import { runClusterCommand } from '../support/cluster-command.js'
 import { hasHaproxy } from '../support/haproxy.js'
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   killOnTeardown,
   leaderAmong,

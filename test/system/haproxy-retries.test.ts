@@ -1,8 +1,9 @@
 // Tests which requests the shipped HAProxy configuration retries. Fake nodes count the requests that reach them.
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
+import { t } from '../support/tap.js'
 import { haproxyFor } from './haproxy.js'
 import { call } from './http.js'
 

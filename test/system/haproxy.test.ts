@@ -1,6 +1,7 @@
 // Tests a rolling restart of all three nodes behind HAProxy: 16 clients that send idempotency keys notice nothing.
-import t from 'tap'
+
 import { hasHaproxy } from '../support/haproxy.js'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 import { haproxyFor } from './haproxy.js'
 import { createNetwork } from './http.js'

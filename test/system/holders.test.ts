@@ -1,6 +1,7 @@
 // The trials of `npm run bench -- holders`, small. They throw if an address goes to two holders or stays taken.
-import t from 'tap'
+
 import { churn, rush } from '../bench/holder-trials.js'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 
 t.setTimeout(0)

@@ -1,7 +1,7 @@
 // Tests an import into three nodes while the leader is killed: every row is imported exactly once, and an undo removes
 // it again. IPAM_IMPORT_ROWS and IPAM_IMPORT_KILLS scale the test up.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
 import { listAllocations } from './cluster-queries.js'
 import { call } from './http.js'

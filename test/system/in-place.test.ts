@@ -1,8 +1,8 @@
 // Tests a node that lost its disk and comes back empty, at the same address with a new id: one `cluster replace`
 // restores the cluster.
 import { existsSync, rmSync } from 'node:fs'
-import t from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'

@@ -2,9 +2,9 @@
 // a current `node` and `npm`.
 import { readdirSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import t from 'tap'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { freePorts, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { COMPILES_SQLITE } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { allocate, createNetwork } from './http.js'

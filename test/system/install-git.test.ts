@@ -1,9 +1,9 @@
 // Tests installing with `npm install -g` from a git URL.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { COMPILES_SQLITE, checkInstallAndRun } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { runBash } from './workflow.js'

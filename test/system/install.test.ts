@@ -1,8 +1,8 @@
 // Tests that a package built in a fresh clone can be installed and run.
 import { join } from 'node:path'
-import t from 'tap'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { checkInstallAndRun, FAST_BUILD } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { runBash } from './workflow.js'

@@ -1,11 +1,11 @@
 // `init` and `join` where the defaults do not hold: a company's CA with name constraints, and no sign-in.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { Client } from '../../src/client/index.js'
 import { caLimits, companyAuthority } from '../support/company-authority.js'
 import { writeAuthority } from '../support/own-authority.js'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { ipam, type Machine, machineAt } from './join-machines.js'
 import { until } from './until.js'
 

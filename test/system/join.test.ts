@@ -2,13 +2,13 @@
 // and leaves nothing half done.
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { awaitVote } from '../../src/cli/local/join-exchange.js'
 import { joinNonce } from '../../src/cli/local/join-nonce.js'
 import { requestJoin } from '../../src/cli/local/join-request.js'
 import { type Api, Client } from '../../src/client/index.js'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { Daemon, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   ADMIN_PASSWORD,
   contentOf,

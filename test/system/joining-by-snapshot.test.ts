@@ -2,8 +2,8 @@
 // as a voter.
 import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import { type Daemon, ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   killOnTeardown,
   leaderAmong,

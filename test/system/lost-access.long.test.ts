@@ -2,9 +2,9 @@
 // minute that is the provider's shortest time. IPAM_OLDER_PROGRAM runs it against another dist/bin/ipam.js.
 // Jobs and rules, which cannot be caught halfway from outside, are in test/ledger/lost-access.test.ts.
 import { setTimeout } from 'node:timers/promises'
-import t from 'tap'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { noSlapd, passwordOf, startSlapd } from '../support/slapd.js'
+import { t } from '../support/tap.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { bearer, callAs, signIn } from './signed-in.js'

@@ -1,7 +1,8 @@
 // Tests membership changes under write load: a fourth node joins and is promoted automatically, then the leader is
 // removed.
-import t from 'tap'
+
 import type { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   killOnTeardown,
   leaderAmong,

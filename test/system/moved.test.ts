@@ -1,8 +1,8 @@
 // Tests nodes that restart at new addresses, as pods do: they find each other through their configuration.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'

@@ -1,5 +1,5 @@
 // NetBox's IP ranges on three real nodes.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 import { call } from './http.js'
 

@@ -1,6 +1,6 @@
 // Many clients fill the networks that match one filter, on three real nodes, while the leader is killed.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { leaderAmong, startCluster } from './cluster-of-three.js'
 import { type Allocation, type Answer, call } from './http.js'
 

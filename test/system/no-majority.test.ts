@@ -1,8 +1,8 @@
 // Tests the last surviving node of three: its data can still be read and backed up at level=none, with a token if one
 // is required.
 import { join } from 'node:path'
-import t from 'tap'
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 import { call } from './http.js'
 import { runIpam } from './run-ipam.js'

@@ -1,7 +1,8 @@
 // Tests a leader that is frozen for five seconds while the others elect a new one: when it resumes, it must not serve
 // stale data.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { leaderAmong, logOf, startCluster, statusOf } from './cluster-of-three.js'
 import { allocate, call, createNetwork, type Network } from './http.js'
 import { checkNothingLost, startWriters } from './writers.js'

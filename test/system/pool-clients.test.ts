@@ -1,6 +1,6 @@
 // Tests 16 concurrent clients on three real daemons, allocating blocks and route targets from the same pools: every
 // result is unique, and no request fails.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { startCluster } from './cluster-of-three.js'
 import { call } from './http.js'
 

@@ -1,6 +1,7 @@
 // Tests killing nodes with SIGKILL: each in turn while clients write, then two of three, then all at once.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import type { AcknowledgedAllocation } from './allocating-client.js'
 import { leaderAmong, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'

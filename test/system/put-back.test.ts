@@ -1,8 +1,8 @@
 // Tests three machines restored from disk images of different ages: the node with entries that the others lack stops
 // serving, explains why, and can be recovered.
 import { cpSync, rmSync } from 'node:fs'
-import t from 'tap'
 import { type Daemon, dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { logOf, startCluster } from './cluster-of-three.js'
 import { call, createNetwork, type Network } from './http.js'
 import { runIpam } from './run-ipam.js'

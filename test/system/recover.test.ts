@@ -2,7 +2,6 @@
 // acknowledged write that reached its disk.
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import {
   checkDirectory,
   planRecovery,
@@ -12,6 +11,7 @@ import {
 import { readIdentity, replaceIdentity } from '../../src/raft/index.js'
 import { REVISIONS_SKIPPED } from '../../src/store/index.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'

@@ -2,8 +2,9 @@
 // running.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   type ClusterOfThree,
   killOnTeardown,

@@ -1,7 +1,8 @@
 // Repeats requests with an Idempotency-Key as the first that a node serves after a kill, a snapshot and an upgrade. A
 // node that had forgotten a key would apply the request again. The upgrade needs IPAM_OLDER_PROGRAM.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
 import { appliedIndexOf, listAllocations, metricOf } from './cluster-queries.js'
 import { type Allocation, type Answer, call, createNetwork } from './http.js'

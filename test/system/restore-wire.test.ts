@@ -1,10 +1,10 @@
 // What DHCP's operators and DNS secondaries see of a restore, with a real node.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { create, createCorpZone, metricOf, startDnsNodes } from '../dns/nodes.js'
 import { editZone, serialOf, transfer, transferRequest } from '../dns/transfer-client.js'
 import { dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { allocate, call } from './http.js'
 import { runIpam } from './run-ipam.js'

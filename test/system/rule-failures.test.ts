@@ -1,8 +1,9 @@
 // Tests three real nodes under writers while a rule throws: on all of them (a bug), or on one (damaged rows).
-import t from 'tap'
+
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   leaderAmong,
   logOf,

@@ -1,7 +1,7 @@
 // Tests a node that misses 20,000 writes while the log is compacted, and catches up from a snapshot under load.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import type { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { leaderAmong, startCluster, withSmallLog } from './cluster-of-three.js'
 import { appliedIndexOf, metricOf } from './cluster-queries.js'
 import { createNetwork } from './http.js'

@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:https'
 import type { TLSSocket } from 'node:tls'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { Daemon, makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
 import { until } from './until.js'
 

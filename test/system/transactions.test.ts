@@ -1,9 +1,9 @@
 // Tests transactions (an address, a /30, a route target and a route distinguisher) while the leader is killed: all four
 // are allocated or none. IPAM_TRANSACTION_KILLS sets the number of kills, and IPAM_SYSTEM_SEED their timing.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import type { Daemon } from '../support/processes.js'
 import { seededRandom } from '../support/seeded-random.js'
+import { t } from '../support/tap.js'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
 import { call, createNetwork } from './http.js'
 

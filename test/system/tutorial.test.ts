@@ -1,7 +1,8 @@
 // Runs the commands of the tutorial, the README and the planning page as written, and compares what they print with the answers shown.
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon, freePorts, projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { examples } from './doc-code-blocks.js'
 import { isPortInUse, NpmProgram } from './npm-program.js'

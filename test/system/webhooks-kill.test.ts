@@ -2,8 +2,9 @@
 // must end up in the delivery history as delivered, or as failed after three attempts. For a full run: IPAM_WEBHOOKS=20
 // IPAM_WEBHOOK_EVENTS=500 IPAM_WEBHOOK_KILLS=10.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { type ReceivedEvent, WebhookReceiver } from '../support/webhook-receiver.js'
 import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
 import { bearer, callAs, signIn } from './signed-in.js'

@@ -1,8 +1,9 @@
 // Tests a real node whose clock is wrong for a while or at its first start, or that was down overnight: no lease
 // expires early, and no leased address is given to anyone else.
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster, temporaryDirectory } from './cluster-of-three.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'

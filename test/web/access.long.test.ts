@@ -1,6 +1,7 @@
 // Tests the console for members and for the admins who give them grants, in a real browser against a real node.
 import type { Page, Request } from 'playwright-core'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const button = (page: Page, name: string | RegExp) =>

@@ -1,7 +1,7 @@
 // Tests the web console's address pages in a real browser against a real node: reserving, bulk actions, undo, search,
 // keyboard use and accessibility. In the console's URLs, `a` is the selected address and `q` is the filter.
 import type { Page } from 'playwright-core'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'

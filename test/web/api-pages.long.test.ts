@@ -1,6 +1,5 @@
 // Opens the API docs (/docs) in a real browser and clicks "Execute" on each example in turn. All must succeed.
 import type { Locator, Page } from 'playwright-core'
-import t from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
 import {
   ADMIN,
@@ -10,6 +9,7 @@ import {
   startMemberStubs,
   startOneNodeCluster,
 } from '../support/api-examples.js'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser } from './world.js'
 

@@ -1,7 +1,8 @@
 // Tests how the web console handles failures and unusual data, in a real browser against real nodes.
-import t from 'tap'
+
 import { hasHaproxy, startHaproxy } from '../support/haproxy.js'
 import { Daemon, makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, leaderAmong, temporaryDirectory } from '../system/cluster-of-three.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 

@@ -1,5 +1,5 @@
 // Allocates an IPv4 and an IPv6 address at once, in a real browser against a real node.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'
 

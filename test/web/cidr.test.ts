@@ -1,8 +1,8 @@
 // Holds the console's address parser, which is ip-num's, against the ledger's.
 import fc from 'fast-check'
-import t from 'tap'
 import { parseAddress } from '../../src/ledger/index.js'
 import { runs } from '../support/depth.js'
+import { t } from '../support/tap.js'
 import { importWebModule } from './module.js'
 
 type CidrModule = { parseAddress(text: string): { version: 4 | 6; value: bigint } | undefined }

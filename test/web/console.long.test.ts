@@ -1,6 +1,6 @@
 // Tests the web console's basic flows in a real browser against a real node: sign-in, allocating, undo and permissions.
 // In a page's URL, `?a=` selects an address.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 

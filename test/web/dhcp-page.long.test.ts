@@ -1,11 +1,11 @@
 // Tests what the console says of scopes and of clients, with three real nodes and real clients in a lab.
 import type { Page } from 'playwright-core'
-import t from 'tap'
 import { Client, PATIENT } from '../dhcp/clients.js'
 import { type LabNode, needsLab, openLab, SERVING } from '../dhcp/lab.js'
 import { createScope, smallNetwork } from '../dhcp/scopes.js'
 import { create } from '../dns/nodes.js'
 import { dataDirectoryOf, ipamProgram } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { keyboardAccessProblems } from './keyboard-access.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'

@@ -1,6 +1,6 @@
 // Tests the page of DNS zones, in a real browser against a real node.
 import type { Page } from 'playwright-core'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { CalledEndpoints } from './endpoints.js'
 import { keyboardAccessProblems } from './keyboard-access.js'

@@ -1,7 +1,6 @@
 // The console words every error of the server, in every language, without an internal id.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t from 'tap'
 import { reasons } from '../../src/dhcp/reasons.js'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
@@ -14,6 +13,7 @@ import { attentionCodes, type Reads } from '../../src/service/index.js'
 import { statusesByCode, textsIn } from '../shape/error-codes-in-source.js'
 import { projectRoot } from '../support/processes.js'
 import { refusalSamples } from '../support/refusal-samples.js'
+import { t } from '../support/tap.js'
 import { importWebModule } from './module.js'
 
 type Failure = { code: string; fields: object; english: string }

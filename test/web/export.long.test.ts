@@ -1,5 +1,5 @@
 // Tests the warnings that the web console shows with a download, in a real browser against a real node.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('a download shows what its file leaves out', { skip: noBrowser }, async t => {

@@ -1,5 +1,5 @@
 // Tests what surrounds every page, in a real browser: errors, the search and the top bar; and the import's choices.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('errors, search, top bar and import', { skip: noBrowser }, async t => {

@@ -1,8 +1,8 @@
 // A served /24 with zones and a team becomes a /23 in a real browser, on a real node with a real client in a lab.
 import type { Page } from 'playwright-core'
-import t from 'tap'
 import { Client } from '../dhcp/clients.js'
 import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 

@@ -1,5 +1,6 @@
 // Tests the web console's history, filters and pools, in a real browser against a real node.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('history and pools in the web console', { skip: noBrowser }, async t => {

@@ -1,5 +1,5 @@
 // Tests holders in the console as a member, in a real browser against a real node.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const POD = `cni/node-3/${'9f2c'.repeat(16)}/eth0`

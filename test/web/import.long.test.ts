@@ -1,5 +1,5 @@
 // Tests the web console's import (upload, preview, correct, apply, undo), in a real browser against a real node.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'
 

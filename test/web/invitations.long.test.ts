@@ -1,7 +1,7 @@
 // Grows a single node to three with the lines that the console shows, in a real browser against real nodes.
 import { join } from 'node:path'
-import t from 'tap'
 import { dataDirectoryOf } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { pasteLine } from '../system/pasted-line.js'
 import { BrowserFixture, noBrowser } from './world.js'

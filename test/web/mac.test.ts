@@ -1,5 +1,5 @@
 // The DHCP page finds a MAC in whatever is pasted.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { importWebModule } from './module.js'
 
 type Finder = (text: string) => string | null

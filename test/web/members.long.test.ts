@@ -1,7 +1,8 @@
 // Tests leadership transfer, node replacement and forced removal in the web console, in a real browser against three
 // real nodes.
-import t from 'tap'
+
 import { makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import {
   killOnTeardown,
   prepareJoiningNode,

@@ -1,6 +1,6 @@
 // Tests a network's page in a real browser: lists of the whole network, reservations, ranges and the past.
 import type { Page } from 'playwright-core'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })

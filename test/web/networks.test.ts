@@ -1,5 +1,5 @@
 // Tests the console's network logic without a browser: the "nearly full" rule and filtering.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { importWebModule } from './module.js'
 
 type Usage = { readonly cidr: string; readonly used: number; readonly free: number }

@@ -1,7 +1,7 @@
 // Tests the console on the last of three real nodes.
 import { readFileSync } from 'node:fs'
-import t from 'tap'
 import { makeCluster } from '../support/processes.js'
+import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 

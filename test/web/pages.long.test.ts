@@ -1,7 +1,7 @@
 // Checks the console's pages other than the network pages for accessibility (axe), keyboard access, and use of only
 // documented endpoints.
 import type { Page } from 'playwright-core'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { CalledEndpoints } from './endpoints.js'
 import { keyboardAccessProblems } from './keyboard-access.js'

@@ -1,5 +1,5 @@
 // Resizes, splits, merges and moves a network that is in use, in a real browser. Its allocations must survive.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 t.test('a network is resized, split, merged and moved', { skip: noBrowser }, async t => {

@@ -1,5 +1,6 @@
 // Tests countries, regions (a country's /24 networks) and public links in the console, with a real browser and node.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser } from './world.js'
 

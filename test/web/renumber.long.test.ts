@@ -1,5 +1,5 @@
 // What points to an address, and moving hosts, in a real browser against a real node.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser } from './world.js'
 

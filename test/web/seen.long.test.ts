@@ -1,10 +1,10 @@
 // Tests what the console shows of scans, in a real browser. Sightings are posted, and nothing is scanned. The server
 // runs in this process, so that a day can pass between two reports.
 import type { Page } from 'playwright-core'
-import t from 'tap'
 import { Harness } from '../http/harness.js'
 import { rotateKey } from '../http/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { CalledEndpoints } from './endpoints.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'

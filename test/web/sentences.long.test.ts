@@ -1,5 +1,5 @@
 // Tests that the console names what it speaks of, and shows it where it is looked for.
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('what the console says', { skip: noBrowser }, async t => {

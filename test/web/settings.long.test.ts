@@ -1,7 +1,8 @@
 // Tests the web console's settings pages, in a real browser against a real node.
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 import { BrowserFixture, noBrowser } from './world.js'
 

@@ -1,10 +1,10 @@
 // Signing in through a real OpenID Connect provider and a real directory, in Chromium, on three nodes behind HAProxy.
 import { type BrowserContext, chromium, type Page } from 'playwright-core'
-import t from 'tap'
 import { hasHaproxy } from '../support/haproxy.js'
 import { TestProvider } from '../support/oidc-provider.js'
 import { Daemon } from '../support/processes.js'
 import { groupDn, noSlapd, passwordOf, personDn, startSlapd } from '../support/slapd.js'
+import { t } from '../support/tap.js'
 import { logOf, startCluster, temporaryDirectory } from '../system/cluster-of-three.js'
 import { haproxyFor } from '../system/haproxy.js'
 import { call } from '../system/http.js'

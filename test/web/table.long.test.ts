@@ -1,7 +1,7 @@
 // The table of addresses across networks.
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const V6 = '2001:db8:aaaa:bbbb:cccc:dddd:eeee:ffff'

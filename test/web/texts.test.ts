@@ -1,8 +1,8 @@
 // Checks that each translation of the console has the same keys as English, known placeholders and valid plural forms.
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import t from 'tap'
 import { projectRoot } from '../support/processes.js'
+import { t } from '../support/tap.js'
 
 type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
 type Texts = { readonly [key: string]: Text }

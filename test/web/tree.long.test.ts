@@ -1,6 +1,6 @@
 // The Networks page and a network's forms in a real browser: nothing is lost by one click, and nothing false is shown.
 import type { Page } from 'playwright-core'
-import t from 'tap'
+import { t } from '../support/tap.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })

@@ -1,5 +1,6 @@
 // Tests the page of VLANs, webhooks for changes, history for readers, and that the console asks before it deletes.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../support/tap.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'

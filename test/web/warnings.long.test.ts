@@ -1,10 +1,10 @@
 // Tests warnings, and addresses that are held for DHCP clients, in a real browser. The server runs in this process, so
 // that promises can be made by the ledger's command, without any DHCP traffic.
 import type { Page } from 'playwright-core'
-import t from 'tap'
 import { Harness } from '../http/harness.js'
 import { rotateKey } from '../http/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 

@@ -1,8 +1,9 @@
 // What the leases of a backup count for after a restore, case by case.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Harness } from '../../http/harness.js'
 import { allocate, renew } from '../../ledger/world.js'
 import { ipam } from '../../support/command-line.js'
+import { t } from '../../support/tap.js'
 import { ip, LEASE_MS, Site } from './site.js'
 
 const [A, B] = [ip(100), ip(101)]

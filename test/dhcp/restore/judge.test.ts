@@ -1,6 +1,7 @@
 // Runs the judge of restores. RESTORE_SECONDS=300 goes on with further seeds for that long.
-import t from 'tap'
+
 import { cases, isDeep } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { type Counts, judgeRestore } from './judge.js'
 
 t.test('a restore harms no device that answers', { timeout: 0 }, async t => {

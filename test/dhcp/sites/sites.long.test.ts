@@ -1,9 +1,9 @@
 // The old server is the judge: after a take-over its clients get the same answers, or the import has said otherwise.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import t from 'tap'
 import { projectRoot } from '../../support/processes.js'
 import { isRecording, RECORD_COMMAND } from '../../support/recording.js'
+import { t } from '../../support/tap.js'
 import { needsLab, openLab } from '../lab.js'
 import { hear } from './judge.js'
 import { type NamedLoss, NewServer } from './new-server.js'

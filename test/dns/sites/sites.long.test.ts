@@ -1,8 +1,9 @@
 // The old server is the judge: an imported zone answers as BIND does with the same file.
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { projectRoot } from '../../support/processes.js'
+import { t } from '../../support/tap.js'
 import { temporaryDirectory } from '../../system/cluster-of-three.js'
 import { needs } from '../dig.js'
 import { askBind, hear, type Testimony } from './judge.js'

@@ -1,5 +1,5 @@
 // The webhook job with webhooks that have a filter, on virtual time.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { SECOND_MS, serverErrorResponse, WebhookWorld } from './webhook-world.js'
 
 const everything = { events: [], filter: { actions: [], vrfId: null, cidr: null } }

@@ -1,8 +1,9 @@
 // Webhook receivers that respond with invalid or endless HTTP: every attempt must end quickly and cheaply.
 import { type AddressInfo, createServer, type Socket } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
 import { openWebhookTransport } from '../../../src/effects/webhooks/webhook-transport.js'
+import { t } from '../../support/tap.js'
 
 /** Longer than a test may run, so an attempt that only the timeout would end fails its test. */
 const TIMEOUT_MS = 3_600_000

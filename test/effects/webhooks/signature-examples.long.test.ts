@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import t from 'tap'
 import { buildWebhookHeaders } from '../../../src/effects/webhooks/webhook-body.js'
+import { t } from '../../support/tap.js'
 import { codeBlocks } from '../../system/doc-code-blocks.js'
 
 const run = promisify(execFile)

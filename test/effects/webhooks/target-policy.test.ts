@@ -1,6 +1,7 @@
 // Which IP addresses webhooks may be sent to.
-import t from 'tap'
+
 import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
+import { t } from '../../support/tap.js'
 
 const defaultPolicy = new TargetPolicy({ deny: [], allow: [] })
 

@@ -1,12 +1,12 @@
 // The JSON body and the headers of a webhook request, including its signature.
 import { createHmac, timingSafeEqual } from 'node:crypto'
-import t from 'tap'
 import {
   buildWebhookBody,
   buildWebhookHeaders,
 } from '../../../src/effects/webhooks/webhook-body.js'
 import type { Change, WebhookPayload } from '../../../src/ledger/index.js'
 import { deliveryUuid, uuidFromId } from '../../../src/lib/index.js'
+import { t } from '../../support/tap.js'
 
 /** The UUID namespace from which public ids are derived. */
 const idSpace = '0b0e6e0a-9d5c-4f0e-8a70-111111111111'

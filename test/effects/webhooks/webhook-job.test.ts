@@ -2,11 +2,12 @@
 // attempts go out in order. The `okResponse` response is a 200 and `serverErrorResponse` a 500.
 // `world.events(n)` adds n events and returns their revisions. `receivedRevisions(id)` lists those that a webhook was sent,
 // and `recorded(id, revision)` the status codes stored for one. `after(ms)` is a delayed response, by default a 200.
-import t from 'tap'
+
 import { webhookJobDefaults } from '../../../src/effects/index.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { PENDING_MAX, type ReportedAttempt } from '../../../src/ledger/index.js'
 import { settle } from '../../support/sim-clock.js'
+import { t } from '../../support/tap.js'
 import {
   okResponse,
   type ReceivedPost,

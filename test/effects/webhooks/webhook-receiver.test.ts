@@ -1,10 +1,10 @@
 // Webhooks end to end, in real time: the job, the transport, and a receiver that fails every third request and is
 // restarted twice.
 import { setTimeout as sleep } from 'node:timers/promises'
-import t from 'tap'
 import { openWebhookTransport, TargetPolicy } from '../../../src/effects/index.js'
 import { systemClock } from '../../../src/raft/index.js'
 import { SIM_EPOCH_MS } from '../../support/sim-clock.js'
+import { t } from '../../support/tap.js'
 import { WebhookReceiver } from '../../support/webhook-receiver.js'
 import { WebhookWorld } from './webhook-world.js'
 

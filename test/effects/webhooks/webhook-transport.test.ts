@@ -1,9 +1,10 @@
 // The webhook transport against real servers on loopback: responses, failures and forbidden targets.
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { TargetPolicy } from '../../../src/effects/webhooks/target-policy.js'
 import { openWebhookTransport } from '../../../src/effects/webhooks/webhook-transport.js'
+import { t } from '../../support/tap.js'
 
 const neverAborted = new AbortController().signal
 

@@ -1,6 +1,7 @@
 // The webhook job on virtual time, with disturbances: deactivated users, clocks that go back, reads that fail.
-import t from 'tap'
+
 import { webhookJobDefaults } from '../../../src/effects/index.js'
+import { t } from '../../support/tap.js'
 import { okResponse, SECOND_MS, serverErrorResponse, WebhookWorld } from './webhook-world.js'
 
 /** Long enough for a new leader to finish its initial wait and start sending. */

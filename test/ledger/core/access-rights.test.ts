@@ -1,5 +1,5 @@
 // The index of a caller's rights, against a slow version that looks at every grant and every address.
-import t from 'tap'
+
 import {
   type Grant,
   isAtLeast,
@@ -13,6 +13,7 @@ import {
   type Scope,
 } from '../../../src/ledger/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
+import { t } from '../../support/tap.js'
 
 const random = seededRandom(39)
 const pick = <T>(items: readonly T[]) => items[Math.floor(random() * items.length)] as T

@@ -1,6 +1,7 @@
 // What changes somebody's DNS answer warns, and names nothing that is hidden from the caller.
-import t from 'tap'
+
 import type { Command, Outcome } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { lease, serve, withMac } from '../dhcp-commands.js'
 import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
 import { mirrorToSqlite } from '../mirror-to-sqlite.js'

@@ -1,6 +1,7 @@
 // Validation of the length and encoding of text fields.
-import t from 'tap'
+
 import { checkText } from '../../../src/ledger/core/checks.js'
+import { t } from '../../support/tap.js'
 
 t.test('length is counted in code points', async t => {
   t.equal(checkText('text', '😀'.repeat(100), 100), null)

@@ -1,10 +1,10 @@
 // Numbering of the history records (Changes) that one command writes.
 
-import t from 'tap'
 import { CommandContext } from '../../../src/ledger/core/command-context.js'
 import { emptyState } from '../../../src/ledger/ledger-memory.js'
 import { commandTable } from '../../../src/ledger/registry.js'
 import { MemoryRows } from '../../support/memory-rows.js'
+import { t } from '../../support/tap.js'
 
 t.test('a rolled-back step leaves no gap in the numbering of history records', async t => {
   const rows = new MemoryRows()

@@ -1,5 +1,5 @@
 // Names with many records or hosts: a command reads them once, and its steps answer as single commands would.
-import t from 'tap'
+
 import {
   BATCH_READS_VERSION,
   type Command,
@@ -12,6 +12,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { cases } from '../../support/depth.js'
 import { seededRandom } from '../../support/seeded-random.js'
+import { t } from '../../support/tap.js'
 import { hostsIn } from '../import-samples.js'
 import { allocate, network, release, World } from '../world.js'
 import { deleteRecord, editRecord, record, rename, zone } from '../zone-commands.js'

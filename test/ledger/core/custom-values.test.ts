@@ -1,5 +1,5 @@
 // Validation of custom field values against their definitions. Fields without a definition are allowed.
-import t from 'tap'
+
 import {
   type Command,
   type CustomField,
@@ -7,6 +7,7 @@ import {
   type CustomFields,
   commandVersionOf,
 } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { allocate, World } from '../world.js'
 
 const define = (fieldName: string, set: Partial<Omit<CustomField, 'details'>> = {}): Command => ({

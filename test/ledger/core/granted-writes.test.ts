@@ -1,6 +1,7 @@
 // What grants allow a member to write, and how the rest is refused.
-import t from 'tap'
+
 import type { Command, ImportCommand } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { Caller, cidrScope, grant, JOE, MAX, MIA, ROOT, worldOfMembers } from '../granted.js'
 import {
   allocate,

@@ -1,7 +1,7 @@
 // Idempotency keys: a repeated request gets the stored response. `scopeHash` identifies the key, `requestHash` the
 // body.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { allocate, network, release, World } from '../world.js'
 
 const key = (requestHash: string, scopeHash = 'scope') => ({ scopeHash, requestHash })

@@ -1,5 +1,5 @@
 // A name follows its device, a given name wins over a client's choice, and members publish nothing that is another's.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type Allocation,
   type Command,
@@ -8,6 +8,7 @@ import {
   NAMESAKES_MAX,
   PROMISE_VERSION,
 } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { client, lease, serve, withMac } from '../dhcp-commands.js'
 import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
 import { mirrorToSqlite } from '../mirror-to-sqlite.js'

@@ -1,10 +1,11 @@
 // The choice of a network under grants, and the bounds of its work.
-import t from 'tap'
+
 import {
   ANY_NETWORK,
   NETWORKS_EXAMINED_MAX,
   type NetworkFilter,
 } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { Caller, grant, MAX, MIA, worldOfMembers } from '../granted.js'
 import { allocate, network, type World } from '../world.js'
 

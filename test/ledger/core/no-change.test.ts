@@ -1,7 +1,8 @@
 // An update that changes nothing writes no history record (Change) and keeps the time and revision, for every entity
 // type. This holds from command version 7 on.
-import t from 'tap'
+
 import type { Command } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { asUser, subnet, updateSubnet } from '../office.js'
 import { hosts, updateHost, updateRegion } from '../regions-world.js'
 import { mergePreferences, region, rule, worldOfUsers } from '../user-data-commands.js'

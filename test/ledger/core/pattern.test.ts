@@ -1,5 +1,5 @@
-import t from 'tap'
 import { compilePattern } from '../../../src/ledger/core/catalogue/pattern.js'
+import { t } from '../../support/tap.js'
 
 /** Every text of up to four of these characters. */
 function texts(length = 4): string[] {

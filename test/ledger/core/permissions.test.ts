@@ -1,7 +1,8 @@
 // The ledger derives the permission from the command, whatever the principal names.
-import t from 'tap'
+
 import type { Command, Principal, Request } from '../../../src/ledger/index.js'
 import { decodeRequest, encodeRequest } from '../../../src/store/index.js'
+import { t } from '../../support/tap.js'
 import { needOfType } from '../model-permissions.js'
 import { worldOfUsers } from '../users.js'
 import { commandTypes } from '../walk/generators.js'

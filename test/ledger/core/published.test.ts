@@ -1,6 +1,7 @@
 // What allocations publish in DNS, how that moves the serials, and who may take a name.
-import t from 'tap'
+
 import { type Command, fqdnOf, recordsOf, type Scope } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { Caller, cidrScope, grant, JOE, MIA, ROOT, worldOfMembers } from '../granted.js'
 import {
   allocate,

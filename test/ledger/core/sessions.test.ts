@@ -1,8 +1,9 @@
 // Exactly-once requests. Each node has a session per process start and numbers its requests. The ledger keeps their
 // outcomes from `awaitedFrom` (the lowest sequence the node still waits for) and refuses older requests as stale.
 // A session's `start` is the number of that process start.
-import t from 'tap'
+
 import { COMMAND_VERSION, type Request } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { allocate, World } from '../world.js'
 
 function setUp() {

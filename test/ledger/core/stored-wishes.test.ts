@@ -1,6 +1,7 @@
 // What one user stores and another later applies may do only what its author may do.
-import t from 'tap'
+
 import type { Command, Grant } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { Caller, cidrScope, grant, MIA, ROOT, worldOfMembers } from '../granted.js'
 import { editWire, importOf, markRun, wishing } from '../wish-commands.js'
 import { allocate, childNetwork, network } from '../world.js'

@@ -1,8 +1,8 @@
 // The ledger's own ISO 8601 time formatter, checked against Date.
 import fc from 'fast-check'
-import t from 'tap'
 import { isoTime, isoTimeOrNull, TIME_MS_MAX } from '../../../src/ledger/records/iso-time.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 
 t.test('times are written as ISO 8601 with milliseconds', async t => {
   const cases: [number, string][] = [

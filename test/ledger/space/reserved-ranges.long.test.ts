@@ -3,10 +3,11 @@
 // Commands run as alice unless `asActor` names another user. `world.reopened()` reloads the ledger, as after a restart.
 // world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
 // available'.
-import t from 'tap'
+
 import { COMMAND_ROWS_MAX, type Network } from '../../../src/ledger/index.js'
 import { AddressSpace } from '../../../src/ledger/space/networks/address-space.js'
 import { UndoList } from '../../../src/ledger/space/undo-list.js'
+import { t } from '../../support/tap.js'
 import {
   asActor,
   cancel,

@@ -1,6 +1,7 @@
 // Sound states that the walk reached and `ipam check` called damaged, so that their backups did not restore.
-import t from 'tap'
+
 import type { Command } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { allocate, GENESIS, network, release, START_MS } from '../world.js'
 import { checkEnd } from './end-checks.js'
 import { Episode } from './episode.js'

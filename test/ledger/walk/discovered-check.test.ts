@@ -1,6 +1,7 @@
 // The rules and the walk's judge agree on who may lease an address that a scan found. Chance seldom draws these cases.
-import t from 'tap'
+
 import { COMMAND_VERSION, type Command } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { client, lease, serve } from '../dhcp-commands.js'
 import { GENESIS, network, START_MS } from '../world.js'
 import { watchDiscovered } from './discovered-check.js'

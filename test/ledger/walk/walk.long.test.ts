@@ -1,6 +1,7 @@
 // Walks for two minutes from a new seed, and shows on the rules of earlier versions that the walk finds bugs.
-import t from 'tap'
+
 import { COMMAND_VERSION, PROMISE_VERSION } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import { walk } from './walk.js'
 
 const WALK_MS = 120_000

@@ -1,7 +1,8 @@
 // A short walk, the same on every machine: its length is counted in episodes, not in seconds.
-import t from 'tap'
+
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { cases, isDeep } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { walk } from './walk.js'
 
 const EPISODES_MIN = cases(40)

@@ -1,10 +1,11 @@
 // A command's work is bounded by what it changes. Every command of the walk runs on a lopsided state and on one ten
 // times as large, as admin and as member, and may read more there only if it changes more.
-import t from 'tap'
+
 import { AccessTable } from '../../../src/ledger/core/access/access-table.js'
 import { Rights } from '../../../src/ledger/core/access/rights.js'
 import { COMMAND_ROWS_MAX, type Command } from '../../../src/ledger/index.js'
 import { seededRandom } from '../../support/seeded-random.js'
+import { t } from '../../support/tap.js'
 import { lease } from '../dhcp-scopes.js'
 import { move, resize, split } from '../reshaping.js'
 import { Draw } from '../walk/draw.js'

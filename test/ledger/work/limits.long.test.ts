@@ -1,8 +1,9 @@
 // What commands do at the limits that bound their work, on SQLite.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import type { OpenStoreOptions } from '../../../src/store/index.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
+import { t } from '../../support/tap.js'
 import { client, promise, serve, stopServing, withMac } from '../dhcp-commands.js'
 import { move, resize, split, vrf } from '../reshaping.js'
 import { allocate, GENESIS, network, release, restore, START_MS } from '../world.js'

@@ -1,10 +1,11 @@
 // Dry runs and carrying with as many users, grants and zones as a ledger can have. Times are printed, not judged.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { Rights } from '../../../src/ledger/core/access/rights.js'
 import { type Command, formatIpv4, type ReshapeCommand } from '../../../src/ledger/index.js'
 import type { OpenStoreOptions } from '../../../src/store/index.js'
 import { IN_MEMORY, openState } from '../../../src/store/open-state.js'
 import { seededRandom } from '../../support/seeded-random.js'
+import { t } from '../../support/tap.js'
 import { move, resize, split, vrf } from '../reshaping.js'
 import { narrowedToken } from '../walk/confined.js'
 import { Draw } from '../walk/draw.js'

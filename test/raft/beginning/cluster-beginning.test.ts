@@ -3,9 +3,9 @@
 // `dial` runs a handshake and returns whether both nodes accepted it. `announce` sends a node's current identity over
 // an existing link. A node's `start()` restarts it, and its `beginning` is its ClusterBootstrap.
 import fc from 'fast-check'
-import t from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { isDeep, runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import {
   bootstrappedPeer,
   dataUuidOf,

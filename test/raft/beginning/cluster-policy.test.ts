@@ -1,10 +1,11 @@
 // Tests which peers a node accepts, given the founding members and the current member list (the "address book").
 // The founders are nodes 1, 2 and 3. An `emptyPeer` has an empty log; a `bootstrappedPeer` has already bootstrapped.
 // `dataUuid` identifies a node's data directory, and `dataUuidOf` gives the one it is expected to have.
-import t from 'tap'
+
 import { checkPeerMembership } from '../../../src/raft/beginning/cluster-policy.js'
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
+import { t } from '../../support/tap.js'
 import { bootstrappedPeer, dataUuidOf, emptyPeer, membersOf } from './beginning-support.js'
 
 type Row = {

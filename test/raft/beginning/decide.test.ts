@@ -2,7 +2,7 @@
 // decision of 'gathering' waits for the listed nodes; 'record' writes the founding member list to disk.
 // Unless a row says otherwise, the deciding node is node 1, it is empty, and its configuration lists nodes 1, 2 and 3.
 // A node's `beginning` is the founding list it has recorded, which names each member with its data directory's UUID.
-import t from 'tap'
+
 import {
   type BootstrapConfig,
   type BootstrapDecision,
@@ -13,6 +13,7 @@ import {
 import type { NodeId } from '../../../src/raft/core/index.js'
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import type { PeerRefusalCode } from '../../../src/raft/ws-transport/peer-policy.js'
+import { t } from '../../support/tap.js'
 import {
   bootstrappedPeer,
   dataUuidOf,

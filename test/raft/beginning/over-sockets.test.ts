@@ -1,11 +1,12 @@
 // Tests cluster bootstrap ("beginning") over real sockets, with intact and wiped disks.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { ClusterBootstrap } from '../../../src/raft/beginning/cluster-bootstrap.js'
 import { type AddressBook, createPeerPolicy } from '../../../src/raft/beginning/cluster-policy.js'
 import type { BootstrapMember } from '../../../src/raft/data-directory/identity.js'
 import { systemClock } from '../../../src/raft/system-clock.js'
 import type { ListedNode } from '../../../src/raft/ws-transport/identity.js'
 import { WsTransport } from '../../../src/raft/ws-transport/ws-transport.js'
+import { t } from '../../support/tap.js'
 import {
   freePort,
   HOST,

@@ -3,7 +3,7 @@
 // `nodeWithLog(terms)` is node 1, by default of three, with one entry per listed term; `electWithFakeVotes(node, voters)` makes
 // it the leader. `acceptedAppendResponse(from, term, matchIndex)` is a follower's acknowledgment. `node.take()` returns the core's
 // pending output, `node.persist()` completes its disk write, and `drain(node)` repeats both until nothing is left.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { bytesOf, CoreCluster } from './core-cluster.js'
 import { emptyDisk, membershipOf } from './core-node.js'
 import {

@@ -1,7 +1,8 @@
 // Runs the test data of etcd's Raft library against our core. Skipped if the data is not available.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
+import { t } from '../../support/tap.js'
 import { parseDirectives } from './datadriven.js'
 import { type CaseResult, findEtcdCases, runConfchangeCases, runQuorumCases } from './etcd-cases.js'
 import { interactionSuites, runInteraction, runInteractionCases } from './interaction-cases.js'

@@ -1,7 +1,7 @@
 // Tests leader election: §5.2 and §5.4.1 of the Raft paper.
 // `nodeWithLog(terms)` is node 1, by default of three voters, with one log entry for each term given. `drain(node)`
 // completes its disk writes and returns the messages that it sends. `pre` marks a pre-vote.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
 import { append, drain, electWithFakeVotes, nodeWithLog, vote, voteResponse } from './messages.js'

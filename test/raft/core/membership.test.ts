@@ -1,7 +1,6 @@
 // Property tests of membership changes, modeled on etcd-io/raft's, and tests of their encoding in the log.
 // `simple` applies changes directly, without a joint configuration; it allows at most one voter to change.
 import fc from 'fast-check'
-import t from 'tap'
 import {
   changeMembership,
   emptyMembership,
@@ -20,6 +19,7 @@ import {
 } from '../../../src/raft/core/membership-codec.js'
 import type { MemberChange, Membership } from '../../../src/raft/core/types.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { membershipOf } from './core-node.js'
 
 const changeArb: fc.Arbitrary<MemberChange> = fc.record({

@@ -1,8 +1,9 @@
 // Tests that disruptive nodes do not disturb a healthy cluster. Numbers are sections of Ongaro's thesis: 9.6
 // (pre-vote), 6.2 (check quorum), 4.2.3 (leader stickiness). `nodeWithLog` creates node 1 from the terms of its log
 // entries, and `drain` returns the messages that a node wants to send.
-import t from 'tap'
+
 import { encodeMembershipChange } from '../../../src/raft/core/membership-codec.js'
+import { t } from '../../support/tap.js'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
 import {

@@ -1,7 +1,8 @@
 // Tests the leader's progress record for one follower, and its window of in-flight appends.
-import t from 'tap'
+
 import { Inflights } from '../../../src/raft/core/inflights.js'
 import { Progress } from '../../../src/raft/core/progress.js'
+import { t } from '../../support/tap.js'
 
 const window = { messagesMax: 2, bytesMax: 100 }
 

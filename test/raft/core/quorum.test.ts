@@ -1,7 +1,6 @@
 // Compares the quorum calculations with slow, obviously correct implementations. The halves of a joint quorum are its
 // new and its outgoing voters.
 import fc from 'fast-check'
-import t from 'tap'
 import {
   jointCommitted,
   jointVote,
@@ -9,6 +8,7 @@ import {
   majorityVote,
 } from '../../../src/raft/core/quorum.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 
 const votersArb = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { maxLength: 7 })
 const indexesArb = fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 8, maxLength: 8 })

@@ -1,8 +1,9 @@
 // Tests linearizable reads with ReadIndex (Ongaro's thesis, 6.4). A read answered with index 0 was refused.
 // In `readIndex(context, quorum)`, `context` is the read's id, and `quorum` asks the leader to confirm its leadership
 // with a numbered round of heartbeats. `drain` runs a node until it is idle and returns the messages that it sent.
-import t from 'tap'
+
 import type { Message } from '../../../src/raft/core/index.js'
+import { t } from '../../support/tap.js'
 import { CoreCluster } from './core-cluster.js'
 import {
   acceptedAppendResponse,

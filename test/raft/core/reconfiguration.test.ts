@@ -1,7 +1,8 @@
 // Tests membership changes on a running cluster (Ongaro's thesis, chapter 4). Changes use etcd's shorthand: v4, l4 and
 // r4 make node 4 a voter, make it a learner, or remove it.
-import t from 'tap'
+
 import type { MemberChange, MembershipChange } from '../../../src/raft/core/index.js'
+import { t } from '../../support/tap.js'
 import { CoreCluster } from './core-cluster.js'
 import { CoreNode, emptyDisk, membershipOf } from './core-node.js'
 import { parseChange } from './etcd-cases.js'

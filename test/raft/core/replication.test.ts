@@ -2,8 +2,9 @@
 // is one that needs no response if it is accepted. A log is written as the list of its entries' terms.
 // `electWithFakeVotes(node, voters)` makes node 1 the leader by faking those votes, `accepted(from, term, matchIndex)` is a
 // follower's response, and `drain(node)` finishes the node's pending work and returns the messages it sent.
-import t from 'tap'
+
 import type { Message } from '../../../src/raft/core/index.js'
+import { t } from '../../support/tap.js'
 import { bytesOf, CoreCluster, commandsOf } from './core-cluster.js'
 import {
   acceptedAppendResponse,

@@ -1,5 +1,5 @@
 // Runs the Raft core's randomized simulation on 150 seeds. SEED=n runs one seed; SEEDS=n sets their number.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { Simulation } from './simulation.js'
 
 const only = process.env.SEED === undefined ? null : Number(process.env.SEED)

@@ -1,8 +1,9 @@
 // Tests log compaction, and snapshots for followers that are too far behind (Raft paper, §7).
 // `nodeWithLog(terms)` is node 1 with one log entry for each term listed. `node.take()` returns its pending output,
 // `node.persist()` completes the pending disk write, and `drain(node)` repeats both and returns the messages sent.
-import t from 'tap'
+
 import type { Message, SnapshotMark } from '../../../src/raft/core/index.js'
+import { t } from '../../support/tap.js'
 import { CoreCluster, commandsOf } from './core-cluster.js'
 import { membershipOf } from './core-node.js'
 import {

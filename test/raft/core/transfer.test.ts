@@ -1,7 +1,7 @@
 // Tests leadership transfer (Ongaro's thesis, 3.10).
 // `nodeWithLog` creates node 1 of three, and `electWithFakeVotes(node, voters)` makes it leader by faking those nodes' votes.
 // `accepted(from, term, matchIndex)` is a follower's reply to an append; `drain` returns a node's outgoing messages.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { CoreCluster } from './core-cluster.js'
 import { acceptedAppendResponse, drain, electWithFakeVotes, nodeWithLog } from './messages.js'
 

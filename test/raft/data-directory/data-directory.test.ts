@@ -3,10 +3,10 @@
 // `installing` is the last entry of a snapshot that is being installed.
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import t from 'tap'
 import { DataDirectory, readIdentity } from '../../../src/raft/data-directory/data-directory.js'
 import { DirectoryInUseError } from '../../../src/raft/data-directory/directory-lock.js'
 import { decodeIdentity, encodeIdentity } from '../../../src/raft/data-directory/identity.js'
+import { t } from '../../support/tap.js'
 import { breakIdentityWrites, temporaryDirectory } from './support.js'
 
 const MEMBERS = [

@@ -2,7 +2,7 @@
 // and that the copy exposes a lost or rolled-back log at the next start.
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { HardState } from '../../../src/raft/core/index.js'
 import { DataDirectory, readIdentity } from '../../../src/raft/data-directory/data-directory.js'
 import { DurableLogStore } from '../../../src/raft/data-directory/durable-log-store.js'
@@ -10,6 +10,7 @@ import { verifyLogAtStartup } from '../../../src/raft/data-directory/verify-star
 import { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import type { LogStore } from '../../../src/raft/ports.js'
 import { testLogStore } from '../../support/log-store-suite.js'
+import { t } from '../../support/tap.js'
 import { breakIdentityWrites, temporaryDirectory } from './support.js'
 
 /** Opens and verifies the data directory and its log, as a node does at startup. */

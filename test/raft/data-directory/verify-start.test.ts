@@ -1,7 +1,7 @@
 // Tests the startup check of the log against the identity file (which has a copy of term and vote) and the applied
 // state: every way the log can have lost data, and the cases that are fine. In the identity file, a `vote` of 0 means
 // none, and `installing` is the last entry of a snapshot that is being installed.
-import t from 'tap'
+
 import type { Entry } from '../../../src/raft/core/index.js'
 import type { DirectoryIdentity } from '../../../src/raft/data-directory/identity.js'
 import {
@@ -12,6 +12,7 @@ import {
   verifyLogAtStartup,
 } from '../../../src/raft/data-directory/verify-start.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
+import { t } from '../../support/tap.js'
 
 const FRESH: DirectoryIdentity = {
   nodeId: 1,

@@ -1,5 +1,5 @@
 // Tests how a node judges a peer's history report: all is well, its own disk has lost data, or their histories differ.
-import t from 'tap'
+
 import { judge, type OwnHistory } from '../../../src/raft/history/judge.js'
 import {
   decodeReport,
@@ -8,6 +8,7 @@ import {
   isReport,
   NO_ENTRY,
 } from '../../../src/raft/history/report.js'
+import { t } from '../../support/tap.js'
 
 const entryId = (index: number, term: number) => ({ index, term })
 const hash = (byte: number) => new Uint8Array(32).fill(byte)

@@ -4,8 +4,9 @@
 // the leader's (`another-history`).
 // `node.copy()` takes a backup, and returns a function that stops the node and restores it. `node.lines` is its log
 // output, and `node.state.texts` the commands it has applied.
-import t from 'tap'
+
 import type { ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
+import { t } from '../../support/tap.js'
 import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
 
 /** Records the votes and append acknowledgments that the node sends from now on. */

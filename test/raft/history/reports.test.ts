@@ -1,7 +1,8 @@
 // Nodes exchange reports about their Raft logs and state, and a node stops if it finds a conflict: it has lost writes
 // (`forgot`) or diverged (`another-history`). Tests causes other than a restored disk, and that no alarm is false.
-import t from 'tap'
+
 import type { ClusterNode } from '../../support/raft-cluster.js'
+import { t } from '../../support/tap.js'
 import { clusterOf, conflictsOf, REPORT_WAIT_MS, write } from './clusters.js'
 
 t.test('a reconnected link starts with reports, even without a restart', async t => {

@@ -1,7 +1,7 @@
 // Tests edge cases of compaction in the LevelDB log store, which stores several entries (a "group") under each key.
 // The "mark" is the last compacted entry. `entries(first, last, term)` builds a run of entries.
 import { Level } from 'level'
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { entries, HARD_STATE, openLog, temporaryDirectory } from './support.js'
 
 function openDatabase(directory: string): Level<Uint8Array, Uint8Array> {

@@ -1,7 +1,8 @@
 // Runs the log store contract tests against the LevelDB store. A group is a run of entries stored under one key.
-import t from 'tap'
+
 import { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import { testLogStore } from '../../support/log-store-suite.js'
+import { t } from '../../support/tap.js'
 import { DATA_UUID, temporaryDirectory } from './support.js'
 
 t.test('groups of the default size', async t => {

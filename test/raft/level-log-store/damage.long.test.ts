@@ -3,12 +3,13 @@
 // the last entry. LevelDB writes to a .log file first, and later compacts that into .ldb table files.
 import { mkdir, open, readFile, rm, truncate, writeFile } from 'node:fs/promises'
 import { Level } from 'level'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { DirectoryIdentity } from '../../../src/raft/data-directory/identity.js'
 import { RefusalToVote, verifyLogAtStartup } from '../../../src/raft/data-directory/verify-start.js'
 import { LogDamagedError } from '../../../src/raft/level-log-store/errors.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
 import { seededRandom } from '../../support/seeded-random.js'
+import { t } from '../../support/tap.js'
 import { DATA_UUID, entries, entry, filesEnding, openLog, temporaryDirectory } from './support.js'
 
 const ENTRY_COUNT = 2000

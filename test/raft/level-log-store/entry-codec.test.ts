@@ -3,7 +3,6 @@
 // `entries(first, last, term)` makes entries with consecutive indexes.
 import { deepStrictEqual, ok } from 'node:assert/strict'
 import fc from 'fast-check'
-import t from 'tap'
 import type { Entry, EntryKind } from '../../../src/raft/core/index.js'
 import {
   decodeEntries,
@@ -21,6 +20,7 @@ import {
   encodeLogMetadata,
 } from '../../../src/raft/level-log-store/metadata-codec.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { DATA_UUID, entries, entry } from './support.js'
 
 const safeInteger = fc.maxSafeNat()

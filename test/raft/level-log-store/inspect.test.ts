@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import t from 'tap'
 import { inspectLog } from '../../../src/raft/level-log-store/inspect.js'
+import { t } from '../../support/tap.js'
 import {
   DATA_UUID,
   entries,

@@ -1,11 +1,11 @@
 // Property test of the LevelDB log store against a plain array, for any sequence of operations and reopenings.
 import { deepStrictEqual } from 'node:assert/strict'
 import fc from 'fast-check'
-import t from 'tap'
 import type { Entry, HardState } from '../../../src/raft/core/index.js'
 import type { LevelLogStore } from '../../../src/raft/level-log-store/level-log-store.js'
 import type { LoadedLog } from '../../../src/raft/ports.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { entry, openLog, temporaryDirectory } from './support.js'
 
 /**

@@ -1,7 +1,7 @@
 // Tests snapshot transfer over real sockets: it arrives complete, uses bounded memory, resumes after a break, and is
 // refused if it is corrupt.
 import { createHash } from 'node:crypto'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { SnapshotMessage } from '../../../src/raft/core/index.js'
 import {
   type PeerStream,
@@ -20,6 +20,7 @@ import {
 import { CHUNK_BYTES, WINDOW_CHUNKS } from '../../../src/raft/snapshots/limits.js'
 import { receiveSnapshot } from '../../../src/raft/snapshots/receive-snapshot.js'
 import { sendSnapshot } from '../../../src/raft/snapshots/send-snapshot.js'
+import { t } from '../../support/tap.js'
 import { startPair } from '../ws-transport/link-support.js'
 
 const membership = {

@@ -1,5 +1,5 @@
 // Runs the transport contract tests against the WebSocket transport.
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { testTransport } from '../../support/transport-suite.js'
 import { freePort, HOST, makeNode, until } from './link-support.js'
 

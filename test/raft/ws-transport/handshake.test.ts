@@ -2,7 +2,6 @@
 // unauthenticated peer can learn. The frames are challenge (from the acceptor), hello (dialer), answer (acceptor) and
 // ready (dialer).
 import fc from 'fast-check'
-import t from 'tap'
 import {
   AcceptorHandshake,
   DialerHandshake,
@@ -19,6 +18,7 @@ import {
 } from '../../../src/raft/ws-transport/peer-policy.js'
 import { deriveLinkKey } from '../../../src/raft/ws-transport/proof.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { identityOf, SECRET } from './link-support.js'
 
 /** A node's policy on peers: it returns a refusal, or null to accept. */

@@ -2,9 +2,10 @@
 // authenticated peers that violate the protocol.
 import { connect, type Socket } from 'node:net'
 import fc from 'fast-check'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { WebSocket } from 'ws'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import {
   HOST,
   heartbeat,

@@ -1,9 +1,10 @@
 // Tests links between real transports on loopback: ordering, disconnects, reconnects and limits.
 // `one.dialPeers(two)` makes node one dial node two. Heartbeats are numbered by their commit index, which `commits` lists.
 // An "item" is a Raft message or an application frame; several items are sent in one WebSocket frame.
-import t from 'tap'
+
 import type { WebSocket } from 'ws'
 import type { Message } from '../../../src/raft/core/index.js'
+import { t } from '../../support/tap.js'
 import {
   commits,
   HOST,

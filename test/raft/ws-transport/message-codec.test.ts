@@ -1,7 +1,6 @@
 // Tests the wire encoding of Raft messages: every type survives a round trip, and malformed input is refused.
 import fc from 'fast-check'
 import { Packr } from 'msgpackr'
-import t from 'tap'
 import type { Entry, Message } from '../../../src/raft/core/index.js'
 import {
   decodeFrame,
@@ -14,6 +13,7 @@ import {
   MalformedFrame,
 } from '../../../src/raft/ws-transport/message-codec.js'
 import { runs } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import { MESSAGES } from '../../support/transport-suite.js'
 
 /** The node ids at the two ends of the connection. */

@@ -2,9 +2,9 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
-import t from 'tap'
 import { isPeerPortAnswering } from '../../../src/raft/index.js'
 import { newAuthority } from '../../support/certificates.js'
+import { t } from '../../support/tap.js'
 
 type OnConnection = (socket: Socket) => void
 

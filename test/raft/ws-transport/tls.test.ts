@@ -1,9 +1,9 @@
 // Tests the peer link over mutual TLS: both sides need a certificate from the same authority.
 // `one.dialPeers(two)` makes node one dial node two. A node's `events` are its peers' connects and disconnects.
 import { createConnection } from 'node:net'
-import t from 'tap'
 import { isPeerPortAnswering } from '../../../src/raft/index.js'
 import { newAuthority } from '../../support/certificates.js'
+import { t } from '../../support/tap.js'
 import { commits, heartbeat, isConnected, startNode, startPair, until } from './link-support.js'
 
 const issue = newAuthority('the authority of this cluster')

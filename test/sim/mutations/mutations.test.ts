@@ -1,7 +1,7 @@
 // Tests the simulator itself: it must find each planted bug within 200 seeds.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import t from 'tap'
+import { t } from '../../support/tap.js'
 import { SEED_MS_MAX } from '../runner.js'
 import { edited } from './mutate.js'
 import { mutations } from './mutations.js'

@@ -1,8 +1,9 @@
 // Address search in the finder (the search index), checked against brute force after random commands. An occupant is
 // whatever uses an address: an allocation, a hold, a reservation or a gateway.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import type { AddressQuery, Store } from '../../../src/store/index.js'
+import { t } from '../../support/tap.js'
 import {
   allocateBlock,
   createAllocation,

@@ -1,10 +1,11 @@
 // The search index of a large state is built without a query; that of a small one is not.
 import { existsSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import { finderFile } from '../../../src/store/directory-layout.js'
 import { SimClock } from '../../support/sim-clock.js'
+import { t } from '../../support/tap.js'
 import {
   createAllocation,
   createNetwork,

@@ -1,9 +1,10 @@
 // Turning search input into index queries: partly typed addresses become address ranges, and words become full-text
 // (trigram) queries.
-import t from 'tap'
+
 import { formatAddress } from '../../../src/ledger/index.js'
 import { indexedText, macQuery, wordQuery } from '../../../src/store/finder/full-text.js'
 import { partialAddressRanges } from '../../../src/store/finder/partial-addresses.js'
+import { t } from '../../support/tap.js'
 
 /** The typed text, then the first address ranges that it must match. With none listed, it must match nothing. */
 const cases: readonly (readonly [word: string, ...spans: readonly string[]])[] = [

@@ -1,8 +1,9 @@
 // Tests when the search index waits for a burst of writes to end.
-import t from 'tap'
+
 import type { Reply } from '../../../src/store/finder/messages.js'
 import { StateFinder } from '../../../src/store/finder/state-finder.js'
 import { SimClock } from '../../support/sim-clock.js'
+import { t } from '../../support/tap.js'
 import { silentLog } from '../support.js'
 
 type Second = readonly [entries: number, changes: number]

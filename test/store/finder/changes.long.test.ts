@@ -1,9 +1,10 @@
 // Searching history records (Changes) and daily allocation counts in the finder (the search index), checked against
 // brute force.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Change, Cidr, Command } from '../../../src/ledger/index.js'
 import { networkRange, parseAddress, parseCidr } from '../../../src/ledger/index.js'
 import type { ChangeQuery, ChangeRow, DayCount, Store } from '../../../src/store/index.js'
+import { t } from '../../support/tap.js'
 import {
   allocateBlock,
   createAllocation,

@@ -1,6 +1,7 @@
 // Text search for addresses in use outside the default VRF, through the finder (the search index).
-import t from 'tap'
+
 import type { Command } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
 import {
   createAllocation,
   createNetwork,

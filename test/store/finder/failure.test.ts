@@ -1,10 +1,10 @@
 // A failed finder (the search index) refuses queries with the cause, and recovers by itself.
 import { mkdirSync, rmdirSync } from 'node:fs'
-import t from 'tap'
 import { finderFile } from '../../../src/store/directory-layout.js'
 import { StateFinder } from '../../../src/store/finder/state-finder.js'
 import { FinderFailedError } from '../../../src/store/index.js'
 import { SimClock } from '../../support/sim-clock.js'
+import { t } from '../../support/tap.js'
 import { until } from '../../system/until.js'
 import { neverAborted, openStore, temporaryDirectory } from '../support.js'
 

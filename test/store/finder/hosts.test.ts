@@ -1,6 +1,6 @@
 // Host search in the finder (the search index), checked against brute force. Hosts are the addresses allocated in a
 // region, a 10.X.Y.0/24 network. A region's key is X * 256 + Y.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Allocation, Command } from '../../../src/ledger/index.js'
 import { formatAddress } from '../../../src/ledger/index.js'
 import { AddressTable } from '../../../src/store/finder/address-table.js'
@@ -10,6 +10,7 @@ import { allocationOccupant } from '../../../src/store/finder/occupant.js'
 import { RegionBits } from '../../../src/store/finder/region-bits.js'
 import type { HostQuery, Store } from '../../../src/store/index.js'
 import { cases, isDeep } from '../../support/depth.js'
+import { t } from '../../support/tap.js'
 import {
   createAllocation,
   createNetwork,

@@ -3,10 +3,10 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import t from 'tap'
 import { parseAddress } from '../../../src/ledger/index.js'
 import type { AddressQuery, Store } from '../../../src/store/index.js'
 import { connect, type Database } from '../../../src/store/open.js'
+import { t } from '../../support/tap.js'
 import {
   createAllocation,
   createNetwork,

@@ -1,7 +1,7 @@
 // The search index has two parts, the occupants and history. It holds the same rows in whatever order they were built,
 // and a search needs only the first.
 import { join } from 'node:path'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import { currentDatabasePath } from '../../../src/store/directory-layout.js'
 import { openFinderDatabase } from '../../../src/store/finder/finder-database.js'
@@ -9,6 +9,7 @@ import { FinderEngine } from '../../../src/store/finder/finder-engine.js'
 import { INDEXED_TEXT_SQL, indexedText } from '../../../src/store/finder/full-text.js'
 import type { FinderQuery } from '../../../src/store/finder/messages.js'
 import { openDatabase } from '../../../src/store/open.js'
+import { t } from '../../support/tap.js'
 import { createAllocation, EntryMaker, openStore, temporaryDirectory } from '../support.js'
 import { indexRows } from './index-rows.js'
 import { variedCommands } from './varied-commands.js'

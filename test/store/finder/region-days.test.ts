@@ -1,8 +1,9 @@
 // Daily counts of regions (10.X.Y.0/24 networks) and their hosts in the finder (the search index), checked against a
 // recount of all history records (Changes).
-import t from 'tap'
+
 import type { Change, Command } from '../../../src/ledger/index.js'
 import type { RegionDay, RegionDayQuery, Store } from '../../../src/store/index.js'
+import { t } from '../../support/tap.js'
 import {
   createAllocation,
   createNetwork,

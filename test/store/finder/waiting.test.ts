@@ -1,9 +1,10 @@
 // While the finder (the search index) is being built, a query waits until its caller aborts.
-import t from 'tap'
+
 import type { FinderRequest, Reply } from '../../../src/store/finder/messages.js'
 import { StateFinder } from '../../../src/store/finder/state-finder.js'
 import { FinderBusyError } from '../../../src/store/index.js'
 import { SimClock } from '../../support/sim-clock.js'
+import { t } from '../../support/tap.js'
 
 const answer = { rows: [], total: 7, isMinimum: false }
 const noop = () => undefined

@@ -1,6 +1,7 @@
 // A seeded sample of the disk's faults, and the kinds that once lost data. `npm run disk-faults` runs more.
-import t from 'tap'
+
 import { ipamProgram } from '../../support/processes.js'
+import { t } from '../../support/tap.js'
 import { canFailCalls, type Fault } from './faulty-disk.js'
 import { describeFault, Judge } from './judge.js'
 import { type ScenarioName, scenarios } from './scenarios.js'

@@ -1,6 +1,7 @@
 // Alerts outside the default VRF, and the alert for a network whose last addresses are reserved or on hold.
-import t from 'tap'
+
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, expire, HOUR_MS, network, release, World } from '../../world.js'
 
 const reserve = (cidr: string): Command => ({

@@ -1,7 +1,6 @@
 // Property tests of alerts over random command sequences. A review is the command that raises, updates and resolves
 // alerts to match the current state.
 import fc from 'fast-check'
-import t from 'tap'
 import {
   type Alert,
   type Allocation,
@@ -14,6 +13,7 @@ import {
 } from '../../../../src/ledger/index.js'
 import { runs } from '../../../support/depth.js'
 import { MemoryRows } from '../../../support/memory-rows.js'
+import { t } from '../../../support/tap.js'
 import { openSqliteRows } from '../../open-sqlite-rows.js'
 import { allocate, GENESIS, HOUR_MS, network, release, renew, World } from '../../world.js'
 

@@ -2,13 +2,14 @@
 // resolves them. An alert's `figure` is the utilization in hundredths of a percent, the expiry time, or the number of
 // MACs. `mails` counts the mails that are due for it, and `mailed` those that were sent.
 // A `World` is a ledger in memory; world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+
 import {
   type Alert,
   type AllocationFacts,
   type Command,
   REVIEW_SUBJECTS_MAX,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   block,

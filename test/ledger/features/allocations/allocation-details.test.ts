@@ -1,6 +1,6 @@
 // Optional details of an allocation: MAC address, device type, location, custom fields and release reason. Commands
 // pass them as `facts`.
-import t from 'tap'
+
 import {
   type Allocation,
   type AllocationFacts,
@@ -8,6 +8,7 @@ import {
   commandVersionOf,
   parseMac,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, block, network, pool, release, World } from '../../world.js'
 
 const MAC = '00:11:22:33:44:55'

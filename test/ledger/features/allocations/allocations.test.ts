@@ -1,7 +1,8 @@
 // Allocating, renewing, updating and releasing addresses, runs (consecutive addresses) and aligned blocks.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+
 import type { Command, CreateAllocationCommand } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, expire, HOUR_MS, network, release, renew, World } from '../../world.js'
 
 type Place = CreateAllocationCommand['place']

@@ -1,7 +1,8 @@
 // The bulk command: several allocations and releases applied atomically.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+
 import { BULK_STEPS_MAX, type BulkCommand } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, expire, network, release, World } from '../../world.js'
 
 const bulk = (...steps: BulkCommand['steps']) => ({ type: 'bulk', steps }) as const

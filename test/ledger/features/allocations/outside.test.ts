@@ -1,5 +1,5 @@
-import t from 'tap'
 import { type Command, formatAddress, parseAddress } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { anywhere, inRange, range } from '../../range-commands.js'
 import { allocate, deleteNetwork, network, release, restore, World } from '../../world.js'
 

@@ -1,7 +1,8 @@
 // First-fit placement of blocks in a large, fragmented pool, checked against a slow model.
 // world.poolFigures() returns 'total allocated available'.
-import t from 'tap'
+
 import { formatCidr, parseAddress } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { block, pool, release, releaseBlock, World } from '../../world.js'
 
 /** Brute-force first fit over 2^16 addresses. */

@@ -1,7 +1,8 @@
 // Restoring an allocation after its network was moved, split, merged, resized or deleted, or got a network inside it.
 // Network ids count from 1 in the order of creation. The default VRF has id 1, and `red` has id 2.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { allocationImage, type Command, type Refusal } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { merge, move, resize, split, vrf } from '../../reshaping.js'
 import {
   allocate,

@@ -1,7 +1,8 @@
 // Undoing a release: the allocation becomes live again with the same id and details.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+
 import type { Command, TransactionStep } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   block,

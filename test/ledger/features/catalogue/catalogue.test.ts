@@ -1,5 +1,5 @@
 // The catalogue: tag definitions, custom field definitions and cluster settings.
-import t from 'tap'
+
 import {
   type Command,
   type CustomField,
@@ -8,6 +8,7 @@ import {
   type SettingsWithoutSecrets,
   type Tag,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, network, release, START_MS, World } from '../../world.js'
 
 /**

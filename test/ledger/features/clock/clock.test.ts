@@ -1,7 +1,8 @@
 // Correcting the cluster's time. `clock.set` corrects it, `clock.move` then shifts expiry times in batches (slices),
 // and `clock.settle` decides whether leases get back the time the cluster was down (a standstill).
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type { ClusterTime, Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'
 import { region, SHARE_TOKEN, share, worldOfUsers } from '../../user-data-commands.js'
 import { allocate, expire, HOUR_MS, network, release, renew, START_MS, World } from '../../world.js'

@@ -1,6 +1,7 @@
 // The replicated switch for automatic effects (expiry, pruning, mail and webhooks).
-import t from 'tap'
+
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { World } from '../../world.js'
 
 const switchEffects = (on: boolean): Command => ({ type: 'effects.switch', on })

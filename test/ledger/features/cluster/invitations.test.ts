@@ -1,6 +1,7 @@
 // Invitations in the ledger: one use, an hour, and what becomes of the member that one let in.
-import t from 'tap'
+
 import { type Command, INVITATIONS_MAX, invitationId } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { HOUR_MS, World } from '../../world.js'
 
 const create = (hashes: string[], replaces: number | null = null): Command => ({

@@ -1,8 +1,9 @@
 // The replicated list of cluster members: adding, removing and replacing nodes, one change at a time. `member.remove`
 // marks a node as leaving, `member.keep` cancels that, and the leader's `member.forget` completes the removal.
 // A `World` is an in-memory ledger whose cluster starts with node 1 as its only member.
-import t from 'tap'
+
 import { COMMAND_VERSION, type Command, MEMBERS_MAX } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { World } from '../../world.js'
 
 const add = (

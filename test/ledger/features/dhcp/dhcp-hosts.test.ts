@@ -1,5 +1,5 @@
 // A static address with settings of its own and further MACs, and leases of a year.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type AllocationFacts,
   COMMAND_VERSION,
@@ -10,6 +10,7 @@ import {
   ownAddress,
 } from '../../../../src/ledger/index.js'
 import { type HostSettings, IMPORTED_TAG } from '../../../../src/lib/index.js'
+import { t } from '../../../support/tap.js'
 import { client, giveUp, lease, promise, serve, setHost, withMac } from '../../dhcp-commands.js'
 import { Caller, grant, MAX, MIA, ROOT, worldOfMembers } from '../../granted.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'

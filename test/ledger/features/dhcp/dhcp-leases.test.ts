@@ -1,5 +1,5 @@
 // DHCP leases: who gets which address, quiet renewals, names, and that no end frees an address that a client still uses.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type Command,
   conditionsOfClaim,
@@ -10,6 +10,7 @@ import {
   leaseHolder,
   ownAddress,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { client, giveUp, lease, serve, stopServing, withMac } from '../../dhcp-commands.js'
 import { keep, letGo } from '../../holder-commands.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'

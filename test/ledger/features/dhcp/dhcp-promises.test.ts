@@ -1,6 +1,7 @@
 // What the client of a static address was told keeps the address taken, however its allocation ends.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { COMMAND_VERSION, type Command, type Warning } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { client, lease, promise, serve, stopServing, withMac } from '../../dhcp-commands.js'
 import { letGo } from '../../holder-commands.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'

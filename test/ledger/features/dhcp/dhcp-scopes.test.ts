@@ -1,5 +1,5 @@
 // DHCP scopes: their settings, what they keep from happening to their network, and who may do what.
-import t from 'tap'
+
 import {
   type Command,
   type DhcpScope,
@@ -7,6 +7,7 @@ import {
   dhcpOfImage,
   NO_BOOT,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { client, giveUp, lease, serve, stopServing, withMac } from '../../dhcp-commands.js'
 import { Caller, grant, MAX, MIA, ROOT, worldOfMembers } from '../../granted.js'
 import { range } from '../../range-commands.js'

@@ -1,6 +1,7 @@
 // A MAC with several leases gets no static address, whoever asks and by whatever command.
-import t from 'tap'
+
 import { COMMAND_VERSION } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { client, lease, serve, stopServing, withMac } from '../../dhcp-commands.js'
 import { Caller, grant, MAX, MIA, worldOfMembers } from '../../granted.js'
 import { range } from '../../range-commands.js'

@@ -1,6 +1,7 @@
 // Holders when networks change and allocations return.
-import t from 'tap'
+
 import { type Command, holdersOf, type NetworkCommand } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { merge, move, resize, split, vrf } from '../../reshaping.js'
 import {
   allocate,

@@ -1,5 +1,5 @@
 // Holders: asking again, sharing, letting go, lists and clean-ups, and what grants allow of them.
-import t from 'tap'
+
 import {
   type Command,
   commandVersionOf,
@@ -9,6 +9,7 @@ import {
   holderCursor,
   isShared,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { Caller, grant, MAX, MIA, worldOfMembers } from '../../granted.js'
 import { keep, letGo, take, takeNetwork } from '../../holder-commands.js'
 import { range } from '../../range-commands.js'

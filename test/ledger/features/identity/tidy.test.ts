@@ -1,5 +1,5 @@
 // The tidy command deletes old or orphaned webhook attempts and jobs without writing history.
-import t from 'tap'
+
 import { COMMAND_ROWS_MAX, type Command } from '../../../../src/ledger/index.js'
 import {
   attemptRow,
@@ -7,6 +7,7 @@ import {
   pendingRow,
   webhookRow,
 } from '../../../support/ledger-rows-webhooks.js'
+import { t } from '../../../support/tap.js'
 import { worldOfUsers } from '../../users.js'
 
 const tidy = (set: Partial<Command<'personal.tidy'>>): Command<'personal.tidy'> => ({

@@ -1,7 +1,8 @@
 // API tokens, signing keys, revoked access tokens, and the permission check made when a command is applied.
 // An access token carries its user's `epoch`, which a password change or deactivation raises to end all sessions.
-import t from 'tap'
+
 import { type Command, commandVersionOf, type Principal } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { HOUR_MS, network, World } from '../../world.js'
 
 const BOOTSTRAP: Command = {

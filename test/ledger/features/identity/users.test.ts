@@ -1,7 +1,8 @@
 // Users: creation, updates, the last-admin rule, and lockout after failed logins. Raising a user's `epoch` ends their
 // sessions.
-import t from 'tap'
+
 import type { Command, User } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { HOUR_MS, START_MS, World } from '../../world.js'
 
 type Creation = Extract<Command, { type: 'user.create' }>

@@ -1,7 +1,7 @@
 // Imports in the ledger: stored in parts, applied step by step exactly once, and undone. A step is one command.
 // An import counts the steps run so far (`taken`), the entities created or changed (`made`), and those that an undo
 // skipped because they were modified since (`kept`).
-import t from 'tap'
+
 import {
   type Command,
   IMPORTS_MAX,
@@ -10,6 +10,7 @@ import {
   type ImportExceptions,
   partId,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { asUser, refusalOf, subnet } from '../../office.js'
 import { worldOfUsers } from '../../users.js'
 import { allocate, block, deletePool, network, pool, release, sweep, World } from '../../world.js'

@@ -1,5 +1,5 @@
 // The short forms of an import's steps and undo records give what the long ones give, and wait for their version.
-import t from 'tap'
+
 import { parseSteps, parseUndoRecords } from '../../../../src/ledger/features/imports/part-text.js'
 import {
   type Import,
@@ -10,6 +10,7 @@ import {
   SHORT_IMPORT_VERSION,
   stepText,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { hostsIn, variedSteps } from '../../import-samples.js'
 import { subnet } from '../../office.js'
 import { GENESIS, World } from '../../world.js'

@@ -1,5 +1,5 @@
 // Tagging many regions (10.X.Y.0/24 networks) or hosts: in one command, or in a job that advances in batches (slices).
-import t from 'tap'
+
 import {
   type Command,
   JOBS_MAX,
@@ -11,6 +11,7 @@ import {
   type TagOutcome,
 } from '../../../../src/ledger/index.js'
 import { jobRow } from '../../../support/ledger-rows-webhooks.js'
+import { t } from '../../../support/tap.js'
 import { asUser, refusalOf } from '../../office.js'
 import { worldOfUsers } from '../../users.js'
 import { allocate, network, release, type World } from '../../world.js'

@@ -1,7 +1,8 @@
 // A new network takes over the claims in its range from its parent. A claim is an allocation that is live or on hold.
 // world.figures(id) returns a network's address counts as 'total allocated reserved available'.
-import t from 'tap'
+
 import { COMMAND_ROWS_MAX } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from '../../world.js'
 
 t.test('a new network takes over the claims in its range', async t => {

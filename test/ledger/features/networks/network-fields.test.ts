@@ -1,5 +1,5 @@
-import t from 'tap'
 import { type Command, formatAddress, formatCidr } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   network,

@@ -1,9 +1,9 @@
 // Randomly resizes, splits, merges and moves networks in use. No allocation may be lost, and all statistics must match
 // those of a reference model (ModelSpace) that counts each address. A World is a ledger with in-memory storage.
 import fc from 'fast-check'
-import t from 'tap'
 import { type Command, formatAddress, formatCidr } from '../../../../src/ledger/index.js'
 import { isDeep, runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { isLive, ModelSpace } from '../../model-space.js'
 import { subnet } from '../../office.js'
 import { allocate, network, World } from '../../world.js'

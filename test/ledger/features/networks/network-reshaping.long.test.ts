@@ -1,7 +1,8 @@
 // Resizing, splitting, merging and moving networks in use. Their allocations and reservations are preserved: a change
 // that would leave one of them or a gateway outside its network is refused with `left-outside`.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import { type Command, formatCidr } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { cancel, subnet } from '../../office.js'
 import { allocate, network, pool, World } from '../../world.js'
 

@@ -1,8 +1,9 @@
 // Creating, updating, nesting and deleting networks.
 // world.figures() returns 'total allocated reserved available'. world.reopened() loads a new ledger from the same
 // rows, as after a restart.
-import t from 'tap'
+
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, childNetwork, deleteNetwork, network, release, World } from '../../world.js'
 
 const update = (

@@ -1,7 +1,7 @@
 // Subnets: networks with the optional subnet fields (the facet), such as gateway, VLAN and location.
 // world.figures() returns 'total allocated reserved available'; world.poolFigures() returns 'total allocated
 // available'.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import { asUser, reserve, subnet, updateSubnet } from '../../office.js'
 import {
   allocate,

@@ -1,5 +1,5 @@
 // VRFs, and the genesis command, which creates the cluster and the default VRF.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import { GENESIS, network, World } from '../../world.js'
 
 const createVrf = (name: string, description: string | null = null) =>

@@ -2,8 +2,9 @@
 // administrator field and `format` is its RFC 4364 type.
 // `number(pool)` is the command that allocates a number; `world.number()` runs it and returns the allocation.
 // world.poolFigures() returns 'total allocated available'.
-import t from 'tap'
+
 import type { Command, Refusal } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { HOUR_MS, number, numberPool, releaseNumber, START_MS, World } from '../../world.js'
 
 const update = (name: string, description: string | null, ifRevision: number | null = null) =>

@@ -2,7 +2,7 @@
 // numbers are never handed out. Both rules apply from command version 7 on.
 // world.poolFigures() returns 'total allocated available'.
 // `number(pool)` is the command that allocates one. 'rd' is a route distinguisher, and 'rt' a route target.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import { number, numberPool, releaseNumber, World } from '../../world.js'
 
 const twoOctets = { kind: 'rd', format: 0, administrator: '65000' } as const

@@ -3,8 +3,9 @@
 // numberPool() builds a create command, by default for the route targets 65000:0 to 65000:9.
 // number(pool, value, owner) builds an allocate command; world.number() runs it and returns the allocated number.
 // world.poolFigures() returns 'total allocated available'.
-import t from 'tap'
+
 import type { Command, Refusal } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { HOUR_MS, number, numberPool, releaseNumber, START_MS, World } from '../../world.js'
 
 const vlans = { kind: 'vlan', format: null, administrator: null, rangeStart: 1 } as const

@@ -1,10 +1,11 @@
 // Search filters that users save.
-import t from 'tap'
+
 import {
   type Command,
   CRITERIA_BYTES_MAX,
   SAVED_FILTERS_MAX,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { asUser } from '../../office.js'
 import {
   ADMIN,

@@ -1,6 +1,7 @@
 // Marking notifications as read, and deleting them.
-import t from 'tap'
+
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { asUser } from '../../office.js'
 import {
   ADMIN,

@@ -1,6 +1,5 @@
 // User preferences: one JSON document per user, updated by JSON Merge Patch (RFC 7396).
 import * as fc from 'fast-check'
-import t from 'tap'
 import {
   type Json,
   type JsonObject,
@@ -9,6 +8,7 @@ import {
 import { PREFERENCES_BYTES_MAX } from '../../../../src/ledger/index.js'
 import { utf8Bytes } from '../../../../src/ledger/records/utf8-bytes.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import {
   ANNA,
   BEN,

@@ -1,7 +1,7 @@
 // Notification rules, which notify their user when a region (a 10.X.Y.0/24 network) or country reaches a utilization
 // threshold, in hundredths of a percent. A "crossing" pairs a rule with a resource, and is stored while the resource
 // is at or above the threshold. A review command checks a list of such pairs.
-import t from 'tap'
+
 import {
   type Command,
   CROSSINGS_PER_REVIEW_MAX,
@@ -13,6 +13,7 @@ import {
   RULES_MAX,
   ruleAppliesTo,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { asUser } from '../../office.js'
 import {
   ADMIN,

@@ -1,10 +1,11 @@
 // Shares: expiring links, identified by a secret token, to a country, a region (a 10.X.Y.0/24 network) or a host.
-import t from 'tap'
+
 import {
   SHARE_TTL_MS_MAX,
   SHARE_VIEWS_PER_COMMAND_MAX,
   SHARES_MAX,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { asUser } from '../../office.js'
 import {
   ADMIN,

@@ -2,7 +2,7 @@
 // world.figures() returns 'total allocated reserved available'.
 // Networks and allocations each get ids from 1, in order of creation. `allocate` and `figures` take a network's id,
 // and `release` an allocation's.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   childNetwork,

@@ -2,8 +2,9 @@
 // edges).
 // world.figures() returns 'total allocated reserved available'.
 // world.poolFigures() returns 'total allocated available'.
-import t from 'tap'
+
 import type { Command, Refusal } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   block,

@@ -1,8 +1,9 @@
 // Creating, updating and deleting IP pools. A pool is an optional part (a facet) of a network that hands out blocks.
 // Address counts are compared as text: world.figures() returns 'total allocated reserved available', and
 // world.poolFigures() returns 'total allocated available'.
-import t from 'tap'
+
 import type { Command, Refusal } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   block,

@@ -1,4 +1,3 @@
-import t from 'tap'
 import {
   type Command,
   formatAddress,
@@ -6,6 +5,7 @@ import {
   RANGES_MAX,
   type Range,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { inRange, openRun, range } from '../../range-commands.js'
 import {
   allocate,

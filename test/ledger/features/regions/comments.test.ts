@@ -1,6 +1,7 @@
 // Comments on regions (10.X.Y.0/24 networks) and on their hosts.
-import t from 'tap'
+
 import { COMMENTS_MAX } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { comment, hosts, region, retire, runAndGetHosts } from '../../regions-world.js'
 import { allocate, release, World } from '../../world.js'
 

@@ -1,7 +1,8 @@
 // Countries. Each owns a range of X, the second octet of the regions 10.X.Y.0/24.
 // `world.rows.image()` returns the stored rows, and `world.reopened()` a ledger loaded from them, as after a restart.
-import t from 'tap'
+
 import { type Command, defaultCountries } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { region, runAndGetCountry } from '../../regions-world.js'
 import { World } from '../../world.js'
 

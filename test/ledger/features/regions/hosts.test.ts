@@ -1,8 +1,9 @@
 // Hosts: allocated addresses in a region, which is a 10.X.Y.0/24 network.
 // `World` is a ledger in memory. Its methods network(), allocation(), result() and refusal() each run a command and
 // return that kind of outcome. `hosts(regionId, hostnames)` is the command that creates hosts.
-import t from 'tap'
+
 import { HOSTS_OF_BATCH_MAX } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   hosts,
   region,

@@ -2,7 +2,6 @@
 // region is a 10.X.Y.0/24 network; X identifies its country. A site is a /24 where a region could go.
 
 import fc from 'fast-check'
-import t from 'tap'
 import type { Country } from '../../../../src/ledger/features/regions/entities.js'
 import { nextRegion } from '../../../../src/ledger/features/regions/region-queries.js'
 import {
@@ -15,6 +14,7 @@ import {
 import { AddressSpace } from '../../../../src/ledger/space/networks/address-space.js'
 import { UndoList } from '../../../../src/ledger/space/undo-list.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { reserveCidr } from '../../office.js'
 import { stepsToNextRegion } from '../../region-steps.js'
 import { allocate, network, World } from '../../world.js'

@@ -1,7 +1,7 @@
 // Runs random commands, then checks region statistics and the next free region against a count address by address, also
 // after a restart. A region is a 10.X.Y.0/24 network; X identifies its country.
 import fc from 'fast-check'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type Allocation,
   type Command,
@@ -10,6 +10,7 @@ import {
   parseCidr,
 } from '../../../../src/ledger/index.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { hosts, region, retire, updateHost, updateRegion } from '../../regions-world.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from '../../world.js'
 

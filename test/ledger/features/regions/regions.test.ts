@@ -3,9 +3,10 @@
 // `World` is a ledger in memory. Its methods network(), allocation(), result() and refusal() each run a command and
 // return that kind of outcome. Ids count from 1 in order of creation.
 // world.figures() returns a network's address counts as 'total allocated reserved available'.
-import t from 'tap'
+
 import { type Command, formatCidr, type Network } from '../../../../src/ledger/index.js'
 import type { AddressSpace } from '../../../../src/ledger/space/networks/address-space.js'
+import { t } from '../../../support/tap.js'
 import { stepsToNextRegion } from '../../region-steps.js'
 import {
   createRegionAs,

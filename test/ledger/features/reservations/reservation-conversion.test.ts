@@ -1,7 +1,7 @@
 // Converting a reservation into a region (a 10.X.Y.0/24 network) or a host, and dismissing ended reservations.
 // world.figures() returns 'total allocated reserved available', and world.reopened() is the ledger after a restart.
 // toRegion, toHost, cancel and dismiss take a reservation id. The region is named 'north' by default, the host 'web'.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import {
   asActor,
   asUser,

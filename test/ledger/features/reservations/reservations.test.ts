@@ -1,7 +1,8 @@
 // Reservations of single addresses, which only their holder can allocate.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+
 import { COMMAND_ROWS_MAX } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { asActor, asUser, cancel, refusalOf, reservation, reserve } from '../../office.js'
 import {
   allocate,

@@ -1,5 +1,5 @@
 // Sightings: what they reserve, what they mean, and what becomes of them.
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type Address,
   type Command,
@@ -9,6 +9,7 @@ import {
   type SightingSource,
   verdictOf,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { client, lease, serve, setHost, withMac } from '../../dhcp-commands.js'
 import { Caller, grant, JOE, MAX, MIA, worldOfMembers } from '../../granted.js'
 import { mirrorToSqlite } from '../../mirror-to-sqlite.js'

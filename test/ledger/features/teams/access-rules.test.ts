@@ -1,5 +1,5 @@
 // The rules for teams, grants, service accounts and the users of identity providers.
-import t from 'tap'
+
 import {
   type Command,
   commandVersionOf,
@@ -10,6 +10,7 @@ import {
   type User,
 } from '../../../../src/ledger/index.js'
 import { expectResult } from '../../../../src/service/index.js'
+import { t } from '../../../support/tap.js'
 import { worldOfUsers } from '../../users.js'
 import { HOUR_MS, numberPool, START_MS, type World } from '../../world.js'
 

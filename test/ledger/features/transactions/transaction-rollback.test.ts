@@ -1,6 +1,6 @@
 // A refused transaction leaves no trace, whatever its steps changed before: the ledger then equals one that never saw
 // it, and one loaded from the rows.
-import t from 'tap'
+
 import {
   type Command,
   commandTable,
@@ -9,6 +9,7 @@ import {
   type TransactionStep,
 } from '../../../../src/ledger/index.js'
 import { cases, isDeep } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { allocate, block, network, number, numberPool, pool, release, World } from '../../world.js'
 
 type Step = Command<TransactionStep['type']>

@@ -3,8 +3,9 @@
 // A network id of 0 or an empty string is a placeholder, which the test replaces with a reference to a step.
 // world.figures() returns 'total allocated reserved available'.
 // world.poolFigures() returns 'total allocated available'.
-import t from 'tap'
+
 import type { Command, Refusal, Result, TransactionStep } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   block,

@@ -1,6 +1,6 @@
 // The expire command, which ends leases and holds that are due. A slice is one bounded batch of a longer job.
 // A `World` is a ledger in memory; world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import { allocate, deleteNetwork, expire, HOUR_MS, network, release, World } from '../../world.js'
 
 /** The result of an expire command: how many rows it ended, and whether more are due. */

@@ -1,8 +1,8 @@
 // Pruning of ended allocations, numbers and reservations along with their history, in batches (slices). A
 // least_recently_released pool keeps the rows it needs for its order.
 
-import t from 'tap'
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { cancel, reserve } from '../../office.js'
 import {
   allocate,

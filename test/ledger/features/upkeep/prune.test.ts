@@ -1,7 +1,7 @@
 // Pruning of history records (Changes) and idempotency keys, by age and by count. A slice is one bounded batch of a
 // longer job.
 // world.figures() returns 'total allocated reserved available'.
-import t from 'tap'
+import { t } from '../../../support/tap.js'
 import { allocate, START_MS, World } from '../../world.js'
 
 const prune = (beforeMs: number, rowsMax = 1000) =>

@@ -1,7 +1,7 @@
 // Replacing a plaintext secret with its sealed (encrypted) form changes no revision and writes no history.
 
-import t from 'tap'
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { World } from '../../world.js'
 
 const seal = (

@@ -3,8 +3,9 @@
 // `sweep(n)` and `expire(n)` process at most n rows.
 // world.figures() returns four counts as a string: 'total allocated reserved available'.
 // world.poolFigures() returns three: 'total allocated available'.
-import t from 'tap'
+
 import type { Command } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import {
   allocate,
   block,

@@ -1,7 +1,7 @@
 // Recording webhook delivery attempts: each counts once, failures wait for a retry, and repeated failures disable the
 // webhook. `seen` is a webhook's cursor in the history; an event's position is a revision and an index `n` within it.
 import * as fc from 'fast-check'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import {
   type Command,
   DELIVERY_ATTEMPTS_MAX,
@@ -14,6 +14,7 @@ import {
 } from '../../../../src/ledger/index.js'
 import { runs } from '../../../support/depth.js'
 import { webhookRow } from '../../../support/ledger-rows-webhooks.js'
+import { t } from '../../../support/tap.js'
 import { worldOfUsers } from '../../users.js'
 import type { World } from '../../world.js'
 

@@ -1,12 +1,13 @@
 // Which history records (Changes) become webhook events, and with what data. A region is a 10.X.Y.0/24 network; X
 // identifies its country.
-import t from 'tap'
+
 import {
   type Change,
   type Command,
   subscribedEvent,
   webhookEventsOf,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { worldOfUsers } from '../../users.js'
 import { allocate, expire, network, release, renew, type World } from '../../world.js'
 

@@ -1,5 +1,5 @@
 // Which changes pass the filter of a webhook.
-import t from 'tap'
+
 import {
   type Change,
   type ChangeAction,
@@ -8,6 +8,7 @@ import {
   matchesFilter,
   type WebhookFilter,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 
 function change(action: ChangeAction, after: Image | null, before: Image | null = null): Change {
   const origin = { actor: 'anna', clientAddress: null, userAgent: null }

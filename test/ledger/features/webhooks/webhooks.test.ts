@@ -1,6 +1,6 @@
 // Creating, updating and deleting webhooks. `seen` is a webhook's cursor in the history: a revision, and the number
 // `n` of a change within it. n = 4095 is the highest, so it means the end of that revision.
-import t from 'tap'
+
 import {
   type Command,
   commandVersionOf,
@@ -11,6 +11,7 @@ import {
   webhookEvents,
 } from '../../../../src/ledger/index.js'
 import { pendingRow, webhookRow } from '../../../support/ledger-rows-webhooks.js'
+import { t } from '../../../support/tap.js'
 import { asUser, refusalOf } from '../../office.js'
 import { worldOfUsers } from '../../users.js'
 import { START_MS, type World } from '../../world.js'

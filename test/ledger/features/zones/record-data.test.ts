@@ -1,6 +1,5 @@
 // The data of each type of record: how it is stored, and what is refused.
 
-import t from 'tap'
 import {
   commandVersionOf,
   dataInZoneFile,
@@ -11,6 +10,7 @@ import {
   wordsOfData,
 } from '../../../../src/ledger/index.js'
 import { isFailure } from '../../../../src/lib/index.js'
+import { t } from '../../../support/tap.js'
 import { GOOD_DATA } from '../../record-samples.js'
 import { World } from '../../world.js'
 import { editRecord, record, zone } from '../../zone-commands.js'

@@ -1,11 +1,12 @@
 // The serials that a restore takes from the clock, and those that an admin sets.
-import t from 'tap'
+
 import {
   serialFromClock,
   serialOf,
   serialOffsetOf,
   type Zone,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { allocate, World } from '../../world.js'
 import { zone } from '../../zone-commands.js'
 

@@ -1,5 +1,5 @@
 // Zones and their records: defaults, the stored spelling, limits and refusals.
-import t from 'tap'
+
 import {
   type Command,
   cidrOfReverseName,
@@ -9,6 +9,7 @@ import {
   ZONES_MAX,
   zoneNameOf,
 } from '../../../../src/ledger/index.js'
+import { t } from '../../../support/tap.js'
 import { World } from '../../world.js'
 import {
   deleteRecord,

@@ -1,12 +1,12 @@
 // Conversion between addresses and the 16-byte blobs that the database stores.
 import { Buffer } from 'node:buffer'
 import fc from 'fast-check'
-import t from 'tap'
 import {
   addressToBytes,
   bytesToAddress,
 } from '../../../../src/ledger/space/address/address-bytes.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 
 const ADDRESS_LAST = 2n ** 128n - 1n
 const addresses = fc.oneof(

@@ -2,10 +2,10 @@
 import { isIPv4, isIPv6 } from 'node:net'
 import fc from 'fast-check'
 import { IPv4, IPv6 } from 'ip-num'
-import t from 'tap'
 import { formatAddress, parseAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { explainInvalidAddress } from '../../../../src/ledger/space/address/explain-address.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 
 const ipv4Values = fc.bigInt({ min: 0n, max: 2n ** 32n - 1n })
 /** Values whose groups are often zero, so that every shape of `::` comes up. */

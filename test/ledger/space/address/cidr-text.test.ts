@@ -1,11 +1,11 @@
 // Parsing and formatting of CIDRs, checked against the ip-num library.
 import fc from 'fast-check'
 import { IPv4CidrRange, IPv6CidrRange } from 'ip-num'
-import t from 'tap'
 import { formatAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../../../src/ledger/space/address/cidr-text.js'
 import { lastAddress, networkSize } from '../../../../src/ledger/space/address/range.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 
 t.test('host bits are cleared', async t => {
   const table: [string, string][] = [

@@ -1,6 +1,5 @@
 // Address range arithmetic: usable addresses, sizes, containment and overlap.
 import fc from 'fast-check'
-import t from 'tap'
 import { formatAddress } from '../../../../src/ledger/space/address/address-text.js'
 import { parseCidr } from '../../../../src/ledger/space/address/cidr-text.js'
 import {
@@ -15,6 +14,7 @@ import {
   usableRange,
 } from '../../../../src/ledger/space/address/range.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 
 function network(text: string): Cidr {
   const parsed = parseCidr(text)

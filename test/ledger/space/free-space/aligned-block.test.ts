@@ -1,10 +1,10 @@
 // Finding the largest aligned block in an interval, checked against brute force. An address is stored as `width`
 // 32-bit words.
 import fc from 'fast-check'
-import t from 'tap'
 import { splitWords } from '../../../../src/ledger/space/address/words.js'
 import { largestBlock } from '../../../../src/ledger/space/free-space/aligned-block.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { slowLargestBlock } from './check-tree.js'
 
 function largestBlockLog2(first: bigint, last: bigint, width: number): number {

@@ -1,6 +1,5 @@
 // Placement strategies (which free block a pool hands out next), checked against a brute-force model.
 import fc from 'fast-check'
-import t from 'tap'
 import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
 import type {
   BlockChoice,
@@ -9,6 +8,7 @@ import type {
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { bruteForcePlacement } from './choice-model.js'
 import { FreeSpaceModel, type Range } from './model.js'
 

@@ -1,10 +1,11 @@
 // Placement strategies with thousands of free intervals, so that their index trees have several levels. Checked against
 // a plain array with one element per address.
-import t from 'tap'
+
 import type { PlacementStrategy } from '../../../../src/ledger/core/entities.js'
 import type { EndedClaim } from '../../../../src/ledger/space/free-space/block-choice.js'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
+import { t } from '../../../support/tap.js'
 import { seededRandom } from './seeded-random.js'
 
 const SIZE = 2 ** 13

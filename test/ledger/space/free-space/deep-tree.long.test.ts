@@ -1,7 +1,8 @@
 // Free space with thousands of intervals, so that its B-tree has several levels. Checked against a slow model.
-import t from 'tap'
+
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { IntervalTreeBuilder } from '../../../../src/ledger/space/free-space/interval-tree-builder.js'
+import { t } from '../../../support/tap.js'
 import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
 import { openWithTree } from './open-with-tree.js'

@@ -1,8 +1,8 @@
 // FreeSpace, the set of free addresses in a range, checked against a model with one boolean per address.
 import fc from 'fast-check'
-import t from 'tap'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 import { checkTree } from './check-tree.js'
 import { FreeSpaceModel, type Range } from './model.js'
 import { openWithTree } from './open-with-tree.js'

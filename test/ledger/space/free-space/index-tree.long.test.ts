@@ -1,8 +1,9 @@
 // IndexTree, a B-tree in which each entry has a key and a value (its "mark"). Inner nodes hold the maximum or the
 // bitwise union of the marks below them, to speed up searches.
-import t from 'tap'
+
 import { strideOf } from '../../../../src/ledger/space/free-space/index-node.js'
 import { ANY_MARK, IndexTree } from '../../../../src/ledger/space/free-space/index-tree.js'
+import { t } from '../../../support/tap.js'
 import { checkIndexTree } from './check-index-tree.js'
 import { seededRandom } from './seeded-random.js'
 

@@ -1,8 +1,8 @@
 // TakenNumbers, which counts the taken numbers in any range by keeping totals for groups of consecutive numbers.
 import fc from 'fast-check'
-import t from 'tap'
 import { TakenNumbers } from '../../../../src/ledger/space/numbers/taken-numbers.js'
 import { runs } from '../../../support/depth.js'
+import { t } from '../../../support/tap.js'
 
 const LAST = 4_294_967_295
 /** Numbers near the boundaries of groups of each size, so that ranges start and end on both sides of them. */
