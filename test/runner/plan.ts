@@ -32,6 +32,7 @@ export const RECORDINGS: readonly string[] = [
   'config/example',
   'config/options-page',
   'costs/costs.long',
+  'costs/package-size.long',
   'dhcp/sites/sites.long',
   'http/recorded-answers.long',
   'ledger/command-table',

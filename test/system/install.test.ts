@@ -9,8 +9,6 @@ import { runBash } from './workflow.js'
 
 restoreExtraCertificates()
 
-const PACKAGE_BYTES_MAX = 3 * 1024 * 1024
-
 t.test('npm pack in a fresh clone makes a package that installs anywhere', async t => {
   const directory = temporaryDirectory(t)
   const clone = join(directory, 'clone')
@@ -23,11 +21,7 @@ t.test('npm pack in a fresh clone makes a package that installs anywhere', async
   t.match(name, /^ipam-\d+\.\d+\.\d+\.tgz$/, 'packing changes no file in the clone')
 
   const file = join(directory, name)
-  const listed = (await runBash(`tar tzf '${file}'; stat -c %s '${file}'`)).printed
-    .trim()
-    .split('\n')
-  const bytes = Number(listed.pop())
-  t.ok(bytes < PACKAGE_BYTES_MAX, `it is small: ${bytes} of ${PACKAGE_BYTES_MAX} bytes`)
+  const listed = (await runBash(`tar tzf '${file}'`)).printed.trim().split('\n')
   t.ok(listed.includes('package/LICENSE'))
   t.same(
     listed.filter(path => /\.map$|\.test\.|\/test\/|(?<!\.d)\.ts$/.test(path)),
