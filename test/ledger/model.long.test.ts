@@ -13,6 +13,8 @@ import {
   type Request,
 } from '../../src/ledger/index.js'
 import { imageOf } from '../../src/ledger/records/record.js'
+import { isDeep, runs, testSeed } from '../support/depth.js'
+import { foundSeedsOf } from '../support/found-seeds.js'
 import { t } from '../support/tap.js'
 import { lease, setScope } from './dhcp-scopes.js'
 import { History } from './history.js'
@@ -57,20 +59,13 @@ import {
   World,
 } from './world.js'
 
-const RUNS = 240
-/** Runs with sequences that concentrate on regions. */
-const RUNS_OF_REGIONS = 120
-/** Runs with sequences that concentrate on resizing, splitting, merging and moving networks. */
-const RUNS_OF_SHAPES = 240
-/** Runs with sequences that concentrate on ranges and on addresses outside networks. */
-const RUNS_OF_RANGES = 240
-/** Runs with DHCP clients. */
-const RUNS_OF_LEASES = 200
-const RUNS_OF_CHOICES = 120
-/** On a slow machine the runs above end early. The last test still goes on until every case has occurred. */
-const BUDGET = { interruptAfterTimeLimit: 20_000 }
+/** Of each property. */
+const RUNS = 120
 /** Extra rounds, each with a quarter of the runs above, to reach rare cases. */
-const MORE_ROUNDS_MAX = 16
+const MORE_ROUNDS_MAX = 32
+
+// The limit is for a busy machine.
+t.setTimeout(1_200_000)
 
 /** Sends the same requests to a ledger and to the model. */
 class Comparison {
@@ -223,29 +218,6 @@ function compare(steps: readonly Step[]): void {
   new History(comparison.world, request => comparison.send(request)).play(steps)
 }
 
-t.test('whatever is asked, the ledger answers as the model that counts addresses', async () => {
-  fc.assert(fc.property(histories, compare), { numRuns: RUNS, ...BUDGET })
-})
-
-t.test('whatever is asked of regions and in them, it answers as the model, too', async () => {
-  fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS, ...BUDGET })
-})
-
-t.test('however networks are reshaped, it answers as the model, too', async () => {
-  fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES, ...BUDGET })
-})
-
-t.test(
-  'whatever is asked of ranges and outside networks, it answers as the model, too',
-  async () => {
-    fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES, ...BUDGET })
-  },
-)
-
-t.test('whichever networks it may choose from, it answers as the model, too', async () => {
-  fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_CHOICES, ...BUDGET })
-})
-
 /** Each step is a kind of move and two numbers to choose by. Allocations 1 and 2 are ranges. */
 function compareLeases(steps: readonly (readonly [number, number, number])[]): void {
   const comparison = new Comparison()
@@ -305,10 +277,23 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
   }
 }
 
-t.test('whatever DHCP clients ask and scans see, it answers as the model, too', async () => {
-  const steps = fc.array(fc.tuple(fc.nat(33), fc.nat(83), fc.nat(9)), { minLength: 60 })
-  fc.assert(fc.property(steps, compareLeases), { numRuns: RUNS_OF_LEASES, ...BUDGET })
-})
+const leaseSteps = fc.array(fc.tuple(fc.nat(33), fc.nat(83), fc.nat(9)), { minLength: 60 })
+
+const properties: Readonly<Record<string, fc.IProperty<unknown>>> = {
+  'whatever is asked': fc.property(histories, compare),
+  'whatever is asked of regions and in them': fc.property(historiesOfRegions, compare),
+  'however networks are reshaped': fc.property(historiesOfShapes, compare),
+  'whatever is asked of ranges and outside networks': fc.property(historiesOfRanges, compare),
+  'whichever networks it may choose from': fc.property(historiesOfChoices, compare),
+  'whatever DHCP clients ask and scans see': fc.property(leaseSteps, compareLeases),
+}
+
+for (const [name, property] of Object.entries(properties))
+  t.test(`${name}, the ledger answers as the model that counts addresses`, async () => {
+    fc.assert(property, runs(RUNS))
+    // The soak runs at the shallow depth, so that its faults are among the first tenth.
+    for (const seed of foundSeedsOf('model')) fc.assert(property, { numRuns: RUNS / 10, seed })
+  })
 
 /** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */
 const directed: readonly Command[] = [
@@ -382,16 +367,15 @@ t.test('what chance seldom meets is decided as by the model', async () => {
   }
 })
 
-// Every case in EXPECTED must have occurred.
-t.test('all that can come of it came of it', async t => {
-  // Some cases occur in only 2 or 3 % of sequences, so run more until all have been seen.
-  const isUnseen = (what: string) => !seen.has(what)
-  for (let round = 0; round < MORE_ROUNDS_MAX && EXPECTED.some(isUnseen); round++) {
-    fc.assert(fc.property(histories, compare), { numRuns: RUNS / 4 })
-    fc.assert(fc.property(historiesOfRegions, compare), { numRuns: RUNS_OF_REGIONS / 4 })
-    fc.assert(fc.property(historiesOfShapes, compare), { numRuns: RUNS_OF_SHAPES / 4 })
-    fc.assert(fc.property(historiesOfRanges, compare), { numRuns: RUNS_OF_RANGES / 4 })
-    fc.assert(fc.property(historiesOfChoices, compare), { numRuns: RUNS_OF_CHOICES / 4 })
-  }
-  for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
-})
+// Every case in EXPECTED must have occurred, which needs all runs.
+if (isDeep)
+  t.test('all that can come of it came of it', async t => {
+    // Some cases occur in only 2 or 3 % of sequences, so run more until all have been seen.
+    const isUnseen = (what: string) => !seen.has(what)
+    for (let round = 1; round <= MORE_ROUNDS_MAX && EXPECTED.some(isUnseen); round++) {
+      t.comment(`round ${round}, for ${EXPECTED.filter(isUnseen).join('; ')}`)
+      for (const property of Object.values(properties))
+        fc.assert(property, { numRuns: RUNS / 4, seed: testSeed + round })
+    }
+    for (const what of EXPECTED) t.ok((seen.get(what) ?? 0) > 0, `${what} happened`)
+  })

@@ -14,6 +14,7 @@ import {
 } from '../../src/node/cluster-connection.js'
 import { openLog } from '../../src/node/open-log-and-state.js'
 import { WsTransport } from '../../src/raft/index.js'
+import { seededRandom } from '../support/seeded-random.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
 
@@ -48,7 +49,11 @@ async function joinNode1(t: Test): Promise<ClusterConnection> {
   })
   const nodeLog = await openLog(config, silentLog, closing)
   const clock = new SimClock().node()
-  return createClusterConnection(config, nodeLog, { clock, random: Math.random, log: silentLog })
+  return createClusterConnection(config, nodeLog, {
+    clock,
+    random: seededRandom(1),
+    log: silentLog,
+  })
 }
 
 /** A fake replicated state whose address book the test controls. */

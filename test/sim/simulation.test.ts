@@ -1,32 +1,46 @@
-// Tests the simulator itself and runs it on new random seeds for up to a minute. A failing seed prints its replay
-// command.
+// Tests the simulator itself and runs it on fixed seeds. A failing seed prints its replay command.
 
+import type { Test } from 'tap'
+import { testSeed } from '../support/depth.js'
+import { foundSeedsOf } from '../support/found-seeds.js'
 import { createNetwork } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
 import { randomPlan } from './plan.js'
 import { emptyReport, type SeedReport } from './report.js'
 import { ProcessRunner } from './runner.js'
-import { simulate } from './simulate.js'
+import { type Summary, simulate } from './simulate.js'
 import { Simulation } from './simulation.js'
 import { World } from './world/world.js'
 
-const SEEDS = 100
-const SECONDS_MAX = 60
+const SEEDS = 3
 
-t.test('no fault violates an invariant', async t => {
+// The limit is for a busy machine.
+t.setTimeout(1_200_000)
+
+async function checkSeeds(t: Test, from: number, seeds: number): Promise<Summary> {
   const lines: string[] = []
-  const { seeds, failedSeed, totals } = await simulate({
-    from: Math.floor(Math.random() * 1e9),
-    seeds: SEEDS,
-    secondsMax: SECONDS_MAX,
+  const summary = await simulate({
+    from,
+    seeds,
+    secondsMax: null,
     runners: [new ProcessRunner(null)],
     showsTrace: false,
     command: 'npm run simulate --',
     print: line => lines.push(line),
   })
   for (const line of lines) t.comment(line)
-  t.ok(failedSeed === null, 'no seed fails', { found: lines.join('\n') })
+  t.ok(summary.failedSeed === null, 'no seed fails', { found: lines.join('\n') })
+  return summary
+}
+
+for (const seed of foundSeedsOf('simulator'))
+  t.test(`seed ${seed} finds its fault no more`, async t => {
+    await checkSeeds(t, seed, 1)
+  })
+
+t.test('no fault violates an invariant', async t => {
+  const { seeds, totals } = await checkSeeds(t, testSeed, SEEDS)
   t.ok((totals.checks.acknowledged ?? 0) > seeds, 'the faults leave room for writes to succeed')
   t.ok((totals.events.elections ?? 0) > seeds, 'the faults cause elections')
   t.ok(

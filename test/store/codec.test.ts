@@ -688,9 +688,9 @@ t.test('a corrupt transaction throws a readable error', async t => {
 })
 
 t.test('results without pool fields keep their older, shorter encoding', async t => {
-  const [sampledAllocation] = fc.sample(allocation, 1)
+  const [sampledAllocation] = fc.sample(allocation, runs(1))
   const row = { ...(sampledAllocation as Allocation), blockId: null, owner: null }
-  const [sampledNetwork] = fc.sample(network, 1)
+  const [sampledNetwork] = fc.sample(network, runs(1))
   const results: [Result, number][] = [
     [{ type: 'allocation', allocation: row }, 18],
     [{ type: 'allocation', allocation: { ...row, blockId: 7 } }, 20],

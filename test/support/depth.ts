@@ -8,12 +8,15 @@ if (!/^-?\d+$/.test(seed)) throw new Error(`IPAM_TEST_SEED is a whole number, no
 /** Assertions that the cases have covered everything hold only then. */
 export const isDeep: boolean = depth === 'full'
 
+/** Where every test's chance begins. IPAM_TEST_SEED tries other cases. */
+export const testSeed: number = Number(seed)
+
 /** How many of them to run. */
 export function cases(fullCount: number): number {
   return isDeep ? fullCount : Math.ceil(fullCount / 10)
 }
 
-/** Parameters for fast-check, whose default count this is. IPAM_TEST_SEED tries other cases. */
+/** Parameters for fast-check, whose default count this is. */
 export function runs(fullCount = 100): { readonly numRuns: number; readonly seed: number } {
-  return { numRuns: cases(fullCount), seed: Number(seed) }
+  return { numRuns: cases(fullCount), seed: testSeed }
 }

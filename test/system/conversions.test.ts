@@ -1,7 +1,10 @@
 // Tests converting a reservation while the leader is killed. The client retries with the same idempotency key, and must
 // end up with exactly one allocation, the one in the response. IPAM_CONVERSION_KILLS sets the number of kills (200 for
-// a full run).
+// a full run), and IPAM_TEST_SEED their timing.
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Test } from 'tap'
+import { testSeed } from '../support/depth.js'
+import { foundSeedsOf } from '../support/found-seeds.js'
 import { Daemon } from '../support/processes.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
@@ -10,19 +13,24 @@ import { callAs, signIn } from './signed-in.js'
 import { until } from './until.js'
 
 const KILLS = Number(process.env.IPAM_CONVERSION_KILLS ?? 5)
-const SEED = Number(process.env.IPAM_SYSTEM_SEED ?? Date.now() % 1_000_000)
+const SEEDS = [testSeed, ...foundSeedsOf('conversions')]
 /** Short, so that the kill happens while the request is in flight. */
 const KILL_AFTER_MS_MAX = 20
 const SECONDS_PER_KILL = 15
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
 
-t.setTimeout((KILLS * SECONDS_PER_KILL + 600) * 1000)
+t.setTimeout(SEEDS.length * (KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Body = { readonly [field: string]: unknown }
 type SignedInCluster = ClusterOfThree & { readonly adminToken: string }
 
-t.test(`conversions under ${KILLS} kills of the leader (seed ${SEED})`, async t => {
-  const random = seededRandom(SEED)
+for (const seed of SEEDS)
+  t.test(`conversions under ${KILLS} kills of the leader (seed ${seed})`, t =>
+    convertUnderKills(t, seed),
+  )
+
+async function convertUnderKills(t: Test, seed: number): Promise<void> {
+  const random = seededRandom(seed)
   const cluster = await startCluster(t, withAdmin)
   const adminToken = await until('the admin can sign in', () =>
     signIn(cluster.urls[0] as string, ADMIN),
@@ -62,7 +70,7 @@ t.test(`conversions under ${KILLS} kills of the leader (seed ${SEED})`, async t 
     t.equal(Reflect.get(body as object, 'host_id'), hostId, `${ip} is the host in the response`)
   }
   t.comment(`conversions ${KILLS}, allocations ${hosts.size}, asked again ${retries} times`)
-})
+}
 
 function withAdmin({ options }: Daemon): Daemon {
   const environment = { IPAM_ADMIN_PASSWORD: ADMIN.password, IPAM_LIMITS_ENABLED: 'false' }

@@ -1,12 +1,15 @@
 // Kills random nodes of a three-node cluster while 16 clients allocate. Checks that no request fails, no address is
 // allocated twice, nothing acknowledged is lost, and the states end up equal. Four more clients record a history, which
-// must be linearizable. IPAM_SYSTEM_SECONDS sets the duration, and IPAM_SYSTEM_SEED the choice of victims.
+// must be linearizable. IPAM_KILLS sets the number of kills, and IPAM_TEST_SEED the choice of victims.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { Test } from 'tap'
 import { checkLinearizable } from '../history/linearizable.js'
 import { HistoryRecorder } from '../history/recorder.js'
 import { checkRevisions } from '../history/revisions.js'
+import { testSeed } from '../support/depth.js'
+import { foundSeedsOf } from '../support/found-seeds.js'
 import { makeCluster } from '../support/processes.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
@@ -16,16 +19,22 @@ import { killAndRestart } from './killer.js'
 import { recordLists, recordUntil } from './recording-client.js'
 import { checkNothingLost } from './writers.js'
 
-const SECONDS = Number(process.env.IPAM_SYSTEM_SECONDS ?? 60)
-const SEED = Number(process.env.IPAM_SYSTEM_SEED ?? Date.now() % 1_000_000)
+const KILLS = Number(process.env.IPAM_KILLS ?? 9)
+const SEEDS = [testSeed, ...foundSeedsOf('kill')]
 const CLIENTS = 16
 const RECORDING_CLIENTS = 4
+const SECONDS_PER_KILL = 15
 /** Extra time for starting, stopping and checking. */
 const MARGIN_SECONDS = 600
 
-t.setTimeout((SECONDS + MARGIN_SECONDS) * 1000)
+t.setTimeout(SEEDS.length * (KILLS * SECONDS_PER_KILL + MARGIN_SECONDS) * 1000)
 
-t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED})`, async t => {
+for (const seed of SEEDS)
+  t.test(`16 clients allocate while nodes are killed ${KILLS} times (seed ${seed})`, t =>
+    allocateUnderKills(t, seed),
+  )
+
+async function allocateUnderKills(t: Test, seed: number): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'ipam-kill-'))
   const daemons = await makeCluster({ directory, nodes: 3 })
   t.teardown(async () => {
@@ -55,12 +64,12 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
     recorder,
     // The clients add allocations here for each other to read.
     shared: [],
-    random: seededRandom(SEED + 1),
+    random: seededRandom(seed + 1),
   }
   const recording = Array.from({ length: RECORDING_CLIENTS }, (_, client) =>
     recordUntil(stop.signal, { ...recordingTask, client }),
   )
-  const kills = await killAndRestart(daemons, { seconds: SECONDS, random: seededRandom(SEED) })
+  await killAndRestart(daemons, { kills: KILLS, random: seededRandom(seed) })
   stop.abort()
   const reports = await Promise.all(clients)
   const recordingFailures = (await Promise.all(recording)).flat()
@@ -73,8 +82,7 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
     'no client got an error response',
   )
   await checkNothingLost(t, urls, acknowledged)
-  t.ok(kills > 0, 'nodes were killed')
-  t.comment(summary(reports, kills))
+  t.comment(summary(reports))
 
   await recordLists({ ...recordingTask, client: RECORDING_CLIENTS })
   recorder.write(join(directory, 'history.jsonl'))
@@ -89,9 +97,9 @@ t.test(`16 clients allocate for ${SECONDS} s while nodes are killed (seed ${SEED
   )
   const tookMs = Math.round(performance.now() - startMs)
   t.comment(`history: ${history.operations.length} operations checked in ${tookMs} ms`)
-})
+}
 
-function summary(reports: readonly ClientReport[], kills: number): string {
+function summary(reports: readonly ClientReport[]): string {
   const times = reports
     .flatMap(report => report.allocations.map(({ atMs }) => atMs))
     .sort((a, b) => a - b)
@@ -103,7 +111,7 @@ function summary(reports: readonly ClientReport[], kills: number): string {
   return [
     `allocations ${times.length}`,
     `retries ${retries}`,
-    `kills ${kills}`,
+    `kills ${KILLS}`,
     `longest time without an accepted write ${Math.round(longest)} ms`,
   ].join(', ')
 }

@@ -1,6 +1,9 @@
 // Tests transactions (an address, a /30, a route target and a route distinguisher) while the leader is killed: all four
-// are allocated or none. IPAM_TRANSACTION_KILLS sets the number of kills, and IPAM_SYSTEM_SEED their timing.
+// are allocated or none. IPAM_TRANSACTION_KILLS sets the number of kills, and IPAM_TEST_SEED their timing.
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Test } from 'tap'
+import { testSeed } from '../support/depth.js'
+import { foundSeedsOf } from '../support/found-seeds.js'
 import type { Daemon } from '../support/processes.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
@@ -8,63 +11,63 @@ import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-thr
 import { call, createNetwork } from './http.js'
 
 const KILLS = Number(process.env.IPAM_TRANSACTION_KILLS ?? 4)
-const SEED = Number(process.env.IPAM_SYSTEM_SEED ?? Date.now() % 1_000_000)
+const SEEDS = [testSeed, ...foundSeedsOf('transactions')]
 /** Sent concurrently, spread over the nodes. */
 const TRANSACTIONS_PER_KILL = 6
 /** The kill happens while the transactions are in flight: some commit before it, some after, some never. */
 const KILL_AFTER_MS_MAX = 40
 const SECONDS_PER_KILL = 15
 
-t.setTimeout((KILLS * SECONDS_PER_KILL + 600) * 1000)
+t.setTimeout(SEEDS.length * (KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Outcome = 'done' | 'refused' | 'unknown'
 
-t.test(
-  `transactions stay atomic while the leader is killed ${KILLS} times (seed ${SEED})`,
-  async t => {
-    const random = seededRandom(SEED)
-    const cluster = await startCluster(t)
-    const { urls, daemons } = cluster
-    const networkId = await prepare(urls[0] as string)
-    const outcomes = new Map<string, Outcome>()
-    for (let kill = 0; kill < KILLS; kill++) {
-      const leader = await leaderAmong(daemons)
-      const names = Array.from({ length: TRANSACTIONS_PER_KILL }, (_, n) => `t-${kill}-${n}`)
-      const sent = names.map((name, n) =>
-        send(urls[n % urls.length] as string, name, transaction(networkId, name, n)),
-      )
-      await sleep(random() * KILL_AFTER_MS_MAX)
-      const ended = leader.end('SIGKILL')
-      for (const [n, outcome] of (await Promise.all(sent)).entries())
-        outcomes.set(names[n] as string, outcome)
-      await ended
-      await restart(cluster, leader)
-    }
-    const counts = await countByName(cluster, networkId)
-    const partial = [...outcomes.keys()].filter(
-      name => ![0, 4].includes(counts.get(name)?.size ?? 0),
+for (const seed of SEEDS)
+  t.test(`transactions stay atomic while the leader is killed ${KILLS} times (seed ${seed})`, t =>
+    transactUnderKills(t, seed),
+  )
+
+async function transactUnderKills(t: Test, seed: number): Promise<void> {
+  const random = seededRandom(seed)
+  const cluster = await startCluster(t)
+  const { urls, daemons } = cluster
+  const networkId = await prepare(urls[0] as string)
+  const outcomes = new Map<string, Outcome>()
+  for (let kill = 0; kill < KILLS; kill++) {
+    const leader = await leaderAmong(daemons)
+    const names = Array.from({ length: TRANSACTIONS_PER_KILL }, (_, n) => `t-${kill}-${n}`)
+    const sent = names.map((name, n) =>
+      send(urls[n % urls.length] as string, name, transaction(networkId, name, n)),
     )
-    t.same(partial, [], 'each transaction was applied completely or not at all')
-    const lost = [...outcomes].filter(
-      ([name, outcome]) => outcome === 'done' && counts.get(name)?.size !== 4,
-    )
-    t.same(lost, [], 'acknowledged transactions are present')
-    const refusedButApplied = [...outcomes].filter(
-      ([name, outcome]) => outcome === 'refused' && counts.has(name),
-    )
-    t.same(refusedButApplied, [], 'refused transactions left nothing behind')
-    const duplicated = [...counts].filter(([, kinds]) =>
-      [...kinds.values()].some(count => count !== 1),
-    )
-    t.same(duplicated, [], 'nothing happened twice')
-    const tally = (outcome: Outcome) =>
-      [...outcomes.values()].filter(value => value === outcome).length
-    t.ok(tally('done') > 0, 'some were acknowledged')
-    t.comment(
-      `transactions ${outcomes.size}: acknowledged ${tally('done')}, refused ${tally('refused')}, unknown ${tally('unknown')}; kills ${KILLS}`,
-    )
-  },
-)
+    await sleep(random() * KILL_AFTER_MS_MAX)
+    const ended = leader.end('SIGKILL')
+    for (const [n, outcome] of (await Promise.all(sent)).entries())
+      outcomes.set(names[n] as string, outcome)
+    await ended
+    await restart(cluster, leader)
+  }
+  const counts = await countByName(cluster, networkId)
+  const partial = [...outcomes.keys()].filter(name => ![0, 4].includes(counts.get(name)?.size ?? 0))
+  t.same(partial, [], 'each transaction was applied completely or not at all')
+  const lost = [...outcomes].filter(
+    ([name, outcome]) => outcome === 'done' && counts.get(name)?.size !== 4,
+  )
+  t.same(lost, [], 'acknowledged transactions are present')
+  const refusedButApplied = [...outcomes].filter(
+    ([name, outcome]) => outcome === 'refused' && counts.has(name),
+  )
+  t.same(refusedButApplied, [], 'refused transactions left nothing behind')
+  const duplicated = [...counts].filter(([, kinds]) =>
+    [...kinds.values()].some(count => count !== 1),
+  )
+  t.same(duplicated, [], 'nothing happened twice')
+  const tally = (outcome: Outcome) =>
+    [...outcomes.values()].filter(value => value === outcome).length
+  t.ok(tally('done') > 0, 'some were acknowledged')
+  t.comment(
+    `transactions ${outcomes.size}: acknowledged ${tally('done')}, refused ${tally('refused')}, unknown ${tally('unknown')}; kills ${KILLS}`,
+  )
+}
 
 /** @returns the id of the network from which addresses are taken */
 async function prepare(url: string): Promise<string> {

@@ -13,12 +13,11 @@ import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
-/** Run at least this many examples, even if the time is up. */
-const EXECUTED_MIN = 4
 const TIMEOUT_MS = 120_000
-/** The time budget; API_PAGE_SECONDS=3000 covers all examples. test/http/api-examples.long.test.ts always runs them all. */
-const SECONDS_MAX = Number(process.env.API_PAGE_SECONDS ?? 60)
-t.setTimeout(SECONDS_MAX * 1000 + 600_000)
+/** The first so many; API_PAGE_EXAMPLES=1000 covers all. test/http/api-examples.long.test.ts always runs them all. */
+const EXAMPLE_COUNT = Number(process.env.API_PAGE_EXAMPLES ?? 20)
+const MS_PER_EXAMPLE_MAX = 15_000
+t.setTimeout(EXAMPLE_COUNT * MS_PER_EXAMPLE_MAX + 600_000)
 
 t.test('every example of the API page works unmodified', { skip: noBrowser }, async t => {
   const daemon = await startOneNodeCluster(t)
@@ -34,14 +33,10 @@ t.test('every example of the API page works unmodified', { skip: noBrowser }, as
   ).json()) as OpenApiDocument
   await page.goto(`${daemon.url}/docs?api=all`)
 
-  const examples = apiExamples(document)
+  const examples = apiExamples(document).slice(0, EXAMPLE_COUNT)
   const failed: string[] = []
   let openGroup: Locator | null = null
-  let executed = 0
-  const endMs = performance.now() + SECONDS_MAX * 1000
   for (const [index, example] of examples.entries()) {
-    if (executed >= EXECUTED_MIN && performance.now() > endMs) break
-    executed += 1
     const { operationId } = example.operation
     if (example.group !== examples[index - 1]?.group) {
       await openGroup?.click()
@@ -57,8 +52,8 @@ t.test('every example of the API page works unmodified', { skip: noBrowser }, as
     const expected = new RegExp(refusedExamples[operationId] ?? /^2\d\d/)
     if (!expected.test(response)) failed.push(`${operationId}: ${response}`)
   }
-  t.comment(`${executed - failed.length} of ${executed} succeed, of ${examples.length}`)
-  t.ok(executed >= EXECUTED_MIN)
+  t.comment(`${examples.length - failed.length} of ${examples.length} succeed`)
+  t.ok(examples.length > 0)
   t.same(failed, [])
 })
 

@@ -1,26 +1,36 @@
-// Walks for two minutes from a new seed, and shows on the rules of earlier versions that the walk finds bugs.
+// Walks further than the quick test does, and shows on the rules of earlier versions that the walk finds bugs.
 
+import type { Test } from 'tap'
 import { COMMAND_VERSION, PROMISE_VERSION } from '../../../src/ledger/index.js'
+import { testSeed } from '../../support/depth.js'
+import { foundSeedsOf } from '../../support/found-seeds.js'
 import { t } from '../../support/tap.js'
 import { walk } from './walk.js'
 
-const WALK_MS = 120_000
+const EPISODES = 40
+/** Each test seed has episodes of its own, beyond those of the quick test. */
+const FIRST_SEED = 1000 * testSeed
 
-t.setTimeout(10 * WALK_MS)
+// The limit is for a busy machine.
+t.setTimeout(1_200_000)
 
-t.test('no command breaks anything', async t => {
-  const endMs = performance.now() + WALK_MS
+async function checkEpisodes(t: Test, seed: number, episodeCount: number): Promise<void> {
   const lines: string[] = []
   const { tally, failures } = await walk({
-    seed: Math.floor(Math.random() * 1e9),
+    seed,
     version: COMMAND_VERSION,
-    isOver: () => performance.now() >= endMs,
+    isOver: ({ episodes }) => episodes >= episodeCount,
     keepsGoing: false,
     print: line => lines.push(line),
   })
   t.comment(tally.summary())
   t.ok(failures.length === 0, 'nothing is found', { found: lines.join('\n') })
-})
+}
+
+t.test('no command breaks anything', t => checkEpisodes(t, FIRST_SEED, EPISODES))
+
+for (const seed of foundSeedsOf('walk'))
+  t.test(`seed ${seed} finds its fault no more`, t => checkEpisodes(t, seed, 1))
 
 t.test('a bug of command version 8 is found, and shrunk to a few commands', async t => {
   const { failures } = await walk({

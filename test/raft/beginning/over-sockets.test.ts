@@ -6,6 +6,7 @@ import type { BootstrapMember } from '../../../src/raft/data-directory/identity.
 import { systemClock } from '../../../src/raft/system-clock.js'
 import type { ListedNode } from '../../../src/raft/ws-transport/identity.js'
 import { WsTransport } from '../../../src/raft/ws-transport/ws-transport.js'
+import { seededRandom } from '../../support/seeded-random.js'
 import { t } from '../../support/tap.js'
 import {
   freePort,
@@ -56,7 +57,7 @@ async function start(
   const transport = new WsTransport(options, {
     policy,
     clock: systemClock,
-    random: Math.random,
+    random: seededRandom(self.nodeId),
     log,
   })
   transport.handlers = { onMessages: () => {}, onApplication: () => {}, onPeer: () => {} }

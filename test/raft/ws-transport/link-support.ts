@@ -9,6 +9,7 @@ import type { LinkLimits } from '../../../src/raft/ws-transport/limits.js'
 import type { PeerTls } from '../../../src/raft/ws-transport/link-context.js'
 import type { PeerPolicy, PeerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
 import { WsTransport } from '../../../src/raft/ws-transport/ws-transport.js'
+import { seededRandom } from '../../support/seeded-random.js'
 
 export const HOST = '127.0.0.1'
 export const SECRET = Buffer.from('the secret of this cluster')
@@ -99,7 +100,7 @@ export function makeNode(setup: NodeSetup): TestNode {
       ...(setup.tls ? { tls: setup.tls } : {}),
       ...(setup.limits ? { limits: setup.limits } : {}),
     },
-    { policy, clock: systemClock, random: Math.random, log },
+    { policy, clock: systemClock, random: seededRandom(setup.nodeId), log },
   )
   const node: TestNode = {
     nodeId: setup.nodeId,

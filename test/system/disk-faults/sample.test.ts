@@ -1,5 +1,6 @@
 // A seeded sample of the disk's faults, and the kinds that once lost data. `npm run disk-faults` runs more.
 
+import { foundSeedsOf } from '../../support/found-seeds.js'
 import { ipamProgram } from '../../support/processes.js'
 import { t } from '../../support/tap.js'
 import { canFailCalls, type Fault } from './faulty-disk.js'
@@ -34,7 +35,8 @@ t.test(
       t.not(verdict.failedCall, null, 'the fault was reached')
     }
     const names = Object.keys(scenarios) as ScenarioName[]
-    for (const [seed, scenario] of names.entries()) {
+    for (const seed of [...names.keys(), ...foundSeedsOf('disk-faults')]) {
+      const scenario = names[seed % names.length] as ScenarioName
       const verdict = await judge.runSeed(scenario, seed)
       t.equal(verdict.wrong, null, `${scenario}, seed ${seed}: ${describeFault(verdict)}`)
     }

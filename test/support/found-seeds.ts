@@ -1,0 +1,26 @@
+// The seeds with which `npm run soak` found a fault. The tests run them beside their fixed ones.
+
+export type SoakKind =
+  | 'walk'
+  | 'model'
+  | 'simulator'
+  | 'kill'
+  | 'transactions'
+  | 'conversions'
+  | 'disk-faults'
+
+/** Add a seed together with the fix, and say in a comment what it found. */
+export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
+  walk: [],
+  model: [],
+  simulator: [],
+  kill: [],
+  transactions: [],
+  conversions: [],
+  'disk-faults': [],
+}
+
+/** None if IPAM_TEST_SEED is set: that asks for one seed, to try it or to repeat its failure. */
+export function foundSeedsOf(kind: SoakKind): readonly number[] {
+  return process.env.IPAM_TEST_SEED === undefined ? foundSeeds[kind] : []
+}
