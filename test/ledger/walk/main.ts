@@ -1,4 +1,4 @@
-// npm run walk -- [--minutes N | --episodes N] [--seed S] [--command-version V] [--keep-going]
+// npm run walk -- [--minutes N | --episodes N] [--seed S] [--command-version V] [--keep-going] [--ignore-gaps]
 // Walks until the time is up or something fails. With --keep-going, it lists each kind of failure once.
 import { parseArgs } from 'node:util'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
@@ -12,10 +12,12 @@ const { values } = parseArgs({
     seed: { type: 'string', default: String(Math.floor(Math.random() * 1e9)) },
     'command-version': { type: 'string', default: String(COMMAND_VERSION) },
     'keep-going': { type: 'boolean', default: false },
+    // For walks that may be too short to meet every command.
+    'ignore-gaps': { type: 'boolean', default: false },
   },
 })
 
-function numberOf(name: Exclude<keyof typeof values, 'keep-going'>): number {
+function numberOf(name: Exclude<keyof typeof values, 'keep-going' | 'ignore-gaps'>): number {
   const value = Number(values[name])
   if (!(value >= 0)) throw new Error(`--${name} must be a number, not ${values[name]}.`)
   return value
@@ -37,7 +39,7 @@ for (const name of meetings) console.log(`${tally.met.get(name) ?? 0} times ${na
 console.log(tally.summary())
 // A replay is too short to meet every command, and older versions lack some.
 const isComplete = episodesMax !== 1 && version === COMMAND_VERSION && failures.length === 0
-const gaps = isComplete ? tally.gaps() : []
+const gaps = isComplete && !values['ignore-gaps'] ? tally.gaps() : []
 for (const gap of gaps) console.log(gap)
 console.log(`${failures.length} kinds of failure`)
 process.exitCode = failures.length + gaps.length === 0 ? 0 : 1

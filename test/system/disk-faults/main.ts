@@ -50,9 +50,8 @@ async function runTrials(): Promise<void> {
     byScenario.set(name, (byScenario.get(name) ?? 0) + 1)
     if (verdict.wrong === null) continue
     wrongCount++
-    console.log(
-      `WRONG --scenario '${name}' --seed ${seed}: ${describeFault(verdict)}: ${verdict.wrong}`,
-    )
+    console.log(`WRONG in '${name}': ${describeFault(verdict)}: ${verdict.wrong}`)
+    console.log(`again: npm run disk-faults -- --scenario '${name}' --seed ${seed} --trials 1`)
   }
 }
 

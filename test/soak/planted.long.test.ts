@@ -1,0 +1,34 @@
+// The soak with a real program and a planted bug: the line that it prints must repeat the failure.
+import { t } from '../support/tap.js'
+import { type Kind, kinds } from './kinds.js'
+import { runNode } from './run-node.js'
+import { soak } from './soak.js'
+
+t.setTimeout(600_000)
+
+t.test('the printed line repeats what the simulator found', async t => {
+  const simulator = kinds.find(({ name }) => name === 'simulator') as Kind
+  const planted: Kind = {
+    ...simulator,
+    args: (seed, seconds) => [...simulator.args(seed, seconds), '--mutation=skip-an-fsync'],
+  }
+  const lines: string[] = []
+  const ok = await soak(
+    { kinds: [planted], seconds: 600, jobs: 1 },
+    {
+      run: runNode,
+      newSeed: () => 1,
+      nowSeconds: () => performance.now() / 1000,
+      print: line => lines.push(line),
+    },
+  )
+  const printed = lines.join('\n')
+  t.notOk(ok)
+  t.match(printed, /^simulator: [1-9]\d* seeds? in \d+ s, FAILED$/m)
+  const [, args = ''] = /^again: npm run simulate -- (.*)$/m.exec(printed) ?? []
+  const again = await runNode(['dist/test/sim/main.js', ...args.split(' ')], 1)
+  const findingIn = (text: string) => /FOUND: .*/.exec(text)?.[0]
+  t.notOk(again.ok)
+  t.ok(findingIn(again.output))
+  t.equal(findingIn(again.output), findingIn(printed))
+})
