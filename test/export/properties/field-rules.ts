@@ -84,5 +84,7 @@ export function meaningOf(entry: Fields, field: string, typed: Json): Json {
   if (typed === undefined) return entry[field]
   if (typed === false) return undefined
   if (typed !== null) return typed
+  // The data of a TXT record is what its strings say together, so that they bring it back.
+  if (entry.entry === 'record' && field === 'data' && entry.strings !== undefined) return entry.data
   return isDerived(entry.entry, field) ? entry[field] : defaults[field]
 }
