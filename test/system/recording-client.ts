@@ -48,6 +48,7 @@ async function allocate(
   const { reply, times } = await sendWithRetry(task, path, { network_id: task.networkId })
   if (reply.status !== 201) {
     failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
+    if (mayHaveHappened(reply)) task.recorder.add({ ...unknownOutcome(times), op: 'allocate' })
     return
   }
   const { id, ip } = reply.body as ListedAllocation
@@ -65,6 +66,17 @@ async function release(
   const { reply, times } = await sendWithRetry(task, `/api/v1/allocations/${id}/release`, {})
   if (reply.status === 204) task.recorder.add({ ...times, op: 'release', outcome: 'ok', id })
   else failures.push(`${reply.status} ${JSON.stringify(reply.body)}`)
+  if (mayHaveHappened(reply)) task.recorder.add({ ...unknownOutcome(times), op: 'release', id })
+}
+
+/** Such a write is a failure, but belongs in the history: without it, a right history would seem wrong as well. */
+function mayHaveHappened({ status }: Reply): boolean {
+  // Even if this node changed nothing, an attempt whose connection broke may have.
+  return status === 503
+}
+
+function unknownOutcome({ network, client, from }: CommonFields) {
+  return { network, client, from, to: null, outcome: 'unknown' } as const
 }
 
 async function read(task: RecordingTask, failures: string[]): Promise<void> {
