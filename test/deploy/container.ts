@@ -2,7 +2,7 @@
 // has the system's programs and `ipam`. Bubblewrap makes the namespaces; the network is the machine's.
 import { spawn, spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import type { Test } from 'tap'
 import { projectRoot } from '../support/processes.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
@@ -43,7 +43,10 @@ export function startContainer(t: Test, options: ContainerOptions): Container {
   const child = spawn('bwrap', [
     ...ISOLATION,
     ...SYSTEM_FOLDERS.flatMap(folder => ['--ro-bind-try', folder, folder]),
-    ...['--ro-bind', projectRoot(), '/opt/ipam', '--ro-bind', process.execPath, '/opt/bin/node'],
+    ...['--ro-bind', projectRoot(), '/opt/ipam'],
+    // With its whole prefix, where it may have libraries.
+    ...['--ro-bind', dirname(dirname(process.execPath)), '/opt/node'],
+    ...['--symlink', `/opt/node/bin/${basename(process.execPath)}`, '/opt/bin/node'],
     ...['--ro-bind', launcher, '/opt/bin/ipam', '--ro-bind', '/proc', '/proc'],
     ...['--dev', '/dev', '--dir', '/tmp', ...options.mounts],
     ...['--remount-ro', '/', '--chdir', '/', '--clearenv'],

@@ -9,6 +9,8 @@ const { values, positionals } = parseArgs({
   options: {
     all: { type: 'boolean' },
     'without-quick': { type: 'boolean' },
+    // A prefix of the files to leave out.
+    except: { type: 'string', multiple: true, default: [] },
     'with-recordings': { type: 'boolean' },
     // Runs only the tests that compare with a recording, which write it first.
     record: { type: 'boolean' },
@@ -22,6 +24,7 @@ const files = chooseFiles(findTestFiles(), {
   long: values.all ?? false,
   recordings: values.record ?? values['with-recordings'] ?? false,
   paths: positionals,
+  except: values.except,
 })
 if (files.length === 0) {
   console.error(`no test file begins with ${positionals.join(' or ')}`)

@@ -48,6 +48,8 @@ export type Choice = {
   readonly recordings?: boolean
   /** Path prefixes from the command line. They select long tests too. */
   readonly paths: readonly string[]
+  /** Prefixes of the files to leave out. */
+  readonly except?: readonly string[]
 }
 
 /** `dist/test/ledger/pools.test.js` and `test/ledger/features/pools/pools.test.ts` are both `ledger/pools`. */
@@ -66,11 +68,12 @@ export function findTestFiles(): string[] {
 
 export function chooseFiles(
   files: readonly string[],
-  { quick, long, recordings, paths }: Choice,
+  { quick, long, recordings, paths, except = [] }: Choice,
 ): string[] {
   const wanted = paths.map(nameOf)
   return files.filter(file => {
     const name = nameOf(file)
+    if (except.some(part => name.startsWith(nameOf(part)))) return false
     if (wanted.length > 0) return wanted.some(part => name.startsWith(part))
     if (recordings && RECORDINGS.includes(name)) return true
     return isLong(file) ? long : quick

@@ -162,6 +162,8 @@ t.test('files are chosen by length or by path, and long ones start first', async
     'a named file runs even if it is long',
   )
   t.same(choose(true, false, 'ledger'), files.slice(0, 2))
+  const except = ['ledger/a', 'raft']
+  t.same(chooseFiles(files, { quick: true, long: false, paths: [], except }), [files[1]])
   t.same(planRounds(files, 2), [
     { files: [...files.slice(3), ...files.slice(0, 3)], workerCount: 3 },
   ])
