@@ -53,6 +53,8 @@ import {
   expire,
   moveHost,
   network,
+  number,
+  numberPool,
   pool,
   release,
   restore,
@@ -359,9 +361,20 @@ const directedShapes: readonly Command[] = [
   restore(11),
 ]
 
+/** The same for a range that lies across the middle of its network, and for a VLAN of a pool. */
+const directedRangeAndVlan: readonly Command[] = [
+  network('10.0.0.0/26'),
+  range(1, '10.0.0.30', '10.0.0.35'),
+  split(1, 27),
+  resize(1, '10.0.0.0/27'),
+  numberPool('vlans', { kind: 'vlan', format: null, administrator: null, rangeStart: 1 }),
+  number('vlans'),
+  updateSubnet(1, { vlanClaimId: 1 }),
+]
+
 // Compares the ledger with the model on the fixed sequences above.
 t.test('what chance seldom meets is decided as by the model', async () => {
-  for (const commands of [directed, directedShapes]) {
+  for (const commands of [directed, directedShapes, directedRangeAndVlan]) {
     const comparison = new Comparison()
     for (const command of commands) comparison.send(comparison.world.request(command))
   }
