@@ -1,8 +1,8 @@
 // Test helper: runs `npm install -g` in an empty folder, as a new user would, and checks that the program starts and
 // allocates an address.
-import { spawn } from 'node:child_process'
-import { mkdirSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { execFileSync, spawn } from 'node:child_process'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { delimiter, dirname, join } from 'node:path'
 import type { Test } from 'tap'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { allocate, call, createNetwork } from './http.js'
@@ -15,18 +15,46 @@ export const FAST_BUILD =
 /** Whether this Node needs version 12 of the SQLite driver, which is compiled. */
 export const COMPILES_SQLITE = Number(process.versions.napi) < 10
 
+/** The PATH on which `node` is that program. */
+export const pathWith = (node: string): string => `${dirname(node)}${delimiter}${process.env.PATH}`
+
+/**
+ * Offers the SQLite that a checkout has compiled as the prebuilt one that most users download.
+ * @returns the variable that makes better-sqlite3's install script look in the directory
+ */
+export async function offerPrebuiltSqlite(
+  directory: string,
+  checkout: string,
+  node = process.execPath,
+): Promise<string> {
+  const sqlite = join(checkout, 'node_modules', 'better-sqlite3')
+  const { version } = JSON.parse(readFileSync(join(sqlite, 'package.json'), 'utf8'))
+  const abi = execFileSync(node, ['-p', 'process.versions.modules'], { encoding: 'utf8' }).trim()
+  const name = `better-sqlite3-v${version}-node-v${abi}-${process.platform}-${process.arch}.tar.gz`
+  const addon = 'build/Release/better_sqlite3.node'
+  await runBash(`tar czf '${join(directory, name)}' -C '${sqlite}' ${addon}`)
+  return `npm_config_better_sqlite3_local_prebuilds='${directory}'`
+}
+
+export function checkPrebuiltWasUsed(t: Test, prefix: string): void {
+  const sqliteBuild = join(prefix, 'lib/node_modules/ipam/dist/node_modules/better-sqlite3/build')
+  t.same(readdirSync(sqliteBuild), ['Release'], 'the prebuilt SQLite was used')
+}
+
 /** @returns the prefix under which the package was installed */
 export async function checkInstallAndRun(
   t: Test,
   directory: string,
   installArguments: string,
-  variables = '',
+  options: { readonly variables?: string; readonly node?: string } = {},
 ): Promise<string> {
+  const { variables = '', node = process.execPath } = options
+  const PATH = pathWith(node)
   const empty = join(directory, 'empty')
   const prefix = join(directory, 'prefix')
   mkdirSync(empty)
   const installed = await runBash(
-    `${FAST_BUILD}; ${variables} npm install -g --prefix '${prefix}' ${installArguments}`,
+    `${FAST_BUILD}; PATH='${PATH}' ${variables} npm install -g --prefix '${prefix}' ${installArguments}`,
     {
       directory: empty,
     },
@@ -34,12 +62,16 @@ export async function checkInstallAndRun(
   t.equal(installed.exitCode, 0, installed.errors)
   const ipam = join(prefix, 'bin', 'ipam')
   const commit = (await runBash(`git -C '${projectRoot()}' rev-parse HEAD`)).printed.slice(0, 12)
-  const { printed } = await runBash(`'${ipam}' --version`, { directory: empty })
+  const { printed } = await runBash(`PATH='${PATH}' '${ipam}' --version`, { directory: empty })
   t.match(printed, new RegExp(`^ipam \\d+\\.\\d+\\.\\d+ \\(${commit}(-dirty)?\\)\\n$`))
 
   const [port] = await freePorts(1)
   const url = `http://127.0.0.1:${port}`
-  const daemon = spawn(ipam, ['serve', '--port', String(port)], { cwd: empty, stdio: 'ignore' })
+  const daemon = spawn(ipam, ['serve', '--port', String(port)], {
+    cwd: empty,
+    env: { ...process.env, PATH },
+    stdio: 'ignore',
+  })
   const ended = new Promise(resolve => daemon.once('exit', resolve))
   t.teardown(() => void daemon.kill('SIGKILL'))
   await until('the daemon is ready', async () => (await call(url, '/readyz')).status === 200)

@@ -1,11 +1,10 @@
-// Tests that a current Node needs no compiler. If the tests run on an older one, IPAM_CURRENT_NODE names the folder with
-// a current `node` and `npm`.
+// Tests that a current Node needs no compiler.
 import { readdirSync } from 'node:fs'
-import { delimiter, dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { freePorts, projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { COMPILES_SQLITE } from './check-install.js'
+import { COMPILES_SQLITE, pathWith } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { allocate, createNetwork } from './http.js'
 import { NpmProgram } from './npm-program.js'
@@ -13,13 +12,12 @@ import { runBash } from './workflow.js'
 
 restoreExtraCertificates()
 
-const nodeFolder = COMPILES_SQLITE ? process.env.IPAM_CURRENT_NODE : dirname(process.execPath)
-const skip = !nodeFolder && 'IPAM_CURRENT_NODE is not set'
+const skip = COMPILES_SQLITE && 'this Node needs a compiler'
 
 t.test('a fresh clone starts on a current Node without a compiler', { skip }, async t => {
   const clone = join(temporaryDirectory(t), 'ipam')
   const environment = {
-    PATH: `${nodeFolder}${delimiter}${process.env.PATH}`,
+    PATH: pathWith(process.execPath),
     CC: 'false',
     CXX: 'false',
     npm_config_prefer_offline: 'true',
