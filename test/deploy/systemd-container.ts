@@ -42,7 +42,8 @@ export async function boot(
 ): Promise<{ outputLines: string[]; errorOutput: string }> {
   const results = temporaryDirectory(t)
   const command = ['--mount', join(here, 'systemd-boot.sh'), projectRoot(), join(here, script)]
-  const options = { env: { ...environmentWithoutTestHooks(), ...environment }, timeout: TIMEOUT_MS }
+  const env = { ...environmentWithoutTestHooks(), IPAM_TEST_NODE: process.execPath, ...environment }
+  const options = { env, timeout: TIMEOUT_MS }
   const bootError = await promisify(execFile)('unshare', [...command, results], options).then(
     () => '',
     String,

@@ -48,6 +48,9 @@ write() {
 }
 count() { curl -s "http://127.0.0.1:2410$1/api/v1/allocations" | grep -o '"alloc-[0-9]*"' | sort -u | wc -l; }
 programs() { for n in 1 2 3; do curl -s "http://127.0.0.1:2410$n/version"; echo; done | grep -o '"commit":"[^"]*"' | sort -u; }
+# The command versions that are in use, and those that the members support.
+versions() { for n in 1 2 3; do curl -s "http://127.0.0.1:2410$n/api/v1/cluster/status"; done | grep -oP '"command_version":\K\d+' | sort -u; }
+wait_for_one_version() { for _ in $(seq 300); do [ "$(versions | wc -l)" = 1 ] && break; sleep 0.2; done; }
 
 # An older version may not support Type=notify, and systemd would wait for it forever.
 if [ -n "$older" ]; then use "$older" && units exec; else units notify; fi
@@ -55,6 +58,8 @@ systemctl start ipam-1 ipam-2 ipam-3
 for n in 1 2 3; do until curl -sf "http://127.0.0.1:2410$n/readyz" >&2; do sleep 0.2; done; done
 curl -s http://127.0.0.1:24101/api/v1/networks -H 'Content-Type: application/json' -d '{"cidr": "10.0.0.0/16"}' >&2
 before=$(programs)
+wait_for_one_version
+echo "command version: $(versions)"
 
 while [ ! -e /tmp/enough ]; do
     key=$(cat /proc/sys/kernel/random/uuid)
@@ -71,6 +76,8 @@ echo "lost: $(cat /tmp/lost 2>/dev/null | wc -l)"
 [ "$(wc -l < /tmp/written)" -gt 0 ] && [ "$(count 1) $(count 2) $(count 3)" = "$(for _ in 1 2 3; do wc -l < /tmp/written; done | xargs)" ] &&
     echo 'every node has all that was written'
 [ -n "$older" ] && [ "$(programs)" != "$before" ] && [ "$(programs | wc -l)" = 1 ] && echo 'all run the new program'
+wait_for_one_version
+echo "command version: $(versions)"
 
 # A wrong secret cuts off each node that restarts, while a balancer keeps asking whether it is ready.
 secret=$(cat /etc/ipam/cluster.secret)
@@ -90,7 +97,10 @@ echo "with node3 down: $?"
 if [ -n "$older" ]; then
     use "$older"
     systemctl start --no-block ipam-3
-    for _ in $(seq 300); do journalctl -u ipam-3 | grep -q 'newer' && break; sleep 0.1; done
-    journalctl -u ipam-3 | grep -q 'newer' && echo 'the older program refuses the data'
+    for _ in $(seq 600); do
+        journalctl -u ipam-3 | grep -q 'newer' && echo 'the older program refuses the data' && break
+        curl -sf http://127.0.0.1:24103/readyz >&2 && echo 'the older program takes the data' && break
+        sleep 0.1
+    done
 fi
 journalctl --no-pager -u 'ipam-*' >&2

@@ -1,7 +1,10 @@
 // Tests the systemd units under a real systemd, in a container without a network.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
+import { SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { projectRoot } from '../support/processes.js'
+import { LAST_RELEASE } from '../support/releases.js'
 import { t } from '../support/tap.js'
 import { boot, skipReason, TIMEOUT_MS } from './systemd-container.js'
 
@@ -42,17 +45,22 @@ t.test(
     const { outputLines, errorOutput } = await boot(t, 'systemd-upgrade.sh')
     // `restarted` and `with node3 down` give the exit code of a rolling restart; `lost` counts failed writes.
     const isUpgrade = process.env.IPAM_OLDER_PROGRAM !== undefined
+    const firstVersion = isUpgrade ? Number(outputLines[0]?.split(': ')[1]) : COMMAND_VERSION
+    // Right after a release, no format is newer.
+    const hasNewerFormat = firstVersion < COMMAND_VERSION || LAST_RELEASE.schema < SCHEMA_VERSION
     const expected = [
+      `command version: ${firstVersion}`,
       ...[1, 2, 3].flatMap(node => [`node${node}: restarting`, `node${node}: ready`]),
       'restarted: 0',
       'lost: 0',
       'every node has all that was written',
       ...(isUpgrade ? ['all run the new program'] : []),
+      `command version: ${COMMAND_VERSION}`,
       'node3: restarting',
       'with a wrong secret: 1',
       'the other two go on',
       'with node3 down: 1',
-      ...(isUpgrade ? ['the older program refuses the data'] : []),
+      ...(isUpgrade ? [`the older program ${hasNewerFormat ? 'refuses' : 'takes'} the data`] : []),
     ]
     t.same(outputLines, expected, { errorOutput })
   },

@@ -1,9 +1,10 @@
-// Three nodes are upgraded one by one while real clients renew. IPAM_OLDER_PROGRAM is the dist/bin/ipam.js of 1.1.
+// Three nodes are upgraded one by one while real clients renew. IPAM_OLDER_PROGRAM is a dist/bin/ipam.js from 1.1 on.
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { create } from '../dns/nodes.js'
 import { Daemon } from '../support/processes.js'
 import { t } from '../support/tap.js'
+import { untilNewestVersion } from '../system/cluster-queries.js'
 import { call } from '../system/http.js'
 import { until } from '../system/until.js'
 import { Client, type RunningClient } from './clients.js'
@@ -76,7 +77,8 @@ t.test('no client loses its address in an upgrade', options, async t => {
     await daemon.ready()
     await renewAll(`with ${at + 1} upgraded`)
   }
-  await until('the new rules are in force', async () => {
+  await untilNewestVersion(nodes.map(({ url }) => url))
+  await until('the lease time is shorter', async () => {
     const body = { lease_time: 120, ping_check: true }
     const path = `/api/v1/networks/${networkId}/dhcp`
     const { ranges } = (await call(url, path)).body as { ranges: string[] }

@@ -8,6 +8,7 @@ import { SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { projectRoot } from '../support/processes.js'
 import { LAST_RELEASE, RELEASES, type Release } from '../support/releases.js'
 import { t } from '../support/tap.js'
+import { WRITES_BY_VERSION } from '../system/upgrade-gate.js'
 
 /** Where releases have declared their versions. To search all of `src` would take seconds. */
 const SOURCES = ['src/backup', 'src/ledger/*command-versions.ts']
@@ -44,6 +45,10 @@ t.test('the source has the formats of the last release, or the next ones', async
     const ahead = current[format] - LAST_RELEASE[format]
     t.ok(ahead === 0 || ahead === 1, `${format}: ${current[format]} after ${LAST_RELEASE[format]}`)
   }
+})
+
+t.test('the upgrade test has writes for the newest command version', async t => {
+  t.ok(WRITES_BY_VERSION.has(COMMAND_VERSION), 'add them to test/system/upgrade-gate.ts')
 })
 
 t.test('every release of the changelog is listed, but for one that is being made', async t => {

@@ -1,5 +1,6 @@
 // Test helpers that query nodes for their allocations, state hash, applied index and metrics.
 import { setTimeout as sleep } from 'node:timers/promises'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { type Allocation, call } from './http.js'
 import { until } from './until.js'
 
@@ -37,6 +38,21 @@ export async function stateHashes(urls: readonly string[]): Promise<string[]> {
 export async function appliedIndexOf(url: string): Promise<number> {
   const { body } = await call(url, '/api/v1/cluster/status')
   return (body as { applied_index: number }).applied_index
+}
+
+/** The command version in use, as far as the node has applied the log. */
+export async function commandVersionOf(url: string): Promise<number> {
+  const { body } = await call(url, '/api/v1/cluster/status')
+  return (body as { command_version: number }).command_version
+}
+
+/** After an upgrade: waits until the rules of this build are in force on these nodes. */
+export async function untilNewestVersion(urls: readonly string[]): Promise<void> {
+  for (const url of urls)
+    await until(
+      `${url} uses command version ${COMMAND_VERSION}`,
+      async () => (await commandVersionOf(url)) === COMMAND_VERSION,
+    )
 }
 
 /** The value of a metric without labels; the `ipam_` prefix is optional. */

@@ -1,5 +1,5 @@
 // Crosses what acts for a person with each way of losing access, on a real node with a real directory. It takes the
-// minute that is the provider's shortest time. IPAM_OLDER_PROGRAM runs it against another dist/bin/ipam.js.
+// minute that is the provider's shortest time.
 // Jobs and rules, which cannot be caught halfway from outside, are in test/ledger/lost-access.test.ts.
 import { setTimeout } from 'node:timers/promises'
 import { type Daemon, makeCluster } from '../support/processes.js'
@@ -34,7 +34,6 @@ type Json = ReturnType<typeof JSON.parse>
 const password = 'Correct-horse-7'
 const TTL_MS = 60_000
 const grant = { scope: { cidr: '10.0.0.0/8' }, level: 'manage' }
-const { IPAM_OLDER_PROGRAM: program } = process.env
 
 t.setTimeout(600_000)
 
@@ -50,12 +49,7 @@ t.test('whatever acts for a person ends with that access', { skip: noSlapd }, as
     IPAM_AUTH_PROVIDER_TOKENS_TTL: '1m',
     IPAM_LIMITS_ENABLED: 'false',
   }
-  const daemons = await makeCluster({
-    directory,
-    nodes: 1,
-    environment,
-    ...(program && { program }),
-  })
+  const daemons = await makeCluster({ directory, nodes: 1, environment })
   killOnTeardown(t, daemons)
   const daemon = daemons[0] as Daemon
   const { url } = daemon
@@ -166,7 +160,6 @@ t.test('whatever acts for a person ends with that access', { skip: noSlapd }, as
     const wrong = things.filter((_, at) => expected[way][at] === (goesOn[at] ? 'n' : 'y'))
     t.strictSame(wrong, [], `${way}: wrong are [${wrong}]`)
   }
-  if (program) return
 
   const hookOf = (wanted: Way) => people.find(({ way }) => way === wanted)?.hook.id
   const reasons: [Way, string | null][] = [

@@ -4,7 +4,7 @@ import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
-import { appliedIndexOf, listAllocations, metricOf } from './cluster-queries.js'
+import { appliedIndexOf, listAllocations, metricOf, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, type Answer, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
@@ -64,6 +64,9 @@ t.test('no request is applied twice across a rolling upgrade', { skip }, async t
     await older[at].end(signal)
     await startAndRepeat(t, upgraded[at], made)
   }
+  await untilNewestVersion(upgraded.map(({ url }) => url))
+  await addKeys(upgraded[0], made)
+  for (const daemon of upgraded) await repeat(t, daemon, made)
   await checkAgreement(t, upgraded, made)
   await stopAndCheck(t, upgraded, made)
 })

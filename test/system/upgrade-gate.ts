@@ -1,27 +1,55 @@
-// The writes that release 1.3 adds: refused while a node is older, and taken once none is.
+// The writes that a command version changes: they wait or keep the old rule while a node is older, and work once none is.
 import type { Test } from 'tap'
+import { COMMAND_VERSION } from '../../src/ledger/index.js'
+import { commandVersionOf } from './cluster-queries.js'
 import { call } from './http.js'
 import { callAs } from './signed-in.js'
-import { until } from './until.js'
 import { SCOPE_CIDR, ZONE } from './upgrade-features.js'
-import type { Site } from './upgrade-plan.js'
+import { type Import, runImport, type Site, WRITERS_PREFIX, write } from './upgrade-plan.js'
 
-export type NewWrite = { method: string; path: string; body: object }
-type Paths = { readonly [path: string]: { readonly patch?: object } }
+export type NewWrite = {
+  readonly name: string
+  /** Is called twice while versions are mixed, and once afterwards. What it stores meanwhile is among the writers'. */
+  send(site: Site): Promise<object>
+  /** What the result of `send` matches while versions are mixed, and afterwards. */
+  readonly mixed: object
+  readonly upgraded: object
+}
 
 /** The second comes from a leader that is still old. */
-const WAITING = /^(?:version-gate|not-understood)$/
+const WAITING = { status: 503, body: { reason: /^(?:version-gate|not-understood)$/ } }
 
-/** To be asked of the older release, after `fillFeatures`. Empty if it has no zones, or these writes too. */
-export async function newWritesOf({ url }: Site): Promise<NewWrite[]> {
-  const { paths } = (await call(url, '/openapi.json')).body as { paths: Paths }
-  const record = paths['/api/v1/zones/{name}/records/{id}']
-  if (record === undefined || record.patch !== undefined) return []
+/** Each is given a cluster of the older release, after `fillFeatures`. */
+export const WRITES_BY_VERSION: ReadonlyMap<number, (site: Site) => Promise<NewWrite[]>> = new Map([
+  [17, recordsAndRules],
+  [18, nameFields],
+])
+
+/** Those of the first version that the older release lacks. None if it has the newest. */
+export async function newWritesOf(site: Site): Promise<NewWrite[]> {
+  const olderVersion = await commandVersionOf(site.url)
+  if (olderVersion === COMMAND_VERSION) return []
+  for (const [version, prepare] of WRITES_BY_VERSION)
+    if (version > olderVersion) return prepare(site)
+  throw new Error(`no writes are listed for command version ${COMMAND_VERSION}`)
+}
+
+/** @param site an upgraded node */
+export async function checkNewWrites(
+  t: Test,
+  site: Site,
+  writes: readonly NewWrite[],
+  stage: 'mixed' | 'upgraded',
+): Promise<void> {
+  for (const each of writes) t.match(await each.send(site), each[stage], `${stage}: ${each.name}`)
+}
+
+async function recordsAndRules({ url }: Site): Promise<NewWrite[]> {
   const records = (await call(url, `${ZONE}/records`)).body as { id: string; type: string }[]
   const networks = (await call(url, '/api/v1/networks')).body as { id: string; cidr: string }[]
   const alias = `${ZONE}/records/${records.find(({ type }) => type === 'CNAME')?.id}`
   const scope = `/api/v1/networks/${networks.find(({ cidr }) => cidr === SCOPE_CIDR)?.id}/dhcp`
-  const add = (body: object): NewWrite => ({ method: 'POST', path: `${ZONE}/records`, body })
+  const add = (body: object): NewWrite => waiting('POST', `${ZONE}/records`, body)
   const rules = [{ name: 'phones', match: { mac: ['00:04:f2:*'] }, deny: true }]
   return [
     add({ name: 'lab.example', type: 'CAA', data: '0 issue "ca.example"' }),
@@ -29,28 +57,59 @@ export async function newWritesOf({ url }: Site): Promise<NewWrite[]> {
     add({ name: 'odd.lab.example', type: 'TYPE65280', data: '\\# 1 07' }),
     add({ name: 'brief.lab.example', type: 'A', data: '192.168.5.9', ttl: 30 }),
     add({ name: 'labels.lab.example', type: 'TXT', strings: ['txtvers=1', 'rp=labels'] }),
-    { method: 'PATCH', path: alias, body: { data: 'note.lab.example' } },
-    { method: 'PATCH', path: ZONE, body: { ns_ttl: 86_400 } },
-    { method: 'PATCH', path: scope, body: { rules } },
+    waiting('PATCH', alias, { data: 'note.lab.example' }),
+    waiting('PATCH', ZONE, { ns_ttl: 86_400 }),
+    waiting('PATCH', scope, { rules }),
   ]
 }
 
-/** @param site an upgraded node of a cluster that still has an older one */
-export async function checkRefused(t: Test, site: Site, writes: readonly NewWrite[]) {
-  for (const { method, path, body } of writes)
-    t.match(
-      await callAs(site.token, site.url, path, { method, body }),
-      { status: 503, body: { reason: WAITING } },
-      `${JSON.stringify(body)} waits for the last node`,
-    )
+/** A write that the older release does not have. */
+function waiting(method: 'POST' | 'PATCH', path: string, body: object): NewWrite {
+  return {
+    name: JSON.stringify(body),
+    send: ({ token, url }) => callAs(token, url, path, { method, body }),
+    mixed: WAITING,
+    upgraded: { status: method === 'POST' ? 201 : 200, body },
+  }
 }
 
-export async function checkTaken(t: Test, site: Site, writes: readonly NewWrite[]) {
-  for (const { method, path, body } of writes) {
-    const answer = await until(`${path} is past the gate`, async () => {
-      const tried = await callAs(site.token, site.url, path, { method, body })
-      return tried.status !== 503 && tried
-    })
-    t.has(answer, { status: method === 'POST' ? 201 : 200, body }, JSON.stringify(body))
+async function nameFields(site: Site): Promise<NewWrite[]> {
+  const octets = `${WRITERS_PREFIX}40.0`
+  const network = { vrf: 'writers', cidr: `${octets}.0/24` }
+  const { id: network_id } = await write(site, '/api/v1/networks', network)
+  const meaningless = (field: string, value: string, code: string): NewWrite => {
+    const custom_fields = { [field]: value }
+    const request = { method: 'POST', body: { network_id, custom_fields } }
+    return {
+      name: `a ${field} that means nothing`,
+      send: ({ token, url }) => callAs(token, url, '/api/v1/allocations', request),
+      mixed: { status: 400, body: { reason: 'invalid', field: `custom_fields.${field}` } },
+      upgraded: { status: 201, body: { custom_fields, warnings: [{ code }] } },
+    }
   }
+  return [
+    meaningless('dns_only', 'both', 'dns-only-ignored'),
+    meaningless('dns_ttl', '1h', 'dns-ttl-ignored'),
+    {
+      name: 'the import of a capped dns_ttl',
+      send: site => importCapped(site, `${octets}.200`),
+      mixed: WAITING,
+      upgraded: { status: 201, exported: { ttl_capped: true } },
+    },
+  ]
+}
+
+/** @returns the answer to the upload and, if that was taken, the address as it is exported afterwards */
+async function importCapped(site: Site, address: string): Promise<object> {
+  const entry = { entry: 'address', vrf: 'writers', address, custom_fields: { dns_ttl: 86_400 } }
+  const file = { revision: 1, entries: [{ ...entry, ttl_capped: true }] }
+  // Without the time limit of `call`: a node's first preview starts several threads.
+  const request = { method: 'POST', body: JSON.stringify(file) }
+  const answer = await fetch(`${site.url}/api/v1/imports?name=capped.json`, request)
+  const upload = { status: answer.status, body: await answer.json() }
+  if (upload.status !== 201) return upload
+  await runImport(site, (upload.body as Import).id, 'apply')
+  const { body } = await call(site.url, '/api/v1/export?format=json&vrf=writers')
+  const { entries } = body as { entries: { address?: string }[] }
+  return { ...upload, exported: entries.find(each => each.address === address) }
 }

@@ -11,6 +11,8 @@ type Created = { readonly id: string }
 const BULK_REQUESTS = 3
 const STEPS_PER_REQUEST = 400
 export const IMPORT_ROWS = 250
+/** The writers have a VRF of their own, which the totals of `/api` and `/ipam` do not count. */
+export const WRITERS_PREFIX = '172.'
 
 const details = {
   description: 'Büro 北京, "3rd" floor',

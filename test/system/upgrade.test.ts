@@ -1,5 +1,5 @@
-// Tests upgrading from an older version. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, built in a separate
-// checkout.
+// Tests upgrading from an older version. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, which
+// bin/build-release.mjs prints.
 import { execFileSync } from 'node:child_process'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,14 +11,14 @@ import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, startCluster, temporaryDirectory } from './cluster-of-three.js'
-import { listAllocations } from './cluster-queries.js'
+import { listAllocations, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { adjustableClock } from './shifted-clock.js'
 import { signIn } from './signed-in.js'
 import { until } from './until.js'
 import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
-import { checkRefused, checkTaken, type NewWrite, newWritesOf } from './upgrade-gate.js'
+import { checkNewWrites, type NewWrite, newWritesOf } from './upgrade-gate.js'
 import {
   differences,
   emptyLists,
@@ -36,6 +36,7 @@ import {
   previewImport,
   runImport,
   type Site,
+  WRITERS_PREFIX,
   write,
 } from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
@@ -49,8 +50,6 @@ const CLIENTS = 6
 /** Before the first node is replaced, and after each. */
 const WRITES_PER_STAGE = 500
 const ADMIN = { username: 'admin', password: 'a password for tests' }
-/** The writers have a VRF of their own, which the totals of `/api` and `/ipam` do not count. */
-const WRITERS_PREFIX = '172.'
 /** Networks whose creation ends a reading of history. */
 const LAST_OLD_CIDR = '203.0.113.0/25'
 const LAST_NEW_CIDR = '203.0.113.128/25'
@@ -119,7 +118,8 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   killOnTeardown(t, upgraded)
   const mixedImport = await upgradeUnderWriters(t, { daemons, upgraded, site }, older)
   await checkSameLists(t, { urls, token: site.token }, older)
-  await checkTaken(t, site, older.newWrites)
+  await untilNewestVersion(urls)
+  await checkNewWrites(t, site, older.newWrites, 'upgraded')
   if (mixedImport !== null) await checkUndo(t, site, mixedImport)
   await checkImports(t, site, older)
   await checkNothingLost(t, urls, [older.lease])
@@ -172,13 +172,14 @@ async function prepareOlder(site: Site): Promise<Older> {
   const { id } = await write(site, '/api/v1/networks', network)
   const lease = await allocate(url, { network_id: id, ttl_hours: 5 })
   const paths = await listPathsOf(url)
-  if (paths.includes('/api/v1/zones')) paths.push(...(await fillFeatures(site)))
+  const hasZones = paths.includes('/api/v1/zones')
+  if (hasZones) paths.push(...(await fillFeatures(site)))
+  const newWrites = hasZones ? await newWritesOf(site) : []
   const imports = paths.includes('/api/v1/imports') ? await prepareImports(site) : null
   if (imports) paths.push(...Object.values(imports).map(each => `/api/v1/imports/${each}/rows`))
   await createNetwork(url, LAST_OLD_CIDR)
   const lists = await readLists(site, paths)
   const history = await readHistory(site, LAST_OLD_CIDR)
-  const newWrites = await newWritesOf(site)
   return { writersNetworkId: id, lease, imports, newWrites, paths, lists, history }
 }
 
@@ -205,7 +206,7 @@ async function upgradeUnderWriters(
     await upgraded[at]?.ready()
     t.match((await call(urls[0] as string, '/api/v1/cluster/status')).status, 200)
     await writers.waitForMore(WRITES_PER_STAGE)
-    if (at < daemons.length - 1) await checkRefused(t, site, newWrites)
+    if (at < daemons.length - 1) await checkNewWrites(t, site, newWrites, 'mixed')
     if (at > 0 || !imports) continue
     mixedImport = await previewImport(site.url, `${WRITERS_PREFIX}32.0`, 'writers')
     t.match(await runImport(site, mixedImport, 'apply'), { state: 'applied' })
