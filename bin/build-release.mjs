@@ -24,6 +24,7 @@ const folder = join(cache, `${release.commit}-node-abi-${process.versions.module
 const program = join(folder, 'dist', 'bin', 'ipam.js')
 try {
   if (!existsSync(program)) build(release)
+  addClient()
 } catch (error) {
   fail(`${release.version} could not be built: ${error.message}`)
 }
@@ -64,6 +65,18 @@ function build({ commit }) {
   if (existsSync(program)) return rmSync(unfinished, { recursive: true })
   rmSync(folder, { recursive: true, force: true })
   renameSync(unfinished, folder)
+}
+
+/** The judge of programs needs `ipam/client`, which a build of the program leaves out. The first releases have none. */
+function addClient() {
+  const builder = './bin/prepare/client.mjs'
+  const isBuilt = existsSync(join(folder, 'dist', 'client', 'client.js'))
+  if (isBuilt || !existsSync(join(folder, builder))) return
+  run(
+    process.execPath,
+    ['-e', `import('${builder}').then(({ buildClient }) => buildClient())`],
+    folder,
+  )
 }
 
 /** npm takes its Node from the PATH. */

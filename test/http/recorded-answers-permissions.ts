@@ -2,7 +2,7 @@
 import type { World } from './recorded-answers-world.js'
 
 /** Each kind of step alone in a transaction, and then in a bulk request. Also the undoing of each. */
-export async function askEachKindOfStep(world: World): Promise<void> {
+export async function askEachKindOfStep(world: Pick<World, 'ask' | 'send'>): Promise<void> {
   const transact = async (kind: string, body: object) => {
     const steps = [{ [kind]: body }]
     return (await world.ask(`POST /api/v1/transactions ${kind}`, { steps })).json.results[0]

@@ -1,0 +1,31 @@
+// The wrong results of a release that later builds correct on purpose. Each has its line in the changelog.
+
+export type Correction = {
+  /** The version that gave the wrong result. */
+  readonly release: string
+  readonly step: RegExp
+  readonly difference: RegExp
+  readonly reason: string
+}
+
+export const corrections: readonly Correction[] = [
+  {
+    release: '1.3.0',
+    step: /^POST \/api\/v1\/allocations with \{"(dns_ttl":("1h"|true)|dns_only":("1h"|60|true))\}$/,
+    difference:
+      /^status: 400 is now 201$|^(headers\.ipam-reason|body\.(error|code|reason|field|value)): .* is now missing$/,
+    reason: 'It refused a `dns_ttl` or `dns_only` that means nothing, which 1.2.0 had accepted.',
+  },
+  {
+    release: '1.3.0',
+    step: /^the state after the (old|new) export with empty cells in few columns$/,
+    difference: /^(network|address)\.\d+\.(gateway|tags|hostname|mac|owner): "" is now "/,
+    reason: "An empty cell in a script's file cleared its field, which 1.2.0 had kept.",
+  },
+  {
+    release: '1.3.0',
+    step: /^GET \/api\/v1\/export\?format=netbox-ip-addresses$/,
+    difference: /^body\.rows\.\d+\.comments: "" is now "nat_inside: [\d.]+"$/,
+    reason: "It left an address's NAT link out, which 1.2.0 had named.",
+  },
+]

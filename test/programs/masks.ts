@@ -1,0 +1,57 @@
+// What differs between two runs of one build, or between any two releases. Nothing else is kept from the comparison.
+
+/** These fields, columns and headers only have to stay, with their type. */
+const VARYING_FIELDS = [
+  // A revision is a place in the log, where a node's own entries land by the clock. The others are made of it.
+  /(\b|_)(revision|serial|etag)$|(match|commit|applied|last)_index$/,
+  /(audit-logs|changes|history|dashboard).* \| body\.(data|results|recent_activities)\.\d+\.id$/,
+  // The machine's figures.
+  /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes)$/,
+  // The build, and the sizes of its files.
+  /(\b|_)(version|commit|commandVersion|program|bytes|stateBytes|headerBytes)$/,
+]
+
+const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [
+  [/\b(127\.0\.0\.1|localhost):\d+/g, 'SERVER'],
+  [/\/[\w/.-]*ipam-programs-\w+/g, 'DIRECTORY'],
+  [/\bipam_\w{49}\b|\beyJ[\w-]+\.[\w-]+\.[\w-]+/g, 'TOKEN'],
+  [/\bipam_\w{4}\b/g, 'HINT'],
+  [/\bwhsec_[\w+/=-]+/g, 'SECRET'],
+  // The first digits of these are the thing's id, and the last come from the cluster's random one.
+  [/(0000[\da-f]{4}-[\da-f]{4}-8[\da-f]{3})-[\da-f]{4}-[\da-f]{12}\b/g, '$1'],
+  [/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UUID'],
+  [/\b[\da-z]{26}\b/g, 'SHARE'],
+  [/\b[\da-f]{64}\b|-[\da-f]{54}-[\da-f]{5}\b|^[\da-f]{5}-[\da-f]{5}$/g, 'HASH'],
+  [/(?<=changes\/|audit-logs\/)\d+/g, 'REVISION'],
+  // The id of an import.
+  [/(?<![\w-])[\da-f]{12}(?![\w-])/g, 'IMPORT'],
+  [/\b(revision|change was found at) \d+/gi, 'REVISION'],
+]
+
+const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)?/g
+/** Longer than the judge takes, and shorter than the hour by which a wrong expiry would differ. */
+const SAME_TIME_MS = 50 * 60_000
+
+export function isVarying(path: string): boolean {
+  return VARYING_FIELDS.some(field => field.test(path))
+}
+
+export function masked(text: string): string {
+  return VARYING_TEXTS.reduce((rest, [pattern, mask]) => rest.replace(pattern, mask), text)
+}
+
+/** Times must have the same notation, and be close. */
+export function isSameText(old: string, now: string): boolean {
+  if (old === now) return true
+  if (withoutTimes(masked(old)) !== withoutTimes(masked(now))) return false
+  const timesNow = timesIn(now)
+  return timesIn(old).every((ms, at) => Math.abs(ms - Number(timesNow[at])) < SAME_TIME_MS)
+}
+
+function withoutTimes(text: string): string {
+  return text.replace(TIME, time => time.replace(/\d/g, '0'))
+}
+
+function timesIn(text: string): number[] {
+  return (text.match(TIME) ?? []).map(time => Date.parse(time))
+}

@@ -1,0 +1,42 @@
+// Reads an answer or a command's output as a program would: as JSON, as CSV, or as lines.
+import { parse } from 'lossless-json'
+import { rowsOf } from '../cli/recorded-outputs-compare.js'
+
+export type Row = { readonly [column: string]: unknown }
+
+/** A CSV file. Programs may find its columns by position. */
+export class Table {
+  readonly header: readonly string[]
+  readonly rows: readonly Row[]
+  readonly hasByteOrderMark: boolean
+  readonly lineEnd: string
+
+  constructor(csv: string) {
+    const [header = [], ...rows] = rowsOf(csv)
+    this.header = header
+    this.rows = rows.map(cells =>
+      Object.fromEntries(header.map((name, at) => [name, cellValueOf(cells[at] ?? '')])),
+    )
+    this.hasByteOrderMark = csv.startsWith('\ufeff')
+    this.lineEnd = /\r?\n/.exec(csv)?.[0] ?? ''
+  }
+}
+
+/** JSON in a cell may gain fields, too. */
+function cellValueOf(cell: string): unknown {
+  return /^[[{]/.test(cell) ? (jsonOf(cell) ?? cell) : cell
+}
+
+/** Numbers keep all their digits. */
+function jsonOf(text: string): unknown {
+  try {
+    return parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** One JSON document, or else the lines, each of which may be one. */
+export function documentOf(text: string): unknown {
+  return jsonOf(text) ?? text.split('\n').map(cellValueOf)
+}
