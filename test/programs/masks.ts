@@ -3,7 +3,7 @@
 /** These fields, columns and headers only have to stay, with their type. */
 const VARYING_FIELDS = [
   // A revision is a place in the log, where a node's own entries land by the clock. The others are made of it.
-  /(\b|_)(revision|serial|etag)$|(match|commit|applied|last)_index$/,
+  /(\b|_)(revision|serial|etag|term)$|(match|commit|applied|last)_index$/,
   /(audit-logs|changes|history|dashboard).* \| body\.(data|results|recent_activities)\.\d+\.id$/,
   // The machine's figures.
   /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes)$/,

@@ -30,6 +30,7 @@ const environment = {
   IPAM_LIMITS_ENABLED: 'false',
   // What the leader finds by the clock would appear at another step in each run.
   IPAM_ALERTS_REVIEW_EVERY: '1d',
+  IPAM_ALERTS_AFTER: '1d',
   IPAM_NOTIFICATIONS_REVIEW_EVERY: '1d',
 }
 
