@@ -87,6 +87,8 @@ function withTestOptions({ options }: Daemon): Daemon {
     IPAM_ADMIN_PASSWORD: ADMIN.password,
     IPAM_LIMITS_ENABLED: 'false',
     IPAM_ALERTS_REVIEW_EVERY: '1s',
+    // Nobody serves the scope here. On a slow machine, its alert would come between two readings of the lists.
+    IPAM_ALERTS_AFTER: '1d',
     IPAM_STATE_COMPARE_EVERY: '1s',
   }
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
