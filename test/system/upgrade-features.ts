@@ -43,9 +43,12 @@ export async function fillFeatures(site: Site): Promise<string[]> {
 }
 
 const CHANGED_BY_RESTORE =
-  /zones \d+ serial:|ranges \d+ next_ip:|dhcp.* unsure\w*:|alerts pagination total:/
+  /zones \d+ serial:|ranges \d+ next_ip:|dhcp.* unsure\w*:|dhcp.* effects_off: false became true|alerts pagination total:/
 
-/** Leaves out what a restore must change: serials rise, and the DHCP scope is unsure, with an alert and a closed range. */
+/**
+ * Leaves out what a restore must change: serials rise, effects are off, and the DHCP scope is unsure, with an alert and
+ * a closed range.
+ */
 export function differencesAfterRestore(before: Lists, after: Lists): string[] {
   const lists = Object.entries(withoutExtension(before, after)).map(([path, list]) => [
     path,
