@@ -113,15 +113,17 @@ for (const username of ['manager', 'member'] as const) {
   t.test(`a ${username}'s tag gives no address to a second client`, async t => {
     const { reads, ids, make, tries, edit, takeOver, finish } = await start(t, username)
     make(promise(ids.fixed, 2, 3600))
-    for (const id of [ids.lease, ids.bare, ids.fixed, ids.expiring, ids.run])
+    for (const id of [ids.lease, ids.bare, ids.fixed, ids.expiring])
       t.equal(await edit(id, { tags: [IMPORTED_TAG, 'lab'] }), 200)
+    const mayOpenRun = username === 'manager'
+    t.equal(await edit(ids.run, { tags: [IMPORTED_TAG, 'lab'] }), mayOpenRun ? 200 : 403)
     t.same(reads.allocation(ids.lease)?.tags, ['lab'], 'a lease does not take the tag')
     t.not(tries(lease(1, LEASED, { key: 'ff01' })), 'ok', 'another key with its MAC')
     t.equal(await edit(ids.fixed, { mac_address: null }), 200)
 
     make(takeOver)
     t.equal(tries(lease(4, '10.0.0.10')), 'ok', 'an address without a MAC has become a range')
-    t.equal(tries(lease(5, '10.0.0.20')), 'ok', 'and so has a run')
+    t.equal(tries(lease(5, '10.0.0.20')) === 'ok', mayOpenRun, "and so has a manager's run")
     t.equal(reads.allocation(ids.fixed)?.status, 'allocated', 'what is promised is not opened')
     t.not(tries(lease(6, '10.0.0.11')), 'ok')
     const taken = reads.allocation(ids.expiring)

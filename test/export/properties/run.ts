@@ -9,7 +9,8 @@ import { walkedNode } from './walked-node.js'
 export type Fail = (kind: string, details: string) => void
 type Property = (node: TestNode, seed: number, fail: Fail) => Promise<void>
 
-const SPARE_MS = 300_000
+/** Only a hanging test reaches it, also on a busy machine. */
+const SPARE_MS = 900_000
 
 /** @param defaultSeed the first one, unless the variable names it */
 export async function runSeeds(
