@@ -28,4 +28,17 @@ export const corrections: readonly Correction[] = [
     difference: /^body\.rows\.\d+\.comments: "" is now "nat_inside: [\d.]+"$/,
     reason: "It left an address's NAT link out, which 1.2.0 had named.",
   },
+  {
+    release: '1.3.0',
+    step: /^on the full node: ipam list .*-o csv$/,
+    difference: /^out\.header: column \d+, (moved_from|moved_to|assigned_to) is now \w+$/,
+    reason: 'It put its new columns before those that 1.2.0 had in these places.',
+  },
+  {
+    release: '1.3.0',
+    step: /^old on new node: ipam (backup \S+|cluster status) -o csv$/,
+    difference:
+      /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,
+    reason: 'Its command line cannot try to restore a backup of command version 18, and says so.',
+  },
 ]

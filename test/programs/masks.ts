@@ -5,6 +5,8 @@ const VARYING_FIELDS = [
   // A revision is a place in the log, where a node's own entries land by the clock. The others are made of it.
   /(\b|_)(revision|serial|etag|term)$|(match|commit|applied|last)_index$/,
   /(audit-logs|changes|history|dashboard).* \| body\.(data|results|recent_activities)\.\d+\.id$/,
+  // When a backup was made, and where it was unpacked to be checked.
+  /out\.header\.timeMs$|out\.state\.databasePath$/,
   // The machine's figures.
   /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes)$/,
   // The build, and the sizes of its files.
@@ -25,7 +27,7 @@ const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [
   [/(?<=changes\/|audit-logs\/)\d+/g, 'REVISION'],
   // The id of an import.
   [/(?<![\w-])[\da-f]{12}(?![\w-])/g, 'IMPORT'],
-  [/\b(revision|change was found at) \d+/gi, 'REVISION'],
+  [/\b(revision( is)?|change was found at) \d+/gi, 'REVISION'],
 ]
 
 const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)?/g
