@@ -4,6 +4,7 @@
 const VARYING_FIELDS = [
   // A revision is a place in the log, where a node's own entries land by the clock. The others are made of it.
   /(\b|_)(revision|serial|etag|term)$|(match|commit|applied|last)_index$/,
+  /ipam (backup|check) .* \| out\.[\w.]*(index|appliedIndex)$/,
   /(audit-logs|changes|history|dashboard).* \| body\.(data|results|recent_activities)\.\d+\.id$/,
   // When a backup was made, and where it was unpacked to be checked.
   /out\.header\.timeMs$|out\.state\.databasePath$/,
@@ -25,6 +26,8 @@ const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [
   [/\b[\da-z]{26}\b/g, 'SHARE'],
   [/\b[\da-f]{64}\b|-[\da-f]{54}-[\da-f]{5}\b|^[\da-f]{5}-[\da-f]{5}$/g, 'HASH'],
   [/(?<=changes\/|audit-logs\/)\d+/g, 'REVISION'],
+  // In a line of `ipam watch -o csv`.
+  [/(?<=^"[^"]+Z",")\d+(?=",)/g, 'REVISION'],
   // The id of an import.
   [/(?<![\w-])[\da-f]{12}(?![\w-])/g, 'IMPORT'],
   [/\b(revision( is)?|change was found at) \d+/gi, 'REVISION'],

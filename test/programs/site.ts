@@ -61,6 +61,7 @@ export class Site {
       // A session could end on a slow machine.
       const made = await site.ask('POST /api/auth/permanent-tokens', { description: 'Judge' })
       site.tokens.set('admin', made.json.token)
+      if (transcript.old !== null) await site.#shiftRevisions()
       return await work(site)
     } finally {
       await daemon.end('SIGKILL')
@@ -105,6 +106,18 @@ export class Site {
   /** Replaces each URL of a webhook, so that no request leaves this machine. */
   withOwnHooks(text: string): string {
     return text.replace(/(?<=url":"|webhook add |--url )https?:\/\/[\w.:-]+/g, this.setting.hookUrl)
+  }
+
+  /**
+   * A node's own entries shift the revisions by chance. A refused write shifts them for certain, so a revision that is
+   * not masked shows in every run, and not in one of ten.
+   */
+  async #shiftRevisions(): Promise<void> {
+    const lastIndex = async (): Promise<number> =>
+      (await this.send('admin', 'GET /api/v1/cluster/status')).json.applied_index
+    const before = await lastIndex()
+    await this.send('admin', 'POST /api/v1/vrfs', { name: 'default' })
+    if ((await lastIndex()) === before) throw new Error('The refused write left no entry.')
   }
 
   async #sendOnce(username: string | null, line: string, body: unknown): Promise<Answer> {
