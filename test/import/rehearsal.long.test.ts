@@ -88,7 +88,9 @@ function hasCopyOpen(node: Daemon): boolean {
   return readdirSync(`/proc/${node.pid}/fd`).some(name => {
     try {
       const target = readlinkSync(`/proc/${node.pid}/fd/${name}`)
-      return target.startsWith(`${dataDirectoryOf(node)}/etilqs_`) && target.endsWith('(deleted)')
+      // A newer SQLite makes it without a name, which shows as its inode.
+      const isTemporary = /\/(?:etilqs_\w+|#\d+) \(deleted\)$/.test(target)
+      return isTemporary && target.startsWith(`${dataDirectoryOf(node)}/`)
     } catch {
       return false
     }

@@ -7,10 +7,10 @@ const LONG = /^(acceptance|sim|system)\/|\.long$/
 const LONGEST =
   /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console)\.long)/
 /**
- * These flood three nodes and expect no election. Beside other tests, the leader waits longer for a processor than the
- * election timeout allows.
+ * These flood three nodes, and expect no election or no late answer. Beside other tests, a node waits longer for a
+ * processor than that allows.
  */
-const ALONE = ['dhcp/crowd.long', 'dns/flood.long']
+const ALONE = ['dhcp/crowd.long', 'dns/flood.long', 'system/kill']
 /** A real DHCP client gives up after seconds. So these run in a round of their own, where nothing hogs a processor. */
 const WITH_DHCP_CLIENTS = [
   'dhcp/clients.long',
@@ -88,14 +88,13 @@ export function planRounds(files: readonly string[], processorCount: number): Ro
   const withClients = files.filter(file => WITH_DHCP_CLIENTS.includes(nameOf(file)))
   const others = files.filter(file => !alone.includes(file) && !withClients.includes(file))
   const rankOf = (file: string) => (LONGEST.test(nameOf(file)) ? 0 : isLong(file) ? 1 : 2)
-  // Tests wait for timers, disks and other processes, the long ones most, so there are more workers than processors.
-  const spareWorkers = others.every(isLong) ? 2 : 1
   const rounds = [
     { files: alone, workerCount: 1 },
     { files: withClients, workerCount: processorCount },
     {
       files: others.toSorted((a, b) => rankOf(a) - rankOf(b)),
-      workerCount: processorCount + spareWorkers,
+      // Tests wait for timers, disks and other processes, so there are more workers than processors.
+      workerCount: processorCount + 1,
     },
   ]
   return rounds.filter(round => round.files.length > 0)

@@ -173,7 +173,9 @@ t.test('floods and DHCP clients have rounds of their own, and every file runs on
   const files = findTestFiles()
   const rounds = planRounds(files, 2)
   t.same(rounds[0], {
-    files: ['dist/test/dhcp/crowd.long.test.js', 'dist/test/dns/flood.long.test.js'],
+    files: ['dhcp/crowd.long', 'dns/flood.long', 'system/kill'].map(
+      name => `dist/test/${name}.test.js`,
+    ),
     workerCount: 1,
   })
   const hasDhcpClients = (file: string): boolean => {
