@@ -35,7 +35,7 @@ const GRANTS = 'grants in memory'
 const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: string])[] = [
   [
     /^(network\.(move|resize|split|merge|delete)|transaction)$/,
-    /^claims .* last >= \?/,
+    /^claims INDEXED BY claims_by_address WHERE network_id = \? AND first > \?/,
     '65,536 contents',
   ],
   [
