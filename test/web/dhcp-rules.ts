@@ -57,6 +57,11 @@ export async function testRules(t: Test, { world, page, failures }: Given): Prom
       await button('Save').click()
       await page.getByRole('heading', { name: 'Voice' }).waitFor()
       await page.getByText('A rule names it.').waitFor()
+      // That scope is served already, so it is joined only by name.
+      const leftOut = page.getByText('10.0.5.0/24 will not share the wire of 10.0.1.0/24')
+      await leftOut.waitFor()
+      await field('shares_wire_with').fill('10.0.1.0/24')
+      await leftOut.waitFor({ state: 'detached' })
       await button('Switch on').click()
       await page.locator('.panel').getByRole('link', { name: '10.0.1.0/24' }).waitFor()
       t.hasStrict((await scope()).rules, [{ ...phones, ranges: [ofPhones.id] }])

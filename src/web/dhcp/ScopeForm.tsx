@@ -33,6 +33,9 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
   const offersTakeOver = useMayManageAll(network) && takeOver?.networks.length === 1
   const mayInherit = offersTakeOver && !scope
   const [takesOver, setTakesOver] = useState(!scope)
+  // Places that are typed replace the imported ones.
+  const [namesPlaces, setNamesPlaces] = useState(false)
+  const takesImportedWire = offersTakeOver && takesOver && !namesPlaces
   const customValues = useCustomValues(network.id)
   const ruled = scope
     ? (scope.rules ?? []).flatMap(rule => rule.ranges)
@@ -78,7 +81,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
       </fieldset>
       {offersTakeOver && <LeftBehind entries={takeOver.left_behind} />}
-      {offersTakeOver && takesOver && <TakenWires wires={takeOver.shared_wires} />}
+      {takesImportedWire && <TakenWires wires={takeOver.shared_wires} />}
       <SelectField
         key={String(mayInherit)}
         name="lease_time"
@@ -97,6 +100,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         label={t('dhcpSharesWire')}
         description={t('dhcpSharesWireHint')}
         defaultValue={scope?.shares_wire_with?.join(', ')}
+        onChange={event => setNamesPlaces(placesIn(event.currentTarget.value).length > 0)}
       />
       <RareFields settings={scope}>
         <CheckboxField
@@ -113,6 +117,8 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
     </Form>
   )
 }
+
+const placesIn = (text: string): string[] => text.match(/[^\s,，]+/g) ?? []
 
 /** A take-over fills in from the import what is not given. */
 const withoutEmpty = (body: object): object =>
@@ -135,7 +141,7 @@ function importedRuleRanges(values: CustomValues, ranges: readonly NamedRange[])
 function bodyOf(read: FieldReader, form: HTMLFormElement, ruled: readonly string[]): object {
   return {
     ranges: [...new Set([...new FormData(form).getAll('range'), ...ruled])],
-    shares_wire_with: read('shares_wire_with').match(/[^\s,，]+/g) ?? [],
+    shares_wire_with: placesIn(read('shares_wire_with')),
     ...settingsOfForm(read),
     ignore_client_id: read('ignore_client_id') !== '',
     take_over: read('take_over') !== '',
