@@ -30,7 +30,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
-    foundAt: 6,
+    foundAt: 2,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -186,7 +186,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 32,
+    foundAt: 40,
     module: 'src/ledger/features/cluster/members',
     edits: [
       {
