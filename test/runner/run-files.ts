@@ -6,6 +6,7 @@ import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import type { Test } from 'tap'
+import { withoutAsyncHook } from './without-async-hook.js'
 
 /** Far above what any file takes, also on a busy machine: only a hanging test reaches it. */
 const FILE_MS_MAX = 1_200_000
@@ -18,7 +19,7 @@ const RUNNER_DESCRIPTOR = 3
 
 // This must run before tap is loaded: tap names folders after the whole command line, which would be too long.
 const givenFiles = process.argv.splice(2)
-const { t: root, setTest } = await import('../support/tap.js')
+const { t: root, setTest } = await withoutAsyncHook(() => import('../support/tap.js'))
 
 /** An empty line asks, and the answer is a line with a file, or the end of the stream. */
 async function* filesOfRunner(): AsyncGenerator<string> {

@@ -83,6 +83,21 @@ t.test('an uncaught error fails the running test', async t => {
   ])
 })
 
+t.test("no hook follows a test's promises, unless the test makes one", async t => {
+  const { seen } = await run(t, {
+    'a.test.js': `import { createHook } from 'node:async_hooks'
+      ${IMPORT_T}
+      const isFollowed = () => Object.getOwnPropertySymbols(Promise.resolve()).length > 0
+      t.test('promises', async t => {
+        t.notOk(isFollowed(), 'at first')
+        const hook = createHook({ init() {} }).enable()
+        t.ok(isFollowed(), 'with a hook')
+        hook.disable()
+      })`,
+  })
+  t.same(seen, ['+ a.test.js > promises > at first', '+ a.test.js > promises > with a hook'])
+})
+
 t.test('a process that is killed is a fault, reported with its last output', async t => {
   const { filesEnded, fault } = await run(t, {
     'good.test.js': `${IMPORT_T}\nt.test('good', async t => { t.pass() })`,

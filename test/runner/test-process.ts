@@ -4,6 +4,7 @@ import type { Duplex, Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 import { hideExtraCertificates } from '../support/extra-certificates.js'
+import { isLong } from './plan.js'
 
 const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
 /** Catches endless loops, which the 20-minute timeout per file in run-files.ts cannot interrupt. */
@@ -14,9 +15,9 @@ const NODE_FLAGS = [
   // A larger young heap means less garbage collection.
   '--min-semi-space-size=32',
   '--max-semi-space-size=64',
-  // Most code runs too briefly to repay the time that V8's optimizer spends on inlining.
-  '--no-turbo-inlining',
 ]
+/** In quick tests, most code runs too briefly to repay the time that V8's optimizer spends on inlining. */
+const QUICK_NODE_FLAGS = [...NODE_FLAGS, '--no-turbo-inlining']
 
 export type Listener = {
   /** Called for each assertion. */
@@ -46,7 +47,8 @@ function runProcess(
   files: string[],
   listener: Listener,
 ): Promise<string | null> {
-  const child = spawn(process.execPath, [...NODE_FLAGS, program], {
+  const flags = waiting.some(isLong) ? NODE_FLAGS : QUICK_NODE_FLAGS
+  const child = spawn(process.execPath, [...flags, program], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     env: hideExtraCertificates(process.env),
     // Its own process group, so that anything the tests start can be killed with it.
