@@ -6,6 +6,7 @@ import { createServer, type Server } from 'node:net'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { pollPause } from './poll-pause.js'
+import { claimPort } from './port-claims.js'
 
 /** The directory of package.json, whether this file runs from the sources or from dist. */
 export function projectRoot(): string {
@@ -27,14 +28,14 @@ const PORTS = { first: 10_000, last: 32_000 }
 const [envFirst, envLast] = (process.env.IPAM_TEST_PORTS ?? '').split('-').map(Number)
 const PORT_TRIES_MAX = 1_000
 
-/** Distinct ports that were free a moment ago. They are chosen at random because other tests run concurrently. */
+/** Distinct ports that were free a moment ago, and that no other test gets. */
 export async function freePorts(count: number, range = PORTS): Promise<number[]> {
   const { first, last } = envFirst && envLast ? { first: envFirst, last: envLast } : range
   const found = new Map<number, Server>()
   for (let tries = 0; found.size < count; tries++) {
     if (tries === PORT_TRIES_MAX) throw new Error(`no ${count} ports are free`)
     const port = randomInt(first, last)
-    const server = found.has(port) ? null : await listenAt(port)
+    const server = (await claimPort(port)) ? await listenAt(port) : null
     if (server !== null) found.set(port, server)
   }
   await Promise.all([...found.values()].map(server => new Promise(done => server.close(done))))

@@ -1,6 +1,7 @@
 // Runs the commands of the tutorial, the README and the planning page as written, and compares what they print with the answers shown.
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { claimPort } from '../support/port-claims.js'
 import { Daemon, freePorts, projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
@@ -81,7 +82,8 @@ function leaderPid(printed: string): string {
 function firstOfThreeFreePorts(): Promise<number> {
   return until('three ports in a row are free', async () => {
     const [first = 0] = await freePorts(1)
-    const taken = await Promise.all([first + 1, first + 2].map(isPortInUse))
-    return !taken.includes(true) && first
+    for (const port of [first + 1, first + 2])
+      if (!(await claimPort(port)) || (await isPortInUse(port))) return false
+    return first
   })
 }

@@ -1,5 +1,4 @@
 // Test helpers for real WebSocket transports on loopback, with a peer policy and a logger that record their calls.
-import { createServer } from 'node:net'
 import type { Test } from 'tap'
 import type { Message, NodeId } from '../../../src/raft/core/index.js'
 import type { Log } from '../../../src/raft/index.js'
@@ -9,6 +8,7 @@ import type { LinkLimits } from '../../../src/raft/ws-transport/limits.js'
 import type { PeerTls } from '../../../src/raft/ws-transport/link-context.js'
 import type { PeerPolicy, PeerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
 import { WsTransport } from '../../../src/raft/ws-transport/ws-transport.js'
+import { freePorts } from '../../support/processes.js'
 import { seededRandom } from '../../support/seeded-random.js'
 
 export const HOST = '127.0.0.1'
@@ -173,9 +173,6 @@ export async function until(condition: () => boolean, limitMs = 20_000): Promise
 
 /** A port that was free a moment ago. */
 export async function freePort(): Promise<number> {
-  const server = createServer()
-  await new Promise<void>(resolve => server.listen(0, HOST, resolve))
-  const address = server.address()
-  await new Promise(resolve => server.close(resolve))
-  return typeof address === 'object' && address !== null ? address.port : 0
+  const [port = 0] = await freePorts(1)
+  return port
 }
