@@ -15,6 +15,7 @@ import { useData } from '../parts/useData'
 import { SettingsFacts } from './SettingsFacts'
 import { HostSettingsFields, hostSettingsOfForm } from './SettingsFields'
 import { useIsUnderScope } from './scopes'
+import { wordsIn } from './words'
 
 type Props = { readonly network: Network; readonly allocation: Allocation }
 
@@ -40,7 +41,7 @@ export function HostSection({ network, allocation }: Props): ReactNode {
   const save = (read: FieldReader) =>
     replace({
       ...hostSettingsOfForm(read),
-      other_macs: read('other_macs').match(/[^\s,，]+/g) ?? [],
+      other_macs: wordsIn(read('other_macs')),
     })
   return (
     <section className="dhcp-panel dhcp-host" aria-label={t('dhcpHost')}>

@@ -14,6 +14,7 @@ import { saveScope, useTakeOver } from './scope'
 import type { Scope } from './scopes'
 import { settingsOfForm } from './settings'
 import { TakenWires } from './TakenWires'
+import { wordsIn } from './words'
 
 const USUAL_LEASE_SECONDS = 43_200
 
@@ -100,7 +101,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
         label={t('dhcpSharesWire')}
         description={t('dhcpSharesWireHint')}
         defaultValue={scope?.shares_wire_with?.join(', ')}
-        onChange={event => setNamesPlaces(placesIn(event.currentTarget.value).length > 0)}
+        onChange={event => setNamesPlaces(wordsIn(event.currentTarget.value).length > 0)}
       />
       <RareFields settings={scope}>
         <CheckboxField
@@ -117,8 +118,6 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
     </Form>
   )
 }
-
-const placesIn = (text: string): string[] => text.match(/[^\s,，]+/g) ?? []
 
 /** A take-over fills in from the import what is not given. */
 const withoutEmpty = (body: object): object =>
@@ -141,7 +140,7 @@ function importedRuleRanges(values: CustomValues, ranges: readonly NamedRange[])
 function bodyOf(read: FieldReader, form: HTMLFormElement, ruled: readonly string[]): object {
   return {
     ranges: [...new Set([...new FormData(form).getAll('range'), ...ruled])],
-    shares_wire_with: placesIn(read('shares_wire_with')),
+    shares_wire_with: wordsIn(read('shares_wire_with')),
     ...settingsOfForm(read),
     ignore_client_id: read('ignore_client_id') !== '',
     take_over: read('take_over') !== '',

@@ -6,6 +6,7 @@ import type { FieldReader } from '../parts/Form'
 import { isFlag, type MatchKey, matchKeys, type Rule } from './rules'
 import { hostSettingsOfForm } from './SettingsFields'
 import { NONE, textsOf } from './settings'
+import { wordsIn } from './words'
 
 export function ruleOfForm(read: FieldReader, data: FormData, before: Rule) {
   const deny = read('deny') !== ''
@@ -27,7 +28,7 @@ export function ruleOfForm(read: FieldReader, data: FormData, before: Rule) {
 function conditionOf(key: MatchKey, text: string, { match }: Rule): unknown {
   if (text === '') return undefined
   if (isFlag(key)) return text === 'true'
-  if (key.endsWith('arch')) return text.match(/[^\s,，]+/g)?.map(numberOrText) ?? []
+  if (key.endsWith('arch')) return wordsIn(text).map(numberOrText)
   const known = match[key] as readonly string[] | undefined
   return text
     .split(/\r?\n/)

@@ -1,6 +1,7 @@
 // The DHCP settings that scopes and static addresses share, as the texts of a form and back.
 import type { FieldReader } from '../parts/Form'
 import type { Scope } from './scopes'
+import { wordsIn } from './words'
 
 /** For a static address, null means the scope's. */
 export type Settings = {
@@ -53,7 +54,7 @@ export function textsOf(
 
 /** What cannot be understood is sent as it was typed, so that the node names it. */
 export function settingsOfForm(read: FieldReader): Record<string, unknown> {
-  const words = (name: string): string[] => read(name).match(/[^\s,，]+/g) ?? []
+  const words = (name: string): string[] => wordsIn(read(name))
   const routes = [...read('routes').matchAll(/(\S+)[ \t]*(?:via )?(.*)/g)]
   const boot = ['server', 'file', ...Object.keys(bootKinds)].map(key => [
     key,
