@@ -1,4 +1,13 @@
 // Loads and validates options from the file, the environment and the command line.
+
+export {
+  authorityEnds,
+  earliestOfEachFile,
+  type FindEnds,
+  httpEnds,
+  peerEnds,
+  providerEnds,
+} from './certificate-ends.js'
 export type { AuthorityPaths, CertificatePaths, Certificates } from './certificates.js'
 export { readAuthority, readCertificates } from './certificates.js'
 export { editConfigText } from './edit-config.js'

@@ -6,12 +6,11 @@ import { addGauge, addTally } from '../observe/index.js'
 import { type Reading, ReadQueue, type Service } from '../service/index.js'
 import { AnswerCache } from './answer-cache.js'
 import { type Asker, type DropReason, dropReasons, type Receiver } from './asker.js'
+import { type Address, Listeners } from './listeners.js'
 import { resolve } from './resolve.js'
-import { listenTcp } from './tcp.js'
 import { isSigned } from './transfer/authenticate.js'
 import { Notifier } from './transfer/notifier.js'
 import { Transfers, transferKinds } from './transfer/transfers.js'
-import { listenUdp } from './udp.js'
 import {
   encodeReply,
   isNameError,
@@ -25,7 +24,6 @@ import {
   udpBytesMax,
 } from './wire.js'
 
-type Address = { readonly host: string; readonly port: number }
 export type DnsOptions = {
   readonly listen: readonly Address[]
   readonly allow: readonly string[]
@@ -44,6 +42,7 @@ export class DnsServer implements Receiver {
   readonly allows: (address: string) => boolean
   readonly #options: DnsOptions
   readonly #log: Log
+  readonly #listeners: Listeners
   readonly #closers: (() => void)[] = []
   readonly #answered: (value: string) => void
   readonly #dropped: (value: string) => void
@@ -56,6 +55,7 @@ export class DnsServer implements Receiver {
   constructor(options: DnsOptions, { log, registry }: DnsDependencies) {
     this.#options = options
     this.#log = log
+    this.#listeners = new Listeners(options.listen, this, log)
     this.allows = allowList(options.allow)
     const counter = (name: string, help: string, label: string, values: readonly string[]) =>
       addTally(registry, { name, help, label }, values)
@@ -70,25 +70,20 @@ export class DnsServer implements Receiver {
   }
 
   /** Until `serve`, the answer is SERVFAIL. @throws an error with a sentence for the operator */
-  async listen(): Promise<void> {
-    for (const address of this.#options.listen) {
-      try {
-        this.#closers.push(await listenUdp(address, this))
-        this.#closers.push(await listenTcp(address, this))
-      } catch (cause) {
-        throw new Error(explainListenFailure(address, cause as Error), { cause })
-      }
-    }
-    this.#log.info({ listen: this.#options.listen }, 'listening for DNS questions')
+  listen(): Promise<void> {
+    return this.#listeners.open()
+  }
+
+  /** The addresses on which it cannot listen yet, each with the system's code for why. */
+  waitingAddresses(): [address: string, code: string][] {
+    return this.#listeners.waiting()
   }
 
   serve(service: Service): void {
     const dependencies = { service, log: this.#log }
     const transfers = new Transfers({ ...dependencies, count: this.#transferred })
-    const notifier = new Notifier(
-      this.#options.listen.map(({ host }) => host),
-      dependencies,
-    )
+    const hosts = (): string[] => this.#listeners.listening().map(({ host }) => host)
+    const notifier = new Notifier(hosts, dependencies)
     this.#closers.push(
       () => transfers.close(),
       () => notifier.close(),
@@ -101,6 +96,7 @@ export class DnsServer implements Receiver {
 
   close(): void {
     this.#queue?.close()
+    this.#listeners.close()
     for (const close of this.#closers.splice(0)) close()
   }
 
@@ -172,14 +168,4 @@ export class DnsServer implements Receiver {
     asker.finish(message)
     this.#answered(rcode)
   }
-}
-
-function explainListenFailure({ host, port }: Address, error: NodeJS.ErrnoException): string {
-  const reasons: { readonly [code: string]: string } = {
-    EADDRINUSE: 'another program or node uses it. Stop that, or choose another address or port',
-    EACCES:
-      'ports below 1024 need the capability CAP_NET_BIND_SERVICE. Give it to the node, or choose a port such as 5300',
-    EADDRNOTAVAIL: 'this machine has no such address',
-  }
-  return `cannot answer DNS on ${host}, port ${port} (dns.listen): ${reasons[error.code ?? ''] ?? error.message}`
 }

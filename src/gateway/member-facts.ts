@@ -1,5 +1,5 @@
 // Lets any node collect host information (name, disk usage, clock) from the others over the peer links.
-import { type Deferred, deferred } from '../lib/index.js'
+import { type Deferred, deferred, isCertificateEnd } from '../lib/index.js'
 import type { Clock, NodeId, Raft } from '../raft/index.js'
 import { FRAME_LIST_MAX, isCount, packr, unpackFrame } from './frame-fields.js'
 import { type ForeignNode, foreignKinds, type MachineFacts, type NodeFacts } from './types.js'
@@ -95,6 +95,8 @@ export class MemberFactsExchange {
       signIn = null,
       hasDiverged = false,
       keyLifeMs = null,
+      certificateEnds = null,
+      dnsWaiting = null,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -108,6 +110,8 @@ export class MemberFactsExchange {
       signIn,
       hasDiverged,
       keyLifeMs,
+      certificateEnds,
+      dnsWaiting,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -127,6 +131,8 @@ export class MemberFactsExchange {
       signIn,
       hasDiverged,
       keyLifeMs,
+      certificateEnds,
+      dnsWaiting,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -142,6 +148,8 @@ export class MemberFactsExchange {
       ...(isListOf(signIn, isTextPair) && { signIn }),
       ...(hasDiverged === true && { hasDiverged }),
       ...(isCount(keyLifeMs) && { keyLifeMs }),
+      ...(isListOf(certificateEnds, isCertificateEnd) && { certificateEnds }),
+      ...(isListOf(dnsWaiting, isTextPair) && { dnsWaiting }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

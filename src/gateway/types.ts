@@ -1,5 +1,7 @@
 // The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
+
 import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
+import type { CertificateEnd } from '../lib/index.js'
 
 /**
  * `linearizable`: the leader confirms its commit index with a quorum first.
@@ -122,6 +124,10 @@ export type MachineFacts = {
   readonly signIn?: readonly (readonly [key: string, value: string])[]
   /** How long idempotency keys last. Only if its `idempotency.keys_max` cuts that short. */
   readonly keyLifeMs?: number
+  /** When each of its certificate files stops being of use. Earlier releases do not say. */
+  readonly certificateEnds?: readonly CertificateEnd[]
+  /** Those of `dns.listen` on which it cannot listen yet, with the system's code for why. */
+  readonly dnsWaiting?: readonly (readonly [address: string, code: string])[]
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

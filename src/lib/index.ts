@@ -11,6 +11,12 @@ export {
 } from './authority.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
 export {
+  CERTIFICATE_WARNING_MS,
+  type CertificateEnd,
+  certificateEndWords,
+  isCertificateEnd,
+} from './certificate-end.js'
+export {
   type CertificateFault,
   peerCertificateFault,
   serverCertificateFault,

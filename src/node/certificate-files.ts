@@ -1,12 +1,16 @@
 // Reloads certificates when their files change, since certbot and Kubernetes replace them while the node runs.
 import { statSync } from 'node:fs'
-import { type CertificatePaths, type Certificates, readCertificates } from '../config/index.js'
-import type { CertificateFault } from '../lib/index.js'
+import {
+  type CertificatePaths,
+  type Certificates,
+  type FindEnds,
+  readCertificates,
+} from '../config/index.js'
+import type { CertificateEnd, CertificateFault } from '../lib/index.js'
 import type { Clock, Log } from '../raft/index.js'
 
 /** How often the files are checked. */
 const POLL_MS = 10_000
-const WARN_BEFORE_EXPIRY_MS = 14 * 24 * 3_600_000
 
 type FilesClock = Pick<Clock, 'after' | 'wallMs'>
 export type FindFault = (certificates: Certificates) => Promise<CertificateFault | null>
@@ -16,14 +20,14 @@ export class CertificateFiles {
   readonly #clock: FilesClock
   readonly #log: Log
   readonly #findFault: FindFault
+  readonly #findEnds: FindEnds
   readonly #listeners: (() => void)[] = []
   #current: Certificates
+  #ends: readonly CertificateEnd[]
   /** Inode, mtime and size of each file at the last read. */
   #lastFingerprint: string
   /** Why the files could not be used when they were last read. */
   #lastError: string | null = null
-  /** The expiry warning already logged for the current certificate. */
-  #lastExpiryWarning: 'end' | 'nearing end' | null = null
   #cancelPoll: () => void
   /** Reloads run one after another, so that older files never replace newer ones. */
   #reloading: Promise<void> = Promise.resolve()
@@ -31,16 +35,17 @@ export class CertificateFiles {
   /** @throws ConfigError when the files cannot be used */
   constructor(
     paths: CertificatePaths,
-    findFault: FindFault,
+    { findFault, findEnds }: { readonly findFault: FindFault; readonly findEnds: FindEnds },
     { clock, log }: { readonly clock: FilesClock; readonly log: Log },
   ) {
     this.#paths = paths
     this.#clock = clock
     this.#log = log
     this.#findFault = findFault
+    this.#findEnds = findEnds
     this.#lastFingerprint = this.#fingerprint()
     this.#current = readCertificates(paths)
-    this.#warnOfExpiry()
+    this.#ends = findEnds(paths, this.#current)
     this.#cancelPoll = clock.after(POLL_MS, () => this.#poll())
   }
 
@@ -56,8 +61,8 @@ export class CertificateFiles {
     return this.#current.ca
   }
 
-  get expiresMs(): number {
-    return this.#current.expiresMs
+  get ends(): readonly CertificateEnd[] {
+    return this.#ends
   }
 
   /** The listener is called after new certificates take effect. */
@@ -89,26 +94,33 @@ export class CertificateFiles {
     const { cert, key, ca } = this.#current
     if (loaded.cert === cert && loaded.key === key && loaded.ca === ca) return
     this.#current = loaded
-    this.#lastExpiryWarning = null
+    this.#ends = this.#findEnds(this.#paths, loaded)
     this.#log.info({ file: this.#paths.cert, ends: expiryText(loaded) }, 'new certificate in use')
-    this.#warnOfExpiry()
     for (const listener of this.#listeners) listener()
   }
 
   /** @throws the reason why the other side would refuse `loaded`, unless the certificate in use is no better */
   async #refuseIfWorse(loaded: Certificates): Promise<void> {
-    const fault = await this.#findFault(loaded)
+    const fault = await this.#faultOf(loaded)
     if (fault === null) return
     // A fault that both have may be none: the other nodes can trust a CA that this node's file lacks.
-    const current = await this.#findFault(this.#current)
+    const current = await this.#faultOf(this.#current)
     if (current?.kind === fault.kind) return
     if (current?.kind === 'dates' && fault.kind !== 'usage') return
     throw new Error(fault.reason)
   }
 
+  async #faultOf(pems: Certificates): Promise<CertificateFault | null> {
+    const fault = await this.#findFault(pems)
+    if (fault !== null) return fault
+    const hasEnded = this.#findEnds(this.#paths, pems).some(
+      ({ kind, endMs }) => kind === 'chain' && endMs <= this.#clock.wallMs(),
+    )
+    return hasEnded ? { kind: 'dates', reason: 'a CA in its chain has expired' } : null
+  }
+
   #poll(): void {
     this.#cancelPoll = this.#clock.after(POLL_MS, () => this.#poll())
-    this.#warnOfExpiry()
     // Keep retrying rejected files, because the certificate and key are not replaced atomically.
     if (this.#lastError !== null || this.#fingerprint() !== this.#lastFingerprint)
       void this.reload()
@@ -121,16 +133,6 @@ export class CertificateFiles {
       { file: this.#paths.cert, reason, ends: expiryText(this.#current) },
       'new certificate cannot be used, the old one stays in use',
     )
-  }
-
-  #warnOfExpiry(): void {
-    const leftMs = this.#current.expiresMs - this.#clock.wallMs()
-    const warning = leftMs <= 0 ? 'end' : leftMs < WARN_BEFORE_EXPIRY_MS ? 'nearing end' : null
-    if (warning === this.#lastExpiryWarning) return
-    this.#lastExpiryWarning = warning
-    const fields = { file: this.#paths.cert, ends: expiryText(this.#current) }
-    if (warning === 'end') this.#log.error(fields, 'certificate has expired: it will be refused')
-    else if (warning !== null) this.#log.warn(fields, 'certificate expires soon')
   }
 
   #fingerprint(): string {

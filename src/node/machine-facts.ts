@@ -4,11 +4,12 @@ import { statfs } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { MachineFacts } from '../gateway/index.js'
+import type { CertificateEnd } from '../lib/index.js'
 
 /** @param reservedBytes of the free space, what is promised to work under way */
 export async function machineFacts(
   directory: string,
-  certificateEndMs: number | null,
+  certificateEnds: readonly CertificateEnd[],
   reservedBytes = 0,
 ): Promise<MachineFacts> {
   const { blocks, bfree, bavail, bsize } = await statfs(directory)
@@ -17,7 +18,10 @@ export async function machineFacts(
     diskUsedBytes: (blocks - bfree) * bsize,
     diskTotalBytes: blocks * bsize,
     diskRoomBytes: Math.max(0, bavail * bsize - stateBytes(directory) - reservedBytes),
-    ...(certificateEndMs !== null && { certificateEndMs }),
+    ...(certificateEnds.length > 0 && {
+      certificateEnds,
+      certificateEndMs: Math.min(...certificateEnds.map(({ endMs }) => endMs)),
+    }),
   }
 }
 

@@ -1,15 +1,22 @@
 // Which certificate a node shows to whom: a configured one if there is one, otherwise its own.
 import {
+  authorityEnds,
   type CertificatePaths,
   type Config,
+  earliestOfEachFile,
+  type FindEnds,
+  httpEnds,
   type MemberAddresses,
   ownCertificateFault,
   ownHosts,
+  peerEnds,
+  providerEnds,
 } from '../config/index.js'
 import type { HttpTls } from '../http/index.js'
-import { peerCertificateFault, serverCertificateFault } from '../lib/index.js'
+import { type CertificateEnd, peerCertificateFault, serverCertificateFault } from '../lib/index.js'
 import type { Clock, Log } from '../raft/index.js'
 import { CertificateFiles, type FindFault } from './certificate-files.js'
+import { warnOfEnds } from './certificate-warnings.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import type { MembersState } from './cluster-connection.js'
 import { OwnCertificate } from './own-certificate.js'
@@ -21,8 +28,8 @@ export type NodeCertificates = {
   /** Always gives the current certificates. null = no TLS. */
   readonly http: HttpTls | null
   readonly peers: LiveCertificates | null
-  /** When the first of the certificates ends, in ms since 1970; null without TLS. */
-  endMs(): number | null
+  /** When each certificate file stops being of use, the earliest first. */
+  ends(): CertificateEnd[]
   /** The listener is called after any certificate has changed. */
   onChange(listener: () => void): void
   /** From now on the node's own certificate covers its addresses in the member list too. */
@@ -39,28 +46,39 @@ export async function openCertificates(
 ): Promise<NodeCertificates> {
   const { nodeId, httpTls, peerTls, clientCa } = config
   const files: CertificateFiles[] = []
-  const watch = (paths: CertificatePaths, findFault: FindFault): CertificateFiles => {
-    const watched = new CertificateFiles(paths, findFault, dependencies)
+  const watch = (
+    paths: CertificatePaths,
+    findEnds: FindEnds,
+    findFault: FindFault,
+  ): CertificateFiles => {
+    const watched = new CertificateFiles(paths, { findFault, findEnds }, dependencies)
     closing.add('certificate files', () => watched.close())
     files.push(watched)
     return watched
   }
   const address = config.nodes.find(node => node.nodeId === nodeId)?.raftAddress ?? null
-  const http = httpTls && watch(httpTls, serverCertificateFault)
-  const peers = peerTls && watch(peerTls, pems => peerCertificateFault(pems, address))
+  const http = httpTls && watch(httpTls, httpEnds, serverCertificateFault)
+  const peers = peerTls && watch(peerTls, peerEnds, pems => peerCertificateFault(pems, address))
   const authority =
     config.authority &&
-    watch({ ...config.authority, ca: clientCa }, pems => ownCertificateFault(config, pems))
+    watch({ ...config.authority, ca: clientCa }, authorityEnds(config), pems =>
+      ownCertificateFault(config, pems),
+    )
   let recorded: MemberAddresses | null = null
   const subject = { commonName: `ipam node ${nodeId}`, hosts: () => ownHosts(config, recorded) }
   const own = authority && (await OwnCertificate.open(authority, subject, dependencies))
   closing.add('own certificate', () => own?.close())
   const sources = own === null ? files : [...files, own]
+  const ofProviders = providerEnds(config)
+  const ofOwn = (): CertificateEnd[] =>
+    own ? [{ kind: 'certificate', file: null, endMs: own.expiresMs, isForPeers: !peers }] : []
+  const ends = (): CertificateEnd[] =>
+    earliestOfEachFile([...files.flatMap(watched => watched.ends), ...ofProviders, ...ofOwn()])
+  closing.add('warnings on certificates', warnOfEnds(ends, dependencies))
   return {
     http: authority && own ? httpTlsOf(http ?? own, http ?? authority, own) : http,
     peers: peers ?? own,
-    endMs: () =>
-      sources.length === 0 ? null : Math.min(...sources.map(source => source.expiresMs)),
+    ends,
     onChange(listener) {
       for (const source of sources) source.onChange(listener)
     },

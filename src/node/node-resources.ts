@@ -2,6 +2,7 @@
 
 import type { Config } from '../config/index.js'
 import type { DhcpServer } from '../dhcp/index.js'
+import type { DnsServer } from '../dns/index.js'
 import type { Gateway } from '../gateway/index.js'
 import type { HttpServer } from '../http/index.js'
 import type { createRegistry } from '../observe/index.js'
@@ -46,6 +47,8 @@ export type NodeResources = {
   readonly http: HttpServer
   /** Already listening; null without `dhcp.interfaces`. */
   readonly dhcp: DhcpServer | null
+  /** null without `dns.listen`. */
+  readonly dns: DnsServer | null
   /** The metrics registry. */
   readonly registry: ReturnType<typeof createRegistry>
   /** Reports a fatal error. Only the first call has an effect. */

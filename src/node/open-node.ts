@@ -117,8 +117,9 @@ export async function openNode(
     closing.add('address book', joining.useState(state.store))
     closing.add('addresses of the certificate', certificates.useState(state.store))
     const dhcp = servers.find(server => server instanceof DhcpServer) ?? null
+    const dns = servers.find(server => server instanceof DnsServer) ?? null
     const parts = { certificates, dhcp, nodeLog, joining, members, state, identity, http, registry }
-    const opened = { config, nodeEnvironment, log, closing, ...parts, fail, failed }
+    const opened = { config, nodeEnvironment, log, closing, dns, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
     return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, servers)) }
   } catch (error) {

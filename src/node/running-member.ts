@@ -12,6 +12,7 @@ import {
   WsSnapshotStreams,
   WsTransport,
 } from '../raft/index.js'
+import { addCertificateGauge } from './certificate-warnings.js'
 import { createDhcpDesk } from './dhcp-desk.js'
 import { startDivergenceMonitor } from './divergence-monitor.js'
 import { proposeGenesis } from './genesis.js'
@@ -152,13 +153,14 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
     machine: async () => ({
       ...(await machineFacts(
         config.dataDirectory,
-        opened.certificates.endMs(),
+        opened.certificates.ends(),
         store.rehearsalBytes,
       )),
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
       foreignNodes: opened.joining.foreignNodes(),
       signIn,
+      dnsWaiting: opened.dns?.waitingAddresses() ?? [],
       ...keyFacts(opened, driver),
     }),
     versionLimit: () => versionLimitOf(opened, driver),
@@ -196,11 +198,12 @@ function versionLimitOf({ state, joining, members }: NodeResources, driver: Raft
 }
 
 function addGauges(
-  { state: { store }, joining: { transport, foreignNodes } }: NodeResources,
+  { state: { store }, joining: { transport, foreignNodes }, certificates }: NodeResources,
   { driver, gateway, registry }: RunningMember,
 ): void {
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })
   const traffic = () => (transport instanceof WsTransport ? transport.traffic : [])
   addPeerMetrics(registry, { raft: driver, traffic, clock: systemClock })
   addOtherClusterGauge(registry, foreignNodes)
+  addCertificateGauge(registry, certificates.ends)
 }

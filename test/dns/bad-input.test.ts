@@ -108,20 +108,17 @@ t.test('a node', async t => {
     t.equal((await ask(node, 'web.corp.example')).rcode, 'NOERROR')
   })
 
-  t.test('says that its port is in use, or that the machine lacks an address', async t => {
-    for (const [listen, message] of [
-      [`127.0.0.1:${node.port}`, '(dns.listen): another program or node uses it'],
-      [`192.0.2.1:${node.port}`, '(dns.listen): this machine has no such address'],
-    ] as const) {
-      const [{ options }] = (await makeCluster({ directory: temporaryDirectory(t), nodes: 1 })) as [
-        Daemon,
-      ]
-      const second = new Daemon({ ...options, environment: { IPAM_DNS_LISTEN: listen } })
-      killOnTeardown(t, [second])
-      second.start()
-      t.not(await second.exited(), 0)
-      t.ok(await until(message, () => logOf(second).includes(message)))
-    }
+  t.test('says that its port is in use', async t => {
+    const [{ options }] = (await makeCluster({ directory: temporaryDirectory(t), nodes: 1 })) as [
+      Daemon,
+    ]
+    const environment = { IPAM_DNS_LISTEN: `127.0.0.1:${node.port}` }
+    const second = new Daemon({ ...options, environment })
+    killOnTeardown(t, [second])
+    second.start()
+    t.not(await second.exited(), 0)
+    const message = '(dns.listen): another program or node uses it'
+    t.ok(await until(message, () => logOf(second).includes(message)))
   })
 
   t.test('takes 256 connections, and stops cleanly with them open', async t => {

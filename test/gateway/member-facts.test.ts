@@ -53,3 +53,12 @@ t.test('unavailable facts are null, and unrelated frames are ignored', async t =
   t.equal(first.onFrame(2, packr.pack([4, 4, 1, []])), false, 'a frame of another type')
   t.equal(first.onFrame(2, new Uint8Array([1, 2])), false, 'not a frame')
 })
+
+t.test('the ends of certificates, and DNS addresses that wait, reach the asker', async t => {
+  const more = {
+    certificateEnds: [{ kind: 'ca', file: 'ca.pem', endMs: 1_800_000_000_000, isForPeers: true }],
+    dnsWaiting: [['10.0.0.9:53', 'EADDRNOTAVAIL']],
+  } as const
+  const { first } = nodes(async () => ({ name: 'rack', ...disk, ...more }))
+  t.has((await first.ask([2], 500)).get(2), more)
+})

@@ -1,8 +1,10 @@
 // Replacing TLS certificate files while the node runs: valid ones are picked up, unusable ones are ignored.
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import type { Test } from 'tap'
+import { peerEnds } from '../../src/config/index.js'
 import { peerCertificateFault } from '../../src/lib/index.js'
-import { CertificateFiles } from '../../src/node/certificate-files.js'
+import { CertificateFiles, type FindFault } from '../../src/node/certificate-files.js'
+import { warnOfEnds } from '../../src/node/certificate-warnings.js'
 import { newAuthority, usages, writeCertificates } from '../support/certificates.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
@@ -33,10 +35,9 @@ function startWatching(t: Test, first = issueCertificate()) {
     after: (delayMs: number, callback: () => void) => node.after(delayMs, callback),
     wallMs: Date.now,
   }
-  const files = new CertificateFiles(paths, pems => peerCertificateFault(pems, '127.0.0.1:5001'), {
-    clock,
-    log,
-  })
+  const findFault: FindFault = pems => peerCertificateFault(pems, '127.0.0.1:5001')
+  const files = new CertificateFiles(paths, { findFault, findEnds: peerEnds }, { clock, log })
+  warnOfEnds(() => files.ends, { clock, log })
   let changes = 0
   files.onChange(() => changes++)
   return { directory, first, paths, sim, logged, files, changes: () => changes }

@@ -1,9 +1,11 @@
 // Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/operate/monitoring.md exists.
+
 import { readFileSync } from 'node:fs'
 import { DhcpServer } from '../../src/dhcp/index.js'
 import { Probes } from '../../src/dhcp/probes.js'
 import { DnsServer } from '../../src/dns/index.js'
 import { HttpMetrics } from '../../src/http/metrics.js'
+import { addCertificateGauge } from '../../src/node/certificate-warnings.js'
 import { comparisonMetrics } from '../../src/node/divergence-monitor.js'
 import {
   addNodeGauges,
@@ -140,6 +142,7 @@ t.test(
     new HttpMetrics(registry)
     comparisonMetrics(registry)
     addOtherClusterGauge(registry, () => [])
+    addCertificateGauge(registry, () => [])
     ruleFailureCounter(registry)
     mailMetrics(registry)
     webhookMetrics(registry)

@@ -54,7 +54,7 @@ t.test('one certificate serves peers and clients, from 30 days ago for a year', 
   t.ok(peers?.cert.endsWith(authority.cert), 'the CA is in the chain')
   t.equal(Date.parse(leaf().validFrom), time.nowMs - 30 * DAY_MS)
   t.equal(Date.parse(leaf().validTo), time.nowMs + 365 * DAY_MS)
-  t.equal(certificates.endMs(), Date.parse(leaf().validTo))
+  t.equal(certificates.ends()[0]?.endMs, Date.parse(leaf().validTo))
 })
 
 t.test('it covers the names and addresses of this node, however they are written', async t => {
@@ -141,7 +141,7 @@ t.test('configured certificates win, but not for joining', async t => {
   })
   t.same([both.http?.cert, both.peers?.cert], [company.cert, company.cert])
   t.ok(both.http?.joining?.cert.endsWith(authority.cert))
-  t.equal(both.endMs(), Date.parse(new X509Certificate(company.cert).validTo))
+  t.equal(both.ends()[0]?.endMs, Date.parse(new X509Certificate(company.cert).validTo))
 
   const { certificates: own } = await open(t, directory => ({
     'http.tls.client_ca': companyFiles(directory).ca,

@@ -77,6 +77,18 @@ t.test('the failures that a cluster bears count only voters that answer', async 
 
 t.test('each trouble is named once, with its node and its cure', async t => {
   const withFacts = (more: object): Day => ({ report: { facts: { ...facts, ...more } } })
+  const withEnd = (more: object): Day => {
+    const end = {
+      kind: 'ca',
+      file: 'ca.pem',
+      endMs: NOW_MS - 3 * DAY_MS,
+      isForPeers: true,
+      ...more,
+    }
+    return withFacts({ certificateEndMs: end.endMs, certificateEnds: [end] })
+  }
+  const alone = { leader: null, dead: [1, 3] }
+  const missingAndEnded = [/^unreachable 1/, /^unreachable 3/, /^certificate 2/]
   const leaving = { nodeId: 2, leaving: true } as ClusterIdentity['members'][number]
   const membership = { voters: [1, 2, 3], votersOutgoing: [] }
   const raft = { membership, conflicts: new Map([[2, 'forgot']]) } as unknown as Examination['raft']
@@ -102,6 +114,18 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [withFacts({ certificateEndMs: NOW_MS + 30 * DAY_MS })],
     [withFacts({ certificateEndMs: NOW_MS + 3 * DAY_MS }), /^certificate 2 .*ends in 3 d/],
     [withFacts({ certificateEndMs: NOW_MS - 3 * DAY_MS }), /^certificate 2 .*ended 3 d ago/],
+    [withEnd({ endMs: NOW_MS + 30 * DAY_MS })],
+    [withEnd({}), /^certificate 2 The CA of node 2 \(ca\.pem\) ended 3 d ago.*on every node/],
+    [withEnd({ kind: 'provider-ca' }), /^certificate 2 .*restart the node/],
+    [{ ...withEnd({}), ...alone }, /^no-leader .*refuse each other/, ...missingAndEnded],
+    [{ ...withEnd({ isForPeers: false }), ...alone }, /mend the network/, ...missingAndEnded],
+    [{ ...withEnd({ endMs: NOW_MS + DAY_MS }), ...alone }, /mend the network/, ...missingAndEnded],
+    [
+      withFacts({ dnsWaiting: [['10.0.0.9:53', 'EADDRNOTAVAIL']] }),
+      /^dns-address 2 .*10.0.0.9:53.*ipv4.ip_nonlocal_bind/,
+    ],
+    [withFacts({ dnsWaiting: [['[fd00::9]:53', 'EADDRNOTAVAIL']] }), /ipv6.ip_nonlocal_bind/],
+    [withFacts({ dnsWaiting: [['10.0.0.9:53', 'EACCES']] }), /^dns-address 2 .*EACCES.*Its log/],
     [{ cluster: { effects: 'off' } }, /^effects-off null .*ipam effects on/],
     [{ more: { setAside: [{ kind: 'number', id: 7, revision: 1 }] } }, /^rule-failed .*number 7/],
     [withFacts({ keyLifeMs: 480_000 })],

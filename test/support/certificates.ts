@@ -10,6 +10,7 @@ const SET = 0x31
 const VERSION = 0xa0
 const EXTENSIONS = 0xa3
 const VALIDITY_MS = 24 * 3_600_000
+const CA_VALIDITY_MS = 3650 * VALIDITY_MS
 
 /** One DER element: tag, length, content. A length of 128 or more is written as 0x82 and two bytes. */
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
@@ -87,7 +88,11 @@ function newKeys() {
 export function newAuthority(name: string): (expiresMs?: number, usage?: Buffer) => PeerTls {
   const keys = newKeys()
   const authority = { name, privateKey: keys.privateKey }
-  const ca = issueCertificate({ name, publicKey: keys.publicKey, isCa: true }, authority)
+  const ca = issueCertificate(
+    { name, publicKey: keys.publicKey, isCa: true },
+    authority,
+    Date.now() + CA_VALIDITY_MS,
+  )
   return (expiresMs, usage) => {
     const { publicKey, privateKey } = newKeys()
     const cert = issueCertificate(

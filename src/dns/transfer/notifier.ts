@@ -32,8 +32,8 @@ export class Notifier {
   #timer: NodeJS.Timeout | undefined
   #wakeMs = Infinity
 
-  /** @param hosts the addresses on which this node answers DNS */
-  constructor(hosts: readonly string[], { service, log }: { service: Service; log: Log }) {
+  /** @param hosts gives the addresses on which this node answers DNS now */
+  constructor(hosts: () => readonly string[], { service, log }: { service: Service; log: Log }) {
     this.#service = service
     this.#log = log
     this.#sender = new NotifySender(hosts)

@@ -18,14 +18,14 @@ const RESPONSE_AND_OPCODE = 0xf800
 const RCODE = 15
 
 export class NotifySender {
-  readonly #hosts: readonly string[]
+  readonly #hosts: () => readonly string[]
   /** By source address; opened when first needed. */
   readonly #sockets = new Map<string, Socket>()
   readonly #awaited = new Map<string, (answer: Buffer) => void>()
   /** Counts up, so that the messages under way have different ids. */
   #id = randomInt(1 << 16)
 
-  constructor(hosts: readonly string[]) {
+  constructor(hosts: () => readonly string[]) {
     this.#hosts = hosts
   }
 
@@ -40,7 +40,7 @@ export class NotifySender {
     this.#id = (this.#id + 1) % (1 << 16)
     const awaitedKey = `${address} ${port} ${this.#id}`
     const sent = { outcome: 'no answer', forget: () => void this.#awaited.delete(awaitedKey) }
-    const source = sourceFor(address, this.#hosts)
+    const source = sourceFor(address, this.#hosts())
     if (source === null) return { ...sent, outcome: 'no address in dns.listen can reach it' }
     const plain = dnsPacket.encode({
       id: this.#id,

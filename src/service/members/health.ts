@@ -1,7 +1,12 @@
 // Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
 import type { ForeignNode, LeaderView, NodeFacts } from '../../gateway/index.js'
 import type { AlertSeverity, ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
-import { roughDuration } from '../../lib/index.js'
+import {
+  CERTIFICATE_WARNING_MS,
+  type CertificateEnd,
+  certificateEndWords,
+  roughDuration,
+} from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
 
@@ -23,6 +28,7 @@ export const attentionCodes = [
   'effects-off',
   'rule-failed',
   'keys-dropped',
+  'dns-address',
 ] as const
 
 export type Attention = {
@@ -52,6 +58,7 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   'effects-off': 'medium',
   'rule-failed': 'high',
   'keys-dropped': 'medium',
+  'dns-address': 'medium',
 }
 
 /** What the asked node has found out about one member. */
@@ -97,7 +104,6 @@ const DISK_FULL_RATIO = 0.85
 /** With this much room even a nearly full disk will do. */
 const DISK_AMPLE_BYTES = 10e9
 const DISK_LITTLE_BYTES = 256e6
-const CERTIFICATE_WARNING_MS = 14 * 24 * 3_600_000
 const KEY_LIFE_MIN_MS = 3_600_000
 
 export function healthOf(examination: Examination): Health {
@@ -119,13 +125,14 @@ export function healthOf(examination: Examination): Health {
   const attention = isRemoved
     ? [ofCluster('removed', 'This node was removed from its cluster: ask a member.')]
     : [
-        ...(leader === null ? [noLeader(hasMajority)] : []),
+        ...(leader === null ? [noLeader(examination, hasMajority)] : []),
         ...reports.flatMap(report => [
           ...replicationTrouble(examination, report, reachable.has(report.nodeId)),
           ...damageTrouble(report),
           ...clockTrouble(report),
           ...diskTrouble(report),
           ...certificateTrouble(report, examination.wallMs),
+          ...dnsTrouble(report),
         ]),
         ...foreignNodesOf(reports).map(foreignNodeTrouble),
         ...signInTrouble(reports),
@@ -143,7 +150,12 @@ function ofCluster(code: Attention['code'], message: string): Attention {
   return { code, nodeId: null, message }
 }
 
-function noLeader(hasMajority: boolean): Attention {
+function noLeader(examination: Examination, hasMajority: boolean): Attention {
+  if (!hasMajority && hasPeerCertificateEnded(examination))
+    return ofCluster(
+      'no-leader',
+      'This node reaches no majority of the voters, so nothing can be changed through it. A certificate or CA for the links between nodes has ended, so they refuse each other. Renew it first: that loses no data, and a recovery would not help.',
+    )
   return ofCluster(
     'no-leader',
     hasMajority
@@ -266,13 +278,39 @@ function diskTrouble({ nodeId, facts }: MemberReport): Attention[] {
 }
 
 function certificateTrouble({ nodeId, facts }: MemberReport, wallMs: number): Attention[] {
+  return certificateEndsOf(facts).flatMap(({ kind, file, endMs }) => {
+    const leftMs = endMs - wallMs
+    if (leftMs >= CERTIFICATE_WARNING_MS) return []
+    const when =
+      leftMs > 0 ? `ends in ${roughDuration(leftMs)}` : `ended ${roughDuration(leftMs)} ago`
+    const { subject, advice } = certificateEndWords(kind)
+    const message = `${subject} of node ${nodeId}${file === null ? '' : ` (${file})`} ${when}. ${advice}`
+    return [{ code: 'certificate', nodeId, message }]
+  })
+}
+
+/** Earlier releases tell only one time. */
+function certificateEndsOf(facts: NodeFacts | undefined): readonly CertificateEnd[] {
   if (facts?.certificateEndMs === undefined) return []
-  const leftMs = facts.certificateEndMs - wallMs
-  if (leftMs >= CERTIFICATE_WARNING_MS) return []
-  const when =
-    leftMs > 0 ? `ends in ${roughDuration(leftMs)}` : `ended ${roughDuration(leftMs)} ago`
-  const message = `A certificate of node ${nodeId} ${when}. Replace its files; the node needs no restart.`
-  return [{ code: 'certificate', nodeId, message }]
+  const endMs = facts.certificateEndMs
+  return facts.certificateEnds ?? [{ kind: 'certificate', file: null, endMs, isForPeers: false }]
+}
+
+function hasPeerCertificateEnded({ reports, wallMs }: Examination): boolean {
+  const ends = reports.flatMap(({ facts }) => certificateEndsOf(facts))
+  return ends.some(({ isForPeers, endMs }) => isForPeers && endMs <= wallMs)
+}
+
+function dnsTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  return (facts?.dnsWaiting ?? []).map(([address, code]) => {
+    const setting = `net.${address.startsWith('[') ? 'ipv6' : 'ipv4'}.ip_nonlocal_bind`
+    const cause =
+      code === 'EADDRNOTAVAIL'
+        ? `its machine lacks that address. If it is a floating address, that is normal on a standby, and sysctl ${setting}=1 there ends this notice. Otherwise correct dns.listen.`
+        : `it cannot listen there (${code}). Its log says what to do.`
+    const message = `Node ${nodeId} serves all but DNS on ${address}, and keeps trying: ${cause}`
+    return { code: 'dns-address', nodeId, message }
+  })
 }
 
 function mixedVersions(reports: readonly MemberReport[]): Attention[] {
