@@ -105,6 +105,29 @@ export function newAuthority(name: string): (expiresMs?: number, usage?: Buffer)
   }
 }
 
+/** A name with its keys, which may get several certificates. */
+export class Party {
+  readonly name: string
+  readonly #keys = newKeys()
+
+  constructor(name: string) {
+    this.name = name
+  }
+
+  get key(): string {
+    return this.#keys.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+  }
+
+  /** @returns the subject's certificate: that of a CA, or one for 127.0.0.1 */
+  sign(subject: Party, as: 'ca' | 'node', expiresMs: number): string {
+    return issueCertificate(
+      { name: subject.name, publicKey: subject.#keys.publicKey, isCa: as === 'ca' },
+      { name: this.name, privateKey: this.#keys.privateKey },
+      expiresMs,
+    )
+  }
+}
+
 /** Writes the files one at a time, as renewal tools do. @returns their paths */
 export function writeCertificates(directory: string, { cert, key, ca }: PeerTls) {
   const paths = {

@@ -1,12 +1,23 @@
 // Reports certificates that clients or the other nodes would refuse, before the node starts.
 import {
+  authorityEnds,
   type Config,
+  earliestOfEachFile,
+  httpEnds,
   ownCertificateFault,
+  peerEnds,
+  providerEnds,
   publicHosts,
   readAuthority,
   readCertificates,
 } from '../../config/index.js'
-import { peerCertificateFault, serverCertificateFault, unpermittedHosts } from '../../lib/index.js'
+import {
+  type CertificateEnd,
+  certificateEndWords,
+  peerCertificateFault,
+  serverCertificateFault,
+  unpermittedHosts,
+} from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
 
 /**
@@ -23,6 +34,13 @@ export async function checkCertificates(
   const report = (problem: string, isFatal: boolean) => {
     if (isStrict || isFatal) throw new CommandError(problem, exitCodes.usage)
     warn(`warning: ${problem}\n`)
+  }
+  for (const { kind, file, endMs, isForPeers } of endedCasOf(config)) {
+    const { subject, advice } = certificateEndWords(kind)
+    const problem = `${subject} (${file}) expired at ${new Date(endMs).toISOString()}. ${advice}`
+    // The others keep out only some clients, which must not hold up a start or an upgrade.
+    if (isForPeers || kind === 'chain') report(problem, false)
+    else warn(`warning: ${problem}\n`)
   }
   if (authority !== null) {
     const signer = readAuthority(authority)
@@ -49,4 +67,15 @@ export async function checkCertificates(
     const fault = await serverCertificateFault(readCertificates(httpTls))
     if (fault !== null) report(`clients would refuse ${httpTls.cert}: ${fault.reason}`, false)
   }
+}
+
+function endedCasOf(config: Config): CertificateEnd[] {
+  const { authority, clientCa, httpTls, peerTls } = config
+  const signer = authority && { ...authority, ca: clientCa }
+  return earliestOfEachFile([
+    ...(peerTls ? peerEnds(peerTls, readCertificates(peerTls)) : []),
+    ...(httpTls ? httpEnds(httpTls, readCertificates(httpTls)) : []),
+    ...(signer ? authorityEnds(config)(signer, readCertificates(signer)) : []),
+    ...providerEnds(config),
+  ]).filter(({ kind, endMs }) => kind !== 'certificate' && endMs <= Date.now())
 }

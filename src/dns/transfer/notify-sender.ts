@@ -2,6 +2,7 @@
 import { randomInt } from 'node:crypto'
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
 import { isIP } from 'node:net'
+import { networkInterfaces } from 'node:os'
 import dnsPacket from 'dns-packet'
 import { parseAddress, type Secondary, type Zone } from '../../ledger/index.js'
 import { soaOf, toAnswer } from '../wire.js'
@@ -40,7 +41,8 @@ export class NotifySender {
     this.#id = (this.#id + 1) % (1 << 16)
     const awaitedKey = `${address} ${port} ${this.#id}`
     const sent = { outcome: 'no answer', forget: () => void this.#awaited.delete(awaitedKey) }
-    const source = sourceFor(address, this.#hosts())
+    const hosts = this.#hosts()
+    const source = sourceFor(address, hosts.filter(isOnThisMachine)) ?? sourceFor(address, hosts)
     if (source === null) return { ...sent, outcome: 'no address in dns.listen can reach it' }
     const plain = dnsPacket.encode({
       id: this.#id,
@@ -78,6 +80,20 @@ export class NotifySender {
     if (answer.length < HEADER_BYTES) return
     if ((answer.readUInt16BE(2) & RESPONSE_AND_OPCODE) !== (RESPONSE | NOTIFY)) return
     this.#awaited.get(`${address} ${port} ${answer.readUInt16BE()}`)?.(answer)
+  }
+}
+
+/** A node can listen on a floating address that another machine has now, but cannot send from it. */
+function isOnThisMachine(host: string): boolean {
+  // Only the first of the loopback addresses is listed.
+  if (host.startsWith('127.')) return true
+  const { value } = parseAddress(host) ?? {}
+  try {
+    const listed = Object.values(networkInterfaces()).flatMap(list => list ?? [])
+    return listed.some(({ address }) => parseAddress(address)?.value === value)
+  } catch {
+    // Some sandboxes do not let a process list the interfaces.
+    return true
   }
 }
 
