@@ -101,6 +101,8 @@ export type ForeignNode = {
    * serves nothing, because of a recovery. `other`: most likely it was restored from a backup of ours.
    */
   readonly kind: (typeof foreignKinds)[number]
+  /** Its cluster and ours were made from the same old one. It is no kind, as earlier releases refuse unknown kinds. */
+  readonly isSibling?: true
 }
 export const foreignKinds = ['recovered', 'former', 'stopped', 'other'] as const
 

@@ -178,6 +178,7 @@ export {
   settingIn,
 } from './scope-settings/table.js'
 export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
+export { shellWord } from './shell-word.js'
 export { firstAtOrAfter } from './sorted.js'
 export {
   DEFAULT_STATUS,

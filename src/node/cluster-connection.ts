@@ -8,6 +8,8 @@ import {
   type Clock,
   ClusterBootstrap,
   createPeerPolicy,
+  type Descent,
+  isUnused,
   type Log,
   type NodeIdentity,
   type PeerAddress,
@@ -19,12 +21,17 @@ import {
 import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
 import { asForeignNode, OtherClusters, type OwnCluster } from './other-clusters.js'
+import { descentOf } from './siblings.js'
 import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
 
 export type ClusterConnection = {
   readonly transport: WsTransport | StandaloneTransport
   readonly bootstrap: ClusterBootstrap
+  /** This node's, as the configuration gives it. */
+  readonly raftAddress: string
+  /** null unless this node was restored or recovered. */
+  descent(): Descent | null
   /** Connected nodes and this one, as they describe themselves. */
   connected(): readonly ConnectedNode[]
   /** Software versions of this node and of every peer seen since startup, by node id. */
@@ -83,6 +90,20 @@ export function createClusterConnection(
   })
   const otherClusters = new OtherClusters(dependencies.clock)
   if (directory.identity.stoppedBy !== undefined) otherClusters.onStopped()
+  const descent = (): Descent | null => {
+    const { identity } = directory
+    if (identity.oldCluster === undefined) return null
+    return descentOf(identity.oldCluster, self, isUnused(identity) && !otherClusters.isUsed)
+  }
+  const relations = (): Relations => {
+    const own = descent()
+    const { ignoredRecoveries } = directory.identity
+    return {
+      activity: otherClusters.activity(),
+      ...(own !== null && { descent: own }),
+      ...(ignoredRecoveries !== undefined && { ignoredRecoveries }),
+    }
+  }
   const transport =
     config.peerListen.length === 0 || config.secret === null
       ? new StandaloneTransport()
@@ -93,7 +114,7 @@ export function createClusterConnection(
             secret: new TextEncoder().encode(config.secret),
             ...(certificates === null ? {} : { tls: currentTls(certificates) }),
           },
-          { policy: reportingTo(otherClusters, policy), ...dependencies },
+          { policy: reportingTo(otherClusters, policy, relations), ...dependencies },
         )
   certificates?.onChange(() => {
     if (transport instanceof WsTransport) transport.renewCertificates()
@@ -119,6 +140,8 @@ export function createClusterConnection(
   return {
     transport,
     bootstrap,
+    raftAddress: self.raftAddress,
+    descent,
     connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
       // `named`: the addresses come from the `nodes` option and are not just listen addresses.
@@ -142,9 +165,10 @@ export function createClusterConnection(
     ownCluster,
     foreignNodes() {
       const own = ownCluster()
+      const oldClusterUuid = directory.identity.oldCluster?.clusterUuid
       return own === null
         ? []
-        : otherClusters.peers().flatMap(peer => asForeignNode(peer, own) ?? [])
+        : otherClusters.peers().flatMap(peer => asForeignNode(peer, own, oldClusterUuid) ?? [])
     },
     askMembers: () => (transport instanceof WsTransport ? identifyAll(transport, peers()) : []),
     useState(state) {
@@ -162,10 +186,17 @@ export function createClusterConnection(
   }
 }
 
-function reportingTo(otherClusters: OtherClusters, policy: PeerPolicy): PeerPolicy {
+/** What a node tells others of how it stands to other clusters. */
+type Relations = Pick<NodeIdentity, 'activity' | 'descent' | 'ignoredRecoveries'>
+
+function reportingTo(
+  otherClusters: OtherClusters,
+  policy: PeerPolicy,
+  relations: () => Relations,
+): PeerPolicy {
   return {
     ...policy,
-    self: () => ({ ...policy.self(), activity: otherClusters.activity() }),
+    self: () => ({ ...policy.self(), ...relations() }),
     onRefused(peer, refusal, by) {
       if (refusal.code === 'wrong-cluster') otherClusters.onMet(peer)
       policy.onRefused(peer, refusal, by)

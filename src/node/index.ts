@@ -1,5 +1,6 @@
 // This module's interface to the CLI.
 export { COMMAND_VERSION } from '../ledger/index.js'
+export type { RecoveredNode } from '../raft/index.js'
 
 export { RESET_FILE } from './admin-reset.js'
 export type { BackupReport } from './check-backup.js'

@@ -21,6 +21,8 @@ export type NodeEnvironment = {
   /** Aborts the wait for the cluster to bootstrap. */
   readonly abort: AbortSignal
   readonly environment: Readonly<Record<string, string | undefined>>
+  /** For the commands that the node tells its operator to run. */
+  readonly configFile?: string
   /** Writes to standard output, for text that the operator must see but that must not be logged. */
   readonly print: (text: string) => void
   /** Registers the node's handler for uncaught errors, which stops it in order. */

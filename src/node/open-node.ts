@@ -1,6 +1,5 @@
 // Opens every part of a node in order, connects them, and closes them in reverse.
 
-import { once } from 'node:events'
 import { type Config, formatHostPort, type HostPort, isLoopbackHost } from '../config/index.js'
 import { DhcpServer } from '../dhcp/index.js'
 import { DnsServer } from '../dns/index.js'
@@ -35,9 +34,10 @@ import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
-import { checkForRecovery } from './recovery-stop.js'
 import { startMember } from './running-member.js'
 import { addServedGauge } from './scope-metrics.js'
+import { findStopReason, serveNothing } from './serve-nothing.js'
+import { notingFirstWrite, watchSiblings } from './sibling-stop.js'
 import { startHealthJobs } from './start-health-jobs.js'
 
 /** By then the members have called a newcomer that they know. */
@@ -50,6 +50,8 @@ export type IpamNode = {
   readonly failed: Promise<Error>
   /** Resolves when /readyz first succeeds. */
   readonly ready: Promise<void>
+  /** Resolves when it must serve no more. Close it and open it again: then it stays up only to say why. */
+  readonly sidelined: Promise<void>
   /** Reads certificates again. */
   reload(): void
   /** `stopping` hands leadership over and finishes requests; `failed` ends at once. */
@@ -183,11 +185,13 @@ async function run(
   servers: readonly Server[],
 ): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
-  const stopReason = await unlessFailed(checkForRecovery(opened), failed)
+  const stopReason = await unlessFailed(findStopReason(opened), failed)
   if (stopReason !== null) return serveNothing(opened, stopReason)
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
   let unavailable: string | null = null
+  const sidelined = deferred<void>()
+  closing.add('watch for siblings', watchSiblings(opened, sidelined.resolve))
   await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
   // A new leader checks the cluster's time. A single node leads at once, so wait for that before accepting writes.
   const { voters } = member.driver.status().membership
@@ -209,6 +213,7 @@ async function run(
   return {
     failed,
     ready: ready.promise,
+    sidelined: sidelined.promise,
     async close(reason) {
       unavailable = reason
       if (reason === 'failed') member.gateway.close()
@@ -222,20 +227,6 @@ async function run(
   }
 }
 
-/**
- * Stays up until it is told to stop, so that /readyz says why, and the recovered cluster sees that this node is on.
- * @throws when it is told to stop
- */
-async function serveNothing(
-  { log, http, failed, nodeEnvironment: { abort } }: NodeResources,
-  reason: string,
-): Promise<never> {
-  log.error({ reason }, 'this node serves nothing')
-  http.refuse(reason)
-  if (!abort.aborted) await Promise.race([once(abort, 'abort'), failed])
-  throw new Error(`this node has stopped: ${reason}`)
-}
-
 /** @param unavailable returns why this node should get no more requests, or null if it is available */
 function httpDependencies(
   opened: NodeResources,
@@ -247,7 +238,7 @@ function httpDependencies(
   return {
     service: new Service(serviceOptions(config), {
       timeMs: () => driver.entryTimeMs(),
-      gateway,
+      gateway: notingFirstWrite(gateway, opened),
       store,
       raft: driver,
       cluster: {
@@ -275,6 +266,7 @@ function httpDependencies(
       // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
       unavailableReason: () =>
         unavailable() ??
+        (joining.otherClusters.isStopped ? 'stopping' : null) ??
         joining.removalReason() ??
         conflicts.reason() ??
         comparison.divergenceReason(),

@@ -1,5 +1,5 @@
-// Keeps track of nodes that know our secret but belong to another cluster, as after a restore or a recovery. Nothing
-// is dialed for this: the old cluster keeps calling its members' addresses, and each refused handshake shows both sides.
+// Keeps track of nodes that know our secret but belong to another cluster, as after a restore or a recovery. The old
+// cluster keeps calling its members' addresses, a new one asks at them, and each refused handshake shows both sides.
 import type { ForeignNode } from '../gateway/index.js'
 import type { ClusterIdentity } from '../ledger/index.js'
 import { addGauge, type createRegistry } from '../observe/index.js'
@@ -12,7 +12,7 @@ const RESTART_MS = 10 * 60_000
 const NODES_MAX = 100
 
 export type OwnCluster = Pick<ClusterIdentity, 'clusterUuid' | 'idSpace' | 'removed'> & {
-  readonly members: readonly { readonly dataUuid: string | null }[]
+  readonly members: readonly { readonly dataUuid: string | null; readonly raftAddress?: string }[]
 }
 
 export class OtherClusters {
@@ -22,6 +22,8 @@ export class OtherClusters {
   /** When this node last met another cluster while its own had a leader. */
   #ranBesideAtMs = Number.NEGATIVE_INFINITY
   #isStopped = false
+  #isUsed = false
+  readonly #listeners = new Set<() => void>()
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock
@@ -33,10 +35,36 @@ export class OtherClusters {
     this.#met.delete(name)
     if (this.peers().length < NODES_MAX) this.#met.set(name, { peer, atMs })
     if (this.#hasLeader && peer.activity !== 'stopped') this.#ranBesideAtMs = atMs
+    for (const listener of this.#listeners) listener()
   }
 
   onLeader(hasLeader: boolean): void {
+    if (hasLeader === this.#hasLeader) return
     this.#hasLeader = hasLeader
+    for (const listener of this.#listeners) listener()
+  }
+
+  /** Called at each meeting, and when a leader comes or goes. @returns a function that unsubscribes */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  get hasLeader(): boolean {
+    return this.#hasLeader
+  }
+
+  get isStopped(): boolean {
+    return this.#isStopped
+  }
+
+  /** A client's write has arrived since the start. It counts before it is noted on disk. */
+  get isUsed(): boolean {
+    return this.#isUsed
+  }
+
+  onUsed(): void {
+    this.#isUsed = true
   }
 
   onStopped(): void {
@@ -61,11 +89,21 @@ export class OtherClusters {
   }
 }
 
-/** @returns null if the peer belongs to our cluster, or to none yet */
-export function asForeignNode(peer: NodeIdentity, own: OwnCluster): ForeignNode | null {
+/**
+ * @param oldClusterUuid of the cluster from which this node was restored or recovered
+ * @returns null if the peer belongs to our cluster, or to none yet
+ */
+export function asForeignNode(
+  peer: NodeIdentity,
+  own: OwnCluster,
+  oldClusterUuid?: string,
+): ForeignNode | null {
   const { nodeId, raftAddress, clusterUuid } = peer
   if (clusterUuid === null || clusterUuid === own.clusterUuid) return null
-  return { nodeId, raftAddress, clusterUuid, kind: kindOf(peer, own) }
+  const isSibling = peer.descent !== undefined && peer.descent.oldClusterUuid === oldClusterUuid
+  if (!isSibling) return { nodeId, raftAddress, clusterUuid, kind: kindOf(peer, own) }
+  const kind = peer.activity === 'stopped' ? 'stopped' : 'other'
+  return { nodeId, raftAddress, clusterUuid, kind, isSibling }
 }
 
 /**

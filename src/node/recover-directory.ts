@@ -28,6 +28,7 @@ import {
   resetStateForNewCluster,
   Store,
 } from '../store/index.js'
+import { oldClusterOf } from './siblings.js'
 
 export type RecoveryResult = {
   readonly nodeId: number
@@ -64,20 +65,25 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
     const { nodeId, dataUuid } = identity
     const interruptedUuid = identity.recovering?.clusterUuid ?? null
     const clusterUuid = interruptedUuid ?? randomUUID()
-    const newIdentity = {
-      ...identity,
-      clusterUuid,
-      bootstrap: singleNodeBootstrap(nodeId, dataUuid),
-    }
+    let marked: DirectoryIdentity = { ...identity, recovering: { clusterUuid } }
     // This also syncs the directory, which an earlier run may have failed to do after it switched states.
-    await replaceIdentity(directory, { ...identity, recovering: { clusterUuid } })
+    await replaceIdentity(directory, marked)
     if (offlineState.cluster?.clusterUuid !== clusterUuid) {
       const logEnd = await applyWholeLog(directory, identity, offlineState)
-      await rewriteAsNewCluster(directory, newIdentity, logEnd)
+      // Noted before the switch, as a run that is interrupted after it no longer finds the old members.
+      marked = { ...marked, oldCluster: oldClusterOf(await requireState(directory), 'recovered') }
+      await replaceIdentity(directory, marked)
+      await rewriteAsNewCluster(directory, { ...identity, clusterUuid }, logEnd)
     }
     const { applied, cluster, databasePath } = await requireState(directory)
     const notes = readMisplacedNotes(databasePath)
-    const { recovering: _, diverged: __, stoppedBy: ___, ...finalIdentity } = newIdentity
+    const { recovering: _, diverged: __, stoppedBy: ___, ...kept } = marked
+    const finalIdentity = {
+      ...kept,
+      clusterUuid,
+      bootstrap: singleNodeBootstrap(nodeId, dataUuid),
+      unusedAtStart: identity.startCount,
+    }
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
     const unsureScopeCount = cluster?.lostLeases?.scopes?.length ?? 0

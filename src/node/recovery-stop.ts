@@ -35,12 +35,15 @@ export async function findRecovery(
   const verdict = deferred<RecoveredNode | null>()
   const cancelTimeout = clock.after(ASK_MS, () => verdict.resolve(null))
   let recovered: RecoveredNode | null = null
+  const ignoredByMembers: string[] = []
   const answers = connection.askMembers().map(async answer => {
     const peer = await answer
     if (peer === null) return
     // An earlier release does not say whether it has a leader, so it may have one.
     const { activity = 'running' } = peer
     if (peer.clusterUuid === own.clusterUuid && activity === 'running') verdict.resolve(null)
+    if (peer.clusterUuid === own.clusterUuid)
+      ignoredByMembers.push(...(peer.ignoredRecoveries ?? []))
     const foreign = asForeignNode(peer, own)
     if (foreign?.kind !== 'recovered' || ignored.includes(foreign.clusterUuid)) return
     const { kind: _, ...node } = foreign
@@ -48,19 +51,41 @@ export async function findRecovery(
     // A busy member must not be taken for a dead one now, so it gets all the time that a handshake may take.
     cancelTimeout()
   })
-  Promise.all(answers).then(() => verdict.resolve(recovered), verdict.reject)
+  const decide = (): void => {
+    const isIgnored = recovered !== null && ignoredByMembers.includes(recovered.clusterUuid)
+    verdict.resolve(isIgnored ? null : recovered)
+  }
+  Promise.all(answers).then(decide, verdict.reject)
   return verdict.promise.finally(cancelTimeout)
 }
 
-/** For a node that has not started Raft yet. @returns why it must serve nothing; null if it may go on */
-export async function checkForRecovery({ joining, nodeLog }: Resources): Promise<string | null> {
-  const { directory } = nodeLog
-  const { stoppedBy, ignoredRecoveries = [] } = directory.identity
-  const recovered = stoppedBy ?? (await findRecovery(joining, ignoredRecoveries, systemClock))
-  if (recovered === null) return null
-  await directory.recordStopped(recovered)
-  joining.otherClusters.onStopped()
-  return describeStop(recovered, directory.directory)
+/**
+ * Notes on disk each recovered cluster beside which this node's has a leader, so that it holds after a power cut. A
+ * member that has not met that cluster takes the note over from the others.
+ * @returns a function that ends this
+ */
+export function noteRecoveriesBeside({
+  joining,
+  nodeLog: { directory },
+  fail,
+}: Resources & Pick<NodeResources, 'fail'>): () => void {
+  const { otherClusters, bootstrap, transport } = joining
+  const look = (): void => {
+    const met = otherClusters.hasLeader ? joining.foreignNodes() : []
+    const clusterUuids = [
+      ...met.filter(({ kind }) => kind === 'recovered').map(({ clusterUuid }) => clusterUuid),
+      ...bootstrap.connectedPeers().flatMap(peer => peer.ignoredRecoveries ?? []),
+    ]
+    for (const clusterUuid of clusterUuids) {
+      if (directory.identity.ignoredRecoveries?.includes(clusterUuid)) continue
+      directory.recordIgnoredRecovery(clusterUuid).then(() => transport.announce(), fail)
+    }
+  }
+  const subscriptions = [otherClusters.onChange(look), bootstrap.onPeerUpdate(look)]
+  look()
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe()
+  }
 }
 
 /**
@@ -72,7 +97,6 @@ export function watchForRecovery(
   { joining, nodeLog: { directory }, fail }: Resources & Pick<NodeResources, 'fail'>,
   raft: Pick<Raft, 'onStatus' | 'status'>,
 ): () => void {
-  const { ignoredRecoveries = [] } = directory.identity
   let isOver = false
   let cancel = (): void => {}
   const onStatus = ({ leaderId }: { readonly leaderId: number }): void => {
@@ -80,6 +104,7 @@ export function watchForRecovery(
     isOver ||= leaderId !== 0
   }
   const look = async (): Promise<void> => {
+    const { ignoredRecoveries = [] } = directory.identity
     const isSuspected = joining
       .foreignNodes()
       .some(
@@ -107,7 +132,12 @@ export function watchForRecovery(
 }
 
 /** A clause, for messages that go on after it. */
-export function describeStop({ nodeId, raftAddress }: RecoveredNode, directory: string): string {
+export function describeStop(
+  { nodeId, raftAddress, sibling }: RecoveredNode,
+  directory: string,
+): string {
+  if (sibling !== undefined)
+    return `node ${nodeId} at ${raftAddress} was restored or recovered from the same cluster, and lacks nothing that this node has. This node serves nothing, so that no address is handed out twice, and keeps its data. Make it a member of that cluster, by the lines that it prints when it starts. If this node is to serve instead, stop both, and run: ipam cluster resume --data-dir ${directory}`
   return `its cluster was recovered without it, and goes on with node ${nodeId} at ${raftAddress}. This node serves nothing, so that no address is handed out twice, and keeps its data. Stop it, and take it out of the balancer. If the recovery was a mistake, stop the recovered cluster too, and run: ipam cluster resume --data-dir ${directory}`
 }
 

@@ -25,6 +25,7 @@ import {
 } from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
 import { extractBackup } from './extract-backup.js'
+import { oldClusterOf } from './siblings.js'
 
 export type RestoreOptions = {
   readonly file: string
@@ -116,10 +117,10 @@ export async function restoreState(
   const report = checkExtracted(path)
   if (!report.ok) throw new Error(damagedMessage(report))
   const clusterUuid = randomUUID()
-  const formerAddresses = (readStateFile(path).cluster?.members ?? []).map(
-    member => member.raftAddress,
-  )
-  const identity = { ...freshIdentity(nodeId, clusterUuid), formerAddresses }
+  const oldCluster = oldClusterOf(readStateFile(path), 'restored')
+  const formerAddresses = oldCluster.members.map(member => member.raftAddress)
+  const fresh = freshIdentity(nodeId, clusterUuid)
+  const identity = { ...fresh, formerAddresses, oldCluster, unusedAtStart: fresh.startCount }
   const { dataUuid } = identity
   const logPosition = resetStateForNewCluster(path, {
     action: 'cluster.restored',

@@ -24,7 +24,7 @@ import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addOtherClusterGauge } from './other-clusters.js'
 import { addPeerMetrics } from './peer-metrics.js'
-import { watchForRecovery } from './recovery-stop.js'
+import { noteRecoveriesBeside, watchForRecovery } from './recovery-stop.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { signInFacts } from './sign-in-facts.js'
 import { versionLimit } from './versions.js'
@@ -82,6 +82,7 @@ export function startMember(opened: NodeResources): RunningMember {
     closing.add('list of members', keepMembersFile(config.dataDirectory, store, log))
   driver.start()
   closing.add('watch for a recovery', watchForRecovery(opened, driver))
+  closing.add('notes of recoveries', noteRecoveriesBeside(opened))
   const { clusterId } = config
   // `genesis` is the first command in the log, which creates the cluster's identity.
   const genesisDependencies = {

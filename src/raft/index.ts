@@ -35,9 +35,10 @@ export { DurableSnapshotStore } from './data-directory/durable-snapshot-store.js
 export type {
   BootstrapMember,
   DirectoryIdentity,
+  OldCluster,
   RecoveredNode,
 } from './data-directory/identity.js'
-export { identityFile } from './data-directory/identity.js'
+export { identityFile, isUnused } from './data-directory/identity.js'
 export {
   createLogForNewCluster,
   freshIdentity,
@@ -81,7 +82,7 @@ export type { RaftDriverDependencies } from './raft-driver.js'
 export { RaftDriver } from './raft-driver.js'
 export type { SnapshotPorts, SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 export { systemClock } from './system-clock.js'
-export type { Activity, NodeIdentity } from './ws-transport/identity.js'
+export type { Activity, Descent, NodeIdentity } from './ws-transport/identity.js'
 export type { PeerTls } from './ws-transport/link-context.js'
 export type { PeerPolicy } from './ws-transport/peer-policy.js'
 export { isPeerPortAnswering } from './ws-transport/probe-port.js'

@@ -28,6 +28,10 @@ function peer(
 }
 
 const member = (activity?: Activity): NodeIdentity => peer('old', 2, 'disk-1', activity)
+const ranBeside = (clusterUuid: string): NodeIdentity => ({
+  ...member('leaderless'),
+  ignoredRecoveries: [clusterUuid],
+})
 const recovered = peer('new', 3, 'disk-3', 'running')
 const restored = peer('new', 3, 'a-new-disk', 'running')
 
@@ -53,6 +57,8 @@ t.test('only a recovery stops a node, and only if no member has a leader', async
     ['a later member of the recovered cluster answers', [peer('new', 4, 'disk-3'), null], 4],
     ['the other has a leader', [recovered, member('running')], undefined],
     ['the other is too old to say', [recovered, member()], undefined],
+    ['the other has run beside it', [recovered, ranBeside('new')], undefined],
+    ['the other has run beside an earlier recovery', [recovered, ranBeside('earlier')], 3],
     ['a restore', [restored, member('leaderless')], undefined],
     ['nobody answers', [null, null], undefined],
   ]

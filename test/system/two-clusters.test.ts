@@ -1,54 +1,26 @@
 // Two clusters with one plan: lost nodes that come back after a recovery, a recovery by mistake, and a restore.
 import { Resolver } from 'node:dns/promises'
-import { rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
+import { kill, named, start, textOf } from './two-clusters.js'
 import { until } from './until.js'
 
 type Three = [Daemon, Daemon, Daemon]
-type Attention = {
-  readonly code: string
-  readonly node_id: number | null
-  readonly message: string
-}
 
 const STOP = /recovered without it, and goes on with node 3 at .*ipam cluster resume --data-dir/
 
 const offline = (command: string, node: Daemon, ...flags: string[]): ReturnType<typeof runIpam> =>
   runIpam('cluster', command, '--data-dir', dataDirectoryOf(node), ...flags)
-const textOf = async (node: Daemon, path: string): Promise<string> =>
-  (await fetch(node.url + path)).text()
+const hasNotedRecovery = (node: Daemon): boolean =>
+  readFileSync(join(dataDirectoryOf(node), 'identity.json'), 'utf8').includes('ignoredRecoveries')
 const untilStopped = (node: Daemon): Promise<unknown> =>
   until('the node has stopped itself', async () => STOP.test(await textOf(node, '/readyz')))
-
-async function start(...nodes: Daemon[]): Promise<void> {
-  for (const node of nodes) node.start()
-  await Promise.all(nodes.map(node => node.ready()))
-}
-
-async function kill(...nodes: Daemon[]): Promise<void> {
-  await Promise.all(nodes.map(node => node.end('SIGKILL')))
-}
-
-/** Waits until the node's status names exactly these nodes under the code. */
-function named(node: Daemon, code: string, ids: readonly (number | null)[]): Promise<Attention[]> {
-  return until(`${code} names nodes ${ids}`, async () => {
-    const { body } = await call(node.url, '/api/v1/cluster/status')
-    const items = (body as { attention: Attention[] }).attention.filter(item => item.code === code)
-    return (
-      isDeepStrictEqual(
-        items.map(item => item.node_id),
-        ids,
-      ) && items
-    )
-  })
-}
 
 async function bothSidesSay(t: Test, [one, two, three]: Three, origin: RegExp): Promise<void> {
   for (const node of [one, two])
@@ -145,6 +117,13 @@ t.test('neither a recovery by mistake nor a restore stops the old cluster', asyn
   })
   await start(two)
   t.match(await allocate(two.url, request), { ip: '10.0.0.1' }, 'a restart does not stop them')
+
+  await until('both have noted the recovered cluster', () => [one, two].every(hasNotedRecovery))
+  await kill(...nodes)
+  await start(three)
+  await start(one, two)
+  await named(one, 'two-clusters', [3])
+  t.match(await call(one.url, '/api/v1/allocations'), { status: 200 }, 'nor does a power cut')
 
   const backup = join(directory, 'the.backup')
   t.match(await runIpam('backup', backup, '--no-check', '--server', one.url), { code: 0 })

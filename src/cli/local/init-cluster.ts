@@ -15,6 +15,7 @@ import {
   type KeyedCertificate,
   makeAuthority,
   pathExists,
+  shellWord,
 } from '../../lib/index.js'
 import {
   type DirectoryContents,
@@ -26,14 +27,7 @@ import {
 import { askToGoOn, CommandError, exitCodes, type ProcessIo } from '../index.js'
 import type { InitOptions } from './init.js'
 import { type Machine, machineOf } from './machine.js'
-import {
-  contentsOf,
-  moveDataAside,
-  shellWord,
-  startLine,
-  startNode,
-  whileStopped,
-} from './machine-node.js'
+import { contentsOf, moveDataAside, startLine, startNode, whileStopped } from './machine-node.js'
 import { requireFreePorts, requirePermittedPorts } from './machine-ports.js'
 import {
   checkConfiguration,

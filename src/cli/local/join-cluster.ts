@@ -10,6 +10,7 @@ import {
   isFailure,
   type JoinToken,
   pathExists,
+  shellWord,
 } from '../../lib/index.js'
 import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
@@ -19,7 +20,7 @@ import { askAdmission, awaitVote, type Newcomer, preview, rehearse } from './joi
 import { type JoinNonce, joinNonce } from './join-nonce.js'
 import { settingsOf, signInNotes } from './join-settings.js'
 import { type Machine, machineOf } from './machine.js'
-import { contentsOf, moveDataAside, shellWord, startNode, whileStopped } from './machine-node.js'
+import { contentsOf, moveDataAside, startNode, whileStopped } from './machine-node.js'
 import { requireFreePorts, requirePermittedPorts } from './machine-ports.js'
 import { checkConfiguration, writeMemberFiles } from './member-files.js'
 

@@ -1,7 +1,7 @@
 // Stops and starts this machine's node for `ipam cluster init` and `join`, and looks after its data directory.
 import { lchown, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { pathExists } from '../../lib/index.js'
+import { pathExists, shellWord } from '../../lib/index.js'
 import type { DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import type { Machine } from './machine.js'
@@ -74,8 +74,4 @@ export async function startNode(machine: Machine, { stdout }: ProcessIo): Promis
 
 export function startLine({ service, configFile }: Machine): string {
   return service === null ? `ipam serve --config ${shellWord(configFile)}` : 'systemctl start ipam'
-}
-
-export function shellWord(text: string): string {
-  return /^[\w./:@=+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

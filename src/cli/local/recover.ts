@@ -22,7 +22,7 @@ type RecoverOptions = DirectoryOptions & {
 }
 
 const KEEP_OFF =
-  'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses.'
+  'Recover on one machine only. Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses.'
 
 export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Command {
   return withDirectoryOptions(new Command('recover'), 'where its log and state are kept')
@@ -105,7 +105,7 @@ function describe(plan: RecoveryPlan): string {
       : []),
     `node:    ${nodeId} of cluster ${clusterId}, ${clusterUuid}`,
     `has:     all up to entry ${lastIndex} of term ${lastTerm}; applied up to ${plan.appliedIndex}, ${new Date(plan.appliedTimeMs).toISOString()}`,
-    'compare: of the nodes that are left, recover the one whose last entry has the highest term, then the highest number',
+    'compare: recover on one machine only: of the nodes that are left, the one whose last entry has the highest term, then the highest number',
     `lost:    whatever the others acknowledged after entry ${lastIndex} without this node`,
     `kept:    all up to there; ${uncommittedNote}`,
     `others:  ${others.length === 0 ? 'none' : `nodes ${others.join(', ')} are left out, and must stay off; their ids are not used again`}`,

@@ -68,6 +68,7 @@ function describe(
     ...report.notes.map(note => `note:     ${note}`),
     ...(hasSecret ? [] : [missingSecretNote(dataDir)]),
     '',
+    'Restore on one machine only. The others join this node, with empty directories.',
     `start it: ${clusterIdVariable}ipam serve${configFlag} --node ${nodeId} --data-dir ${dataDir}`,
     '          or as its service. To add others: ipam cluster invite, on a new machine after ipam cluster init',
     '          By hand, they start empty with --join, then: ipam cluster add ID HOST:PORT',

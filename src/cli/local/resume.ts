@@ -1,7 +1,8 @@
-// ipam cluster resume: lets a node serve again that stopped because its cluster was recovered without it.
+// ipam cluster resume: lets a node serve again that stopped because a restored or recovered cluster serves in its place.
 import { statSync } from 'node:fs'
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
+import type { RecoveredNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
 
@@ -18,9 +19,15 @@ export function resumeCommand({ stdout, environment }: ProcessIo): Command {
       stdout(
         recovered === null
           ? 'No recovery has stopped this node, and nothing was changed.\n'
-          : `This node serves again from its next start. Do the same on the other nodes that were stopped.\nBefore you start them, stop the recovered cluster (node ${recovered.nodeId} at ${recovered.raftAddress}), and take it out of the balancer. What was written there since the recovery is missing here.\n`,
+          : describe(recovered),
       )
     })
+}
+
+function describe({ nodeId, raftAddress, sibling }: RecoveredNode): string {
+  if (sibling !== undefined)
+    return `This node serves again from its next start. Do this on one machine only.\nBefore you start it, stop the other cluster (node ${nodeId} at ${raftAddress}), and take it out of the balancer. What was written there is missing here.\n`
+  return `This node serves again from its next start. Do the same on the other nodes that were stopped.\nBefore you start them, stop the recovered cluster (node ${nodeId} at ${raftAddress}), and take it out of the balancer. What was written there since the recovery is missing here.\n`
 }
 
 /** The service could not read the files that root writes. */

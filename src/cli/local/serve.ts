@@ -66,26 +66,37 @@ async function serve(
   keepSqliteFilesIn(config.dataDirectory)
   // For webhooks, mail, LDAP, OpenID Connect and the keys of workloads.
   await checkAddressesByDefault()
-  const nodeEnvironment = { abort: stop.signal, environment, print: stdout, onUncaught }
+  const nodeEnvironment = {
+    abort: stop.signal,
+    environment,
+    ...(file !== null && { configFile: file }),
+    print: stdout,
+    onUncaught,
+  }
   let node: IpamNode | null = null
   // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.
   process.on('SIGHUP', () => node?.reload())
-  node = await openNode(config, nodeEnvironment).catch((error: unknown) => {
+  const refuse = (error: unknown): never => {
     exitSoon()
     throw new CommandError(
       explainStartFailure(error as Error, config, environment),
       exitCodes.refused,
     )
-  })
+  }
+  node = await openNode(config, nodeEnvironment).catch(refuse)
   void node.failed.then(exitSoon)
   printBanner(config, node, stdout)
   tuneHeapOnceBusy()
   void node.ready.then(() => tellSystemd(environment, stderr))
-  const reason = await Promise.race([stop.received, node.failed])
-  if (reason instanceof Error) await node.close('failed')
-  else {
+  const reason = await Promise.race([stop.received, node.failed, node.sidelined])
+  if (typeof reason === 'string') {
     stderr(`${reason}: finishing requests in progress\n`)
     await node.close('stopping')
+  } else await node.close('failed')
+  if (reason === undefined) {
+    node = null
+    await openNode(config, nodeEnvironment).catch(refuse)
+    return
   }
   // The disk may also fail while the node stops.
   const failure = await Promise.race([node.failed, null])

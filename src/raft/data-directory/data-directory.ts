@@ -13,6 +13,7 @@ import {
   decodeIdentity,
   encodeIdentity,
   identityFile,
+  isUnused,
   type RecoveredNode,
 } from './identity.js'
 import { rejoinRemedy } from './remedy.js'
@@ -97,7 +98,9 @@ export class DataDirectory {
         const detail = `its state differs from that of the majority at entry ${index}. ${rejoinRemedy}`
         throw new DataDirectoryError('diverged', path, why ?? detail)
       }
-      const identity = { ...stored, startCount: stored.startCount + 1 }
+      const startCount = stored.startCount + 1
+      const unused = isUnused(stored) ? { unusedAtStart: startCount } : {}
+      const identity = { ...stored, startCount, ...unused }
       await writeIdentity(path, identity)
       return new DataDirectory(path, lock, identity)
     } catch (error) {
@@ -163,6 +166,18 @@ export class DataDirectory {
 
   async recordStopped(stoppedBy: RecoveredNode): Promise<void> {
     await this.#update(identity => ({ ...identity, stoppedBy }))
+  }
+
+  async recordIgnoredRecovery(clusterUuid: string): Promise<void> {
+    await this.#update(identity => {
+      const ignoredRecoveries = [...new Set([...(identity.ignoredRecoveries ?? []), clusterUuid])]
+      return { ...identity, ignoredRecoveries }
+    })
+  }
+
+  /** Must have resolved before a client's first write enters the log. */
+  async recordUsed(): Promise<void> {
+    await this.#update(({ unusedAtStart: _, ...identity }) => identity)
   }
 
   async recordComparisonAsked(comparisonAskedMs: number): Promise<void> {

@@ -12,6 +12,8 @@ export type TransportCounters = {
   itemsDropped: number
   /** Malformed frames, each of which closed its connection. */
   framesMalformed: number
+  /** TCP connections, whatever came of them. */
+  connectionsAccepted: number
   handshakesRefused: number
   /** Connections closed before they had authenticated, for exceeding the time, connection or byte limit. */
   unauthenticatedClosed: number
@@ -29,6 +31,7 @@ export function newCounters(): TransportCounters {
     itemsReceived: 0,
     itemsDropped: 0,
     framesMalformed: 0,
+    connectionsAccepted: 0,
     handshakesRefused: 0,
     unauthenticatedClosed: 0,
     linksOpened: 0,

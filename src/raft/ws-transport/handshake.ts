@@ -27,6 +27,8 @@ export const PROTOCOL_HIGHEST = 1
 /** What a connection is for; `messages` is the Raft link, other names are streams (snapshots). */
 export type Channel = string
 const CHANNEL = /^[a-z][a-z-]{0,31}$/
+/** Nothing is sent on it: the handshake asks who is there. Whoever that is, a member or not, is no mistake. */
+export const IDENTITY_CHANNEL = 'identity'
 
 export type HandshakeStep =
   | { readonly type: 'continue'; readonly send: string }
@@ -53,6 +55,7 @@ export interface Handshake {
 }
 
 type Fields = Readonly<Record<string, unknown>>
+type Dialer = { readonly peer: NodeIdentity; readonly channel: Channel; readonly expected: NodeId }
 
 /** The dialer's side. `target.expected` is the node that the member list has at the dialed address. */
 export class DialerHandshake implements Handshake {
@@ -102,7 +105,9 @@ export class DialerHandshake implements Handshake {
     const peer = parseNodeIdentity(body?.identity)
     if (body === null || peer === null) return malformed()
     if (body.refusal !== null) return refusedByThem(body.refusal, peer)
-    const refusal = checkAcceptor(this.#context.policy, this.#expected, peer)
+    const { policy } = this.#context
+    const refusal =
+      this.#channel === IDENTITY_CHANNEL ? null : checkAcceptor(policy, this.#expected, peer)
     if (refusal !== null) return refusedByUs(refusal, peer)
     return { type: 'done', send: JSON.stringify({ type: 'ready' }), peer, channel: this.#channel }
   }
@@ -129,8 +134,8 @@ export class AcceptorHandshake implements Handshake {
     if (this.#dialer === null) return this.#onHello(text, frame)
     if (frame?.type !== 'ready') return malformed()
     // Check again, as membership may have changed since our answer. The dialer learns the reason when it retries.
-    const { peer } = this.#dialer
-    const refusal = this.#context.policy.checkPeer(peer)
+    const { peer, channel } = this.#dialer
+    const refusal = channel === IDENTITY_CHANNEL ? null : this.#context.policy.checkPeer(peer)
     if (refusal !== null) return { type: 'refused', send: null, refusal, by: 'us', peer }
     return { type: 'done', send: null, ...this.#dialer }
   }
@@ -149,16 +154,10 @@ export class AcceptorHandshake implements Handshake {
     return this.#answer(text, { peer, channel: body.channel, expected: body.expected })
   }
 
-  #answer(
-    hello: string,
-    dialer: { peer: NodeIdentity; channel: Channel; expected: NodeId },
-  ): HandshakeStep {
+  #answer(hello: string, dialer: Dialer): HandshakeStep {
     const { policy, key } = this.#context
     const identity = policy.self()
-    const refusal =
-      checkSameCluster(identity, dialer.peer) ??
-      (dialer.expected === identity.nodeId ? null : wrongNode(dialer.expected, identity.nodeId)) ??
-      policy.checkPeer(dialer.peer)
+    const refusal = checkDialer(policy, dialer)
     const body = JSON.stringify({ identity, refusal })
     const proof = prove(key, 'acceptor', [this.challenge, hello, body])
     const send = JSON.stringify({ type: 'answer', body, proof })
@@ -181,6 +180,15 @@ export function readAnnouncement(text: string, known: NodeIdentity): NodeIdentit
 
 export function writeAnnouncement(identity: NodeIdentity): string {
   return JSON.stringify({ type: 'identity', identity })
+}
+
+function checkDialer(policy: PeerPolicy, { peer, channel, expected }: Dialer): PeerRefusal | null {
+  const self = policy.self()
+  const refusal = checkSameCluster(self, peer)
+  // That refusal is how both sides learn of each other's cluster.
+  if (channel === IDENTITY_CHANNEL) return refusal?.code === 'wrong-cluster' ? refusal : null
+  if (refusal !== null) return refusal
+  return expected === self.nodeId ? policy.checkPeer(peer) : wrongNode(expected, self.nodeId)
 }
 
 /** The acceptor must be another node of this cluster (`checkSameCluster`), the expected one, and pass the policy. */

@@ -11,8 +11,24 @@ export type ListedNode = {
 }
 
 const ACTIVITIES = ['running', 'leaderless', 'stopped'] as const
-/** `stopped`: the node serves nothing, because its cluster was recovered without it. */
+/** `stopped`: the node serves nothing, because a restored or recovered cluster serves in its place. */
 export type Activity = (typeof ACTIVITIES)[number]
+
+/** What a restored or recovered node tells of the old cluster from which its own was made. */
+export type Descent = {
+  readonly oldClusterUuid: string
+  /** The last entry that it took over. */
+  readonly term: number
+  readonly index: number
+  /** The id that the old cluster's member at its address had. */
+  readonly formerId: NodeId
+  /** The highest id that the old cluster ever had. */
+  readonly highestId: NodeId
+  /** After a recovery the old ids are retired. After a restore they are free. */
+  readonly isRecovered: boolean
+  /** It has taken no client's write. */
+  readonly isUnused: boolean
+}
 
 export type NodeIdentity = {
   /** Label of the cluster (`cluster_id`). */
@@ -36,6 +52,9 @@ export type NodeIdentity = {
   readonly beginning: readonly BootstrapMember[] | null
   /** At the time of the handshake. Earlier releases do not say. */
   readonly activity?: Activity
+  readonly descent?: Descent
+  /** UUIDs of recovered clusters that must not stop its cluster. */
+  readonly ignoredRecoveries?: readonly string[]
 }
 
 const UUID = /^[0-9A-Za-z-]{1,64}$/
@@ -56,6 +75,8 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
   const beginning = value.beginning === null ? null : readList(value.beginning, readMember)
   if (listed === null || (beginning === null && value.beginning !== null)) return null
   const activity = ACTIVITIES.find(known => known === value.activity)
+  const descent = readDescent(value.descent)
+  const { ignoredRecoveries } = value
   return {
     clusterId,
     clusterUuid,
@@ -69,7 +90,18 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     listed,
     beginning,
     ...(activity !== undefined && { activity }),
+    ...(descent !== null && { descent }),
+    ...(isUuidList(ignoredRecoveries) && { ignoredRecoveries }),
   }
+}
+
+function readDescent(value: unknown): Descent | null {
+  if (!isObject(value)) return null
+  const { oldClusterUuid, term, index, formerId, highestId, isRecovered, isUnused } = value
+  if (!isUuid(oldClusterUuid) || !isCount(term) || !isCount(index)) return null
+  if (!isNodeId(formerId) || !isNodeId(highestId)) return null
+  if (typeof isRecovered !== 'boolean' || typeof isUnused !== 'boolean') return null
+  return { oldClusterUuid, term, index, formerId, highestId, isRecovered, isUnused }
 }
 
 function readListedNode(value: Readonly<Record<string, unknown>>): ListedNode | null {
@@ -112,6 +144,10 @@ export function isNodeId(value: unknown): value is NodeId {
 
 function isUuid(value: unknown): value is string {
   return typeof value === 'string' && UUID.test(value)
+}
+
+function isUuidList(value: unknown): value is string[] {
+  return Array.isArray(value) && value.length <= LISTED_NODES_MAX && value.every(isUuid)
 }
 
 function isProgram(value: unknown): value is string {

@@ -120,6 +120,7 @@ export class PeerListener {
 
   /** Remembers the connection, so that closing the listener ends it. */
   #track(socket: Socket): void {
+    this.#context.counters.connectionsAccepted += 1
     this.#sockets.add(socket)
     socket.on('close', () => this.#sockets.delete(socket))
     socket.on('error', () => socket.destroy())

@@ -5,7 +5,7 @@ import type { Message, NodeId } from '../core/index.js'
 import type { Clock, Log, PeerAddress, Random, Transport, TransportHandlers } from '../ports.js'
 import { newCounters, type TransportCounters } from './counters.js'
 import { dialPeer } from './dial.js'
-import type { Channel } from './handshake.js'
+import { type Channel, IDENTITY_CHANNEL } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { IncomingLink } from './incoming-link.js'
 import { LINK_LIMITS, type LinkLimits } from './limits.js'
@@ -49,9 +49,6 @@ type Peer = { readonly link: OutgoingLink; isReportedConnected: boolean }
 
 /** One configured peer's traffic, for metrics. */
 export type PeerLinkTraffic = Readonly<PeerTraffic> & { readonly connected: boolean }
-
-/** Nothing is sent on it: the handshake is the question and the answer. */
-const IDENTITY_CHANNEL = 'identity'
 
 export class WsTransport implements Transport {
   /** Set before `start` to accept streams. If null, incoming streams are closed. */
@@ -231,7 +228,11 @@ export class WsTransport implements Transport {
         cancel()
         resolve(peer)
       }
-      const context = { ...this.#context, policy: { ...policy, onRefused: end } }
+      const onRefused: PeerPolicy['onRefused'] = (peer, refusal, by) => {
+        if (refusal.code === 'wrong-cluster') policy.onRefused(peer, refusal, by)
+        end(peer)
+      }
+      const context = { ...this.#context, policy: { ...policy, onRefused } }
       try {
         cancel = dialPeer(context, target, {
           onOpen: (socket, peer) => {

@@ -1,5 +1,5 @@
 // Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
-import type { ForeignNode, LeaderView, NodeFacts } from '../../gateway/index.js'
+import type { LeaderView, NodeFacts } from '../../gateway/index.js'
 import type { AlertSeverity, ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
 import {
   CERTIFICATE_WARNING_MS,
@@ -9,6 +9,7 @@ import {
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
+import { foreignNodesOf, foreignNodeTrouble } from './strangers.js'
 
 export const attentionCodes = [
   'removed',
@@ -205,28 +206,6 @@ function replicationTrouble(
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
   if (reason === null) return []
   return found('change-held', `cannot ${member?.leaving ? 'leave' : 'vote'} yet: ${reason}`)
-}
-
-/** Each once, however many members have met it. */
-function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
-  const met = reports.flatMap(({ facts }) => facts?.foreignNodes ?? [])
-  const byName = new Map(met.map(node => [`${node.clusterUuid} ${node.nodeId}`, node]))
-  return [...byName.values()].sort((left, right) => left.nodeId - right.nodeId)
-}
-
-function foreignNodeTrouble({ nodeId, raftAddress, clusterUuid, kind }: ForeignNode): Attention {
-  const node = `Node ${nodeId} at ${raftAddress}`
-  if (kind === 'stopped') {
-    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/operate/recover.md.`
-    return { code: 'former-member', nodeId, message }
-  }
-  const origin = {
-    recovered: 'which was recovered from this one',
-    former: 'from which this one was recovered or restored',
-    other: 'which knows the secret of this one, as after a restore',
-  }[kind]
-  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/operate/recover.md.`
-  return { code: 'two-clusters', nodeId, message }
 }
 
 /** An option that a member's release lacks is no disagreement. */

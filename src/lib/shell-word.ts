@@ -1,0 +1,6 @@
+// For commands that a message tells its reader to run.
+
+/** Quotes the text if a shell would not take it as one word. */
+export function shellWord(text: string): string {
+  return /^[\w./:@=+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
+}

@@ -1,0 +1,59 @@
+// Tells whether a node runs at the address that a member of the old cluster had, or elsewhere, as in a drill.
+import { lookup } from 'node:dns/promises'
+import { connect } from 'node:net'
+import { networkInterfaces } from 'node:os'
+import { setTimeout } from 'node:timers/promises'
+import { type HostPort, isLoopbackHost, parseHostPort } from '../config/index.js'
+import type { PeerAddress, WsTransport } from '../raft/index.js'
+
+const OWN_CALL_MS = 1_000
+const POLL_MS = 20
+const EVERY_ADDRESS = ['0.0.0.0', '::']
+
+export type OwnPlace = {
+  /** As the configuration gives it. A drill may have a copy of a member's configuration. */
+  readonly raftAddress: string
+  readonly transport: Pick<WsTransport, 'addresses' | 'counters'>
+}
+
+/** @returns the one of the former members at whose address this node is; null if it is at none */
+export async function findOwnPlace(
+  former: readonly PeerAddress[],
+  own: OwnPlace,
+): Promise<PeerAddress | null> {
+  const named = former.find(({ raftAddress }) => raftAddress === own.raftAddress)
+  if (named !== undefined) return (await isAt(named, own)) ? named : null
+  // The same place may have another name now.
+  const verdicts = await Promise.all(former.map(member => isAt(member, own)))
+  return former[verdicts.indexOf(true)] ?? null
+}
+
+async function isAt({ raftAddress }: PeerAddress, own: OwnPlace): Promise<boolean> {
+  const address = parseHostPort(raftAddress)
+  if (address === null) return false
+  const isConfigured = raftAddress === own.raftAddress
+  const found = await lookup(address.host, { all: true }).catch(() => null)
+  // After an outage, the name server may be the last to return.
+  if (found === null) return isConfigured
+  const localIps = found.map(each => each.address).filter(isOfThisMachine)
+  if (localIps.length === 0) return isConfigured && arrivesHere(address, own)
+  return own.transport.addresses.some(
+    ({ host, port }) =>
+      port === address.port && (EVERY_ADDRESS.includes(host) || localIps.includes(host)),
+  )
+}
+
+function isOfThisMachine(ip: string): boolean {
+  const interfaces = Object.values(networkInterfaces()).flatMap(list => list ?? [])
+  return isLoopbackHost(ip) || interfaces.some(({ address }) => address === ip)
+}
+
+/** Behind NAT, only a call to its own address tells. Nothing is sent, so another node there takes no notice. */
+async function arrivesHere(address: HostPort, { transport }: OwnPlace): Promise<boolean> {
+  const socket = connect(address).on('error', () => {})
+  const hasCall = (): boolean => transport.counters.connectionsAccepted > 0
+  for (let waitedMs = 0; waitedMs < OWN_CALL_MS && !hasCall(); waitedMs += POLL_MS)
+    await setTimeout(POLL_MS)
+  socket.destroy()
+  return hasCall()
+}

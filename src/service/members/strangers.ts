@@ -1,0 +1,31 @@
+// What the status says of nodes that know the cluster's secret, and are not its members.
+import type { ForeignNode } from '../../gateway/index.js'
+import type { Attention, MemberReport } from './health.js'
+
+/** Each once, however many members have met it. */
+export function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
+  const met = reports.flatMap(({ facts }) => facts?.foreignNodes ?? [])
+  const byName = new Map(met.map(node => [`${node.clusterUuid} ${node.nodeId}`, node]))
+  return [...byName.values()].sort((left, right) => left.nodeId - right.nodeId)
+}
+
+export function foreignNodeTrouble(foreign: ForeignNode): Attention {
+  const { nodeId, raftAddress, clusterUuid, kind, isSibling } = foreign
+  const node = `Node ${nodeId} at ${raftAddress}`
+  if (kind === 'stopped' && isSibling) {
+    const message = `${node} was restored or recovered too, and serves nothing, as this cluster lacks nothing that it has. Make it a member, by the lines that it has printed.`
+    return { code: 'former-member', nodeId, message }
+  }
+  if (kind === 'stopped') {
+    const message = `${node} has come back, and serves nothing, as the cluster was recovered without it. Stop it, and take it out of the balancer. Keep its data directory: it may have writes that this cluster lacks. If the recovery was a mistake, see ipam cluster resume in docs/operate/recover.md.`
+    return { code: 'former-member', nodeId, message }
+  }
+  const origin = {
+    recovered: 'which was recovered from this one',
+    former: 'from which this one was recovered or restored',
+    other: 'which knows the secret of this one, as after a restore',
+    sibling: 'which was restored or recovered from the same cluster as this one',
+  }[isSibling ? 'sibling' : kind]
+  const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/operate/recover.md.`
+  return { code: 'two-clusters', nodeId, message }
+}
