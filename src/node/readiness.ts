@@ -2,6 +2,7 @@
 import type { ReadinessCheck } from '../http/index.js'
 import type { Clock, Raft, RaftStatus } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
+import { watchLeaderCommit } from './leader-commit.js'
 
 /** Grace period, so that an election does not make load balancers drop every node. Requests wait for the new leader. */
 const LEADERLESS_MS_MAX = 10_000
@@ -26,7 +27,8 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
     if (leads) leaderKnownAtMs = clock.monotonicMs()
     leads = role === 'leader'
   })
-  /** Whether this node has caught up with the leader's commit index at least once since startup. */
+  const asked = watchLeaderCommit(raft, clock)
+  /** Whether this node has applied all that was committed before it started. */
   let caughtUp = false
   return [
     { name: 'node', check: unavailableReason },
@@ -53,14 +55,18 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
     {
       name: 'log',
       check() {
-        const { leaderCommit, leaderHeardMs } = raft.status()
-        // Until a leader is heard its commit index counts as 0, which every node has reached.
-        if (!caughtUp && leaderHeardMs === null)
+        const { role, lastIndex, leaderCommit } = raft.status()
+        const applied = store.appliedIndex()
+        // A leader's log has all that is committed, so a single node need not wait for an answer.
+        const leadsWithAllApplied = role === 'leader' && applied >= lastIndex
+        // The goal is fixed, since under steady writes a node is always a little behind.
+        const hasReachedGoal = asked.atStart !== null && applied >= asked.atStart
+        if (leadsWithAllApplied || hasReachedGoal) caughtUp = true
+        if (!caughtUp && asked.atStart === null)
           return 'no leader has said yet how far the log goes'
-        const behind = leaderCommit - store.appliedIndex()
-        if (behind <= 0) caughtUp = true
+        const behind = Math.max(leaderCommit, asked.atStart ?? 0, asked.latest) - applied
         if (caughtUp && behind <= LAG_ENTRIES_MAX) return null
-        return store.appliedIndex() === 0
+        return applied === 0
           ? 'waiting for its copy of the state'
           : `${behind} entries behind the leader`
       },

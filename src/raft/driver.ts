@@ -41,7 +41,10 @@ export class RaftError extends Error {
 export type RaftStatus = RaftNodeStatus & {
   /** Monotonic ms since this node last heard from a leader (0 on the leader itself); null if it never has. */
   readonly leaderHeardMs: number | null
-  /** Highest commit index heard from the leader; on the leader, its own commit index. */
+  /**
+   * Highest commit index heard from the leader; on the leader, its own commit index. On a follower it may be far too
+   * low, as a heartbeat's ends at the follower's log. `readIndex` gives the leader's own.
+   */
   readonly leaderCommit: Index
   /** Difference between the fastest and slowest known clock of a voter; only on the leader. */
   readonly clockSkewMs?: number | undefined

@@ -30,6 +30,7 @@ t.test(
     if (other === undefined) throw new Error('the leader has no follower')
     const readinessFailures = readinessOf(hung)
     t.same(readinessFailures(), [])
+    const failuresOfOther = readinessOf(other)
     hung.disk.hang()
     // `watch` records the promise's result in `ending` once it settles.
     const accepted = watch(hung.submit(allocate(networkId, 'taken before it was noticed')))
@@ -55,7 +56,7 @@ t.test(
     )
     const waitedS = Math.round(hung.driver.status().diskWaitMs / 1_000)
     t.same(readinessFailures(), [`a write to the log has waited ${waitedS} s for the disk`])
-    t.same(readinessOf(other)(), [])
+    t.same(failuresOfOther(), [])
 
     hung.disk.stopHanging()
     await cluster.waitUntilCaughtUp()
