@@ -17,7 +17,8 @@ const processIo = {
 const isDaemon = process.argv[2] === 'serve'
 // EPIPE (`ipam list | head`) counts as success, except for a backup, which must be complete. The daemon keeps running.
 stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (isDaemon && error.code === 'EPIPE') return
+  const isResultLost = process.argv.includes('--check') && error.code !== 'EPIPE'
+  if (isDaemon && !isResultLost) return
   const isHarmless = error.code === 'EPIPE' && !process.argv.includes('backup')
   if (!isHarmless) stderr.write(`error: the output cannot be written: ${error.message}\n`)
   process.exit(isHarmless ? exitCodes.done : exitCodes.refused)

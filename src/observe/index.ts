@@ -1,4 +1,5 @@
 // Logging and metrics.
+export { standardError, standardOutput } from './line-output.js'
 export type { LogLevel } from './logger.js'
 export { createLogger } from './logger.js'
 export { addLoopLag } from './loop-lag.js'

@@ -1,5 +1,6 @@
 // The process logger: one JSON line per event on standard error, with a constant message and structured fields.
-import { destination, type Logger, pino, stdSerializers, stdTimeFunctions } from 'pino'
+import { type Logger, pino, stdSerializers, stdTimeFunctions } from 'pino'
+import { standardError } from './line-output.js'
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error'
 
@@ -29,6 +30,6 @@ export function createLogger(options: {
       serializers: { error: stdSerializers.err, second: stdSerializers.err },
       redact: { paths: secretPaths, censor: '[secret]' },
     },
-    destination({ fd: 2, sync: true }),
+    standardError,
   )
 }

@@ -1,6 +1,7 @@
 // The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
 import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from 'prom-client'
 import { FastHistogram, type HistogramSeries } from '../lib/index.js'
+import { standardError, standardOutput } from './line-output.js'
 
 /** Bucket bounds in seconds for things that take from 50 µs to seconds. */
 export const secondsBuckets = [
@@ -14,6 +15,12 @@ const UNUSED_SAMPLING_MS = 86_400_000
 export function createRegistry(): Registry {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: UNUSED_SAMPLING_MS })
+  const name = 'ipam_log_lines_dropped_total'
+  const help = 'Lines that could not be written to standard error or standard output'
+  addLabelledCounter(registry, { name, help, labels: ['stream'] }, () => [
+    { labels: { stream: 'stderr' }, value: standardError.droppedCount },
+    { labels: { stream: 'stdout' }, value: standardOutput.droppedCount },
+  ])
   return registry
 }
 

@@ -48,21 +48,22 @@ export function serveCommand(io: ProcessIo): Command {
     .action((options: ServeOptions) => serve(options, io))
 }
 
-async function serve(
-  options: ServeOptions,
-  { environment, stdout, stderr }: ProcessIo,
-): Promise<void> {
+async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
+  const { environment } = io
   const file = options.config ?? environment.IPAM_CONFIG ?? null
   const { config, values } = await load(file, options, environment)
-  for (const warning of exposedSecretWarnings(values)) stderr(warning)
-  await checkCertificates(config, { isStrict: options.check === true, warn: stderr })
   if (options.check) {
-    stdout(formatEffectiveConfig(values))
+    for (const warning of exposedSecretWarnings(values)) io.stderr(warning)
+    await checkCertificates(config, { isStrict: true, warn: io.stderr })
+    io.stdout(formatEffectiveConfig(values))
     return
   }
   const stop = stopSignal()
   // Imported lazily: other commands start four times faster without this module.
-  const { keepSqliteFilesIn, openNode } = await import('../../node/index.js')
+  const { daemonOutput, keepSqliteFilesIn, openNode } = await import('../../node/index.js')
+  const { stdout, stderr, print } = daemonOutput(config)
+  for (const warning of exposedSecretWarnings(values)) stderr(warning)
+  await checkCertificates(config, { isStrict: false, warn: stderr })
   keepSqliteFilesIn(config.dataDirectory)
   // For webhooks, mail, LDAP, OpenID Connect and the keys of workloads.
   await checkAddressesByDefault()
@@ -70,7 +71,7 @@ async function serve(
     abort: stop.signal,
     environment,
     ...(file !== null && { configFile: file }),
-    print: stdout,
+    print,
     onUncaught,
   }
   let node: IpamNode | null = null
