@@ -18,7 +18,7 @@ export function daemonOutput({ logLevel, nodeId }: Config): DaemonOutput {
       if (standardOutput.writeOrKeep(text)) return
       createLogger({ level: logLevel, nodeId }).error(
         {},
-        `standard output cannot be written. What it must show, such as the first password of admin, is printed once it can. If the node stops before that, put a new password into the file ${RESET_FILE} in its data directory`,
+        `standard output cannot be written. What it must show is printed once it can. If that is the first password of admin and the node stops before, put a new one into the file ${RESET_FILE} in its data directory`,
       )
     },
   }
