@@ -1,6 +1,6 @@
 // Lets any node collect host information (name, disk usage, clock) from the others over the peer links.
 import { type Deferred, deferred, isCertificateEnd } from '../lib/index.js'
-import type { Clock, NodeId, Raft } from '../raft/index.js'
+import type { Clock, NodeId, Raft, RefusedCopy } from '../raft/index.js'
 import { FRAME_LIST_MAX, isCount, packr, unpackFrame } from './frame-fields.js'
 import { type ForeignNode, foreignKinds, type MachineFacts, type NodeFacts } from './types.js'
 
@@ -97,6 +97,7 @@ export class MemberFactsExchange {
       keyLifeMs = null,
       certificateEnds = null,
       dnsWaiting = null,
+      copies = null,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -112,6 +113,7 @@ export class MemberFactsExchange {
       keyLifeMs,
       certificateEnds,
       dnsWaiting,
+      copies,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -133,6 +135,7 @@ export class MemberFactsExchange {
       keyLifeMs,
       certificateEnds,
       dnsWaiting,
+      copies,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -150,6 +153,7 @@ export class MemberFactsExchange {
       ...(isCount(keyLifeMs) && { keyLifeMs }),
       ...(isListOf(certificateEnds, isCertificateEnd) && { certificateEnds }),
       ...(isListOf(dnsWaiting, isTextPair) && { dnsWaiting }),
+      ...(isListOf(copies, isRefusedCopy) && { copies }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)
@@ -171,6 +175,11 @@ function isListOf<T>(value: unknown, isItem: (item: unknown) => item is T): valu
 
 function isTextPair(value: unknown): value is [string, string] {
   return Array.isArray(value) && value.length === 2 && value.every(part => typeof part === 'string')
+}
+
+function isRefusedCopy(value: unknown): value is RefusedCopy {
+  const { nodeId, memberAddress, copyAddress } = (value ?? {}) as Record<string, unknown>
+  return isCount(nodeId) && isTextPair([memberAddress, copyAddress])
 }
 
 function isForeignNode(value: unknown): value is ForeignNode {

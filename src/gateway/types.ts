@@ -1,7 +1,7 @@
 // The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
-
 import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
 import type { CertificateEnd } from '../lib/index.js'
+import type { RefusedCopy } from '../raft/index.js'
 
 /**
  * `linearizable`: the leader confirms its commit index with a quorum first.
@@ -122,6 +122,8 @@ export type MachineFacts = {
   readonly hasDiverged?: true
   /** Those that it has met in the last seconds. Earlier releases do not say. */
   readonly foreignNodes?: readonly ForeignNode[]
+  /** Second processes with a member's id that it has refused in the last seconds. Earlier releases do not say. */
+  readonly copies?: readonly RefusedCopy[]
   /** The options that decide who gets in, each with its value or a digest of it. Earlier releases do not say. */
   readonly signIn?: readonly (readonly [key: string, value: string])[]
   /** How long idempotency keys last. Only if its `idempotency.keys_max` cuts that short. */

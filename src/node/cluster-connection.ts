@@ -1,4 +1,5 @@
 // Connects to the peers and waits until the cluster is bootstrapped or this node is added to it.
+import { randomUUID } from 'node:crypto'
 import { type Config, formatHostPort } from '../config/index.js'
 import type { ConnectedNode } from '../effects/index.js'
 import type { ForeignNode } from '../gateway/index.js'
@@ -194,12 +195,16 @@ function reportingTo(
   policy: PeerPolicy,
   relations: () => Relations,
 ): PeerPolicy {
+  const runId = randomUUID()
   return {
     ...policy,
-    self: () => ({ ...policy.self(), ...relations() }),
+    self: () => ({ ...policy.self(), runId, ...relations() }),
     onRefused(peer, refusal, by) {
       if (refusal.code === 'wrong-cluster') otherClusters.onMet(peer)
-      policy.onRefused(peer, refusal, by)
+      // What is known of a member must not be replaced by what its copy says.
+      if (refusal.code !== 'copy') policy.onRefused(peer, refusal, by)
+      else if (by === 'them' && peer.activity !== 'copy')
+        otherClusters.onCalledCopy(refusal.message)
     },
   }
 }

@@ -23,6 +23,8 @@ export type NodeEnvironment = {
   readonly environment: Readonly<Record<string, string | undefined>>
   /** For the commands that the node tells its operator to run. */
   readonly configFile?: string
+  /** Set when a node that was refused as a copy is opened again. */
+  readonly copyRefusal?: string
   /** Writes to standard output, for text that the operator must see but that must not be logged. */
   readonly print: (text: string) => void
   /** Registers the node's handler for uncaught errors, which stops it in order. */

@@ -36,8 +36,8 @@ import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember } from './running-member.js'
 import { addServedGauge } from './scope-metrics.js'
-import { findStopReason, serveNothing } from './serve-nothing.js'
-import { notingFirstWrite, watchSiblings } from './sibling-stop.js'
+import { findStopReason, type Sideline, serveNothing, whenSidelined } from './serve-nothing.js'
+import { notingFirstWrite } from './sibling-stop.js'
 import { startHealthJobs } from './start-health-jobs.js'
 
 /** By then the members have called a newcomer that they know. */
@@ -51,7 +51,7 @@ export type IpamNode = {
   /** Resolves when /readyz first succeeds. */
   readonly ready: Promise<void>
   /** Resolves when it must serve no more. Close it and open it again: then it stays up only to say why. */
-  readonly sidelined: Promise<void>
+  readonly sidelined: Promise<Sideline>
   /** Reads certificates again. */
   reload(): void
   /** `stopping` hands leadership over and finishes requests; `failed` ends at once. */
@@ -89,6 +89,8 @@ export async function openNode(
       { clock: systemClock, random: Math.random, log },
       certificates.peers,
     )
+    if (nodeEnvironment.copyRefusal !== undefined)
+      joining.otherClusters.onCalledCopy(nodeEnvironment.copyRefusal)
     // The tools for authentication: password hasher, signing keys and token cache.
     const identity = { ...(await createIdentityTools(config)), ...createWorkloads(config, log) }
     const registry = createRegistry()
@@ -190,8 +192,7 @@ async function run(
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
   let unavailable: string | null = null
-  const sidelined = deferred<void>()
-  closing.add('watch for siblings', watchSiblings(opened, sidelined.resolve))
+  const sidelined = whenSidelined(opened)
   await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
   // A new leader checks the cluster's time. A single node leads at once, so wait for that before accepting writes.
   const { voters } = member.driver.status().membership
@@ -213,7 +214,7 @@ async function run(
   return {
     failed,
     ready: ready.promise,
-    sidelined: sidelined.promise,
+    sidelined,
     async close(reason) {
       unavailable = reason
       if (reason === 'failed') member.gateway.close()

@@ -23,6 +23,8 @@ export class OtherClusters {
   #ranBesideAtMs = Number.NEGATIVE_INFINITY
   #isStopped = false
   #isUsed = false
+  #hasHadLeader = false
+  #copyRefusal: string | null = null
   readonly #listeners = new Set<() => void>()
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
@@ -41,7 +43,23 @@ export class OtherClusters {
   onLeader(hasLeader: boolean): void {
     if (hasLeader === this.#hasLeader) return
     this.#hasLeader = hasLeader
+    this.#hasHadLeader = true
     for (const listener of this.#listeners) listener()
+  }
+
+  /**
+   * A member has refused this node as a copy. A node that has had a leader does not take its word, since that member may
+   * have admitted the copy instead.
+   */
+  onCalledCopy(refusal: string): void {
+    if (this.#hasHadLeader || this.#copyRefusal !== null) return
+    this.#copyRefusal = refusal
+    for (const listener of this.#listeners) listener()
+  }
+
+  /** Why this process counts as a copy; null if it does not. */
+  get copyRefusal(): string | null {
+    return this.#copyRefusal
   }
 
   /** Called at each meeting, and when a leader comes or goes. @returns a function that unsubscribes */
@@ -76,6 +94,7 @@ export class OtherClusters {
    * restarts. They count as running meanwhile, or that restart would stop the cluster with the newer data.
    */
   activity(): Activity {
+    if (this.#copyRefusal !== null) return 'copy'
     if (this.#isStopped) return 'stopped'
     const ranBeside = this.#clock.monotonicMs() - this.#ranBesideAtMs <= RESTART_MS
     return this.#hasLeader || ranBeside ? 'running' : 'leaderless'

@@ -143,6 +143,7 @@ function snapshotPorts({ joining: { transport }, state, nodeLog }: NodeResources
 function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: SelfCheck): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
+  const { transport } = opened.joining
   const signIn = signInFacts(config)
   return new Gateway(gatewayOptions(config, nodeLog.directory.identity.startCount), {
     raft: driver,
@@ -160,6 +161,7 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
       foreignNodes: opened.joining.foreignNodes(),
+      copies: transport instanceof WsTransport ? transport.refusedCopies : [],
       signIn,
       dnsWaiting: opened.dns?.waitingAddresses() ?? [],
       ...keyFacts(opened, driver),

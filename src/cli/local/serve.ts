@@ -94,9 +94,10 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
     stderr(`${reason}: finishing requests in progress\n`)
     await node.close('stopping')
   } else await node.close('failed')
-  if (reason === undefined) {
+  const isSidelined = typeof reason !== 'string' && !(reason instanceof Error)
+  if (isSidelined) {
     node = null
-    await openNode(config, nodeEnvironment).catch(refuse)
+    await openNode(config, { ...nodeEnvironment, ...reason }).catch(refuse)
     return
   }
   // The disk may also fail while the node stops.

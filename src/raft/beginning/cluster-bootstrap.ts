@@ -115,8 +115,11 @@ export class ClusterBootstrap {
   }
 
   onPeerRefused(peer: NodeIdentity, refusal: PeerRefusal, by: 'us' | 'them'): void {
+    const known = this.#knownPeers.get(peer.nodeId)
     // The dialer expected a different node at this address, so the refusal says nothing about membership.
-    if (refusal.code === 'wrong-node' && this.#knownPeers.get(peer.nodeId)?.refusal === null) return
+    if (refusal.code === 'wrong-node' && known?.refusal === null) return
+    // What a second process with a connected member's id says, or is told, does not count for that member.
+    if (known?.present && known.refusal === null && known.peer.runId !== peer.runId) return
     // A restored cluster uses the old ids again. An old node that calls must not hide the member with its id.
     if (refusal.code === 'wrong-cluster' && this.#ownData.beginning !== null) return
     this.#updatePeer({ peer, present: true, refusal: { ...refusal, by } })

@@ -2,7 +2,13 @@
 import { WebSocket } from 'ws'
 import { addressCheckFor } from '../../lib/index.js'
 import type { PeerAddress } from '../ports.js'
-import { type Channel, DialerHandshake, type HandshakeStep } from './handshake.js'
+import {
+  type Channel,
+  DialerHandshake,
+  type HandshakeStep,
+  IDENTITY_CHANNEL,
+  refusedByUs,
+} from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
 
@@ -53,10 +59,17 @@ export function dialPeer(
   const onMessage = (data: Buffer, isBinary: boolean) => {
     if (isBinary) return fail('a frame came before the handshake was done')
     const step = handshake.receive(data.toString())
+    if (step.type !== 'continue') socket.off('message', onMessage)
+    if (step.type !== 'done' || target.channel === IDENTITY_CHANNEL) return proceed(step)
+    void context.copies
+      .check(step.peer, { direction: 'dialed', address: target.raftAddress })
+      .then(refusal => proceed(refusal === null ? step : refusedByUs(refusal, step.peer)))
+  }
+  const proceed = (step: HandshakeStep): void => {
+    if (settled) return
     if (step.type !== 'refused' && step.send !== null) socket.send(step.send)
-    if (step.type === 'continue') return
-    socket.off('message', onMessage)
-    if (step.type === 'done') return settle(() => callbacks.onOpen(socket, step.peer))
+    if (step.type === 'done') settle(() => callbacks.onOpen(socket, step.peer))
+    if (step.type !== 'refused') return
     settle(() => {
       closeRefused(context, target, socket, step)
       callbacks.onFailed(step.refusal.message)

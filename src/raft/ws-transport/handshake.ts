@@ -31,7 +31,7 @@ const CHANNEL = /^[a-z][a-z-]{0,31}$/
 export const IDENTITY_CHANNEL = 'identity'
 
 export type HandshakeStep =
-  | { readonly type: 'continue'; readonly send: string }
+  | { readonly type: 'continue'; readonly send: string; readonly welcome?: Welcome }
   | {
       readonly type: 'done'
       readonly send: string | null
@@ -46,6 +46,13 @@ export type HandshakeStep =
       /** null if the other side has not authenticated. */
       readonly peer: NodeIdentity | null
     }
+
+/** The acceptor's answer would admit this dialer. Until that is sent, `refuse` gives another step in its place. */
+export type Welcome = {
+  readonly peer: NodeIdentity
+  readonly channel: Channel
+  readonly refuse: (refusal: PeerRefusal) => HandshakeStep
+}
 
 export type HandshakeContext = { readonly key: Uint8Array; readonly policy: PeerPolicy }
 
@@ -151,19 +158,20 @@ export class AcceptorHandshake implements Handshake {
     if (peer === null || typeof body?.nonce !== 'string' || !isNodeId(body.expected))
       return malformed()
     if (typeof body.channel !== 'string' || !CHANNEL.test(body.channel)) return malformed()
-    return this.#answer(text, { peer, channel: body.channel, expected: body.expected })
+    const dialer = { peer, channel: body.channel, expected: body.expected }
+    return this.#answer(text, dialer, checkDialer(this.#context.policy, dialer))
   }
 
-  #answer(hello: string, dialer: Dialer): HandshakeStep {
+  #answer(hello: string, dialer: Dialer, refusal: PeerRefusal | null): HandshakeStep {
     const { policy, key } = this.#context
     const identity = policy.self()
-    const refusal = checkDialer(policy, dialer)
     const body = JSON.stringify({ identity, refusal })
     const proof = prove(key, 'acceptor', [this.challenge, hello, body])
     const send = JSON.stringify({ type: 'answer', body, proof })
     if (refusal !== null) return { type: 'refused', send, refusal, by: 'us', peer: dialer.peer }
     this.#dialer = { peer: dialer.peer, channel: dialer.channel }
-    return { type: 'continue', send }
+    const refuse = (late: PeerRefusal): HandshakeStep => this.#answer(hello, dialer, late)
+    return { type: 'continue', send, welcome: { ...this.#dialer, refuse } }
   }
 }
 
@@ -228,7 +236,7 @@ function malformed(): HandshakeStep {
   return refusedByUs(peerRefusal('malformed', 'a handshake frame was not understood'), null)
 }
 
-function refusedByUs(refusal: PeerRefusal, peer: NodeIdentity | null): HandshakeStep {
+export function refusedByUs(refusal: PeerRefusal, peer: NodeIdentity | null): HandshakeStep {
   const send = JSON.stringify({ type: 'refusal', ...refusal })
   return { type: 'refused', send, refusal, by: 'us', peer }
 }
@@ -245,6 +253,7 @@ const CODES: Readonly<Record<PeerRefusalCode, true>> = {
   removed: true,
   'other-data': true,
   'program-too-old': true,
+  copy: true,
 }
 
 function refusedByThem(value: unknown, peer: NodeIdentity | null): HandshakeStep {

@@ -10,8 +10,11 @@ export type ListedNode = {
   readonly apiAddress: string
 }
 
-const ACTIVITIES = ['running', 'leaderless', 'stopped'] as const
-/** `stopped`: the node serves nothing, because a restored or recovered cluster serves in its place. */
+const ACTIVITIES = ['running', 'leaderless', 'stopped', 'copy'] as const
+/**
+ * `stopped`: the node serves nothing, because a restored or recovered cluster serves in its place. `copy`: it serves
+ * nothing, because a member has told it that another process has its id.
+ */
 export type Activity = (typeof ACTIVITIES)[number]
 
 /** What a restored or recovered node tells of the old cluster from which its own was made. */
@@ -38,6 +41,8 @@ export type NodeIdentity = {
   readonly nodeId: NodeId
   /** Generated once per data directory. */
   readonly dataUuid: string
+  /** Generated at each start, so it tells a node from its copy. Earlier releases have none. */
+  readonly runId?: string
   readonly raftAddress: string
   readonly apiAddress: string
   /** No entry, no snapshot, no term and no vote on its disk. */
@@ -76,7 +81,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
   if (listed === null || (beginning === null && value.beginning !== null)) return null
   const activity = ACTIVITIES.find(known => known === value.activity)
   const descent = readDescent(value.descent)
-  const { ignoredRecoveries } = value
+  const { runId, ignoredRecoveries } = value
   return {
     clusterId,
     clusterUuid,
@@ -90,6 +95,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     listed,
     beginning,
     ...(activity !== undefined && { activity }),
+    ...(isUuid(runId) && { runId }),
     ...(descent !== null && { descent }),
     ...(isUuidList(ignoredRecoveries) && { ignoredRecoveries }),
   }

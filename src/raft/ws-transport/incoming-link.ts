@@ -5,7 +5,7 @@ import type { TransportHandlers } from '../ports.js'
 import { decodeFrame, type FramePart } from './frame-codec.js'
 import { readAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
-import { closeGracefully, type LinkContext } from './link-context.js'
+import { answersPing, closeGracefully, type LinkContext } from './link-context.js'
 import { MalformedFrame } from './message-codec.js'
 import { checkSameCluster } from './peer-policy.js'
 import type { PeerTraffic } from './peer-traffic.js'
@@ -57,6 +57,10 @@ export class IncomingLink {
   onPingInterval(): void {
     this.#silentIntervals += 1
     if (this.#silentIntervals > this.#context.limits.pingsMissedMax) this.#socket.terminate()
+  }
+
+  answersPing(): Promise<boolean> {
+    return answersPing(this.#socket)
   }
 
   /** Rechecks the peer against the policy and closes the link if it is refused. Returns whether the link stays open. */

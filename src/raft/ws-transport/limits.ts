@@ -14,6 +14,8 @@ export type LinkLimits = {
   readonly pingMs: number
   /** Pings in a row without an answer before a link counts as dead. */
   readonly pingsMissedMax: number
+  /** How long a member has to show that it lives, when another process claims its id. Less than `handshakeMs`. */
+  readonly signOfLifeMs: number
   /** Maximum concurrent incoming connections per listen address. */
   readonly acceptedMax: number
   /** Maximum unauthenticated connections. The oldest is closed to make room for a new one. */
@@ -41,6 +43,7 @@ export const LINK_LIMITS: LinkLimits = {
   handshakeMs: 5_000,
   pingMs: 5_000,
   pingsMissedMax: 4,
+  signOfLifeMs: 3_000,
   acceptedMax: 256,
   unauthenticatedMax: 64,
   backoffMinMs: 20,

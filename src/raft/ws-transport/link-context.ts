@@ -1,9 +1,11 @@
 // The context shared by all parts of the transport, and a helper that closes sockets with a timeout.
 import type { WebSocket } from 'ws'
 import type { Clock, Log, Random } from '../ports.js'
+import type { CopyGuard } from './copy-guard.js'
 import type { TransportCounters } from './counters.js'
 import type { HandshakeContext } from './handshake.js'
 import type { LinkLimits } from './limits.js'
+import { makeNonce } from './proof.js'
 import type { RefusalLog } from './refusal-log.js'
 
 /** PEM contents, reread for each connection. Both sides present a certificate signed by `ca`. */
@@ -18,11 +20,30 @@ export type LinkContext = HandshakeContext & {
   readonly counters: TransportCounters
   /** Logs refused connections. */
   readonly refusals: RefusalLog
+  /** Has the last word on each peer, except on the identity channel. */
+  readonly copies: CopyGuard
 }
 
 /** TLS options used by both ends of a link. */
 export function secureContextOf({ cert, key, ca }: PeerTls) {
   return { cert, key, ca, minVersion: 'TLSv1.3' as const }
+}
+
+/** Resolves to true if the other side answers this very ping, and to false once the socket is closed. */
+export function answersPing(socket: WebSocket): Promise<boolean> {
+  return new Promise(resolve => {
+    const question = makeNonce()
+    const onPong = (answer: Buffer): void => {
+      if (answer.toString() === question) end(true)
+    }
+    const onClose = (): void => end(false)
+    const end = (hasAnswered: boolean): void => {
+      socket.off('pong', onPong).off('close', onClose)
+      resolve(hasAnswered)
+    }
+    if (socket.readyState !== socket.OPEN) return resolve(false)
+    socket.on('pong', onPong).on('close', onClose).ping(question)
+  })
 }
 
 /** A WebSocket close code (RFC 6455, 7.4.1). */

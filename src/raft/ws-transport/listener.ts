@@ -5,7 +5,12 @@ import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
 import { Server as TlsServer } from 'node:tls'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { AcceptorHandshake, type Channel, type HandshakeStep } from './handshake.js'
+import {
+  AcceptorHandshake,
+  type Channel,
+  type HandshakeStep,
+  IDENTITY_CHANNEL,
+} from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { closeGracefully, type LinkContext, secureContextOf } from './link-context.js'
 
@@ -164,6 +169,14 @@ export class PeerListener {
     const handshake = new AcceptorHandshake(this.#context)
     const onMessage = (data: Buffer, isBinary: boolean) => {
       const step = handshake.receive(isBinary ? '' : data.toString())
+      const welcome = step.type === 'continue' ? step.welcome : undefined
+      if (step.type === 'continue' && welcome && welcome.channel !== IDENTITY_CHANNEL) {
+        const way = { direction: 'accepted', address: socket.remoteAddress ?? '' } as const
+        return void this.#context.copies.check(welcome.peer, way).then(refusal => {
+          if (ws.readyState !== ws.OPEN) return
+          this.#proceed(ws, socket, refusal === null ? step : welcome.refuse(refusal), onMessage)
+        })
+      }
       if (step.type !== 'done') return this.#proceed(ws, socket, step, onMessage)
       ws.off('message', onMessage)
       // Removing the listener is not enough: it still receives the current chunk, which may hold much more than the
@@ -181,11 +194,11 @@ export class PeerListener {
   #proceed(
     ws: WebSocket,
     socket: Socket,
-    step: Exclude<HandshakeStep, { type: 'done' }>,
+    step: HandshakeStep,
     onMessage: (data: Buffer, isBinary: boolean) => void,
   ): void {
     if (step.send !== null) ws.send(step.send)
-    if (step.type === 'continue') return
+    if (step.type !== 'refused') return
     const { counters, refusals, policy } = this.#context
     const { refusal, by, peer } = step
     ws.off('message', onMessage)

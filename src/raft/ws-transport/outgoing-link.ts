@@ -7,7 +7,7 @@ import { encodeFrame, type FrameItem } from './frame-codec.js'
 import { writeAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { FRAME_ITEMS_MAX } from './limits.js'
-import { closeGracefully, type LinkContext } from './link-context.js'
+import { answersPing, closeGracefully, type LinkContext } from './link-context.js'
 import { encodeMessage } from './message-codec.js'
 import type { PeerTraffic } from './peer-traffic.js'
 
@@ -128,6 +128,22 @@ export class OutgoingLink {
   /** Pings the peer; `onAlive` fires if it responds. */
   probe(): void {
     this.#socket?.ping()
+  }
+
+  async answersPing(): Promise<boolean> {
+    return this.#socket !== null && answersPing(this.#socket)
+  }
+
+  /** Gives up the connection, and dials again. */
+  reconnect(): void {
+    const socket = this.#socket
+    socket?.terminate()
+    if (socket !== null) this.#onClose(socket)
+  }
+
+  /** The address at which the peer is expected. The others are only tried if nobody answers there. */
+  get recordedAddress(): string {
+    return this.#target.raftAddress
   }
 
   /** Called every `pingMs`. Counts missed pings rather than time, so that a local stall is not blamed on the peer. */

@@ -17,6 +17,8 @@ export type PeerRefusalCode =
   // The node id is a member's, but the data directory is not the one that member had.
   | 'other-data'
   | 'program-too-old'
+  // Another process with the same id and data directory is the member.
+  | 'copy'
 
 /** `message` is a full sentence for the log of both sides, with the remedy where there is one. */
 export type PeerRefusal = { readonly code: PeerRefusalCode; readonly message: string }

@@ -3,6 +3,7 @@ import type { WebSocket } from 'ws'
 import { assert } from '../../lib/index.js'
 import type { Message, NodeId } from '../core/index.js'
 import type { Clock, Log, PeerAddress, Random, Transport, TransportHandlers } from '../ports.js'
+import { CopyGuard, type RefusedCopy } from './copy-guard.js'
 import { newCounters, type TransportCounters } from './counters.js'
 import { dialPeer } from './dial.js'
 import { type Channel, IDENTITY_CHANNEL } from './handshake.js'
@@ -70,8 +71,10 @@ export class WsTransport implements Transport {
     assert(options.secret.byteLength > 0, 'a cluster of several nodes has a secret')
     const limits = { ...LINK_LIMITS, ...options.limits }
     this.#options = options
+    const copies = this.#createCopyGuard(dependencies.clock, limits)
     this.#context = {
       ...dependencies,
+      copies,
       limits,
       key: deriveLinkKey(options.secret),
       tls: options.tls ?? null,
@@ -109,6 +112,11 @@ export class WsTransport implements Transport {
 
   get counters(): Readonly<TransportCounters> {
     return this.#context.counters
+  }
+
+  /** Second processes with a member's id that have called lately. */
+  get refusedCopies(): readonly RefusedCopy[] {
+    return this.#context.copies.refused
   }
 
   get links(): readonly PeerLinkStatus[] {
@@ -249,6 +257,23 @@ export class WsTransport implements Transport {
     })
   }
 
+  #createCopyGuard(clock: Clock, { signOfLifeMs }: LinkLimits): CopyGuard {
+    return new CopyGuard({
+      clock,
+      signOfLifeMs,
+      pingLinks: nodeId =>
+        [this.#incoming.get(nodeId), this.#peers.get(nodeId)?.link].flatMap(
+          link => link?.answersPing() ?? [],
+        ),
+      dropLinks: nodeId => {
+        this.#peers.get(nodeId)?.link.reconnect()
+        if (this.#incoming.has(nodeId)) this.#onIncomingBroken(nodeId)
+      },
+      recordedAddress: nodeId => this.#peers.get(nodeId)?.link.recordedAddress,
+      identify: address => this.identify(address),
+    })
+  }
+
   #add(address: PeerAddress): void {
     const { policy, log, refusals } = this.#context
     const { nodeId } = address
@@ -304,7 +329,8 @@ export class WsTransport implements Transport {
   }
 
   #accept(socket: WebSocket, peer: NodeIdentity, channel: Channel): void {
-    if (this.#state === 'closed') socket.terminate()
+    // Another process may have been admitted under that id since this one's handshake began.
+    if (this.#state === 'closed' || this.#context.copies.isRival(peer)) socket.terminate()
     else if (channel === MESSAGES_CHANNEL) this.#acceptMessages(socket, peer)
     else if (this.onStream === null) socket.terminate()
     else this.onStream(peer, channel, socket)
@@ -312,7 +338,7 @@ export class WsTransport implements Transport {
 
   #acceptMessages(socket: WebSocket, peer: NodeIdentity): void {
     const { nodeId } = peer
-    // A second connection means that the earlier one is dead or the peer has restarted.
+    // The same process dials again only if the earlier connection is dead.
     if (this.#incoming.has(nodeId)) this.#onIncomingBroken(nodeId)
     const accepted = {
       socket,

@@ -9,11 +9,12 @@ import {
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
-import { foreignNodesOf, foreignNodeTrouble } from './strangers.js'
+import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
 
 export const attentionCodes = [
   'removed',
   'two-clusters',
+  'copy',
   'no-leader',
   'history-conflict',
   'damaged',
@@ -44,6 +45,7 @@ export type Attention = {
 export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeverity>> = {
   removed: 'high',
   'two-clusters': 'critical',
+  copy: 'critical',
   'no-leader': 'critical',
   'history-conflict': 'critical',
   damaged: 'critical',
@@ -136,6 +138,7 @@ export function healthOf(examination: Examination): Health {
           ...dnsTrouble(report),
         ]),
         ...foreignNodesOf(reports).map(foreignNodeTrouble),
+        ...copyTrouble(reports),
         ...signInTrouble(reports),
         ...mixedVersions(reports),
         ...clusterClockTrouble(examination),

@@ -29,3 +29,16 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
   const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/operate/recover.md.`
   return { code: 'two-clusters', nodeId, message }
 }
+
+/** One for each id, however many members have refused a copy of it. */
+export function copyTrouble(reports: readonly MemberReport[]): Attention[] {
+  const copies = reports.flatMap(({ facts }) => facts?.copies ?? [])
+  const nodeIds = [...new Set(copies.map(({ nodeId }) => nodeId))].sort((a, b) => a - b)
+  return nodeIds.map(nodeId => {
+    const ofNode = copies.filter(copy => copy.nodeId === nodeId)
+    const member = [...new Set(ofNode.map(copy => copy.memberAddress))].join(' or ')
+    const copy = [...new Set(ofNode.map(copy => copy.copyAddress))].join(' and ')
+    const message = `Node ${nodeId} is at ${member}. A second process with its id, at ${copy}, is refused as a copy. Stop it: out of reach of this cluster, copies can hand out the same addresses. See "A copy of a node" in docs/operate/recover.md.`
+    return { code: 'copy', nodeId, message }
+  })
+}
