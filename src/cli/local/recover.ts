@@ -22,7 +22,7 @@ type RecoverOptions = DirectoryOptions & {
 }
 
 const KEEP_OFF =
-  'Recover on one machine only. Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses.'
+  'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses. Recover on one machine only.'
 
 export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Command {
   return withDirectoryOptions(new Command('recover'), 'where its log and state are kept')
