@@ -206,6 +206,10 @@ dns:
 #   # networks. Default: no relay is answered.
 #   relays: [10.0.0.1, 10.3.0.0/16]
 
+upgrade:
+  # Keep the way back to the earlier release open. While any member has it, what is new in this release waits.
+  hold: false
+
 state:
   # How often the nodes compare their states. One that differs from the majority stops serving.
   compare_every: 1h

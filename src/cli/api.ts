@@ -14,6 +14,7 @@ export type ClusterStatusAnswer = Lacking<
   | 'clock'
   | 'last_failure'
   | 'set_aside'
+  | 'upgrade'
   | 'removed'
   | 'has_majority'
   | 'failures_tolerated'

@@ -34,6 +34,7 @@ export type Config = {
   readonly listen: readonly HostPort[]
   readonly peerListen: readonly HostPort[]
   readonly join: boolean
+  readonly holdsUpgrade: boolean
   /** Whether /api/v1 needs a token. */
   readonly coreAuthMode: 'open' | 'required'
   readonly isCoreAuthChosen: boolean
@@ -281,6 +282,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     listen,
     peerListen,
     join: values.join as boolean,
+    holdsUpgrade: values['upgrade.hold'] as boolean,
     coreAuthMode: coreAuthentication(values['auth.core'] as Config['coreAuthMode'] | null, listen),
     isCoreAuthChosen: values['auth.core'] !== null,
     adminPasswordFile: values['auth.admin_password_file'] as string | null,

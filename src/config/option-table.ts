@@ -325,6 +325,12 @@ export const optionTable = [
   },
   ...dnsOptions,
   ...dhcpOptions,
+  {
+    key: 'upgrade.hold',
+    type: 'flag',
+    default: false,
+    help: 'Keep the way back to the earlier release open. While any member has it, what is new in this release waits',
+  },
   ...leaderOptions,
   {
     key: 'tls.ca_cert',

@@ -98,6 +98,8 @@ export class MemberFactsExchange {
       certificateEnds = null,
       dnsWaiting = null,
       copies = null,
+      heldSinceMs = null,
+      tooOldIds = null,
     } = await this.#readLocalFacts()
     const body = [
       clock.wallMs(),
@@ -114,6 +116,8 @@ export class MemberFactsExchange {
       certificateEnds,
       dnsWaiting,
       copies,
+      heldSinceMs,
+      tooOldIds,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -136,6 +140,8 @@ export class MemberFactsExchange {
       certificateEnds,
       dnsWaiting,
       copies,
+      heldSinceMs,
+      tooOldIds,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -154,6 +160,8 @@ export class MemberFactsExchange {
       ...(isListOf(certificateEnds, isCertificateEnd) && { certificateEnds }),
       ...(isListOf(dnsWaiting, isTextPair) && { dnsWaiting }),
       ...(isListOf(copies, isRefusedCopy) && { copies }),
+      ...(isCount(heldSinceMs) && { heldSinceMs }),
+      ...(isListOf(tooOldIds, isCount) && { tooOldIds }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

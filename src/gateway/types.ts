@@ -128,6 +128,10 @@ export type MachineFacts = {
   readonly signIn?: readonly (readonly [key: string, value: string])[]
   /** How long idempotency keys last. Only if its `idempotency.keys_max` cuts that short. */
   readonly keyLifeMs?: number
+  /** Since when its `upgrade.hold` has kept something back. */
+  readonly heldSinceMs?: number
+  /** From a leader: the members that need a snapshot which their older program cannot open. */
+  readonly tooOldIds?: readonly number[]
   /** When each of its certificate files stops being of use. Earlier releases do not say. */
   readonly certificateEnds?: readonly CertificateEnd[]
   /** Those of `dns.listen` on which it cannot listen yet, with the system's code for why. */

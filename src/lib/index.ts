@@ -117,6 +117,8 @@ export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
 export { releaseBytes } from './release-bytes.js'
+export type { Release } from './releases.js'
+export { oldestWayBack, RELEASES } from './releases.js'
 export { roughDuration } from './rough-duration.js'
 export {
   type Boot,

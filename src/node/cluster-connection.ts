@@ -82,7 +82,11 @@ export function createClusterConnection(
   )
   // Cached, because peer links may still need it after the store has closed or failed.
   let cluster: ClusterIdentity | null = null
-  const ownVersions = { program: softwareVersion, commandVersion: COMMAND_VERSION }
+  const ownVersions = {
+    program: softwareVersion,
+    commandVersion: COMMAND_VERSION,
+    ...(config.holdsUpgrade && { holdsUpgrade: true as const }),
+  }
   const policy = createPeerPolicy({ clusterId: config.clusterId, ...ownVersions }, bootstrap, {
     members: () => cluster?.members ?? null,
     isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,

@@ -34,11 +34,12 @@ import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
-import { startMember } from './running-member.js'
+import { startMember, versionViewOf } from './running-member.js'
 import { addServedGauge } from './scope-metrics.js'
 import { findStopReason, type Sideline, serveNothing, whenSidelined } from './serve-nothing.js'
 import { notingFirstWrite } from './sibling-stop.js'
 import { startHealthJobs } from './start-health-jobs.js'
+import { upgradeHolders } from './versions.js'
 
 /** By then the members have called a newcomer that they know. */
 const USUAL_WAIT_MS = 15_000
@@ -249,6 +250,7 @@ function httpDependencies(
         canInvite: config.authority !== null,
         addressBook: () => store.reads.cluster()?.members ?? members,
         softwareVersionOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
+        upgradeHolders: () => upgradeHolders(versionViewOf(opened, driver)),
         msSinceHeardFrom: nodeId => msSinceLastContact(joining, nodeId),
         removed: () => joining.removalReason() !== null,
       },

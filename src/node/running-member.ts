@@ -27,7 +27,9 @@ import { addPeerMetrics } from './peer-metrics.js'
 import { noteRecoveriesBeside, watchForRecovery } from './recovery-stop.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { signInFacts } from './sign-in-facts.js'
-import { versionLimit } from './versions.js'
+import { SnapshotGate } from './snapshot-gate.js'
+import { noteHold } from './upgrade-hold.js'
+import { type VersionView, versionLimit } from './versions.js'
 
 /**
  * From here on the node votes, and may lead.
@@ -49,8 +51,9 @@ export function startMember(opened: NodeResources): RunningMember {
     fail,
     gateway: () => gateway,
   })
+  const snapshotGate = new SnapshotGate({ peerVersions, clock: systemClock, log })
   // Frames arrive only after the driver starts, by which time `comparison` and `gateway` exist.
-  const driver = createDriver(opened, registry, {
+  const driver = createDriver(opened, snapshotGate, {
     history: conflicts.history,
     // Receives the frames that are not Raft messages.
     onApplication: (from, frame) => {
@@ -61,7 +64,7 @@ export function startMember(opened: NodeResources): RunningMember {
   closing.add('raft', () => driver.stop())
   const selfCheck = startSelfCheck(directory, { log, fail })
   closing.add('check of the state', () => selfCheck.close())
-  const gateway = createGateway(opened, driver, selfCheck)
+  const gateway = createGateway(opened, driver, { selfCheck, snapshotGate })
   closing.add('gateway', () => gateway.close())
   const comparisonDependencies = {
     raft: driver,
@@ -83,12 +86,13 @@ export function startMember(opened: NodeResources): RunningMember {
   driver.start()
   closing.add('watch for a recovery', watchForRecovery(opened, driver))
   closing.add('notes of recoveries', noteRecoveriesBeside(opened))
+  closing.add('note of the hold', noteHold(opened))
   const { clusterId } = config
   // `genesis` is the first command in the log, which creates the cluster's identity.
   const genesisDependencies = {
     clusterId,
     members: () => members,
-    versionLimit: () => versionLimitOf(opened, driver),
+    versionLimit: () => versionLimit(versionViewOf(opened, driver)),
     raft: driver,
     store,
     gateway,
@@ -101,10 +105,10 @@ export function startMember(opened: NodeResources): RunningMember {
 
 function createDriver(
   opened: NodeResources,
-  registry: RunningMember['registry'],
+  snapshotGate: SnapshotGate,
   events: Pick<RaftDriverDependencies, 'history' | 'onApplication'>,
 ): RaftDriver {
-  const { config, log, joining, state, fail } = opened
+  const { config, log, joining, state, registry, fail } = opened
   const { store, logStore, loaded } = state
   const core = new RaftNode(
     // true: this node may vote.
@@ -121,14 +125,17 @@ function createDriver(
     random: Math.random,
     log,
     metrics: raftMetrics(registry),
-    ...snapshotPorts(opened),
+    ...snapshotPorts(opened, snapshotGate),
     ...events,
     onFatal: fail,
   })
 }
 
 /** A standalone node exchanges no snapshots. Its log is compacted as far as its state is durable. */
-function snapshotPorts({ joining: { transport }, state, nodeLog }: NodeResources): {
+function snapshotPorts(
+  { joining: { transport }, state, nodeLog }: NodeResources,
+  gate: SnapshotGate,
+): {
   readonly snapshots?: SnapshotPorts
 } {
   if (!(transport instanceof WsTransport)) return {}
@@ -136,11 +143,19 @@ function snapshotPorts({ joining: { transport }, state, nodeLog }: NodeResources
     snapshots: {
       store: new DurableSnapshotStore(state.store, nodeLog.directory),
       streams: new WsSnapshotStreams(transport, systemClock),
+      canOpen: nodeId => gate.canOpen(nodeId),
     },
   }
 }
 
-function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: SelfCheck): Gateway {
+function createGateway(
+  opened: NodeResources,
+  driver: RaftDriver,
+  {
+    selfCheck,
+    snapshotGate,
+  }: { readonly selfCheck: SelfCheck; readonly snapshotGate: SnapshotGate },
+): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
   const { transport } = opened.joining
@@ -165,8 +180,10 @@ function createGateway(opened: NodeResources, driver: RaftDriver, selfCheck: Sel
       signIn,
       dnsWaiting: opened.dns?.waitingAddresses() ?? [],
       ...keyFacts(opened, driver),
+      ...holdFacts(opened),
+      tooOldIds: snapshotGate.waitingIds(),
     }),
-    versionLimit: () => versionLimitOf(opened, driver),
+    versionLimit: () => versionLimit(versionViewOf(opened, driver)),
   })
 }
 
@@ -180,24 +197,30 @@ function keyFacts(
   return keyLifeMs === null ? {} : { keyLifeMs }
 }
 
+function holdFacts({ nodeLog }: NodeResources): Pick<MachineFacts, 'heldSinceMs'> {
+  const { heldSinceMs } = nodeLog.directory.identity
+  return heldSinceMs === undefined ? {} : { heldSinceMs }
+}
+
 /** A mark with a `why` is a conflict of histories, which Raft reports. */
 function hasStateDiverged({ nodeLog }: NodeResources): boolean {
   const { diverged } = nodeLog.directory.identity
   return diverged !== undefined && diverged.why === undefined
 }
 
-/** Highest command version that every member is known to support. */
-function versionLimitOf({ state, joining, members }: NodeResources, driver: RaftDriver): number {
+export function versionViewOf(
+  { state, joining, members }: NodeResources,
+  driver: RaftDriver,
+): VersionView {
   const cluster = state.store.reads.cluster()
   const { nodeId, membership } = driver.status()
-  const [knownMembers, version] = [cluster?.members ?? members, cluster?.commandVersion ?? 1]
-  return versionLimit({
+  return {
     nodeId,
     membership,
-    addressBook: knownMembers,
+    addressBook: cluster?.members ?? members,
     peerVersions: joining.peerVersions(),
-    clusterVersion: version,
-  })
+    clusterVersion: cluster?.commandVersion ?? 1,
+  }
 }
 
 function addGauges(

@@ -134,6 +134,8 @@ export {
 } from './members/health.js'
 export { prepareInvitations } from './members/invitations.js'
 export { admit, type Welcome } from './members/joining.js'
+export type { Upgrade } from './members/upgrade.js'
+export { describeHold, upgradeOf } from './members/upgrade.js'
 export {
   beginOidcSignIn,
   finishOidcSignIn,

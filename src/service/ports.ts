@@ -81,6 +81,8 @@ export type ClusterFacts = {
   softwareVersionOf(
     nodeId: number,
   ): { readonly program: string; readonly commandVersion: number } | null
+  /** The members whose `upgrade.hold` keeps what is new from being used. */
+  upgradeHolders?(): readonly number[]
   /** Milliseconds since another node was last heard; null = never. */
   msSinceHeardFrom(nodeId: number): number | null
   /** Whether this node has been removed from the cluster. */

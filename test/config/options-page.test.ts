@@ -23,7 +23,7 @@ Under each key stand its variable and, if it has one, its flag of \`ipam serve\`
 
 /** Title → the first parts of its options' keys; '' stands for keys without a dot. */
 const sections: { readonly [title: string]: readonly string[] } = {
-  'Node and cluster': ['', 'log'],
+  'Node and cluster': ['', 'log', 'upgrade'],
   'Sign-in': ['auth'],
   HTTP: ['http'],
   TLS: ['tls'],

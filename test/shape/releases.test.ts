@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BACKUP_FORMAT } from '../../src/backup/format.js'
 import { COMMAND_VERSION } from '../../src/ledger/records/command-versions.js'
+import { RELEASES as KNOWN_RELEASES } from '../../src/lib/index.js'
 import { SCHEMA_VERSION } from '../../src/store/migrations/index.js'
 import { projectRoot } from '../support/processes.js'
 import { LAST_RELEASE, RELEASES, type Release } from '../support/releases.js'
@@ -45,6 +46,13 @@ t.test('the source has the formats of the last release, or the next ones', async
     const ahead = current[format] - LAST_RELEASE[format]
     t.ok(ahead === 0 || ahead === 1, `${format}: ${current[format]} after ${LAST_RELEASE[format]}`)
   }
+})
+
+t.test('the program knows every release', async t => {
+  t.strictSame(
+    KNOWN_RELEASES.map(({ isWayBack: _, ...release }) => release),
+    RELEASES.map(({ version, schema, commandVersion }) => ({ version, schema, commandVersion })),
+  )
 })
 
 t.test('the upgrade test has writes for the newest command version', async t => {

@@ -58,7 +58,9 @@ function verdict(status: ClusterStatusAnswer): string[] {
   if (attention === undefined) return []
   const items = attention.map(({ message }) => `- ${escapeControls(message)}`)
   return [
-    ...(removed ? [] : [describeTolerance(status), ...describeBackup(status)]),
+    ...(removed
+      ? []
+      : [describeTolerance(status), ...describeBackup(status), ...describeUpgrade(status)]),
     ...(items.length === 0 ? ['Nothing needs attention.'] : ['Needs attention:', ...items]),
   ]
 }
@@ -71,6 +73,21 @@ function describeBackup({ last_backup: backup }: ClusterStatusAnswer): string[] 
   const earlier = checked === null ? '' : `. Last checked backup: ${localTime(checked)}`
   return [
     `Last backup: ${localTime(made)}, ${checked === made ? 'checked' : `not checked${earlier}`}.`,
+  ]
+}
+
+/** Empty for an older node, and once an upgrade is complete. */
+function describeUpgrade({ upgrade }: ClusterStatusAnswer): string[] {
+  if (upgrade == null) return []
+  const { held_by: holders, held_since: since, back_to: backTo } = upgrade
+  const wayBack =
+    backTo === null
+      ? 'Only a restore goes back.'
+      : `The nodes can still go back to ${escapeControls(backTo)}: ipam downgrade`
+  if (holders.length === 0) return [`The upgrade completes once every node is new. ${wayBack}`]
+  const nodes = `${holders.length === 1 ? 'node' : 'nodes'} ${holders.join(', ')}`
+  return [
+    `The upgrade is held by ${nodes}${since === null ? '' : `, since ${localTime(since)}`}. ${wayBack}`,
   ]
 }
 

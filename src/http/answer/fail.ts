@@ -3,6 +3,7 @@
 
 import { DamagedHistoryError, type Refusal } from '../../ledger/index.js'
 import {
+  describeHold,
   FinderBusyError,
   FinderFailedError,
   GatewayError,
@@ -103,10 +104,13 @@ function toApiError(call: Call, error: unknown): ApiError {
   if (error instanceof ServiceRefused) return serviceError(error.refusal)
   if (error instanceof GatewayError) {
     const { status, retryAfterSeconds } = gatewayErrors[error.code]
-    return new ApiError(status, error.code, gatewayMessage(error), { outcome: error.outcome }, [
-      'Retry-After',
-      String(retryAfterSeconds),
-    ])
+    return new ApiError(
+      status,
+      error.code,
+      gatewayMessage(call, error),
+      { outcome: error.outcome },
+      ['Retry-After', String(retryAfterSeconds)],
+    )
   }
   if (error instanceof DamagedHistoryError)
     return new ApiError(503, 'history-damaged', HISTORY_DAMAGED_MESSAGE, { outcome: 'known' }, [
@@ -143,7 +147,10 @@ function overloaded(message: string): ApiError {
   return new ApiError(503, 'overloaded', message, { outcome: 'known' }, ['Retry-After', '1'])
 }
 
-function gatewayMessage(error: GatewayError): string {
+function gatewayMessage({ app }: Call, error: GatewayError): string {
+  const holders = error.code === 'version-gate' ? (app.cluster.upgradeHolders?.() ?? []) : []
+  if (holders.length > 0)
+    return `This is new in this release, and waits while the upgrade is held by ${describeHold(holders)}. Nothing was changed; try again when every node is upgraded and the hold is lifted.`
   const capitalized = error.message.charAt(0).toUpperCase() + error.message.slice(1)
   const sentence = /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`
   const { advice = 'try again' } = gatewayErrors[error.code]

@@ -23,7 +23,7 @@ export type AddressBook = {
 }
 
 export function createPeerPolicy(
-  own: Pick<NodeIdentity, 'clusterId' | 'program' | 'commandVersion'>,
+  own: Pick<NodeIdentity, 'clusterId' | 'program' | 'commandVersion' | 'holdsUpgrade'>,
   bootstrap: ClusterBootstrap,
   addressBook: AddressBook,
 ): PeerPolicy {

@@ -180,6 +180,14 @@ export class DataDirectory {
     await this.#update(({ unusedAtStart: _, ...identity }) => identity)
   }
 
+  /** @param nowMs null if nothing is held; an earlier time stays */
+  async recordHold(nowMs: number | null): Promise<void> {
+    await this.#update(identity => {
+      const { heldSinceMs, ...rest } = identity
+      return nowMs === null ? rest : { ...identity, heldSinceMs: heldSinceMs ?? nowMs }
+    })
+  }
+
   async recordComparisonAsked(comparisonAskedMs: number): Promise<void> {
     await this.#update(identity => ({ ...identity, comparisonAskedMs }))
   }

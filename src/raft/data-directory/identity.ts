@@ -57,6 +57,8 @@ export type DirectoryIdentity = {
   readonly diverged?: { readonly index: Index; readonly why?: string }
   /** When this node last asked for a comparison of the states, by its wall clock. */
   readonly comparisonAskedMs?: number
+  /** Since when this node's `upgrade.hold` has kept something back, by its wall clock. */
+  readonly heldSinceMs?: number
   /** Absent in a directory of a release that could lose entries from the state, until a check has found it sound. */
   readonly isStateSound?: true
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */

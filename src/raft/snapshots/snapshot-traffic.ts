@@ -11,7 +11,12 @@ import {
 import { sendSnapshot } from './send-snapshot.js'
 import { TransferBackoff } from './transfer-backoff.js'
 
-export type SnapshotPorts = { readonly store: SnapshotStore; readonly streams: SnapshotStreams }
+export type SnapshotPorts = {
+  readonly store: SnapshotStore
+  readonly streams: SnapshotStreams
+  /** False if that node's program could not open this one's snapshot. By default all can. */
+  readonly canOpen?: (nodeId: NodeId) => boolean
+}
 
 export type SnapshotTrafficDependencies = SnapshotPorts &
   Omit<ReceiveDependencies, 'store'> & {
@@ -72,9 +77,10 @@ export class SnapshotTraffic {
     if (this.#isClosed) return
     // Abort any transfer started by an earlier message. The core asks again once it has ended.
     this.stop(to, 'a new snapshot transfer was requested')
-    const { clock, onReported } = this.#dependencies
+    const { clock, canOpen, onReported } = this.#dependencies
     const isTooEarly = this.#retries.isTooEarly(to, clock.monotonicMs())
-    if (isTooEarly || this.#sending.has(to) || this.#sending.size >= SENDS_MAX) {
+    const isBusy = this.#sending.has(to) || this.#sending.size >= SENDS_MAX
+    if (canOpen?.(to) === false || isTooEarly || isBusy) {
       onReported(to, 'failed')
       return
     }

@@ -53,6 +53,8 @@ export type NodeIdentity = {
   readonly program: string
   /** Highest command version the node supports; 1 if not reported. */
   readonly commandVersion: number
+  /** It has `upgrade.hold`. `commandVersion` is what its program can apply, all the same. */
+  readonly holdsUpgrade?: true
   /** Its cluster's initial members, sorted by id; null before bootstrap. */
   readonly beginning: readonly BootstrapMember[] | null
   /** At the time of the handshake. Earlier releases do not say. */
@@ -95,6 +97,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     listed,
     beginning,
     ...(activity !== undefined && { activity }),
+    ...(value.holdsUpgrade === true && { holdsUpgrade: true }),
     ...(isUuid(runId) && { runId }),
     ...(descent !== null && { descent }),
     ...(isUuidList(ignoredRecoveries) && { ignoredRecoveries }),

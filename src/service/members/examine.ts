@@ -26,6 +26,7 @@ export async function examineCluster(service: Service): Promise<Examination> {
     setAside: reads.pendingRows().setAside(),
     isRemoved: service.cluster.removed(),
     canInvite: service.cluster.canInvite === true,
+    upgradeHolders: service.cluster.upgradeHolders?.() ?? [],
     wallMs: service.internal.clock.wallMs(),
   }
 }

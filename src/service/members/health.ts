@@ -10,6 +10,7 @@ import {
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
 import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
+import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
 export const attentionCodes = [
   'removed',
@@ -20,10 +21,12 @@ export const attentionCodes = [
   'damaged',
   'sign-in',
   'unreachable',
+  'too-old',
   'lagging',
   'change-held',
   'former-member',
   'mixed-versions',
+  'upgrade-held',
   'clock',
   'disk',
   'certificate',
@@ -51,10 +54,12 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   damaged: 'critical',
   'sign-in': 'high',
   unreachable: 'high',
+  'too-old': 'high',
   lagging: 'high',
   'change-held': 'medium',
   'former-member': 'high',
   'mixed-versions': 'medium',
+  'upgrade-held': 'medium',
   clock: 'medium',
   disk: 'high',
   certificate: 'high',
@@ -86,6 +91,8 @@ export type Examination = {
   /** Whether the asked node is no longer a member. */
   readonly isRemoved: boolean
   readonly canInvite: boolean
+  /** The members whose `upgrade.hold` keeps something back. */
+  readonly upgradeHolders?: readonly number[]
   /** The asked node's clock, by which certificates end. */
   readonly wallMs: number
 }
@@ -140,7 +147,7 @@ export function healthOf(examination: Examination): Health {
         ...foreignNodesOf(reports).map(foreignNodeTrouble),
         ...copyTrouble(reports),
         ...signInTrouble(reports),
-        ...mixedVersions(reports),
+        ...upgradeTrouble(examination),
         ...clusterClockTrouble(examination),
         ...stateTrouble(examination),
         ...keyTrouble(examination),
@@ -170,10 +177,11 @@ function noLeader(examination: Examination, hasMajority: boolean): Attention {
 
 /** At most one, as each hides those after it. */
 function replicationTrouble(
-  { raft, leader, cluster, canInvite, reports }: Examination,
+  examination: Examination,
   { nodeId, facts }: MemberReport,
   isReachable: boolean,
 ): Attention[] {
+  const { raft, leader, cluster, canInvite, reports } = examination
   const found = (code: Attention['code'], text: string) => [
     { code, nodeId, message: `Node ${nodeId} ${text}` },
   ]
@@ -202,6 +210,8 @@ function replicationTrouble(
         : `does not answer. Start it, or check its Raft port${leader === null ? '.' : `; if it is lost: ${replacement}`}`,
     )
   if (leader === null) return []
+  const tooOld = describeTooOld(examination, nodeId)
+  if (tooOld !== null) return found('too-old', tooOld)
   const progress = leader.progress.find(peer => peer.nodeId === nodeId)
   const lag = leader.lastIndex - (progress?.match ?? leader.lastIndex)
   if (isReachable && (lag > LAG_ENTRIES_MAX || progress?.state === 'snapshot'))
@@ -293,19 +303,6 @@ function dnsTrouble({ nodeId, facts }: MemberReport): Attention[] {
     const message = `Node ${nodeId} serves all but DNS on ${address}, and keeps trying: ${cause}`
     return { code: 'dns-address', nodeId, message }
   })
-}
-
-function mixedVersions(reports: readonly MemberReport[]): Attention[] {
-  const nodesByVersion = new Map<string, number[]>()
-  for (const { nodeId, software } of reports) {
-    if (software === null) continue
-    const version = `${software.program || '?'} (commands ${software.commandVersion})`
-    nodesByVersion.set(version, [...(nodesByVersion.get(version) ?? []), nodeId])
-  }
-  if (nodesByVersion.size < 2) return []
-  const list = [...nodesByVersion].map(([version, ids]) => `${version} on ${ids.join(', ')}`)
-  const message = `The nodes run different versions: ${list.join('; ')}. Upgrade the older ones; new features wait for that.`
-  return [ofCluster('mixed-versions', message)]
 }
 
 function clusterClockTrouble({ leader, cluster }: Examination): Attention[] {

@@ -9,6 +9,8 @@ import {
   examineCluster,
   healthOf,
   type RaftStatusView,
+  type Upgrade,
+  upgradeOf,
 } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { timestampField, view } from '../../answer/view.js'
@@ -69,13 +71,38 @@ const AttentionItem = view<Attention>('Attention', {
   message: [Type.String({ description: 'The cause and the cure.' }), ({ message }) => message],
 })
 
+const UpgradeUnderWay = view<Upgrade>(
+  null,
+  {
+    held_by: [
+      Type.Array(Type.Integer(), { description: 'The members that have `upgrade.hold`.' }),
+      ({ heldBy }) => [...heldBy],
+    ],
+    held_since: [
+      Type.String({ format: 'date-time', nullable: true }),
+      ({ heldSinceMs }) => (heldSinceMs === null ? null : new Date(heldSinceMs).toISOString()),
+    ],
+    back_to: [
+      Type.String({
+        nullable: true,
+        description: 'The oldest release to which `ipam downgrade` can take the nodes.',
+      }),
+      ({ backTo }) => backTo,
+    ],
+  },
+  { description: "Null once the cluster uses all that this node's program has.", nullable: true },
+)
+
 const StateHash = view<{ readonly appliedIndex: number; readonly hash: string }>('StateHash', {
   applied_index: [Type.Integer(), ({ appliedIndex }) => appliedIndex],
   hash: [Type.String(), ({ hash }) => hash],
 })
 
 /** `change` is the membership change in progress, or null. */
-type Status = Cluster & { readonly change: Awaited<ReturnType<typeof presentMemberChange>> }
+type Status = Cluster & {
+  readonly change: Awaited<ReturnType<typeof presentMemberChange>>
+  readonly upgrade: Upgrade | null
+}
 
 const ClusterStatus = view<Status>('ClusterStatus', {
   node_id: [Type.Integer(), ({ app }) => app.cluster.nodeId],
@@ -163,6 +190,10 @@ const ClusterStatus = view<Status>('ClusterStatus', {
       return backups === undefined ? null : LastBackup.toObject(backups)
     },
   ],
+  upgrade: [
+    UpgradeUnderWay.schema,
+    ({ upgrade }) => (upgrade === null ? null : UpgradeUnderWay.toObject(upgrade)),
+  ],
 })
 
 /** @throws ApiError 404 */
@@ -188,7 +219,8 @@ const status = defineRoute({
     const { raft, leader, reports } = examination
     const change = await presentMemberChange(call, leader)
     const health = healthOf(examination)
-    const body = ClusterStatus.toJson({ app, raft, leader, reports, health, change })
+    const upgrade = upgradeOf(examination)
+    const body = ClusterStatus.toJson({ app, raft, leader, reports, health, change, upgrade })
     return { status: 200, body }
   },
 })
