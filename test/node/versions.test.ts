@@ -1,7 +1,7 @@
 // Which command version may enter the log while members run different software versions.
 
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
-import { assertKnownVersion, versionLimit } from '../../src/node/versions.js'
+import { assertKnownVersion, type ProgramVersion, versionLimit } from '../../src/node/versions.js'
 import { t } from '../support/tap.js'
 
 const peerVersionsOf = (versions: { readonly [nodeId: number]: number }) =>
@@ -61,6 +61,25 @@ t.test('the limit never drops below the version that the cluster has already rea
     versionLimit({ ...view, clusterVersion: 2, peerVersions: peerVersionsOf({ 1: 2, 2: 2 }) }),
     2,
   )
+})
+
+t.test('a hold on any member keeps the version in use, except in a new cluster', async t => {
+  const older = COMMAND_VERSION - 1
+  const limitWith = (holderId: number, clusterVersion: number): number => {
+    const versions = [1, 2, 3, 9].map((nodeId): [number, ProgramVersion] => [
+      nodeId,
+      {
+        program: '9.0.0',
+        commandVersion: COMMAND_VERSION,
+        ...(nodeId === holderId && { holdsUpgrade: true }),
+      },
+    ])
+    return versionLimit({ ...view, clusterVersion, peerVersions: new Map(versions) })
+  }
+  t.equal(limitWith(1, older), older, 'on the leader')
+  t.equal(limitWith(3, older), older, 'on another member')
+  t.equal(limitWith(9, older), COMMAND_VERSION, 'not on a node that is no member')
+  t.equal(limitWith(1, 1), COMMAND_VERSION, 'a new cluster')
 })
 
 t.test('a program that is older than the state does not start, and says what to do', async t => {

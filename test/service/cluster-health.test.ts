@@ -1,7 +1,7 @@
 // How a cluster is judged: who answers, how many voters may fail, and what needs attention.
 
 import type { LeaderView } from '../../src/gateway/index.js'
-import type { ClusterIdentity } from '../../src/ledger/index.js'
+import { type ClusterIdentity, COMMAND_VERSION } from '../../src/ledger/index.js'
 import type { Service } from '../../src/service/index.js'
 import { examineMembers } from '../../src/service/members/examine.js'
 import { type Examination, healthOf, type MemberReport } from '../../src/service/members/health.js'
@@ -87,6 +87,11 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     }
     return withFacts({ certificateEndMs: end.endMs, certificateEnds: [end] })
   }
+  const heldFor = (days: number): Day => ({
+    ...withFacts({ heldSinceMs: NOW_MS - days * DAY_MS }),
+    cluster: { commandVersion: COMMAND_VERSION - 1 },
+    more: { upgradeHolders: [2] },
+  })
   const alone = { leader: null, dead: [1, 3] }
   const missingAndEnded = [/^unreachable 1/, /^unreachable 3/, /^certificate 2/]
   const leaving = { nodeId: 2, leaving: true } as ClusterIdentity['members'][number]
@@ -133,6 +138,13 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [
       { ...withFacts({ keyLifeMs: 480_000 }), leader: { leaderId: 2 } },
       /^keys-dropped null .*only 8 min.*idempotency.keys_max/,
+    ],
+    [heldFor(6)],
+    [heldFor(8), /^upgrade-held null .*8 d by upgrade.hold on node 2/],
+    [{ ...heldFor(8), cluster: { commandVersion: COMMAND_VERSION } }],
+    [
+      { ...withFacts({ tooOldIds: [3] }), leader: { leaderId: 2 } },
+      /^too-old 3 .*1.0.0 cannot open. Upgrade it next/,
     ],
     [{ dead: [2], more: { isRemoved: true } }, /^removed null/],
   ]

@@ -104,6 +104,16 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     await page.unrouteAll()
   })
 
+  await t.test('a held upgrade is named, with the way back', async t => {
+    const status = (await world.get('api/v1/cluster/status')) as object
+    const upgrade = { held_by: [1], held_since: null, back_to: '1.3.0' }
+    await page.route(STATUS, route => route.fulfill({ json: { ...status, upgrade } }))
+    await visit('cluster')
+    const note = await page.getByText('The upgrade is on hold').textContent()
+    t.match(note, /upgrade\.hold: 1\. You can still go back to 1\.3\.0\.$/)
+    await page.unrouteAll()
+  })
+
   await t.test('Overview does without a status that fails or never comes', async t => {
     for (const fails of [true, false]) {
       await page.route(STATUS, route => fails && route.fulfill({ status: 500, json: {} }))

@@ -19,6 +19,7 @@ import { OpenInvitations } from './OpenInvitations'
 import { PausedExpiry } from './PausedExpiry'
 import { RuleFailures } from './RuleFailures'
 import { healthHeadline, useStatus } from './status'
+import { UpgradeHold } from './UpgradeHold'
 
 export function ClusterPage({ subpath }: PageProps): ReactNode {
   const status = useStatus()
@@ -47,6 +48,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
       <Attention status={status} />
       <RuleFailures status={status} />
       <PausedExpiry />
+      <UpgradeHold status={status} />
       {isStandalone && <p className="quiet">{t('singleNodeAdvice')}</p>}
       {status.removed && (
         <p>
