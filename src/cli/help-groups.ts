@@ -7,7 +7,16 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'DNS, DHCP and scans:': ['zone', 'record', 'dhcp', 'scan', 'seen'],
   'Other programs:': ['import', 'export', 'webhook', 'docker-plugin'],
   'Access:': ['user', 'team', 'grant', 'access', 'token'],
-  'Running nodes:': ['serve', 'cluster', 'backup', 'restore', 'check', 'effects', 'clock'],
+  'Running nodes:': [
+    'serve',
+    'cluster',
+    'backup',
+    'restore',
+    'check',
+    'downgrade',
+    'effects',
+    'clock',
+  ],
   'This program:': ['login', 'logout', 'profile', 'completion', 'version', 'help'],
 }
 

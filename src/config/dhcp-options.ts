@@ -12,6 +12,11 @@ export const dhcpOptions = [
     type: 'texts',
     default: null,
     unset: 'no DHCP server',
+    stricterIn: {
+      release: '1.2.0',
+      objection: (names: readonly string[]) =>
+        new Set(names).size > 8 ? 'it takes at most 8 interfaces' : null,
+    },
     help: `Interfaces on which this node serves DHCP, such as eth0: up to ${INTERFACES_MAX}, each on another wire and with an IPv4 address. One that is missing or down is served when it comes. Linux only`,
   },
   {

@@ -25,6 +25,7 @@ export type { OptionKey, OptionSpec } from './option-table.js'
 export { environmentName, optionTable } from './option-table.js'
 export { ownCertificateFault } from './own-certificate-fault.js'
 export { certifiedHostOf, type MemberAddresses, ownHosts, publicHosts } from './own-hosts.js'
+export { optionsRefusedBy, type RefusedOption } from './refused-options.js'
 export { readSecret } from './secret-file.js'
 export type { HostPort, NodeSpec } from './values.js'
 export {

@@ -25,6 +25,7 @@ export const leaderOptions = [
     default: '2m',
     min: 1000,
     max: DAY_MS,
+    unknownTo: '1.2.0',
     help: 'How long a trouble of the cluster, or a DHCP scope that nobody serves, must last to raise an alert. Make it longer than a planned restart',
   },
   {

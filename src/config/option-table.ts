@@ -30,6 +30,13 @@ export type OptionSpec = {
   readonly oneOf?: readonly string[]
   readonly min?: number
   readonly max?: number
+  /** The newest release that does not know the option. Those before the first way back are not named. */
+  readonly unknownTo?: string
+  /** The newest release that refuses some values which are valid now, and its objection to a value; null if it has none. */
+  readonly stricterIn?: {
+    readonly release: string
+    readonly objection: (value: never) => string | null
+  }
   /** The description shown in cluster.example.yaml and docs/reference/options.md. */
   readonly help: string
 }
@@ -329,6 +336,7 @@ export const optionTable = [
     key: 'upgrade.hold',
     type: 'flag',
     default: false,
+    unknownTo: '1.3.0',
     help: 'Keep the way back to the earlier release open. While any member has it, what is new in this release waits',
   },
   ...leaderOptions,

@@ -39,6 +39,12 @@ export {
   listingStates,
 } from './listing-queries.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
+export {
+  assertRoomToConvert,
+  convertState,
+  inspectSchema,
+  removeDerivedFiles,
+} from './older-state.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {

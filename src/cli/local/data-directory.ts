@@ -1,4 +1,5 @@
 // How the commands that work on a stopped node find its data directory: as `ipam serve` does.
+import { statSync } from 'node:fs'
 import type { Command } from 'commander'
 import { ConfigError, loadDataDirectory, loadGivenOptions } from '../../config/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
@@ -39,4 +40,12 @@ export function configuredNodeId(
     if (!(error instanceof ConfigError)) throw error
     throw new CommandError(`${error.message}. Correct that, or give --node-id`, exitCodes.usage)
   }
+}
+
+/** The service could not read the files that root writes. */
+export function becomeOwnerOf(directory: string): void {
+  const { uid, gid } = statSync(directory)
+  if (process.getuid?.() !== 0 || uid === 0) return
+  process.setgid?.(gid)
+  process.setuid?.(uid)
 }

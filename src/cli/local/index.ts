@@ -20,6 +20,11 @@ export const localCommands: readonly CommandEntry[] = [
     description: 'restore a backup into an empty directory, as the first member of a new cluster',
     load: async io => (await import('./restore.js')).restoreCommand(io),
   },
+  {
+    name: 'downgrade',
+    description: 'prepare a stopped node for an earlier release, while the upgrade is held',
+    load: async io => (await import('./downgrade.js')).downgradeCommand(io),
+  },
 ]
 
 /** Subcommands of `ipam cluster` that work on a local data directory. */

@@ -1,10 +1,14 @@
 // ipam cluster resume: lets a node serve again that stopped because a restored or recovered cluster serves in its place.
-import { statSync } from 'node:fs'
 import { Command } from 'commander'
 import { pathExists } from '../../lib/index.js'
 import type { RecoveredNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
-import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
+import {
+  becomeOwnerOf,
+  type DirectoryOptions,
+  dataDirectoryOf,
+  withDirectoryOptions,
+} from './data-directory.js'
 
 export function resumeCommand({ stdout, environment }: ProcessIo): Command {
   return withDirectoryOptions(new Command('resume'), 'where its log and state are kept')
@@ -28,12 +32,4 @@ function describe({ nodeId, raftAddress, sibling }: RecoveredNode): string {
   if (sibling !== undefined)
     return `This node serves again from its next start. Do this on one machine only.\nBefore you start it, stop the other cluster (node ${nodeId} at ${raftAddress}), and take it out of the balancer. What was written there is missing here.\n`
   return `This node serves again from its next start. Do the same on the other nodes that were stopped.\nBefore you start them, stop the recovered cluster (node ${nodeId} at ${raftAddress}), and take it out of the balancer. What was written there since the recovery is missing here.\n`
-}
-
-/** The service could not read the files that root writes. */
-function becomeOwnerOf(directory: string): void {
-  const { uid, gid } = statSync(directory)
-  if (process.getuid?.() !== 0 || uid === 0) return
-  process.setgid?.(gid)
-  process.setuid?.(uid)
 }

@@ -63,11 +63,22 @@ export async function inspectLog(directory: string): Promise<LogReport> {
 
 /** Loads a small log, which a running node may have open. @throws LogDamagedError, or an I/O error */
 export async function peekAtLog(directory: string): Promise<LoadedLog> {
-  const copy = await mkdtemp(join(tmpdir(), 'ipam-log-'))
+  return loadCopy(directory, { copy: await mkdtemp(join(tmpdir(), 'ipam-log-')), mayLink: false })
+}
+
+/** Loads a log of any size. The caller must hold the data directory's lock. @throws as `peekAtLog` */
+export async function readStoppedLog(directory: string): Promise<LoadedLog> {
+  return loadCopy(directory, { copy: await mkdtemp(`${directory}.check-`), mayLink: true })
+}
+
+async function loadCopy(
+  directory: string,
+  { copy, mayLink }: { readonly copy: string; readonly mayLink: boolean },
+): Promise<LoadedLog> {
   try {
     const load = (database: LogDatabase) => loadLog(directory, database)
     const stored = pathExists(directory)
-      ? (await readLogCopy(directory, { copy, mayLink: false }, load)).contents
+      ? (await readLogCopy(directory, { copy, mayLink }, load)).contents
       : null
     return loadedLogOf(stored ?? emptyLog(''))
   } finally {

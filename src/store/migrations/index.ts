@@ -29,12 +29,13 @@ import { conflicts0015 } from './0015-conflicts.js'
 import { names0015 } from './0015-names.js'
 import { promises0015 } from './0015-promises.js'
 import { serials0015 } from './0015-serials.js'
-import { hostServers0016 } from './0016-host-servers.js'
-import { defineKeyBlock, keys0016 } from './0016-keys.js'
-import { leases0016 } from './0016-leases.js'
-import { otherMacs0016 } from './0016-other-macs.js'
-import { recordData0016 } from './0016-record-data.js'
-import { troubles0016 } from './0016-troubles.js'
+import { hostServers0016, hostServers0016Reverse } from './0016-host-servers.js'
+import { defineKeyBlock, keys0016, keys0016Reverse } from './0016-keys.js'
+import { leases0016, leases0016Reverse } from './0016-leases.js'
+import { otherMacs0016, otherMacs0016Reverse } from './0016-other-macs.js'
+import { recordData0016, recordData0016Reverse } from './0016-record-data.js'
+import { troubles0016, troubles0016Reverse } from './0016-troubles.js'
+import type { Reverse } from './reverse.js'
 
 /** Step n migrates from schema n to n + 1. A released step must never change. */
 const steps: readonly string[] = [
@@ -58,6 +59,18 @@ const steps: readonly string[] = [
 
 export const SCHEMA_VERSION = steps.length
 
+/** What leads from a schema back to the one before, in the order in which it runs. Every new schema needs its entry. */
+const reverses: Readonly<Record<number, readonly Reverse[]>> = {
+  16: [
+    hostServers0016Reverse,
+    otherMacs0016Reverse,
+    leases0016Reverse,
+    keys0016Reverse,
+    recordData0016Reverse,
+    troubles0016Reverse,
+  ],
+}
+
 /**
  * @param schema the target version; only tests pass an older one
  * @throws a readable error if a newer release wrote the file
@@ -71,6 +84,35 @@ export function migrate(db: Database, schema = SCHEMA_VERSION): void {
       db.pragma(`user_version = ${version + 1}`)
     }).immediate()
   }
+}
+
+/** Takes the file back to an older schema. What `lossesOfReverse` names is dropped. */
+export function migrateBack(db: Database, schema: number): void {
+  const parts = reversesDownTo(db, schema)
+  db.transaction(() => {
+    for (const { sql } of parts) db.exec(sql)
+    db.pragma(`user_version = ${schema}`)
+  }).immediate()
+}
+
+/** Names what the file holds and that schema has no place for, each with its count. */
+export function lossesOfReverse(db: Database, schema: number): string[] {
+  return reversesDownTo(db, schema)
+    .flatMap(({ losses = {} }) => Object.entries(losses))
+    .flatMap(([name, rows]) => {
+      const count = db.prepare(`SELECT count(*) FROM ${rows}`).pluck().get()
+      return count === 0 ? [] : [`${name} (${count})`]
+    })
+}
+
+function reversesDownTo(db: Database, schema: number): Reverse[] {
+  const parts: Reverse[] = []
+  for (let version = schemaOf(db); version > schema; version--) {
+    const reverse = reverses[version]
+    if (reverse === undefined) throw new Error(`The migration to schema ${version} has no reverse.`)
+    parts.push(...reverse)
+  }
+  return parts
 }
 
 /** The file's schema version. @throws a readable error if a newer release wrote the file */

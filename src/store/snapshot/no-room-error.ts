@@ -30,9 +30,10 @@ export const systemDiskSpace: DiskSpace = {
 export async function assertRoomForCopy(
   databasePath: string,
   disk = systemDiskSpace,
+  copies = 1,
 ): Promise<void> {
   const wal = statSync(`${databasePath}-wal`, { throwIfNoEntry: false })?.size ?? 0
-  const bytes = statSync(databasePath).size + wal
+  const bytes = copies * (statSync(databasePath).size + wal)
   await assertDiskSpace(disk, { what: 'a copy of the state', path: dirname(databasePath), bytes })
 }
 
