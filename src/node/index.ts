@@ -1,6 +1,7 @@
 // This module's interface to the CLI.
 export { COMMAND_VERSION } from '../ledger/index.js'
 export type { RecoveredNode } from '../raft/index.js'
+export { loadDriver } from '../store/index.js'
 
 export { RESET_FILE } from './admin-reset.js'
 export type { BackupReport } from './check-backup.js'

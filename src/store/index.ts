@@ -45,6 +45,7 @@ export {
   inspectSchema,
   removeDerivedFiles,
 } from './older-state.js'
+export { loadDriver } from './open.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './personal-view.js'
 export type {

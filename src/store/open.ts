@@ -61,6 +61,11 @@ export function connect(source: string | Buffer, options: SqliteDatabase.Options
   }
 }
 
+/** For a process that is about to become a user who may not be able to read the program's files. */
+export function loadDriver(): void {
+  connect(':memory:').close()
+}
+
 /** Opens an in-memory database from the output of `serialize`. */
 export function openSerializedDatabase(image: Uint8Array, cacheBytes: number): Database {
   const db = connect(Buffer.from(image))

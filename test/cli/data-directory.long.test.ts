@@ -18,7 +18,11 @@ const folder = t.testdir({
 })
 const file = join(folder, 'cluster.yaml')
 
-for (const command of [['check'], ['cluster', 'recover', '--dry-run']])
+for (const command of [
+  ['check'],
+  ['cluster', 'recover', '--dry-run'],
+  ['downgrade', '--to', '1.3.0'],
+])
   t.test(command.join(' '), async t => {
     for (const [flags, environment, directory] of [
       [[], { IPAM_CONFIG: file }, '/none/file'],

@@ -13,6 +13,7 @@ import { openDatabase } from '../../src/store/open.js'
 import { lease } from '../http/dhcp-leases.js'
 import { Harness } from '../http/harness.js'
 import { PASSWORD, startOffice } from '../http/office.js'
+import { foundAtVersion } from '../support/held-directory.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { compacted } from './recorded-outputs-compare.js'
 import type { Result } from './recorded-outputs-file.js'
@@ -90,6 +91,7 @@ export async function startWorld(t: Test): Promise<World> {
   const events: Record<string, () => unknown> = {
     'a client takes a lease': () => lease(gateway, 1, '10.1.0.100', 'pc-1'),
     'the restored node gets a second voter': () => addVoter(join(directory, 'restored', 'state')),
+    'a node is stopped during a held upgrade': () => foundAtVersion(join(directory, 'held'), 16),
     'a client is refused': () =>
       harness.dhcpDecisions.add({
         timeMs: gateway.timeMs,

@@ -4,9 +4,15 @@ import { copyFileSync, cpSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { checkState } from '../../src/store/index.js'
-import { migrate, SCHEMA_VERSION } from '../../src/store/migrations/index.js'
+import {
+  lossesOfReverse,
+  migrate,
+  migrateBack,
+  SCHEMA_VERSION,
+} from '../../src/store/migrations/index.js'
 import { type Database, openDatabase } from '../../src/store/open.js'
 import { readGoldenLog } from '../support/golden-log.js'
+import { OLDEST_WAY_BACK } from '../support/held-directory.js'
 import { t } from '../support/tap.js'
 import {
   createNetwork,
@@ -20,7 +26,7 @@ import {
 const FILE = join('state', '0-0', 'state.db')
 
 /** Replays a recorded log and returns the data directory. */
-async function replayed(log: 1 | 2 | 9): Promise<string> {
+async function replayed(log: number): Promise<string> {
   const directory = temporaryDirectory(t)
   const store = await openStore(t, directory)
   store.apply(readGoldenLog(log).entries)
@@ -67,7 +73,7 @@ function contentOf(path: string): unknown {
   db.exec('BEGIN')
   unpackHistory(db)
   // An index, which keeps entries of expired keys until their block goes. checkState compares it with the keys.
-  db.exec('DELETE FROM key_blocks')
+  if (tablesOf(db).includes('key_blocks')) db.exec('DELETE FROM key_blocks')
   const schema = db.prepare('SELECT type, name, sql FROM sqlite_schema ORDER BY name').raw().all()
   const rows = tablesOf(db).map(table => db.prepare(`SELECT * FROM ${table}`).raw().all())
   const version = db.pragma('user_version')
@@ -115,4 +121,36 @@ t.test('migrating twice changes nothing', async t => {
   migrate(db)
   t.strictSame(db.serialize(), before)
   db.close()
+})
+
+// Between them these logs have idempotency keys, alerts, zones, records, leases and imports, up to command version 16.
+for (const log of [1, 3, 9, 14]) {
+  t.test(`the reverse gives the older schema and the same rows, for log ${log}`, async t => {
+    const { schema } = OLDEST_WAY_BACK
+    const path = join(await replayed(log), FILE)
+    const older = join(temporaryDirectory(t), 'older.db')
+    writeAs(schema, path, older)
+    const db = openDatabase(path, { mode: 'write', cacheBytes: 1 << 20 })
+    t.strictSame(lossesOfReverse(db, schema), [])
+    migrateBack(db, schema)
+    db.close()
+    t.strictSame(contentOf(path), contentOf(older))
+  })
+}
+
+t.test('what an older schema has no place for is named', async t => {
+  const db = openDatabase(join(await replayed(15), FILE), { mode: 'write', cacheBytes: 1 << 20 })
+  t.teardown(() => void db.close())
+  // The log has all the others.
+  db.exec('UPDATE zones SET ns_ttl = 3600')
+  t.strictSame(
+    lossesOfReverse(db, 15).map(loss => loss.replace(/ \(\d+\)$/, '')),
+    [
+      'DHCP settings of addresses',
+      'further MACs of addresses',
+      'DNS records of a newer type or form',
+      'zones with a TTL for their NS',
+      'alerts about the cluster',
+    ],
+  )
 })

@@ -42,7 +42,8 @@ async function downgrade(options: DowngradeOptions, io: ProcessIo): Promise<void
   if (!pathExists(dataDir))
     throw new CommandError(`there is no directory ${dataDir}`, exitCodes.usage)
   const config = checkConfig(release, options, io)
-  const { DowngradeRefusal, downgradeDirectory } = await import('../../node/index.js')
+  const { DowngradeRefusal, downgradeDirectory, loadDriver } = await import('../../node/index.js')
+  loadDriver()
   becomeOwnerOf(dataDir)
   const isDryRun = options.dryRun === true || options.yes !== true
   const result = await downgradeDirectory(dataDir, release, { isDryRun }).catch(error => {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { cpSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { foundAtVersion, leftForNewer, OLDEST_WAY_BACK } from '../../support/held-directory.js'
 import { type Daemon, freePorts, makeCluster } from '../../support/processes.js'
 import { leaderAmong, statusOf } from '../cluster-of-three.js'
 import { call } from '../http.js'
@@ -13,6 +14,7 @@ export type Templates = (name: keyof typeof templates) => Promise<Template>
 type Scenario = (trial: Trial, template: Templates, signal: NodeJS.Signals) => Promise<void>
 
 const KEEP_LOG = { IPAM_RAFT_COMPACT_ENTRIES: '50000' }
+const HOLD = { IPAM_UPGRADE_HOLD: 'true' }
 
 /** Each leaves its data in `trial.data`. */
 export const templates = {
@@ -45,6 +47,20 @@ export const templates = {
     await trial.clients.verify(daemons.map(({ url }) => url))
     await Promise.all(daemons.map(daemon => daemon.end('SIGTERM')))
     await withStateLeftBehind(trial, daemons)
+  },
+
+  /** Killed during a held upgrade, with idempotency keys, a search index and a write-ahead log. */
+  async held(trial: Trial): Promise<void> {
+    await foundAtVersion(trial.data, OLDEST_WAY_BACK.commandVersion)
+    const daemon = await started(await trial.single({ ...HOLD, ...KEEP_LOG }))
+    await trial.clients.writeBulk(daemon.url, 200)
+    for (const cidr of ['10.1.0.0/24', '10.2.0.0/24']) {
+      const keyed = { method: 'POST', body: { cidr }, headers: { 'idempotency-key': cidr } }
+      assert.equal((await call(daemon.url, '/api/v1/networks', keyed)).status, 201)
+    }
+    await trial.clients.read(daemon.url)
+    await trial.clients.write(daemon.url, 40)
+    await daemon.end('SIGKILL')
   },
 }
 
@@ -134,6 +150,17 @@ export const scenarios = {
     await caughtUpOrFailed(trial, first)
     await work(trial, second.url, first.url)
     await restartAndJudge(trial, [first, second, third], signal)
+  },
+
+  /** After a failure, half of the trials start the node before they run the command again. */
+  async downgrade(trial, template, signal) {
+    trial.beginWith(await template('held'))
+    const args = ['downgrade', '--data-dir', trial.data, '--to', OLDEST_WAY_BACK.version, '--yes']
+    await trial.runCommand(args, null, async () => {
+      if (signal === 'SIGKILL') await trial.judgeSingle(HOLD)
+    })
+    assert.deepEqual(await leftForNewer(trial.data, OLDEST_WAY_BACK), [])
+    await trial.judgeSingle(HOLD)
   },
 } satisfies Record<string, Scenario>
 

@@ -100,21 +100,26 @@ export class Trial {
   }
 
   /** Runs a command on the faulty disk. If it fails, it must succeed on a healthy one. @returns its output */
-  async runCommand(args: readonly string[], isDone: RegExp | null = null): Promise<string> {
+  async runCommand(
+    args: readonly string[],
+    isDone: RegExp | null = null,
+    afterFailure = async (): Promise<void> => {},
+  ): Promise<string> {
     this.disk.arm()
     const first = await this.#run(args)
     this.disk.heal()
     if (first.isOk) return first.text
     assert.doesNotMatch(first.text, /^Node\.js v/m, 'the command ended with an uncaught exception')
+    await afterFailure()
     const { isOk, text } = await this.#run(args)
     assert.ok(isOk || isDone?.test(text), `after "${first.text}" it cannot be run again: ${text}`)
     return text
   }
 
   /** Starts a single node on the healed disk, and checks it. */
-  async judgeSingle(): Promise<void> {
+  async judgeSingle(environment: Daemon['options']['environment'] = {}): Promise<void> {
     this.disk.heal()
-    const daemon = await this.single()
+    const daemon = await this.single(environment)
     daemon.start()
     await this.judge([daemon])
     if (this.#secret !== null) assert.equal(this.#readSecret(), this.#secret, 'the secret changed')
