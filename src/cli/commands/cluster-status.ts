@@ -11,6 +11,8 @@ import { describeClock } from './clock.js'
 
 /** Same threshold as the Prometheus alert in deploy/prometheus/alerts.yaml. */
 const CLOCK_SKEW_SECONDS_MAX = 60
+/** The command version of `backup.note`. */
+const BACKUP_NOTE_VERSION = 17
 
 const columns: readonly Column<MemberAnswer>[] = [
   { title: 'NODE', value: member => member.node_id },
@@ -65,9 +67,12 @@ function verdict(status: ClusterStatusAnswer): string[] {
   ]
 }
 
-/** Empty for an older node, which keeps no note of backups. */
-function describeBackup({ last_backup: backup }: ClusterStatusAnswer): string[] {
+/** Empty for an older node, or at the command version of one: those keep no note of backups. */
+function describeBackup(status: ClusterStatusAnswer): string[] {
+  const { last_backup: backup, command_version: version } = status
   if (backup === undefined) return []
+  // A new cluster is at version 1 for a moment.
+  if (version > 1 && version < BACKUP_NOTE_VERSION) return []
   if (backup === null) return ['No backup is known. Make one with: ipam backup FILE']
   const { made_at: made, checked_at: checked } = backup
   const earlier = checked === null ? '' : `. Last checked backup: ${localTime(checked)}`
