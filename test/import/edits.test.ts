@@ -161,7 +161,7 @@ t.test('a cluster that is being upgraded applies what it can, and names the rest
   const changed = rows.filter(({ result }) => result === 'change').map(({ value }) => value)
   t.same(changed, [network, '10.51.0.5', '10.51.0.20-10.51.0.29', '10.51.0.64/28'])
   for (const { result, reason } of rows)
-    if (result !== 'change') t.match(reason, /needs every node upgraded$/)
+    if (result !== 'change') t.match(reason, /needs every node upgraded, and upgrade\.hold lifted$/)
   t.match(await importer.entries('&entries=address'), [{ hostname: 'new', expires_at: /^2091/ }])
 })
 

@@ -219,7 +219,7 @@ export const topics: readonly Topic[] = [
       'not-understood':
         "The leader's release is too old for this write. Finish the [upgrade](../operate/upgrade.md).",
       'version-gate':
-        "Another member's release is too old for this write, or is not known because that member is down. Finish the upgrade, or start the member.",
+        "Another member's release is too old for this write, or is not known because that member is down, or the upgrade is held. Finish the upgrade, start the member, or lift `upgrade.hold`.",
       'not-in-service': 'The node has not finished starting; the message says why. Ask another.',
       stopping: 'The node is stopping. Ask another.',
       waiting: 'The node waits to be added to a cluster. Ask another.',

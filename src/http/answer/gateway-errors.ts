@@ -23,11 +23,11 @@ export const gatewayErrors: {
     chinese: '主节点版本过低，暂不支持该操作',
     advice: AFTER_UPGRADE,
   },
-  // Some member's version is too old for this command.
+  // Some member's version is too old for this command, or the upgrade is held.
   'version-gate': {
     status: 503,
     retryAfterSeconds: 60,
-    chinese: '部分节点版本过低，暂不支持该操作',
+    chinese: '部分节点版本过低，或升级已被 upgrade.hold 暂停，暂不支持该操作',
     advice: AFTER_UPGRADE,
   },
   'disk-stalled': {
