@@ -58,6 +58,8 @@ export class Lab {
   readonly #daemons: Daemon[] = []
   /** The nodes that are started cannot tell by which interface a broadcast came, as on a system without IPv6. */
   hidesArrivals = false
+  /** Whether the nodes that are started answer DNS. */
+  answersDns = true
 
   private constructor(directory: string, [bridges, router]: readonly [Host, Host]) {
     this.directory = directory
@@ -131,7 +133,10 @@ export class Lab {
         url: `http://127.0.0.1:${port}`,
         logFile: `${dataDirectory}.log`,
         args: ['--config', configFile, '--node', String(id), '--data-dir', dataDirectory],
-        environment: { IPAM_DNS_LISTEN: `${address}:53`, ...environment },
+        environment: {
+          ...(this.answersDns && { IPAM_DNS_LISTEN: `${address}:53` }),
+          ...environment,
+        },
         wrapper: host.wrapper,
         program,
       })

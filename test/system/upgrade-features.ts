@@ -44,6 +44,8 @@ export async function fillFeatures(site: Site): Promise<string[]> {
 
 const CHANGED_BY_RESTORE =
   /zones \d+ serial:|ranges \d+ next_ip:|dhcp.* unsure\w*:|dhcp.* effects_off: false became true|alerts pagination total:/
+/** The restored node has no DHCP interface. */
+const OF_THE_MACHINE = /dhcp.* (served_on|not_served_code|not_served_reason):/
 
 /**
  * Leaves out what a restore must change: serials rise, effects are off, and the DHCP scope is unsure, with an alert and
@@ -55,7 +57,7 @@ export function differencesAfterRestore(before: Lists, after: Lists): string[] {
     path.endsWith('/alerts') ? withoutRows(list, SCOPE_CIDR) : list,
   ])
   return differences(before, Object.fromEntries(lists)).filter(
-    each => !CHANGED_BY_RESTORE.test(each),
+    each => !CHANGED_BY_RESTORE.test(each) && !OF_THE_MACHINE.test(each),
   )
 }
 

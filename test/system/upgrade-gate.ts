@@ -9,7 +9,7 @@ import { type Import, runImport, type Site, WRITERS_PREFIX, write } from './upgr
 
 export type NewWrite = {
   readonly name: string
-  /** Is called twice while versions are mixed, and once afterwards. What it stores meanwhile is among the writers'. */
+  /** Is called often while versions are mixed or held, and once afterwards. Until then it stores only among the writers. */
   send(site: Site): Promise<object>
   /** What the result of `send` matches while versions are mixed, and afterwards. */
   readonly mixed: object
@@ -18,6 +18,10 @@ export type NewWrite = {
 
 /** The second comes from a leader that is still old. */
 const WAITING = { status: 503, body: { reason: /^(?:version-gate|not-understood)$/ } }
+const HELD = {
+  status: 503,
+  body: { reason: 'version-gate', error: /upgrade\.hold on nodes 1, 2, 3/ },
+}
 
 /** Each is given a cluster of the older release, after `fillFeatures`. */
 export const WRITES_BY_VERSION: ReadonlyMap<number, (site: Site) => Promise<NewWrite[]>> = new Map([
@@ -39,9 +43,12 @@ export async function checkNewWrites(
   t: Test,
   site: Site,
   writes: readonly NewWrite[],
-  stage: 'mixed' | 'upgraded',
+  stage: 'mixed' | 'held' | 'upgraded',
 ): Promise<void> {
-  for (const each of writes) t.match(await each.send(site), each[stage], `${stage}: ${each.name}`)
+  for (const { name, send, mixed, upgraded } of writes) {
+    const held = mixed === WAITING ? HELD : mixed
+    t.match(await send(site), { mixed, held, upgraded }[stage], `${stage}: ${name}`)
+  }
 }
 
 async function recordsAndRules({ url }: Site): Promise<NewWrite[]> {

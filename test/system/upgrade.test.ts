@@ -10,13 +10,22 @@ import { openDatabase } from '../../src/store/open.js'
 import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { killOnTeardown, startCluster, temporaryDirectory } from './cluster-of-three.js'
+import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { listAllocations, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { adjustableClock } from './shifted-clock.js'
 import { signIn } from './signed-in.js'
 import { until } from './until.js'
+import { downgrade, goUpAndBack, type Trip } from './upgrade-back.js'
+import {
+  ADMIN,
+  olderProgram,
+  startOlderCluster,
+  withCurrentVersion,
+  withOlderVersion,
+  withTestOptions,
+} from './upgrade-daemons.js'
 import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
 import { checkNewWrites, type NewWrite, newWritesOf } from './upgrade-gate.js'
 import {
@@ -41,7 +50,6 @@ import {
 } from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
-const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
 const skip = olderProgram === undefined ? 'IPAM_OLDER_PROGRAM names no older program' : false
 const HOUR_MS = 3_600_000
 const YEAR_MS = 365 * 24 * HOUR_MS
@@ -49,10 +57,10 @@ const TOLERANCE_MS = 10 * 60_000
 const CLIENTS = 6
 /** Before the first node is replaced, and after each. */
 const WRITES_PER_STAGE = 500
-const ADMIN = { username: 'admin', password: 'a password for tests' }
 /** Networks whose creation ends a reading of history. */
 const LAST_OLD_CIDR = '203.0.113.0/25'
-const LAST_NEW_CIDR = '203.0.113.128/25'
+const LAST_BACK_CIDR = '203.0.113.128/26'
+const LAST_NEW_CIDR = '203.0.113.192/26'
 
 /** The ids of two imports. */
 type Imports = { readonly applied: string; readonly previewed: string }
@@ -69,31 +77,6 @@ type Older = {
   readonly history: History
 }
 
-/** The same daemon, running the older version. */
-function withOlderVersion({ options }: Daemon): Daemon {
-  return new Daemon({
-    ...options,
-    ...(olderProgram === undefined ? {} : { program: olderProgram }),
-  })
-}
-
-function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Daemon {
-  return new Daemon(options)
-}
-
-/** With a known password, no rate limits, and alerts and comparisons of the states at once. */
-function withTestOptions({ options }: Daemon): Daemon {
-  const environment = {
-    IPAM_ADMIN_PASSWORD: ADMIN.password,
-    IPAM_LIMITS_ENABLED: 'false',
-    IPAM_ALERTS_REVIEW_EVERY: '1s',
-    // Nobody serves the scope here. On a slow machine, its alert would come between two readings of the lists.
-    IPAM_ALERTS_AFTER: '1d',
-    IPAM_STATE_COMPARE_EVERY: '1s',
-  }
-  return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
-}
-
 /** Reports of the last 30 days are compared before and after the upgrade, so both must fall on one day in UTC. */
 async function waitIfMidnightIsNear(): Promise<void> {
   const [dayMs, neededMs] = [86_400_000, 600_000]
@@ -106,17 +89,16 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   const directory = temporaryDirectory(t)
   // A fake wall clock: `applyTo` gives it to a daemon, and `shift` sets its offset from the real time.
   const clock = adjustableClock(join(directory, 'clock'))
-  const cluster = await startCluster(t, daemon =>
-    withOlderVersion(withTestOptions(clock.applyTo(daemon))),
-  )
-  const { daemons, urls } = cluster
+  const cluster = await startOlderCluster(t, olderProgram ?? '')
+  const { daemons, urls, wayBack } = cluster
   const [url = ''] = urls
   const site = { url, token: await createToken(url) }
-  const older = await prepareOlder(site)
+  const backedUp = await prepareOlder(site)
   const backup = join(directory, 'older.backup')
   execFileSync(process.execPath, [olderProgram ?? '', 'backup', backup, '--server', url])
+  const older = wayBack ? await afterWayBack(t, { ...wayBack, site }, backedUp) : backedUp
 
-  const upgraded = daemons.map(withCurrentVersion)
+  const upgraded = daemons.map(daemon => withCurrentVersion(clock.applyTo(daemon)))
   killOnTeardown(t, upgraded)
   const mixedImport = await upgradeUnderWriters(t, { daemons, upgraded, site }, older)
   await checkSameLists(t, { urls, token: site.token }, older)
@@ -139,6 +121,14 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   })
   t.equal(await statusOf(url, older.lease), 'allocated')
   for (const daemon of upgraded) await stopAndCheck(t, daemon, older)
+  if (wayBack) {
+    const refusal = await downgrade(upgraded[0] as Daemon, wayBack.version)
+    t.match(
+      refusal,
+      { code: 1, text: /The cluster uses command version/ },
+      'without the hold, the way back is closed',
+    )
+  }
 
   await t.test('the backup of the older version restores', async t => {
     const restored = withTestOptions(await standalone(directory, 'restored'))
@@ -150,12 +140,12 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
     restored.start()
     await restored.ready()
     const there = { url: restored.url, token: site.token }
-    const lists = await readLists(there, older.paths)
-    t.same(differencesAfterRestore(older.lists, lists), [], 'the same lists')
-    t.same(historyDifferences(older.history, await readHistory(there, LAST_OLD_CIDR)), [])
+    const lists = await readLists(there, backedUp.paths)
+    t.same(differencesAfterRestore(backedUp.lists, lists), [], 'the same lists')
+    t.same(historyDifferences(backedUp.history, await readHistory(there, LAST_OLD_CIDR)), [])
     await write(there, '/api/v1/effects', { enabled: true })
-    await checkImports(t, there, older)
-    await stopAndCheck(t, restored, older)
+    await checkImports(t, there, backedUp)
+    await stopAndCheck(t, restored, backedUp)
   })
 })
 
@@ -183,6 +173,16 @@ async function prepareOlder(site: Site): Promise<Older> {
   const lists = await readLists(site, paths)
   const history = await readHistory(site, LAST_OLD_CIDR)
   return { writersNetworkId: id, lease, imports, newWrites, paths, lists, history }
+}
+
+/** @returns what the older version answers once the cluster has been up with the hold, and is back */
+async function afterWayBack(t: Test, trip: Omit<Trip, keyof Older>, older: Older): Promise<Older> {
+  const { site } = trip
+  await goUpAndBack(t, { ...trip, ...older })
+  await createNetwork(site.url, LAST_BACK_CIDR)
+  const history = await readHistory(site, LAST_BACK_CIDR)
+  t.same(historyDifferences(older.history, history), [], 'the history after the way back')
+  return { ...older, lists: await readLists(site, older.paths), history }
 }
 
 async function prepareImports(site: Site): Promise<Imports> {

@@ -19,16 +19,17 @@ export function startWriters(options: {
   readonly urls: readonly string[]
   readonly networkId: string
   readonly clients: number
+  /** Between two writes of a client; default: none. */
+  readonly pauseMs?: number
 }): Writers {
-  const { urls, networkId, clients } = options
+  const { clients, ...task } = options
   const controller = new AbortController()
   let acknowledged = 0
   const onAllocated = () => acknowledged++
   const running = Array.from({ length: clients }, (_, position) =>
     allocateUntil(controller.signal, {
-      urls,
-      first: position % urls.length,
-      networkId,
+      ...task,
+      first: position % task.urls.length,
       onAllocated,
     }),
   )

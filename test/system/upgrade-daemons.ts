@@ -1,0 +1,59 @@
+// The daemons of the upgrade test, with the older program or with this one.
+import type { Test } from 'tap'
+import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
+import { Daemon } from '../support/processes.js'
+import { type ClusterOfThree, startCluster } from './cluster-of-three.js'
+import { type Trip, wayBackTo } from './upgrade-back.js'
+
+export const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
+export const ADMIN = { username: 'admin', password: 'a password for tests' }
+
+/** The same daemon, running the older version. */
+export function withOlderVersion({ options }: Daemon): Daemon {
+  return new Daemon({
+    ...options,
+    ...(olderProgram === undefined ? {} : { program: olderProgram }),
+  })
+}
+
+export function withCurrentVersion({ options: { program: _, ...options } }: Daemon): Daemon {
+  return new Daemon(options)
+}
+
+/** With a known password, no rate limits, and alerts and comparisons of the states at once. */
+const TEST_OPTIONS = {
+  IPAM_ADMIN_PASSWORD: ADMIN.password,
+  IPAM_LIMITS_ENABLED: 'false',
+  IPAM_ALERTS_REVIEW_EVERY: '1s',
+  // Nobody serves the scope here. On a slow machine, its alert would come between two readings of the lists.
+  IPAM_ALERTS_AFTER: '1d',
+  IPAM_STATE_COMPARE_EVERY: '1s',
+}
+
+export function withTestOptions({ options }: Daemon): Daemon {
+  return new Daemon({ ...options, environment: { ...options.environment, ...TEST_OPTIONS } })
+}
+
+type OlderCluster = ClusterOfThree & {
+  /** null if that release has no way back, or this machine has no lab for the DHCP clients. */
+  readonly wayBack: Pick<Trip, 'lab' | 'nodes' | 'program' | 'version'> | null
+}
+
+export async function startOlderCluster(t: Test, program: string): Promise<OlderCluster> {
+  const version = wayBackTo(program)
+  if (version === null || needsLab().skip) {
+    t.comment('the round with the hold and the way back is left out')
+    const cluster = await startCluster(t, daemon => withOlderVersion(withTestOptions(daemon)))
+    return { ...cluster, wayBack: null }
+  }
+  const lab = await openLab(t)
+  // The list of zones would name each node's own address for DNS.
+  lab.answersDns = false
+  const nodes = await lab.startNodes({ ...SERVING, ...TEST_OPTIONS }, 3, program)
+  return {
+    directory: lab.directory,
+    daemons: nodes.map(({ daemon }) => daemon),
+    urls: nodes.map(({ url }) => url),
+    wayBack: { lab, nodes, program, version },
+  }
+}
