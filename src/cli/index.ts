@@ -1,6 +1,6 @@
 // The CLI's exports for the entry point and the local commands.
 
-export { askToGoOn } from './confirm.js'
+export { askToGoOn, counted } from './confirm.js'
 export type { ProcessIo } from './context.js'
 export { CommandError, exitCodes } from './errors.js'
 export { positiveNumber } from './parse.js'

@@ -25,12 +25,15 @@ import {
 } from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
 import { extractBackup } from './extract-backup.js'
+import { type RestoreSecrets, type SealedReport, settleSealedValues } from './restore-sealed.js'
 import { oldClusterOf } from './siblings.js'
 
 export type RestoreOptions = {
   readonly file: string
   readonly directory: string
   readonly nodeId: number
+  /** By default, there is only the directory's own secret. */
+  readonly secrets?: RestoreSecrets
 }
 
 export type RestoreResult = {
@@ -39,8 +42,7 @@ export type RestoreResult = {
   readonly clusterUuid: string
   /** The log index at which the new cluster starts. */
   readonly index: number
-  /** Whether the directory already held a standalone node's secret file. */
-  readonly hasSecret: boolean
+  readonly sealed: SealedReport
   readonly unsureScopeCount: number
 }
 
@@ -52,7 +54,9 @@ type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & 
 /** A directory with only these entries still counts as empty. */
 const IGNORED_NAMES = new Set(['lost+found', 'lock', OWN_SECRET_FILE])
 /** What a restore writes. It deletes nothing else, such as a backup that somebody has put here since. */
-const OWN_NAME = /^(restoring(\.db(-\w+)?)?|(identity\.json|CURRENT)(\.new)?|state|raft)$/
+const OWN_NAME =
+  /^(restoring(\.db(-\w+)?)?|(identity\.json|CURRENT)(\.new)?|secret\.new|state|raft)$/
+const NO_SECRETS: RestoreSecrets = { readConfigured: () => null, old: [] }
 
 /**
  * Writes the identity file last, so that no daemon can start on a partial restore.
@@ -67,13 +71,9 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
   try {
     // Again, as only the lock keeps a node from starting here.
     await requireEmptyDirectory(directory)
+    const hadSecret = pathExists(join(directory, OWN_SECRET_FILE))
     return await restoreInto(directory, options).catch(async (error: unknown) => {
-      await clear(directory).then(
-        () => {
-          isCleared = true
-        },
-        () => {},
-      )
+      isCleared = await undoRestore(directory, hadSecret)
       throw error
     })
   } finally {
@@ -82,9 +82,21 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
   }
 }
 
+/** @returns whether all that the restore wrote is gone */
+async function undoRestore(directory: string, hadSecret: boolean): Promise<boolean> {
+  try {
+    await clear(directory)
+    // Last, so that no state outlives the secret that it was sealed with.
+    if (!hadSecret) await rm(join(directory, OWN_SECRET_FILE), { force: true })
+    return true
+  } catch {
+    return false
+  }
+}
+
 async function restoreInto(
   directory: string,
-  { file, nodeId }: RestoreOptions,
+  { file, nodeId, secrets = NO_SECRETS }: RestoreOptions,
 ): Promise<RestoreResult> {
   await clear(directory)
   const marker = join(directory, RESTORING_FILE)
@@ -95,13 +107,13 @@ async function restoreInto(
     path,
     nodeId,
   })
+  const sealed = await settleSealedValues({ databasePath: path, directory }, secrets)
   // Make the state current, and start an empty Raft log at its index.
   await installAsCurrentState(directory, path, logPosition)
   const unsureScopeCount = readOfflineState(directory)?.cluster?.lostLeases?.scopes?.length ?? 0
-  const hasSecret = pathExists(join(directory, OWN_SECRET_FILE))
   await createLogForNewCluster(directory, identity, logPosition)
   await unlink(marker)
-  return { header, report, clusterUuid, index: logPosition.index, hasSecret, unsureScopeCount }
+  return { header, report, clusterUuid, index: logPosition.index, sealed, unsureScopeCount }
 }
 
 /**

@@ -57,8 +57,9 @@ t.test('a backup taken under load can be checked and restored', async t => {
   const restored = await runIpam('restore', file, '--data-dir', restoredDirectory, '--node-id', '1')
   t.match(restored, {
     code: 0,
-    text: /every rule verified[\s\S]*need the old secret_file[\s\S]*ipam serve --node 1/,
+    text: /every rule verified[\s\S]*ipam serve --node 1/,
   })
+  t.notMatch(restored.text, /^secret:/m, 'nothing is sealed, so no secret is asked for')
   t.match(await runIpam('restore', file, '--data-dir', restoredDirectory), {
     code: 1,
     text: /is not empty/,

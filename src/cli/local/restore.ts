@@ -11,14 +11,24 @@ import {
   withDirectoryOptions,
 } from './data-directory.js'
 import { nodeIdOf } from './node-id.js'
+import { restoreSecretsOf, sealedJson, sealedLines } from './restore-secrets.js'
 import { unsureNote } from './unsure-note.js'
 
-type RestoreOptions = DirectoryOptions & { readonly nodeId?: number; readonly json?: boolean }
+type RestoreOptions = DirectoryOptions & {
+  readonly nodeId?: number
+  readonly oldSecretFile?: readonly string[]
+  readonly json?: boolean
+}
 
 export function restoreCommand({ stdout, environment }: ProcessIo): Command {
   return withDirectoryOptions(new Command('restore'), 'the empty directory')
     .argument('<file>', 'the backup')
     .option('--node-id <id>', 'the id of the member (default: as for ipam serve)', nodeIdOf)
+    .option(
+      '--old-secret-file <file>',
+      "a secret that the backup was sealed with: seal its values anew with this node's (repeatable)",
+      (file: string, earlier: readonly string[] = []) => [...earlier, file],
+    )
     .option('--json', 'print what was restored as JSON')
     .action(async (file: string, options: RestoreOptions) => {
       if (!pathExists(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
@@ -26,14 +36,22 @@ export function restoreCommand({ stdout, environment }: ProcessIo): Command {
       const nodeId = options.nodeId ?? configuredNodeId(options, environment)
       const directory = dataDirectoryOf(options, environment)
       const configFile = options.config ?? environment.IPAM_CONFIG
-      const restored = await restoreDirectory({ file, directory, nodeId })
+      const secrets = restoreSecretsOf(options.oldSecretFile ?? [], configFile, environment)
+      const restored = await restoreDirectory({ file, directory, nodeId, secrets })
       stdout(
         `${options.json ? json(restored) : describe(restored, directory, nodeId, configFile)}\n`,
       )
     })
 }
 
-function json({ header, report, clusterUuid, index, unsureScopeCount }: RestoreResult): string {
+function json({
+  header,
+  report,
+  clusterUuid,
+  index,
+  sealed,
+  unsureScopeCount,
+}: RestoreResult): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
   const summary = { cluster_id: clusterId, cluster_uuid: clusterUuid, index, effects: false }
@@ -44,6 +62,7 @@ function json({ header, report, clusterUuid, index, unsureScopeCount }: RestoreR
       verified: report.verified,
       notes: report.notes,
       unsure_scopes: unsureScopeCount,
+      ...sealedJson(sealed),
     },
     null,
     2,
@@ -51,7 +70,7 @@ function json({ header, report, clusterUuid, index, unsureScopeCount }: RestoreR
 }
 
 function describe(
-  { header, report, clusterUuid, index, hasSecret, unsureScopeCount }: RestoreResult,
+  { header, report, clusterUuid, index, sealed, unsureScopeCount }: RestoreResult,
   dataDir: string,
   nodeId: number,
   configFile: string | undefined,
@@ -66,16 +85,11 @@ function describe(
     'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
     ...(unsureScopeCount === 0 ? [] : [`dhcp:     ${unsureNote(unsureScopeCount)}`]),
     ...report.notes.map(note => `note:     ${note}`),
-    ...(hasSecret ? [] : [missingSecretNote(dataDir)]),
+    ...sealedLines(sealed, dataDir),
     '',
     'Restore on one machine only. The others join this node, with empty directories.',
     `start it: ${clusterIdVariable}ipam serve${configFlag} --node ${nodeId} --data-dir ${dataDir}`,
     '          or as its service. To add others: ipam cluster invite, on a new machine after ipam cluster init',
     '          By hand, they start empty with --join, then: ipam cluster add ID HOST:PORT',
   ].join('\n')
-}
-
-/** A missing secret causes no immediate error, but mail and webhooks fail later. */
-function missingSecretNote(directory: string): string {
-  return `secret:   mail password and webhooks need the old secret_file; of a standalone node, copy its file "secret" into ${directory} before the start`
 }
