@@ -14,6 +14,10 @@ data_dir: ./ipam-data
 # File with the secret that all nodes share, at least 16 characters; needed with more than one node.
 secret_file: /etc/ipam/cluster.secret
 
+# File with a second secret, while the secret is changed. It is accepted, but never proves or seals anything. It need
+# not exist. Default: secret_file with .also appended.
+# secret_also_file: /etc/ipam/cluster.secret.also
+
 # Initial nodes: node_id, raft_addr, api_addr. Read only when the cluster first forms.
 nodes:
   - { node_id: 1, raft_addr: "node1.example.com:5001", api_addr: "node1.example.com:8080" }

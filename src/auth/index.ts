@@ -45,6 +45,7 @@ export { ProviderError } from './providers/person.js'
 export type { RandomBytes } from './random.js'
 export { randomText, systemRandom } from './random.js'
 export {
+  fingerprintOfSecret,
   Sealer,
   SMTP_PASSWORD_PURPOSE,
   signingKeyPurpose,

@@ -9,7 +9,8 @@ export class KeyRing {
   readonly #sealer: Sealer
   readonly #random: RandomBytes
   /** Keyed by the stored list of keys, which is replaced on every change. Saves decrypting on each request. */
-  readonly #decrypted = new WeakMap<readonly SigningKey[], readonly SigningKey[]>()
+  #decrypted = new WeakMap<readonly SigningKey[], readonly SigningKey[]>()
+  #sealerGeneration = 0
 
   constructor(sealer: Sealer, random: RandomBytes) {
     this.#sealer = sealer
@@ -22,8 +23,10 @@ export class KeyRing {
     return { id, secret: this.#sealer.seal(secret, signingKeyPurpose(id)) }
   }
 
-  /** Returns the decrypted keys in order. The same input list always yields the same list and key objects. */
+  /** Returns the decrypted keys in order. While the secrets stay, the same list yields the same list and key objects. */
   decryptKeys(keys: readonly SigningKey[]): readonly SigningKey[] {
+    if (this.#sealerGeneration !== this.#sealer.generation) this.#decrypted = new WeakMap()
+    this.#sealerGeneration = this.#sealer.generation
     const cached = this.#decrypted.get(keys)
     if (cached !== undefined) return cached
     const opened = keys.map(key => this.#decrypt(key)).filter(key => key !== null)

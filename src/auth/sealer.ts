@@ -9,6 +9,8 @@ const ALGORITHM = 'aes-256-gcm'
 const KEY_BYTES = 32
 const KEY_INFO = 'ipam sealing 1'
 const DIGEST_KEY_INFO = 'ipam digest 1'
+const FINGERPRINT_INFO = 'ipam fingerprint 1'
+const FINGERPRINT_BYTES = 6
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 /** The nonce, then the ciphertext with its tag appended. */
@@ -24,9 +26,11 @@ export function signingKeyPurpose(keyId: string): string {
 }
 
 export class Sealer {
-  readonly #key: Buffer | null
+  #key: Buffer | null
+  #secondKey: Buffer | null = null
   readonly #olderKeys: readonly Buffer[]
-  readonly #digestKey: Buffer
+  #digestKey: Buffer
+  #generation = 0
   readonly #random: RandomBytes
 
   /**
@@ -42,6 +46,28 @@ export class Sealer {
 
   get hasSecret(): boolean {
     return this.#key !== null
+  }
+
+  /** Rises whenever the secrets change, so that what was found with the earlier ones can be dropped. */
+  get generation(): number {
+    return this.#generation
+  }
+
+  /** @param second used only to decrypt, like the older ones */
+  use(secret: string, second: string | null): void {
+    this.#key = deriveKey(secret)
+    this.#secondKey = second === null ? null : deriveKey(second)
+    this.#digestKey = deriveKey(secret, DIGEST_KEY_INFO)
+    this.#generation += 1
+  }
+
+  /** @returns null if it is not encrypted with either of the two */
+  sealedWith(text: string, purpose: string): 'main' | 'second' | null {
+    const opens = (key: Buffer | null): boolean =>
+      key !== null && openWith(key, text, purpose) !== null
+    if (!isSealed(text)) return null
+    if (opens(this.#key)) return 'main'
+    return opens(this.#secondKey) ? 'second' : null
   }
 
   /** The ciphertext differs on every call. Without a secret, returns the text unchanged. */
@@ -60,9 +86,9 @@ export class Sealer {
    */
   open(text: string, purpose: string): string | null {
     if (!isSealed(text)) return text
-    const keys = this.#key === null ? [] : [this.#key, ...this.#olderKeys]
+    const keys = this.#key === null ? [] : [this.#key, this.#secondKey, ...this.#olderKeys]
     for (const key of keys) {
-      const plaintext = openWith(key, text, purpose)
+      const plaintext = key && openWith(key, text, purpose)
       if (plaintext !== null) return plaintext
     }
     return null
@@ -80,6 +106,11 @@ export class Sealer {
     const plaintext = this.open(text, purpose)
     return plaintext === null ? null : this.seal(plaintext, purpose)
   }
+}
+
+/** Equal for equal secrets, and of no use as a key or a proof. */
+export function fingerprintOfSecret(secret: string): string {
+  return deriveKey(secret, FINGERPRINT_INFO).subarray(0, FINGERPRINT_BYTES).toString('base64url')
 }
 
 function openWith(key: Buffer, text: string, purpose: string): string | null {

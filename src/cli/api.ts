@@ -15,6 +15,7 @@ export type ClusterStatusAnswer = Lacking<
   | 'last_failure'
   | 'set_aside'
   | 'upgrade'
+  | 'secret_change'
   | 'removed'
   | 'has_majority'
   | 'failures_tolerated'

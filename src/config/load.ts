@@ -9,7 +9,7 @@ import { decodeTextFile } from './file-text.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
 import { parseOption } from './parse-option.js'
 import { type Providers, providersOf } from './provider-options.js'
-import { readSecret } from './secret-file.js'
+import { readSecret, type SecretFiles, secretFilesOf } from './secret-file.js'
 import { type SharedOptions, sharedOptionsOf } from './shared-options.js'
 import { authorityOf, clientCaOf, httpTlsOf, peerTlsOf } from './tls-options.js'
 import {
@@ -29,6 +29,7 @@ export type Config = {
   readonly dataDirectory: string
   /** null when there are no peers. */
   readonly secret: string | null
+  readonly secretFiles: SecretFiles | null
   /** Empty = standalone. */
   readonly nodes: readonly NodeSpec[]
   readonly listen: readonly HostPort[]
@@ -278,6 +279,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     nodeId,
     dataDirectory: values.data_dir as string,
     secret: readSecret(values.secret_file as string | null, peerListen.length > 0),
+    secretFiles: secretFilesOf(values),
     nodes,
     listen,
     peerListen,

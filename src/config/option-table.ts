@@ -69,6 +69,14 @@ export const optionTable = [
     help: 'File with the secret that all nodes share, at least 16 characters; needed with more than one node',
   },
   {
+    key: 'secret_also_file',
+    type: 'text',
+    default: null,
+    unset: 'secret_file with .also appended',
+    unknownTo: '1.3.0',
+    help: 'File with a second secret, while the secret is changed. It is accepted, but never proves or seals anything. It need not exist',
+  },
+  {
     key: 'nodes',
     type: 'nodes',
     default: null,

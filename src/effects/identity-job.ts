@@ -39,7 +39,7 @@ export type IdentityJobDependencies = Omit<FirstAdminDependencies, 'submit'> & {
     make(): Pick<SigningKey, 'id' | 'secret'>
     /** Whether this node's secret can decrypt the key. */
     canOpen(key: SigningKey): boolean
-    /** Whether the key is unencrypted even though a secret is available. */
+    /** Whether the key must give way to one that is encrypted with the main secret. */
     needsSealing(key: SigningKey): boolean
   }
   /** The next value to re-encrypt with the current secret; null if there is none or it is not possible yet. */

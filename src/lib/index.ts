@@ -112,6 +112,7 @@ export {
   storedFieldsOf,
   VID_MAX,
 } from './netbox-fields.js'
+export { nodeList } from './node-list.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
@@ -179,6 +180,14 @@ export {
   scopeSettings,
   settingIn,
 } from './scope-settings/table.js'
+export type { MemberSecrets, SecretReport } from './secret-report.js'
+export {
+  acceptsSecret,
+  canLink,
+  isSecretReport,
+  lacksSecretInUse,
+  SECRET_REFUSAL_LENGTH_MAX,
+} from './secret-report.js'
 export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
 export { shellWord } from './shell-word.js'
 export { firstAtOrAfter } from './sorted.js'

@@ -9,6 +9,7 @@ import {
 } from '../config/index.js'
 import { unpermittedHosts } from '../lib/index.js'
 import type { Admission } from '../service/index.js'
+import type { NodeSecrets } from './secrets/node-secrets.js'
 
 const GREETING_TIMEOUT_MS = 3_000
 const SOMETHING_ELSE = 'something else answers there'
@@ -21,13 +22,17 @@ const failures: { readonly [code: string]: string } = {
 }
 
 /** Empty unless the node has the cluster's secret and the CA's key. */
-export function admissionOf({ authority, secret, sharedOptions }: Config): {
+export function admissionOf(
+  { authority, sharedOptions }: Config,
+  secrets: NodeSecrets | null,
+): {
   admission?: Admission
 } {
-  if (authority === null || secret === null) return {}
+  if (authority === null || secrets === null) return {}
   const readCredentials = () => {
     const { cert, key } = readAuthority(authority)
-    return { secret, caCert: cert, caKey: key }
+    const { main: secret, also: secondSecret } = secrets.pair
+    return { secret, secondSecret, caCert: cert, caKey: key }
   }
   const mayCertify = async (address: string): Promise<boolean> =>
     (await unpermittedHosts(readAuthority(authority), [certifiedHostOf(address)])).length === 0

@@ -22,6 +22,7 @@ import {
 import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
 import { asForeignNode, OtherClusters, type OwnCluster } from './other-clusters.js'
+import type { NodeSecrets } from './secrets/node-secrets.js'
 import { descentOf } from './siblings.js'
 import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
@@ -44,6 +45,8 @@ export type ClusterConnection = {
   foreignNodes(): readonly ForeignNode[]
   /** null until the cluster's first entry was applied here. */
   ownCluster(): OwnCluster | null
+  /** Of the member list; null before the state has one. */
+  memberIds(): readonly number[] | null
   /** Who answers now, at each address that a member may have; null where nobody does. */
   askMembers(): readonly Promise<NodeIdentity | null>[]
   /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
@@ -56,12 +59,17 @@ export type MembersState = {
   onApplied(listener: () => void): () => void
 }
 
+type Credentials = {
+  readonly certificates?: LiveCertificates | null
+  readonly secrets?: NodeSecrets | null
+}
+
 /** Creates the transport without starting it: the Raft driver sets its handlers. */
 export function createClusterConnection(
   config: Config,
   { directory, empty }: NodeLog,
   dependencies: { readonly clock: Clock; readonly random: Random; readonly log: Log },
-  certificates: LiveCertificates | null = null,
+  { certificates = null, secrets = null }: Credentials = {},
 ): ClusterConnection {
   const self = ownNodeSpec(config)
   const { dataUuid, bootstrap: recordedBootstrap, formerAddresses = [] } = directory.identity
@@ -106,6 +114,7 @@ export function createClusterConnection(
     return {
       activity: otherClusters.activity(),
       ...(own !== null && { descent: own }),
+      ...(secrets !== null && { secrets: secrets.report }),
       ...(ignoredRecoveries !== undefined && { ignoredRecoveries }),
     }
   }
@@ -121,6 +130,14 @@ export function createClusterConnection(
           },
           { policy: reportingTo(otherClusters, policy, relations), ...dependencies },
         )
+  secrets?.follow(({ main, also }) => {
+    const linkSecrets = {
+      secret: Buffer.from(main),
+      ...(also !== null && { also: Buffer.from(also) }),
+    }
+    if (transport instanceof WsTransport) transport.useSecrets(linkSecrets)
+  })
+  secrets?.onReport(() => transport.announce())
   certificates?.onChange(() => {
     if (transport instanceof WsTransport) transport.renewCertificates()
   })
@@ -175,6 +192,7 @@ export function createClusterConnection(
         ? []
         : otherClusters.peers().flatMap(peer => asForeignNode(peer, own, oldClusterUuid) ?? [])
     },
+    memberIds: () => cluster?.members.map(({ nodeId }) => nodeId) ?? null,
     askMembers: () => (transport instanceof WsTransport ? identifyAll(transport, peers()) : []),
     useState(state) {
       const refreshCluster = (): void => {
@@ -191,8 +209,8 @@ export function createClusterConnection(
   }
 }
 
-/** What a node tells others of how it stands to other clusters. */
-type Relations = Pick<NodeIdentity, 'activity' | 'descent' | 'ignoredRecoveries'>
+/** What a node tells others of its secrets, and of how it stands to other clusters. */
+type Relations = Pick<NodeIdentity, 'activity' | 'descent' | 'ignoredRecoveries' | 'secrets'>
 
 function reportingTo(
   otherClusters: OtherClusters,

@@ -21,12 +21,17 @@ import type { IdentityTools } from '../service/index.js'
 import { fetchKeys } from './fetch-keys.js'
 import type { NodeEnvironment } from './node-resources.js'
 import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
+import type { NodeSecrets } from './secrets/node-secrets.js'
 
-export async function createIdentityTools({
-  secret,
-  dataDirectory,
-  providers: { oidc, ldap, rules },
-}: Pick<Config, 'secret' | 'dataDirectory' | 'providers'>): Promise<IdentityTools> {
+/** @param secrets which the sealer then follows */
+export async function createIdentityTools(
+  {
+    secret,
+    dataDirectory,
+    providers: { oidc, ldap, rules },
+  }: Pick<Config, 'secret' | 'dataDirectory' | 'providers'>,
+  secrets: NodeSecrets | null = null,
+): Promise<IdentityTools> {
   const random = systemRandom
   const hashing = { argon2: nativeArgon2, timer: systemClock, random }
   const hasher = new PasswordHasher(passwordHasherDefaults, hashing)
@@ -42,6 +47,7 @@ export async function createIdentityTools({
     random,
     localSecret === null ? [] : [localSecret],
   )
+  secrets?.follow(({ main, also }) => sealer.use(main, also))
   const keys = new KeyRing(sealer, random)
   const providers = {
     oidc: oidc && (await OidcProvider.open(oidc)),

@@ -6,9 +6,7 @@ import {
   alertJobDefaults,
   ClockJob,
   clockJobDefaults,
-  IdentityJob,
   ImportJob,
-  identityJobDefaults,
   importJobDefaults,
   jobWakeups,
   LeaderJobs,
@@ -28,17 +26,13 @@ import { type ClusterTime, mayActFor, OUTAGE_VERSION, UNCORRECTED_TIME } from '.
 import { CLOCK_STEP_MS, systemClock } from '../raft/index.js'
 import { watchForReset } from './admin-reset.js'
 import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
-import { firstAdminPasswordReader } from './identity.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { webhookPolicy } from './options.js'
-import { SecretsToSeal } from './secret-to-seal.js'
 import { startAccessJob } from './start-access-job.js'
+import { startIdentityJob } from './start-identity-job.js'
 import { startMemberJobs } from './start-member-jobs.js'
 import { startSightingJob } from './start-sighting-job.js'
-
-/** Old signing keys and failed logins are kept this much longer, as clocks and options may differ between nodes. */
-const SLACK_MS = 5 * 60_000
 
 /**
  * @param opened what the node opened at startup. Its `closing` collects the cleanup steps to run on shutdown.
@@ -55,7 +49,7 @@ export function startJobs(opened: NodeResources, member: RunningMember): Promise
   closing.add('imports', () => importJob.close())
   const repairJob = startRepairJob(opened, member)
   closing.add('repair of allocations', () => repairJob.close())
-  const identityJob = startIdentityJob(opened, member)
+  const identityJob = startIdentityJob(opened, member, () => expiryTimeMs(opened, member))
   closing.add('keys and the first admin', () => identityJob.close())
   closing.add('admin password reset watcher', startWatchForReset(opened, member))
   const alertJob = startAlertJob(opened, member)
@@ -200,34 +194,6 @@ function startRepairJob(
     clock: systemClock,
     log,
   })
-}
-
-function startIdentityJob(opened: NodeResources, member: RunningMember): IdentityJob {
-  const { gateway, driver } = member
-  const { config, nodeEnvironment, state, identity, log } = opened
-  const { store } = state
-  const { keyRotationMs: rotationMs, accessTtlMs, lockMs } = config
-  const secretsToSeal = new SecretsToSeal(identity.sealer)
-  const retention = { keepMs: accessTtlMs + SLACK_MS, failuresKeptMs: lockMs + SLACK_MS }
-  return new IdentityJob(
-    { ...identityJobDefaults, rotationMs, ...retention },
-    {
-      gateway,
-      raft: {
-        isLeader: () => driver.roleStatus().role === 'leader',
-        onStatus: listener => driver.onStatus(listener),
-      },
-      state: () => (store.reads.cluster() === null ? null : store.reads.identities()),
-      entryTimeMs: () => expiryTimeMs(opened, member),
-      keys: identity.keys,
-      secretToSeal: () => secretsToSeal.next(store.reads),
-      firstPassword: firstAdminPasswordReader(config, nodeEnvironment.environment),
-      hash: password => identity.hasher.hash(password),
-      print: nodeEnvironment.print,
-      clock: systemClock,
-      log,
-    },
-  )
 }
 
 /** Whether expiry, pruning and deliveries are suspended: after a restore, and before the cluster's first command. */

@@ -15,6 +15,8 @@ import type { DivergenceMonitor } from './divergence-monitor.js'
 import type { HistoryConflictHandler } from './history-conflict.js'
 import type { NodeCertificates } from './node-certificates.js'
 import type { NodeLog, NodeState } from './open-log-and-state.js'
+import type { NodeSecrets } from './secrets/node-secrets.js'
+import type { SecretWatch } from './secrets/secret-watch.js'
 
 /** Provided by the code that starts the node. */
 export type NodeEnvironment = {
@@ -45,6 +47,8 @@ export type NodeResources = {
   /** The cluster's initial members. */
   readonly members: readonly BootstrapMember[]
   readonly state: NodeState
+  /** null without `secret_file`. */
+  readonly secrets: NodeSecrets | null
   /** Password hashing, token verification and encryption. */
   readonly identity: IdentityTools
   /** Already listening; holds requests until the node can serve them. */
@@ -71,5 +75,7 @@ export type RunningMember = {
   /** Detects that this node's disk was rolled back. */
   readonly conflicts: HistoryConflictHandler
   readonly dhcpDesk: NodeDhcpDesk
+  /** null without `secret_file`. */
+  readonly secretWatch: SecretWatch | null
   readonly registry: ReturnType<typeof createRegistry>
 }

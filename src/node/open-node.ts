@@ -36,6 +36,7 @@ import { httpOptions, serviceOptions } from './options.js'
 import { readinessChecks } from './readiness.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { addServedGauge } from './scope-metrics.js'
+import { NodeSecrets } from './secrets/node-secrets.js'
 import { findStopReason, type Sideline, serveNothing, whenSidelined } from './serve-nothing.js'
 import { notingFirstWrite } from './sibling-stop.js'
 import { startHealthJobs } from './start-health-jobs.js'
@@ -53,7 +54,7 @@ export type IpamNode = {
   readonly ready: Promise<void>
   /** Resolves when it must serve no more. Close it and open it again: then it stays up only to say why. */
   readonly sidelined: Promise<Sideline>
-  /** Reads certificates again. */
+  /** Reads certificates and secrets again. */
   reload(): void
   /** `stopping` hands leadership over and finishes requests; `failed` ends at once. */
   close(reason: 'stopping' | 'failed'): Promise<void>
@@ -84,16 +85,20 @@ export async function openNode(
     const nodeLog = await openLog(config, log, closing)
     const certificates = await openCertificates(config, { clock: systemClock, log }, closing)
     if (certificates.http === null) warnOfPlainHttp(config, log)
+    const secrets = NodeSecrets.open(config, log)
     const joining = createClusterConnection(
       config,
       nodeLog,
       { clock: systemClock, random: Math.random, log },
-      certificates.peers,
+      { certificates: certificates.peers, secrets },
     )
     if (nodeEnvironment.copyRefusal !== undefined)
       joining.otherClusters.onCalledCopy(nodeEnvironment.copyRefusal)
     // The tools for authentication: password hasher, signing keys and token cache.
-    const identity = { ...(await createIdentityTools(config)), ...createWorkloads(config, log) }
+    const identity = {
+      ...(await createIdentityTools(config, secrets)),
+      ...createWorkloads(config, log),
+    }
     const registry = createRegistry()
     let isStateLoaded = false
     const options = { ...httpOptions(config), tls: certificates.http }
@@ -124,9 +129,9 @@ export async function openNode(
     const dhcp = servers.find(server => server instanceof DhcpServer) ?? null
     const dns = servers.find(server => server instanceof DnsServer) ?? null
     const parts = { certificates, dhcp, nodeLog, joining, members, state, identity, http, registry }
-    const opened = { config, nodeEnvironment, log, closing, dns, ...parts, fail, failed }
+    const opened = { config, nodeEnvironment, log, closing, dns, secrets, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
-    return { httpAddress, reload: () => certificates.reload(), ...(await run(opened, servers)) }
+    return { httpAddress, ...(await run(opened, servers)) }
   } catch (error) {
     await closing.run(log)
     throw error
@@ -186,7 +191,7 @@ async function join(
 async function run(
   opened: NodeResources,
   servers: readonly Server[],
-): Promise<Omit<IpamNode, 'httpAddress' | 'reload'>> {
+): Promise<Omit<IpamNode, 'httpAddress'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
   const stopReason = await unlessFailed(findStopReason(opened), failed)
   if (stopReason !== null) return serveNothing(opened, stopReason)
@@ -216,6 +221,10 @@ async function run(
     failed,
     ready: ready.promise,
     sidelined,
+    reload() {
+      opened.certificates.reload()
+      if (unavailable === null && !state.store.hasFailed()) member.secretWatch?.reload()
+    },
     async close(reason) {
       unavailable = reason
       if (reason === 'failed') member.gateway.close()
@@ -232,7 +241,7 @@ async function run(
 /** @param unavailable returns why this node should get no more requests, or null if it is available */
 function httpDependencies(
   opened: NodeResources,
-  { driver, gateway, comparison, conflicts, dhcpDesk }: RunningMember,
+  { driver, gateway, comparison, conflicts, dhcpDesk, secretWatch }: RunningMember,
   unavailable: () => string | null,
 ): HttpDependencies {
   const { config, joining, members, state, identity } = opened
@@ -251,12 +260,13 @@ function httpDependencies(
         addressBook: () => store.reads.cluster()?.members ?? members,
         softwareVersionOf: nodeId => joining.peerVersions().get(nodeId) ?? null,
         upgradeHolders: () => upgradeHolders(versionViewOf(opened, driver)),
+        ...(secretWatch !== null && { secrets: secretWatch }),
         msSinceHeardFrom: nodeId => msSinceLastContact(joining, nodeId),
         removed: () => joining.removalReason() !== null,
       },
       identity,
       dhcp: dhcpDesk,
-      ...admissionOf(config),
+      ...admissionOf(config, opened.secrets),
       clock: systemClock,
       log: opened.log,
     }),
@@ -272,7 +282,9 @@ function httpDependencies(
         (joining.otherClusters.isStopped ? 'stopping' : null) ??
         joining.removalReason() ??
         conflicts.reason() ??
-        comparison.divergenceReason(),
+        comparison.divergenceReason() ??
+        secretWatch?.need() ??
+        null,
     }),
   }
 }

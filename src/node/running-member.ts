@@ -25,6 +25,7 @@ import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addOtherClusterGauge } from './other-clusters.js'
 import { addPeerMetrics } from './peer-metrics.js'
 import { noteRecoveriesBeside, watchForRecovery } from './recovery-stop.js'
+import { SecretWatch } from './secrets/secret-watch.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { signInFacts } from './sign-in-facts.js'
 import { SnapshotGate } from './snapshot-gate.js'
@@ -79,7 +80,8 @@ export function startMember(opened: NodeResources): RunningMember {
   const comparison = startDivergenceMonitor(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
   const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)
-  const member = { driver, gateway, comparison, conflicts, dhcpDesk, registry }
+  const secretWatch = SecretWatch.start(opened, driver)
+  const member = { driver, gateway, comparison, conflicts, dhcpDesk, secretWatch, registry }
   addGauges(opened, member)
   if (config.authority !== null)
     closing.add('list of members', keepMembersFile(config.dataDirectory, store, log))

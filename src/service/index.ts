@@ -134,6 +134,8 @@ export {
 } from './members/health.js'
 export { prepareInvitations } from './members/invitations.js'
 export { admit, type Welcome } from './members/joining.js'
+export type { SecretChange } from './members/secret-change.js'
+export { secretChangeOf, secretNames, secretSteps } from './members/secret-change.js'
 export type { Upgrade } from './members/upgrade.js'
 export { describeHold, upgradeOf } from './members/upgrade.js'
 export {
@@ -153,6 +155,7 @@ export type {
   MemberAddress,
   RaftStatusView,
   RaftView,
+  SecretFacts,
   ServiceClock,
 } from './ports.js'
 export { refusedSignIn } from './provider-sign-in.js'

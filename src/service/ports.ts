@@ -10,7 +10,7 @@ import type {
   Workloads,
 } from '../auth/index.js'
 import type { GatewayView } from '../gateway/index.js'
-import type { Log } from '../lib/index.js'
+import type { Log, MemberSecrets } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
 import type { DhcpDesk } from './dhcp-decisions.js'
 
@@ -69,6 +69,16 @@ export type MemberAddress = {
   readonly apiAddress: string
 }
 
+/** A secret is named by its fingerprint. */
+export type SecretFacts = {
+  /** This node too. Ascending by id. */
+  members(): readonly MemberSecrets[]
+  /** Stored values that are needed. 0 if this node lacks that secret. */
+  countSealedWith(fingerprint: string): number
+  /** The cluster's time at which the last login ends that would be lost if only that secret were left; null if none. */
+  loginsEndMs(keptFingerprint: string): number | null
+}
+
 export type ClusterFacts = {
   readonly mode: 'cluster' | 'standalone'
   readonly nodeId: number
@@ -83,6 +93,8 @@ export type ClusterFacts = {
   ): { readonly program: string; readonly commandVersion: number } | null
   /** The members whose `upgrade.hold` keeps what is new from being used. */
   upgradeHolders?(): readonly number[]
+  /** Absent without `secret_file`. */
+  readonly secrets?: SecretFacts
   /** Milliseconds since another node was last heard; null = never. */
   msSinceHeardFrom(nodeId: number): number | null
   /** Whether this node has been removed from the cluster. */
@@ -122,6 +134,8 @@ export type IdentityTools = {
 /** What a newcomer gets. It never enters a command or a log line. */
 export type Credentials = {
   readonly secret: string
+  /** While the secret is being changed. */
+  readonly secondSecret?: string | null
   /** PEM, like `caKey`. */
   readonly caCert: string
   readonly caKey: string

@@ -16,6 +16,7 @@ import {
   makeAuthority,
 } from '../../src/lib/index.js'
 import { admissionOf } from '../../src/node/admission.js'
+import { NodeSecrets } from '../../src/node/secrets/node-secrets.js'
 import { openGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { Harness, leaderlessFollower } from './harness.js'
@@ -48,7 +49,7 @@ const { config } = loadConfig({
 async function start(t: Test, mode: Harness['mode'] = 'cluster') {
   const harness = new Harness(await openGateway(t))
   harness.mode = mode
-  harness.admission = admissionOf(config).admission ?? null
+  harness.admission = admissionOf(config, NodeSecrets.open(config, console)).admission ?? null
   harness.raftStatus = {
     ...leaderlessFollower,
     membership: { ...leaderlessFollower.membership, voters: [1] },

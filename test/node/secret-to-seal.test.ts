@@ -2,7 +2,7 @@
 // Webhooks whose secret has been sealed are not scanned again.
 
 import { Sealer, systemRandom } from '../../src/auth/index.js'
-import { SecretsToSeal } from '../../src/node/secret-to-seal.js'
+import { SecretsToSeal } from '../../src/node/secrets/secret-to-seal.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 

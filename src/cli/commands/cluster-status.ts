@@ -1,6 +1,6 @@
 // ipam cluster status: the members, how many of them may fail, and what needs attention.
 import { Command } from 'commander'
-import { escapeControls } from '../../lib/index.js'
+import { escapeControls, nodeList } from '../../lib/index.js'
 import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
@@ -59,10 +59,14 @@ function verdict(status: ClusterStatusAnswer): string[] {
   const { attention, removed } = status
   if (attention === undefined) return []
   const items = attention.map(({ message }) => `- ${escapeControls(message)}`)
+  const secretStep = status.secret_change?.message
   return [
     ...(removed
       ? []
       : [describeTolerance(status), ...describeBackup(status), ...describeUpgrade(status)]),
+    ...(secretStep === undefined
+      ? []
+      : [`The secret is being changed. ${escapeControls(secretStep)}`]),
     ...(items.length === 0 ? ['Nothing needs attention.'] : ['Needs attention:', ...items]),
   ]
 }
@@ -90,7 +94,7 @@ function describeUpgrade({ upgrade }: ClusterStatusAnswer): string[] {
       ? 'Only a restore goes back.'
       : `The nodes can still go back to ${escapeControls(backTo)}: ipam downgrade`
   if (holders.length === 0) return [`The upgrade completes once every node is new. ${wayBack}`]
-  const nodes = `${holders.length === 1 ? 'node' : 'nodes'} ${holders.join(', ')}`
+  const nodes = nodeList(holders)
   return [
     `The upgrade is held by ${nodes}${since === null ? '' : `, since ${localTime(since)}`}. ${wayBack}`,
   ]

@@ -1,6 +1,7 @@
 // Warns at startup about secret files that every user on the machine can read.
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
+import { secretFilesOf } from '../../config/index.js'
 
 /** The read and write permission bits for other users. */
 const MODE_OTHERS = 0o006
@@ -18,6 +19,7 @@ export function exposedSecretWarnings(values: { readonly [option: string]: unkno
     values[option],
     description,
   ])
+  files.push([secretFilesOf(values)?.also, "the cluster's second secret"])
   // Without a secret_file, the node generates its own in the data directory.
   if (values.secret_file === null)
     files.push([join(String(values.data_dir), 'secret'), "this node's secret"])

@@ -178,13 +178,18 @@ async function becomeMember(
   await nonce.store()
   const joined = await askAdmission(newcomer, offer.members)
   if (joined.credentials === null) throw new Error('the cluster answered without its secret')
-  const { secret, ca_cert: cert, ca_key: key } = joined.credentials
+  const {
+    secret,
+    secret_also: secondSecret = null,
+    ca_cert: cert,
+    ca_key: key,
+  } = joined.credentials
   const settings = settingsOf(joined, machine)
   try {
     // Another newcomer may have taken the id of the rehearsal.
     await checkConfiguration(machine, settings)
     if (contents.kind === 'untouched' && !isOwnData) await moveDataAside(machine)
-    await writeMemberFiles(machine, { ...settings, secret, authority: { cert, key } })
+    await writeMemberFiles(machine, { ...settings, secret, secondSecret, authority: { cert, key } })
   } catch (error) {
     throw new CommandError(
       `this machine was admitted as node ${joined.node_id}, but its files were not written (${(error as Error).message}): correct that, and run the same command again`,

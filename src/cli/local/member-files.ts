@@ -29,6 +29,8 @@ export type MemberSettings = {
 
 export type MemberFiles = MemberSettings & {
   readonly secret: string
+  /** null: the cluster has none. If absent, the machine keeps what it has. */
+  readonly secondSecret?: string | null
   readonly authority: { readonly cert: string; readonly key: string }
 }
 
@@ -79,8 +81,15 @@ export async function writeMemberFiles(machine: Machine, files: MemberFiles): Pr
   if ((await mkdir(directory, { recursive: true })) !== undefined && service !== null)
     await chmod(directory, 0o755)
   const hidden = { mode: PRIVATE, ...service?.owner }
+  const alsoPath = resolve(
+    (machine.given.secret_also_file as string | undefined) ?? `${paths.secret}.also`,
+  )
+  // One from the machine's earlier life would go on being accepted.
+  if (files.secondSecret === null && pathExists(alsoPath))
+    await rename(alsoPath, `${alsoPath}.before-${Date.now()}`)
   for (const [path, content, access] of [
     [paths.secret, `${files.secret}\n`, hidden],
+    ...(files.secondSecret ? [[alsoPath, `${files.secondSecret}\n`, hidden] as const] : []),
     [paths.key, files.authority.key, hidden],
     [paths.cert, files.authority.cert, { mode: PUBLIC }],
   ] as const) {

@@ -188,6 +188,14 @@ export class DataDirectory {
     })
   }
 
+  async recordSecretInUse(inUse: string): Promise<void> {
+    await this.#update(identity => {
+      const retired = identity.sealing?.inUse
+      if (retired === inUse) return identity
+      return { ...identity, sealing: retired === undefined ? { inUse } : { inUse, retired } }
+    })
+  }
+
   async recordComparisonAsked(comparisonAskedMs: number): Promise<void> {
     await this.#update(identity => ({ ...identity, comparisonAskedMs }))
   }

@@ -1,5 +1,6 @@
 // The node's identity file. It is kept outside the log, because a lost log is indistinguishable from a new one.
 import { createHash } from 'node:crypto'
+import type { SecretReport } from '../../lib/index.js'
 import type { Index, NodeId, Term } from '../core/index.js'
 
 /** One of the cluster's initial members. */
@@ -59,6 +60,8 @@ export type DirectoryIdentity = {
   readonly comparisonAskedMs?: number
   /** Since when this node's `upgrade.hold` has kept something back, by its wall clock. */
   readonly heldSinceMs?: number
+  /** Fingerprints of secrets, noted while there are two. */
+  readonly sealing?: Pick<SecretReport, 'inUse' | 'retired'>
   /** Absent in a directory of a release that could lose entries from the state, until a check has found it sound. */
   readonly isStateSound?: true
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */

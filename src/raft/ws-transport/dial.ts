@@ -34,7 +34,8 @@ export function dialPeer(
   target: DialTarget,
   callbacks: DialCallbacks,
 ): () => void {
-  const { limits, clock } = context
+  const { limits, clock, keys, policy } = context
+  const key = keys.main
   const socket = openSocket(context, target)
   let settled = false
   const settle = (callback: () => void) => {
@@ -49,10 +50,13 @@ export function dialPeer(
       callbacks.onFailed(reason)
     })
   const cancelDeadline = clock.after(limits.handshakeMs, () => fail('the handshake took too long'))
-  const handshake = new DialerHandshake(context, {
-    expected: target.nodeId,
-    channel: target.channel,
-  })
+  const handshake = new DialerHandshake(
+    { key, policy },
+    {
+      expected: target.nodeId,
+      channel: target.channel,
+    },
+  )
   // Never removed, because an 'error' event without a listener would crash the process.
   socket.on('error', error => fail(error.message))
   socket.on('close', () => fail('the connection was closed'))
@@ -66,6 +70,7 @@ export function dialPeer(
       .then(refusal => proceed(refusal === null ? step : refusedByUs(refusal, step.peer)))
   }
   const proceed = (step: HandshakeStep): void => {
+    if (step.type === 'done' && !keys.adopt(socket, key)) fail('the secret has changed')
     if (settled) return
     if (step.type !== 'refused' && step.send !== null) socket.send(step.send)
     if (step.type === 'done') settle(() => callbacks.onOpen(socket, step.peer))

@@ -54,7 +54,12 @@ export type Welcome = {
   readonly refuse: (refusal: PeerRefusal) => HandshakeStep
 }
 
-export type HandshakeContext = { readonly key: Uint8Array; readonly policy: PeerPolicy }
+export type HandshakeContext = {
+  readonly key: Uint8Array
+  /** An acceptor takes this one too, and then answers with it. */
+  readonly alsoKey?: Uint8Array | undefined
+  readonly policy: PeerPolicy
+}
 
 export interface Handshake {
   /** Takes the other side's next frame. Not to be called again after 'done' or 'refused'. */
@@ -129,10 +134,17 @@ export class AcceptorHandshake implements Handshake {
     nonce: makeNonce(),
   })
   readonly #context: HandshakeContext
+  /** The one with which the dialer has proved itself. */
+  #key: Uint8Array
   #dialer: { readonly peer: NodeIdentity; readonly channel: Channel } | null = null
 
   constructor(context: HandshakeContext) {
     this.#context = context
+    this.#key = context.key
+  }
+
+  get key(): Uint8Array {
+    return this.#key
   }
 
   receive(text: string): HandshakeStep {
@@ -152,8 +164,12 @@ export class AcceptorHandshake implements Handshake {
     const body = parse(frame.body)
     const versionRefusal = body === null ? null : checkVersions(body)
     if (versionRefusal !== null) return refusedByUs(versionRefusal, null)
-    const proof = prove(this.#context.key, 'dialer', [this.challenge, frame.body])
-    if (!proofMatches(proof, frame.proof)) return refusedByUs(WRONG_SECRET, null)
+    const transcript = [this.challenge, frame.body]
+    const key = [this.#context.key, this.#context.alsoKey].find(
+      each => each !== undefined && proofMatches(prove(each, 'dialer', transcript), frame.proof),
+    )
+    if (key === undefined) return refusedByUs(WRONG_SECRET, null)
+    this.#key = key
     const peer = parseNodeIdentity(body?.identity)
     if (peer === null || typeof body?.nonce !== 'string' || !isNodeId(body.expected))
       return malformed()
@@ -163,10 +179,9 @@ export class AcceptorHandshake implements Handshake {
   }
 
   #answer(hello: string, dialer: Dialer, refusal: PeerRefusal | null): HandshakeStep {
-    const { policy, key } = this.#context
-    const identity = policy.self()
+    const identity = this.#context.policy.self()
     const body = JSON.stringify({ identity, refusal })
-    const proof = prove(key, 'acceptor', [this.challenge, hello, body])
+    const proof = prove(this.#key, 'acceptor', [this.challenge, hello, body])
     const send = JSON.stringify({ type: 'answer', body, proof })
     if (refusal !== null) return { type: 'refused', send, refusal, by: 'us', peer: dialer.peer }
     this.#dialer = { peer: dialer.peer, channel: dialer.channel }
@@ -219,7 +234,7 @@ function wrongNode(expected: NodeId, actual: NodeId): PeerRefusal {
 
 const WRONG_SECRET = peerRefusal(
   'wrong-secret',
-  'the other node does not know this cluster’s secret; compare secret_file on both nodes',
+  'the other node does not know this cluster’s secret; compare secret_file on both nodes. A node that was off while the secret changed needs the file of a member, and a restart',
 )
 
 function checkVersions(theirs: Fields): PeerRefusal | null {

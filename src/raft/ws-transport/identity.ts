@@ -1,4 +1,5 @@
 // The identity a node presents in the handshake, and its validation.
+import { isSecretReport, type SecretReport } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import { ADDRESS_LENGTH_MAX, LISTED_NODES_MAX, SOFTWARE_VERSION_LENGTH_MAX } from './limits.js'
@@ -60,6 +61,8 @@ export type NodeIdentity = {
   /** At the time of the handshake. Earlier releases do not say. */
   readonly activity?: Activity
   readonly descent?: Descent
+  /** Earlier releases do not say. */
+  readonly secrets?: SecretReport
   /** UUIDs of recovered clusters that must not stop its cluster. */
   readonly ignoredRecoveries?: readonly string[]
 }
@@ -83,7 +86,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
   if (listed === null || (beginning === null && value.beginning !== null)) return null
   const activity = ACTIVITIES.find(known => known === value.activity)
   const descent = readDescent(value.descent)
-  const { runId, ignoredRecoveries } = value
+  const { runId, secrets, ignoredRecoveries } = value
   return {
     clusterId,
     clusterUuid,
@@ -99,6 +102,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     ...(activity !== undefined && { activity }),
     ...(value.holdsUpgrade === true && { holdsUpgrade: true }),
     ...(isUuid(runId) && { runId }),
+    ...(isSecretReport(secrets) && { secrets }),
     ...(descent !== null && { descent }),
     ...(isUuidList(ignoredRecoveries) && { ignoredRecoveries }),
   }

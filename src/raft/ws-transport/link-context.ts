@@ -3,15 +3,18 @@ import type { WebSocket } from 'ws'
 import type { Clock, Log, Random } from '../ports.js'
 import type { CopyGuard } from './copy-guard.js'
 import type { TransportCounters } from './counters.js'
-import type { HandshakeContext } from './handshake.js'
 import type { LinkLimits } from './limits.js'
+import type { LinkKeys } from './link-keys.js'
+import type { PeerPolicy } from './peer-policy.js'
 import { makeNonce } from './proof.js'
 import type { RefusalLog } from './refusal-log.js'
 
 /** PEM contents, reread for each connection. Both sides present a certificate signed by `ca`. */
 export type PeerTls = { readonly cert: string; readonly key: string; readonly ca: string }
 
-export type LinkContext = HandshakeContext & {
+export type LinkContext = {
+  readonly keys: LinkKeys
+  readonly policy: PeerPolicy
   readonly limits: LinkLimits
   readonly tls: PeerTls | null
   readonly clock: Clock

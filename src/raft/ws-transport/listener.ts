@@ -155,7 +155,7 @@ export class PeerListener {
   }
 
   #handshake(ws: WebSocket, socket: Socket): void {
-    const { limits, counters } = this.#context
+    const { limits, counters, keys, policy } = this.#context
     let bytesLeft = limits.handshakeBytesMax
     const countBytes = (chunk: Buffer) => {
       bytesLeft -= chunk.byteLength
@@ -166,7 +166,7 @@ export class PeerListener {
     socket.on('data', countBytes)
     // Never removed: an unhandled 'error' would crash the process. The 'close' event that follows does the cleanup.
     ws.on('error', error => this.#onError(error, socket))
-    const handshake = new AcceptorHandshake(this.#context)
+    const handshake = new AcceptorHandshake({ key: keys.main, alsoKey: keys.also, policy })
     const onMessage = (data: Buffer, isBinary: boolean) => {
       const step = handshake.receive(isBinary ? '' : data.toString())
       const welcome = step.type === 'continue' ? step.welcome : undefined
@@ -184,7 +184,8 @@ export class PeerListener {
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', countBytes)
       this.#forgetUnauthenticated(socket)
-      this.#onAuthenticated(ws, step.peer, step.channel)
+      if (keys.adopt(ws, handshake.key)) this.#onAuthenticated(ws, step.peer, step.channel)
+      else ws.terminate()
     }
     ws.on('message', onMessage)
     ws.send(handshake.challenge)

@@ -5,6 +5,8 @@ import type { PeerRefusal } from './peer-policy.js'
 
 /** Maximum distinct refusals tracked. On overflow all are forgotten, so a flood shows up in the log. */
 const KINDS_MAX = 256
+/** Longer than a node waits before it dials again. */
+const LATELY_MS = 15_000
 
 export type RefusalReport = {
   readonly refusal: PeerRefusal
@@ -19,6 +21,7 @@ export class RefusalLog {
   readonly #clock: Clock
   readonly #log: Log
   readonly #lastLoggedMsByKind = new Map<string, number>()
+  #secretRefusedMs = Number.NEGATIVE_INFINITY
 
   constructor(limits: LinkLimits, { clock, log }: { clock: Clock; log: Log }) {
     this.#limits = limits
@@ -26,7 +29,13 @@ export class RefusalLog {
     this.#log = log
   }
 
+  get isSecretRefused(): boolean {
+    return this.#clock.monotonicMs() - this.#secretRefusedMs <= LATELY_MS
+  }
+
   report({ refusal, by, direction, peer }: RefusalReport): void {
+    if (refusal.code === 'wrong-secret' && direction === 'dialed')
+      this.#secretRefusedMs = this.#clock.monotonicMs()
     if (!this.#isDue(`${by} ${direction} ${peer} ${refusal.code}`)) return
     const fields = { peer, direction, code: refusal.code, reason: refusal.message }
     this.#log.warn(fields, by === 'us' ? 'peer refused' : 'peer refuses us')

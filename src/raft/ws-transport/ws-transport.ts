@@ -3,26 +3,25 @@ import type { WebSocket } from 'ws'
 import { assert } from '../../lib/index.js'
 import type { Message, NodeId } from '../core/index.js'
 import type { Clock, Log, PeerAddress, Random, Transport, TransportHandlers } from '../ports.js'
+import { askIdentity } from './ask-identity.js'
 import { CopyGuard, type RefusedCopy } from './copy-guard.js'
 import { newCounters, type TransportCounters } from './counters.js'
 import { dialPeer } from './dial.js'
-import { type Channel, IDENTITY_CHANNEL } from './handshake.js'
+import type { Channel } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { IncomingLink } from './incoming-link.js'
 import { LINK_LIMITS, type LinkLimits } from './limits.js'
-import { closeGracefully, type LinkContext, type PeerTls } from './link-context.js'
+import type { LinkContext, PeerTls } from './link-context.js'
+import { LinkKeys, type LinkSecrets } from './link-keys.js'
 import { type ListenAddress, PeerListener } from './listener.js'
 import { MESSAGES_CHANNEL, OutgoingLink } from './outgoing-link.js'
 import type { PeerPolicy } from './peer-policy.js'
 import { newTraffic, type PeerTraffic } from './peer-traffic.js'
-import { deriveLinkKey } from './proof.js'
 import { RefusalLog } from './refusal-log.js'
 
-export type WsTransportOptions = {
+export type WsTransportOptions = LinkSecrets & {
   readonly nodeId: NodeId
   readonly listen: readonly ListenAddress[]
-  /** Known to every node of the cluster and to nobody else. */
-  readonly secret: Uint8Array
   /** Without TLS the link is neither encrypted nor protected against an on-path attacker. */
   readonly tls?: PeerTls
   readonly limits?: Partial<LinkLimits>
@@ -76,7 +75,7 @@ export class WsTransport implements Transport {
       ...dependencies,
       copies,
       limits,
-      key: deriveLinkKey(options.secret),
+      keys: new LinkKeys(options),
       tls: options.tls ?? null,
       counters: newCounters(),
       refusals: new RefusalLog(limits, dependencies),
@@ -147,6 +146,16 @@ export class WsTransport implements Transport {
   /** Uses the current certificates for new connections. Existing connections are unaffected. */
   renewCertificates(): void {
     this.#listener.renewCertificates()
+  }
+
+  /** Closes the links that were proved with a secret which is no longer accepted. They are dialed again. */
+  useSecrets(secrets: LinkSecrets): void {
+    this.#context.keys.use(secrets)
+  }
+
+  /** Whether a node that was dialed has lately said that this one's secret is wrong. It has proved nothing itself. */
+  get isSecretRefused(): boolean {
+    return this.#context.refusals.isSecretRefused
   }
 
   async close(): Promise<void> {
@@ -222,39 +231,10 @@ export class WsTransport implements Transport {
    * @returns the node there, also if it belongs to another cluster; null unless it has proved that it knows the secret
    */
   identify(address: PeerAddress): Promise<NodeIdentity | null> {
-    const { policy, limits } = this.#context
-    const target = {
-      ...address,
-      channel: IDENTITY_CHANNEL,
-      frameBytesMax: limits.handshakeBytesMax,
-    }
     if (this.#state === 'closed') return Promise.resolve(null)
-    return new Promise(resolve => {
-      let cancel = (): void => {}
-      const end = (peer: NodeIdentity | null = null): void => {
-        this.#streamDials.delete(end)
-        cancel()
-        resolve(peer)
-      }
-      const onRefused: PeerPolicy['onRefused'] = (peer, refusal, by) => {
-        if (refusal.code === 'wrong-cluster') policy.onRefused(peer, refusal, by)
-        end(peer)
-      }
-      const context = { ...this.#context, policy: { ...policy, onRefused } }
-      try {
-        cancel = dialPeer(context, target, {
-          onOpen: (socket, peer) => {
-            void closeGracefully(socket, context)
-            end(peer)
-          },
-          onFailed: () => end(),
-        })
-        this.#streamDials.add(end)
-      } catch {
-        // The address is invalid, which the peer's link reports.
-        end()
-      }
-    })
+    const { answer, abort } = askIdentity(this.#context, address)
+    this.#streamDials.add(abort)
+    return answer.finally(() => this.#streamDials.delete(abort))
   }
 
   #createCopyGuard(clock: Clock, { signOfLifeMs }: LinkLimits): CopyGuard {

@@ -27,6 +27,7 @@ export async function examineCluster(service: Service): Promise<Examination> {
     isRemoved: service.cluster.removed(),
     canInvite: service.cluster.canInvite === true,
     upgradeHolders: service.cluster.upgradeHolders?.() ?? [],
+    secrets: service.cluster.secrets?.members() ?? [],
     wallMs: service.internal.clock.wallMs(),
   }
 }

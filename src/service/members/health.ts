@@ -5,10 +5,12 @@ import {
   CERTIFICATE_WARNING_MS,
   type CertificateEnd,
   certificateEndWords,
+  type MemberSecrets,
   roughDuration,
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
+import { secretTrouble } from './secret-change.js'
 import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
@@ -19,6 +21,7 @@ export const attentionCodes = [
   'no-leader',
   'history-conflict',
   'damaged',
+  'secret',
   'sign-in',
   'unreachable',
   'too-old',
@@ -52,6 +55,7 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   'no-leader': 'critical',
   'history-conflict': 'critical',
   damaged: 'critical',
+  secret: 'high',
   'sign-in': 'high',
   unreachable: 'high',
   'too-old': 'high',
@@ -91,6 +95,7 @@ export type Examination = {
   /** Whether the asked node is no longer a member. */
   readonly isRemoved: boolean
   readonly canInvite: boolean
+  readonly secrets?: readonly MemberSecrets[]
   /** The members whose `upgrade.hold` keeps something back. */
   readonly upgradeHolders?: readonly number[]
   /** The asked node's clock, by which certificates end. */
@@ -146,6 +151,7 @@ export function healthOf(examination: Examination): Health {
         ]),
         ...foreignNodesOf(reports).map(foreignNodeTrouble),
         ...copyTrouble(reports),
+        ...secretTrouble(examination.secrets ?? []),
         ...signInTrouble(reports),
         ...upgradeTrouble(examination),
         ...clusterClockTrouble(examination),

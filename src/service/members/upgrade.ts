@@ -1,6 +1,6 @@
 // What the status says of an upgrade that is under way or on hold.
 import { COMMAND_VERSION } from '../../ledger/index.js'
-import { oldestWayBack, roughDuration } from '../../lib/index.js'
+import { nodeList, oldestWayBack, roughDuration } from '../../lib/index.js'
 import type { Attention, Examination } from './health.js'
 
 export type Upgrade = {
@@ -28,7 +28,7 @@ export function upgradeOf({ cluster, reports, upgradeHolders = [] }: Examination
 
 /** Such as `upgrade.hold on nodes 1, 3`. */
 export function describeHold(holders: readonly number[]): string {
-  return `upgrade.hold on ${holders.length === 1 ? 'node' : 'nodes'} ${holders.join(', ')}`
+  return `upgrade.hold on ${nodeList(holders)}`
 }
 
 export function upgradeTrouble(examination: Examination): Attention[] {

@@ -18,6 +18,7 @@ import { NodePanel } from './NodePanel'
 import { OpenInvitations } from './OpenInvitations'
 import { PausedExpiry } from './PausedExpiry'
 import { RuleFailures } from './RuleFailures'
+import { SecretChange } from './SecretChange'
 import { healthHeadline, useStatus } from './status'
 import { UpgradeHold } from './UpgradeHold'
 
@@ -69,6 +70,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
         isSelected={member => member === selected}
       />
       <MembershipProgress status={status} />
+      <SecretChange status={status} />
       <OpenInvitations status={status} />
       {!status.removed && <Backups status={status} />}
     </SummaryPage>

@@ -9,6 +9,7 @@ import {
   examineCluster,
   healthOf,
   type RaftStatusView,
+  secretChangeOf,
   type Upgrade,
   upgradeOf,
 } from '../../../service/index.js'
@@ -21,6 +22,7 @@ import { LastBackup } from './backup-notes.js'
 import { Clock } from './clock.js'
 import { MemberChange, presentMemberChange } from './member-change.js'
 import { apiUrlOf, type Cluster, memberSchema, presentMembers } from './member-view.js'
+import { SecretChangeView } from './secret-change-view.js'
 
 const tag = 'Cluster'
 const LEGACY_STATUS_PATH = '/cluster/status'
@@ -193,6 +195,13 @@ const ClusterStatus = view<Status>('ClusterStatus', {
   upgrade: [
     UpgradeUnderWay.schema,
     ({ upgrade }) => (upgrade === null ? null : UpgradeUnderWay.toObject(upgrade)),
+  ],
+  secret_change: [
+    SecretChangeView.schema,
+    ({ app: { cluster, service } }) => {
+      const change = cluster.secrets && secretChangeOf(cluster.secrets, service.nowMs())
+      return change ? SecretChangeView.toObject(change) : null
+    },
   ],
 })
 

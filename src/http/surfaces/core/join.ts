@@ -96,11 +96,23 @@ const Joined = view<Welcome>('Joined', {
   ],
   credentials: [
     Type.Object(
-      { secret: Type.String(), ca_cert: Type.String(), ca_key: Type.String() },
+      {
+        secret: Type.String(),
+        ca_cert: Type.String(),
+        ca_key: Type.String(),
+        secret_also: Type.Optional(
+          Type.String({ description: 'While the secret is being changed.' }),
+        ),
+      },
       { nullable: true, description: 'null in a dry run.', ...noExtraFields },
     ),
     ({ credentials: given }) =>
-      given && { secret: given.secret, ca_cert: given.caCert, ca_key: given.caKey },
+      given && {
+        secret: given.secret,
+        ca_cert: given.caCert,
+        ca_key: given.caKey,
+        ...(given.secondSecret && { secret_also: given.secondSecret }),
+      },
   ],
 })
 

@@ -1,0 +1,46 @@
+// The stored values that are sealed with the cluster's secret.
+import {
+  SMTP_PASSWORD_PURPOSE,
+  signingKeyPurpose,
+  TSIG_SECRET_PURPOSE,
+  WEBHOOK_SECRET_PURPOSE,
+} from '../../auth/index.js'
+import type { Command, SigningKey } from '../../ledger/index.js'
+import type { Reads } from '../../store/index.js'
+
+/** `what` and `id` name it as `secret.seal` does. */
+export type SealedValue = Pick<Command<'secret.seal'>, 'what' | 'id'> & {
+  readonly text: string
+  readonly purpose: string
+}
+
+export function sealedKeyOf({ id, secret }: SigningKey): SealedValue {
+  return { what: 'signing-key', id, text: secret, purpose: signingKeyPurpose(id) }
+}
+
+/** All but the keys for logins. Some may be plain text, from an early release. */
+export function* sealedSettings(reads: Reads, afterWebhookId = 0): Generator<SealedValue> {
+  for (const { id, secret } of reads.webhooks.secretsAfter(afterWebhookId))
+    yield { what: 'webhook', id: `${id}`, text: secret, purpose: WEBHOOK_SECRET_PURPOSE }
+  for (const { id, revision, tsig } of reads.zones().all())
+    if (tsig !== null)
+      yield {
+        what: 'tsig',
+        id: `${id} ${revision}`,
+        text: tsig.secret,
+        purpose: TSIG_SECRET_PURPOSE,
+      }
+  const { smtpPassword: text, smtpPasswordRevision } = reads.catalogue().settings()
+  if (text !== null)
+    yield {
+      what: 'smtp-password',
+      id: `${smtpPasswordRevision}`,
+      text,
+      purpose: SMTP_PASSWORD_PURPOSE,
+    }
+}
+
+/** Those that must stay readable. A retired key for logins is not among them. */
+export function neededValues(reads: Reads): SealedValue[] {
+  return [...reads.identities().signingKeys().slice(-1).map(sealedKeyOf), ...sealedSettings(reads)]
+}

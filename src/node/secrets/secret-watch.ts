@@ -1,0 +1,176 @@
+// Takes a running member through a change of the cluster's secret.
+import { readSecondSecret, readSecret, type SecretFiles } from '../../config/index.js'
+import { lacksSecretInUse, type MemberSecrets, type SecretReport } from '../../lib/index.js'
+import { type RaftDriver, systemClock, WsTransport } from '../../raft/index.js'
+import type { SecretFacts } from '../../service/index.js'
+import { handOverLeadership } from '../hand-over.js'
+import type { NodeResources } from '../node-resources.js'
+import { describeNeed, reloadRefusal } from './judge-secrets.js'
+import { type NodeSecrets, reportOf, type SecretPair } from './node-secrets.js'
+import { neededValues, type SealedValue, sealedKeyOf } from './sealed-values.js'
+
+const LOOK_EVERY_MS = 1_000
+
+export class SecretWatch implements SecretFacts {
+  readonly #opened: NodeResources
+  readonly #secrets: NodeSecrets
+  readonly #files: SecretFiles
+  readonly #driver: RaftDriver
+  #lastNeed: string | null = null
+  #cancelTimer: () => void = () => {}
+
+  /** @returns null without `secret_file` */
+  static start(opened: NodeResources, driver: RaftDriver): SecretWatch | null {
+    const { secrets, config, closing } = opened
+    if (secrets === null || config.secretFiles === null) return null
+    const watch = new SecretWatch(opened, { secrets, files: config.secretFiles, driver })
+    closing.add('watch of the secrets', () => watch.#cancelTimer())
+    watch.#look()
+    return watch
+  }
+
+  private constructor(
+    opened: NodeResources,
+    parts: {
+      readonly secrets: NodeSecrets
+      readonly files: SecretFiles
+      readonly driver: RaftDriver
+    },
+  ) {
+    this.#opened = opened
+    this.#secrets = parts.secrets
+    this.#files = parts.files
+    this.#driver = parts.driver
+  }
+
+  /** Reads both files again, and uses them if that harms nobody. */
+  reload(): void {
+    const { log } = this.#opened
+    const before = this.#secrets.pair
+    const reason = this.#tryReload()
+    if (reason !== null) {
+      log.error({ reason }, 'the secret files are refused; this node keeps the secrets that it has')
+      this.#secrets.refuse(reason)
+      return
+    }
+    const { main, also } = this.#secrets.pair
+    if (main !== before.main || also !== before.also)
+      log.info({ isMainNew: main !== before.main, hasSecond: also !== null }, 'new secrets in use')
+    this.#noteSealing()
+  }
+
+  /** What this node needs before it can serve; null if nothing. */
+  need(): string | null {
+    const { transport } = this.#opened.joining
+    return describeNeed({
+      own: this.#secrets.report,
+      others: this.#others(),
+      isRefused: transport instanceof WsTransport && transport.isSecretRefused,
+      alsoFile: this.#files.also,
+    })
+  }
+
+  /** Whether every member was last heard with this node's main secret as its own. */
+  isAgreed(): boolean {
+    return this.#others().every(({ report }) => report?.main === this.#secrets.report.main)
+  }
+
+  /** Whether another member can open the newest key for logins, and this one cannot. */
+  lacksSecretInUse(): boolean {
+    const heard = this.#others().flatMap(({ isConnected, report }) => (isConnected && report) || [])
+    return lacksSecretInUse(this.#secrets.report, heard)
+  }
+
+  members(): MemberSecrets[] {
+    this.#noteSealing()
+    const own = {
+      nodeId: this.#opened.config.nodeId,
+      isConnected: true,
+      report: this.#secrets.report,
+    }
+    return [own, ...this.#others()].sort((left, right) => left.nodeId - right.nodeId)
+  }
+
+  countSealedWith(fingerprint: string): number {
+    const values = neededValues(this.#opened.state.store.reads)
+    return values.filter(value => this.#sealerOf(value) === fingerprint).length
+  }
+
+  loginsEndMs(keptFingerprint: string): number | null {
+    const keys = this.#opened.state.store.reads.identities().signingKeys()
+    const lost = keys.filter(key => this.#sealerOf(sealedKeyOf(key)) !== keptFingerprint)
+    const ends = lost.flatMap(({ retiresMs }) => retiresMs ?? [])
+    return ends.length === 0 ? null : Math.max(...ends)
+  }
+
+  #tryReload(): string | null {
+    let pair: SecretPair
+    try {
+      pair = {
+        main: readSecret(this.#files.main, true) as string,
+        also: readSecondSecret(this.#files),
+      }
+    } catch (error) {
+      return (error as Error).message
+    }
+    const now = this.#secrets.report
+    const wanted = reportOf(pair)
+    const dropped = [now.main, now.also].filter(
+      each => each !== wanted.main && each !== wanted.also,
+    )
+    const lostCount = dropped.reduce(
+      (sum, each) => sum + (each ? this.countSealedWith(each) : 0),
+      0,
+    )
+    const reason = reloadRefusal({ now, wanted, others: this.#others(), lostCount })
+    if (reason === null) this.#secrets.use(pair)
+    return reason
+  }
+
+  #others(): MemberSecrets[] {
+    const { config, joining, members } = this.#opened
+    const connected = joining.bootstrap.connectedPeers()
+    const seen = joining.bootstrap.seenPeers()
+    const listed = joining.memberIds() ?? members.map(({ nodeId }) => nodeId)
+    return listed
+      .filter(nodeId => nodeId !== config.nodeId)
+      .map(nodeId => ({
+        nodeId,
+        isConnected: connected.some(peer => peer.nodeId === nodeId),
+        report: seen.find(peer => peer.nodeId === nodeId)?.secrets ?? null,
+      }))
+  }
+
+  /** The fingerprint of the one of this node's secrets that has sealed the value. */
+  #sealerOf({ text, purpose }: SealedValue): string | undefined {
+    const { main, also } = this.#secrets.report
+    const which = this.#opened.identity.sealer.sealedWith(text, purpose)
+    return which === null ? undefined : { main, second: also }[which]
+  }
+
+  #look(): void {
+    this.#cancelTimer = systemClock.after(LOOK_EVERY_MS, () => this.#look())
+    const { state, log, config } = this.#opened
+    if (state.store.hasFailed() || state.store.isLoading) return
+    this.#noteSealing()
+    const need = this.need()
+    if (need !== null && need !== this.#lastNeed)
+      log.error({ reason: need }, 'this node lacks a secret')
+    this.#lastNeed = need
+    // It could send no webhook and no mail. A leader that has both secrets seals the values anew.
+    if (this.lacksSecretInUse())
+      void handOverLeadership(config, { raft: this.#driver, clock: systemClock })
+  }
+
+  #noteSealing(): void {
+    const { state, nodeLog, fail } = this.#opened
+    const newest = state.store.reads.identities().signingKeys().at(-1)
+    const inUse = newest && this.#sealerOf(sealedKeyOf(newest))
+    const noted: Pick<SecretReport, 'inUse' | 'retired'> = nodeLog.directory.identity.sealing ?? {}
+    const isNews = inUse !== undefined && inUse !== noted.inUse
+    const retired = isNews ? noted.inUse : noted.retired
+    const isToNote = this.#secrets.pair.also !== null || noted.inUse !== undefined
+    if (isNews && isToNote) nodeLog.directory.recordSecretInUse(inUse).catch(fail)
+    this.#secrets.noteSealing({ ...(inUse && { inUse }), ...(retired && { retired }) })
+  }
+}
