@@ -56,7 +56,7 @@ const IGNORED_NAMES = new Set(['lost+found', 'lock', OWN_SECRET_FILE])
 /** What a restore writes. It deletes nothing else, such as a backup that somebody has put here since. */
 const OWN_NAME =
   /^(restoring(\.db(-\w+)?)?|(identity\.json|CURRENT)(\.new)?|secret\.new|state|raft)$/
-const NO_SECRETS: RestoreSecrets = { readConfigured: () => null, old: [] }
+const NO_SECRETS: RestoreSecrets = { readConfigured: () => [], old: [] }
 
 /**
  * Writes the identity file last, so that no daemon can start on a partial restore.

@@ -18,8 +18,8 @@ import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 export type OldSecret = { readonly file: string; readonly secret: string }
 
 export type RestoreSecrets = {
-  /** The secret in `secret_file`; null without that option. @throws a readable error */
-  readonly readConfigured: () => string | null
+  /** The secret in `secret_file`, and the second one; none without that option. @throws a readable error */
+  readonly readConfigured: () => readonly string[]
   readonly old: readonly OldSecret[]
 }
 
@@ -90,7 +90,7 @@ async function surveyValues(
 
 /** The secrets with which the node will open values. It seals with the first. */
 async function readNodeSecrets(directory: string, secrets: RestoreSecrets): Promise<string[]> {
-  const found = [secrets.readConfigured(), await readOwnSecret(directory)]
+  const found = [...secrets.readConfigured(), await readOwnSecret(directory)]
   return found.filter(secret => secret !== null)
 }
 

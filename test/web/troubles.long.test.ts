@@ -114,6 +114,27 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     await page.unrouteAll()
   })
 
+  await t.test('a change of the secret shows its next step', async t => {
+    const status = (await world.get('api/v1/cluster/status')) as object
+    const section = page.getByRole('region', { name: 'Change of the secret' })
+    for (const [next, keptFrom, expected] of [
+      ['swap', null, /Step 2: .* on: 2, 3\. .*old secret: 4\.$/],
+      ['delete', new Date().toISOString(), /Step 3: .* That ends older logins; from .*\d/],
+    ] as const) {
+      const secret_change = {
+        next,
+        node_ids: [2, 3],
+        sealed_with_old: 4,
+        logins_kept_from: keptFrom,
+      }
+      await page.route(STATUS, route => route.fulfill({ json: { ...status, secret_change } }))
+      await visit('cluster')
+      t.match(await section.textContent(), expected)
+    }
+    t.strictSame(await accessibilityViolations(page), [])
+    await page.unrouteAll()
+  })
+
   await t.test('Overview does without a status that fails or never comes', async t => {
     for (const fails of [true, false]) {
       await page.route(STATUS, route => fails && route.fulfill({ status: 500, json: {} }))

@@ -1,6 +1,12 @@
 // The secrets that `ipam restore` reads, and what it says about the backup's sealed values.
 import { readFileSync } from 'node:fs'
-import { ConfigError, loadGivenOptions, readSecret } from '../../config/index.js'
+import {
+  ConfigError,
+  loadGivenOptions,
+  readSecondSecret,
+  readSecret,
+  secretFilesOf,
+} from '../../config/index.js'
 import type { OldSecret, RestoreSecrets, SealedCounts, SealedReport } from '../../node/index.js'
 import { CommandError, counted, exitCodes, type ProcessIo } from '../index.js'
 
@@ -12,9 +18,11 @@ export function restoreSecretsOf(
   configFile: string | undefined,
   environment: ProcessIo['environment'],
 ): RestoreSecrets {
-  const readConfigured = (): string | null => {
+  const readConfigured = (): string[] => {
     const given = loadGivenOptions({ file: configFile ?? null, environment, flags: {} })
-    return readSecret((given.secret_file as string | undefined) ?? null, false)
+    const files = secretFilesOf(given)
+    const found = files === null ? [] : [readSecret(files.main, true), readSecondSecret(files)]
+    return found.filter(secret => secret !== null)
   }
   const old = oldFiles.map(readOldSecret)
   if (old.length === 0) return { readConfigured, old }

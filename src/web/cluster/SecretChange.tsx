@@ -34,7 +34,7 @@ function nextStep({ next, node_ids: nodeIds }: Change): string {
 
 function consequence({ next, sealed_with_old: count, logins_kept_from: keptFrom }: Change): string {
   if (next !== 'delete') return t('secretSealedWithOld', { count })
-  return keptFrom === null
-    ? t('secretNoLoginLost')
-    : t('secretLoginsKeptFrom', { time: exactTime(keptFrom) })
+  if (keptFrom === null) return t('secretNoLoginLost')
+  const [localTime = ''] = exactTime(keptFrom).split('\n')
+  return t('secretLoginsKeptFrom', { time: localTime })
 }
