@@ -77,6 +77,7 @@ t.test('a node compares the address of a peer itself', { skip }, async t => {
   // The server is no peer, so the dial ends before it needs more than this.
   const context = {
     tls: { ...(await issueFor('::1')), ca },
+    keys: {},
     limits: {},
     clock: { after: () => () => {} },
   } as unknown as LinkContext
