@@ -41,12 +41,11 @@ export async function createIdentityTools(
     secret === null
       ? await readOrCreateOwnSecret(dataDirectory)
       : await readOwnSecret(dataDirectory)
+  // `secret_file` may name that very file. Then a change of the secret must end its use.
+  const isOlder =
+    localSecret !== null && localSecret !== secret && localSecret !== secrets?.pair.also
   // Encrypts stored secrets, such as signing keys and webhook secrets.
-  const sealer = new Sealer(
-    secret ?? localSecret,
-    random,
-    localSecret === null ? [] : [localSecret],
-  )
+  const sealer = new Sealer(secret ?? localSecret, random, isOlder ? [localSecret] : [])
   secrets?.follow(({ main, also }) => sealer.use(main, also))
   const keys = new KeyRing(sealer, random)
   const providers = {

@@ -33,6 +33,7 @@ import type { NodeEnvironment, NodeResources, RunningMember } from './node-resou
 import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
+import { deleteCopyOfSecret } from './own-secret.js'
 import { readinessChecks } from './readiness.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { addServedGauge } from './scope-metrics.js'
@@ -86,6 +87,8 @@ export async function openNode(
     const certificates = await openCertificates(config, { clock: systemClock, log }, closing)
     if (certificates.http === null) warnOfPlainHttp(config, log)
     const secrets = NodeSecrets.open(config, log)
+    if (secrets !== null && config.secretFiles !== null)
+      await deleteCopyOfSecret(config.dataDirectory, secrets.pair, config.secretFiles)
     const joining = createClusterConnection(
       config,
       nodeLog,

@@ -1,10 +1,12 @@
 // A node without `secret_file` generates its own secret. It encrypts stored keys and passwords, so that backups never
 // hold them in plaintext.
 import { randomBytes } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
+import { readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { SecretFiles } from '../config/index.js'
 import { isMissingFile } from '../lib/index.js'
 import { OWN_SECRET_FILE, replaceFile } from '../raft/index.js'
+import type { SecretPair } from './secrets/node-secrets.js'
 
 const SECRET_BYTES = 32
 
@@ -31,4 +33,23 @@ export async function readOrCreateOwnSecret(directory: string): Promise<string> 
   const secret = randomBytes(SECRET_BYTES).toString('base64')
   await replaceFile(join(directory, OWN_SECRET_FILE), `${secret}\n`)
   return secret
+}
+
+/**
+ * `ipam cluster init` makes the node's secret the cluster's. The copy here would outlast a change of the secret, and go
+ * on opening the retired key for logins.
+ */
+export async function deleteCopyOfSecret(
+  directory: string,
+  { main, also }: SecretPair,
+  files: SecretFiles,
+): Promise<void> {
+  const own = await readOwnSecret(directory)
+  if (own === null || (own !== main && own !== also)) return
+  const path = join(directory, OWN_SECRET_FILE)
+  const copy = await stat(path)
+  const paths = also === null ? [files.main] : [files.main, files.also]
+  const configured = await Promise.all(paths.map(file => stat(file)))
+  const isConfigured = configured.some(({ dev, ino }) => dev === copy.dev && ino === copy.ino)
+  if (!isConfigured) await rm(path)
 }
