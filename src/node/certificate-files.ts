@@ -16,6 +16,8 @@ type FilesClock = Pick<Clock, 'after' | 'wallMs'>
 export type FindFault = (certificates: Certificates) => Promise<CertificateFault | null>
 
 export class CertificateFiles {
+  /** Has the last word on files that are sound in themselves. It returns a reason, or null to let them be used. */
+  findRefusal: (loaded: Certificates) => Promise<string | null> = async () => null
   readonly #paths: CertificatePaths
   readonly #clock: FilesClock
   readonly #log: Log
@@ -86,17 +88,23 @@ export class CertificateFiles {
     try {
       loaded = readCertificates(this.#paths)
       await this.#refuseIfWorse(loaded)
+      const refusal = this.#isInUse(loaded) ? null : await this.findRefusal(loaded)
+      if (refusal !== null) throw new Error(refusal)
     } catch (error) {
       this.#logUnusable((error as Error).message)
       return
     }
     this.#lastError = null
-    const { cert, key, ca } = this.#current
-    if (loaded.cert === cert && loaded.key === key && loaded.ca === ca) return
+    if (this.#isInUse(loaded)) return
     this.#current = loaded
     this.#ends = this.#findEnds(this.#paths, loaded)
     this.#log.info({ file: this.#paths.cert, ends: expiryText(loaded) }, 'new certificate in use')
     for (const listener of this.#listeners) listener()
+  }
+
+  #isInUse(loaded: Certificates): boolean {
+    const { cert, key, ca } = this.#current
+    return loaded.cert === cert && loaded.key === key && loaded.ca === ca
   }
 
   /** @throws the reason why the other side would refuse `loaded`, unless the certificate in use is no better */

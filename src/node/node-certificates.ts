@@ -20,6 +20,7 @@ import { warnOfEnds } from './certificate-warnings.js'
 import type { CleanupStack } from './cleanup-stack.js'
 import type { MembersState } from './cluster-connection.js'
 import { OwnCertificate } from './own-certificate.js'
+import { certificateRefusal, type FindCutOff } from './secrets/judge-certificates.js'
 
 /** PEM texts that change while the node runs. */
 export type LiveCertificates = Pick<CertificateFiles, 'cert' | 'key' | 'ca' | 'onChange'>
@@ -34,6 +35,8 @@ export type NodeCertificates = {
   onChange(listener: () => void): void
   /** From now on the node's own certificate covers its addresses in the member list too. */
   useState(state: MembersState): () => void
+  /** From now on, new files are refused while they would cut the node off from a member. */
+  guardLinks(findCutOff: FindCutOff): void
   /** Reads the files again. */
   reload(): void
 }
@@ -94,6 +97,16 @@ export async function openCertificates(
       }
       follow()
       return state.onApplied(follow)
+    },
+    guardLinks(findCutOff) {
+      if (peers)
+        peers.findRefusal = ({ cert, key, ca }) => {
+          const wanted = { cert, key, ca: ca ?? '' }
+          return certificateRefusal({ now: { ca: peers.ca ?? '' }, wanted }, findCutOff)
+        }
+      else if (authority && own)
+        authority.findRefusal = async loaded =>
+          certificateRefusal({ now: own, wanted: await own.madeWith(loaded) }, findCutOff)
     },
     reload() {
       for (const watched of files) void watched.reload()

@@ -95,6 +95,8 @@ export async function openNode(
       { clock: systemClock, random: Math.random, log },
       { certificates: certificates.peers, secrets },
     )
+    const { transport } = joining
+    if (transport instanceof WsTransport) certificates.guardLinks(tls => transport.cutOffBy(tls))
     if (nodeEnvironment.copyRefusal !== undefined)
       joining.otherClusters.onCalledCopy(nodeEnvironment.copyRefusal)
     // The tools for authentication: password hasher, signing keys and token cache.

@@ -1,7 +1,7 @@
 // The certificate that a node makes for itself with the cluster's CA. It lives in memory only, so a node that was off
 // for years starts with a valid one, and renewal needs no other node.
 import { issueCertificate, type KeyedCertificate, unpermittedHosts } from '../lib/index.js'
-import type { Clock, Log } from '../raft/index.js'
+import type { Clock, Log, PeerTls } from '../raft/index.js'
 import type { CertificateFiles } from './certificate-files.js'
 
 const DAY_MS = 24 * 3_600_000
@@ -94,6 +94,11 @@ export class OwnCertificate {
     return this.#renewing
   }
 
+  /** What this node would show and trust with another CA. */
+  madeWith(authority: KeyedCertificate): Promise<PeerTls> {
+    return issue(authority, this.#subject, this.#dependencies.clock.wallMs())
+  }
+
   close(): void {
     this.#cancelPoll()
   }
@@ -120,7 +125,11 @@ export class OwnCertificate {
   }
 }
 
-async function issue({ cert, key }: Authority, subject: Subject, nowMs: number): Promise<Issued> {
+async function issue(
+  { cert, key }: KeyedCertificate,
+  subject: Subject,
+  nowMs: number,
+): Promise<Issued> {
   const hosts = subject.hosts()
   const leftOut = await unpermittedHosts({ cert, key }, hosts)
   const issued = await issueCertificate(

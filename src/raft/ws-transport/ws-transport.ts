@@ -230,11 +230,21 @@ export class WsTransport implements Transport {
    * Asks who is at a peer's address now.
    * @returns the node there, also if it belongs to another cluster; null unless it has proved that it knows the secret
    */
-  identify(address: PeerAddress): Promise<NodeIdentity | null> {
+  identify(address: PeerAddress, tls = this.#context.tls): Promise<NodeIdentity | null> {
     if (this.#state === 'closed') return Promise.resolve(null)
-    const { answer, abort } = askIdentity(this.#context, address)
+    const { answer, abort } = askIdentity({ ...this.#context, tls }, address)
     this.#streamDials.add(abort)
     return answer.finally(() => this.#streamDials.delete(abort))
+  }
+
+  /** The connected peers with which a handshake fails with these certificates, but succeeds with those in use. */
+  async cutOffBy(tls: PeerTls): Promise<NodeId[]> {
+    const links = [...this.#peers.values()].map(({ link }) => link).filter(link => link.isOpen)
+    const found = links.map(async ({ address }) => {
+      if ((await this.identify(address, tls)) !== null) return []
+      return (await this.identify(address)) === null ? [] : [address.nodeId]
+    })
+    return (await Promise.all(found)).flat().sort((left, right) => left - right)
   }
 
   #createCopyGuard(clock: Clock, { signOfLifeMs }: LinkLimits): CopyGuard {
