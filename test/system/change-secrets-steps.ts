@@ -79,11 +79,17 @@ export async function storeSealedValues(
     const mail = await cluster.json('/api/system/config/test', { method: 'POST', at })
     const key = `hmac-sha256:${TSIG.name}:${TSIG.secret}`
     const dig = `dig @127.0.0.1 -p ${at.dnsPort} +time=60 -y ${key} ${zone.name} AXFR`
-    const transfer = await shell(dig, at.home)
+    // During an election a node answers SERVFAIL, and a secondary asks again.
+    const transfer = await until('dig gets the zone', async () => {
+      const printed = await shell(dig, at.home)
+      if (printed.includes('XFR size')) return printed
+      throw new Error(printed)
+    })
     return {
       isSigned: receiver.received.every(event => event.signatureIsGood),
       mail,
-      isTransferred: /XFR size/.test(transfer) && !/failed|verify/.test(transfer),
+      isTransferred:
+        /\sTSIG\s.*NOERROR/.test(transfer) && !/Couldn't verify|WARNING/.test(transfer),
     }
   }
 }
