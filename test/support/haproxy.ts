@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { freePorts, projectRoot } from './processes.js'
 
 const POLL_MS = 25
-const START_MS_MAX = 20_000
+const START_MS_MAX = 120_000
 
 export type Haproxy = {
   readonly url: string
