@@ -102,16 +102,16 @@ t.test("a cluster that has only its CA's files", { skip }, async t => {
     t.equal((await page.goto(`${url}/readyz`))?.status(), 200)
   })
 
-  await t.test('takes a new secret and CA by the manual', { skip: without('openssl') }, async t => {
+  await t.test('takes a new secret and CA after a stop', { skip: without('openssl') }, async t => {
     const fresh = join(directory, 'fresh')
     mkdirSync(fresh)
-    const block = bashBlocks('docs/operate/security.md').find(text =>
-      text.includes('> cluster.secret'),
+    const making = bashBlocks('docs/operate/change-secrets.md').filter(text =>
+      text.includes('umask'),
     )
-    t.match(await runBash(`set -e\n${block ?? 'false'}`, { directory: fresh }), { exitCode: 0 })
+    t.match(await runBash(`set -e\n${making.join('')}`, { directory: fresh }), { exitCode: 0 })
     await stop()
     copyFileSync(ca.cert, join(fresh, 'old.pem'))
-    const copy = `cp ca.key ca.pem .. && cp cluster.secret ../secret`
+    const copy = 'cp new-ca.key ../ca.key && cp new-ca.pem ../ca.pem && cp new.secret ../secret'
     t.match(await runBash(copy, { directory: fresh }), { exitCode: 0 })
     await start()
     t.match(await post('/api/v1/allocations', { network_id: 'net-1' }), { printed: /"10\.0\.0\./ })
