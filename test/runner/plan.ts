@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs'
 const LONG = /^(acceptance|sim|system)\/|\.long$/
 /** These take longest, so they start first: otherwise one would run alone at the end. */
 const LONGEST =
-  /^(sim\/|system\/(install|prepare|snapshot)|web\/(addresses|api-pages|console)\.long)/
+  /^(sim\/|system\/(install|prepare|snapshot|upgrade)|web\/(addresses|api-pages|console)\.long)/
 /**
  * These flood three nodes, and expect no election or no late answer. Beside other tests, a node waits longer for a
  * processor than that allows.
