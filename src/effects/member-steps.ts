@@ -2,6 +2,7 @@
 // relies on applied state, so a new leader continues where the old one stopped.
 import { type QuorumRisk, quorumRisk, quorumRiskOfRemoving } from '../gateway/index.js'
 import { awaitsPartner, type Member } from '../ledger/index.js'
+import { isWildcardAddress } from '../lib/index.js'
 
 /** A connected node, as it describes itself. */
 export type ConnectedNode = {
@@ -85,16 +86,11 @@ function changedAddress(
   addressBook: readonly Member[],
 ): { readonly [Field in typeof field]?: string } {
   const address = node[field]
-  if (address === '' || address === member[field] || isWildcard(address)) return {}
+  if (address === '' || address === member[field] || isWildcardAddress(address)) return {}
   if (!node.named && member[field] !== '') return {}
   const isTaken =
     field === 'raftAddress' && addressBook.some(other => other.raftAddress === address)
   return isTaken ? {} : { [field]: address }
-}
-
-/** Whether the host is 0.0.0.0, [::], * or empty, which other nodes cannot connect to. */
-function isWildcard(address: string): boolean {
-  return /^(0\.0\.0\.0|\[::\]|\*)?:/.test(address)
 }
 
 function forgetStep({ addressBook, voters, learners }: MembersView): MemberStep | null {

@@ -1,7 +1,7 @@
 // The commands that make a node which has yielded a member of the cluster that serves.
 import { dirname, resolve } from 'node:path'
 import { type Config, formatHostPort } from '../config/index.js'
-import { shellWord } from '../lib/index.js'
+import { isWildcardAddress, shellWord } from '../lib/index.js'
 import type { RecoveredNode } from '../raft/index.js'
 import type { NodeResources } from './node-resources.js'
 
@@ -37,7 +37,7 @@ function byHand({ apiAddress, freeId }: Sibling, resources: Resources): string[]
   const { config, joining } = resources
   const server = serverFlags(config, apiAddress)
   // A node that listens on every address does not know by which the others reach it.
-  const isWildcard = /^(0\.0\.0\.0|\[::\]):/.test(joining.raftAddress)
+  const isWildcard = isWildcardAddress(joining.raftAddress)
   const raftAddress = isWildcard ? joining.raftAddress.replace(/.*:/, 'HOST:') : joining.raftAddress
   return [
     ...(isRunBySystemd(resources) ? startService(freeId, config) : [serveLine(freeId, resources)]),
@@ -54,7 +54,8 @@ function startService(nodeId: number, config: Config): string[] {
   const hasOwnLine = config.nodes.some(node => node.nodeId === nodeId)
   const variables = [`IPAM_NODE=${nodeId}`, 'IPAM_JOIN=true', ...(hasOwnLine ? [] : addresses)]
   return [
-    `printf '\\n%s' ${variables.map(shellWord).join(' ')} >> /etc/ipam/node.env`,
+    // The empty word ends a last line that the file may have left open.
+    `printf '%s\\n' '' ${variables.map(shellWord).join(' ')} >> /etc/ipam/node.env`,
     'systemctl start --no-block ipam',
   ]
 }

@@ -44,8 +44,14 @@ async function isAt({ raftAddress }: PeerAddress, own: OwnPlace): Promise<boolea
 }
 
 function isOfThisMachine(ip: string): boolean {
-  const interfaces = Object.values(networkInterfaces()).flatMap(list => list ?? [])
-  return isLoopbackHost(ip) || interfaces.some(({ address }) => address === ip)
+  if (isLoopbackHost(ip)) return true
+  try {
+    const interfaces = Object.values(networkInterfaces()).flatMap(list => list ?? [])
+    return interfaces.some(({ address }) => address === ip)
+  } catch {
+    // Some sandboxes do not let a process list the interfaces. The call to its own address tells then.
+    return false
+  }
 }
 
 /** Behind NAT, only a call to its own address tells. Nothing is sent, so another node there takes no notice. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { KeyRing, Sealer, SMTP_PASSWORD_PURPOSE, systemRandom } from '../../src/auth/index.js'
 import { loadConfig } from '../../src/config/index.js'
 import type { MemberSecrets, SecretReport } from '../../src/lib/index.js'
-import { describeNeed, reloadRefusal } from '../../src/node/secrets/judge-secrets.js'
+import { describeNeed, type Reload, reloadRefusal } from '../../src/node/secrets/judge-secrets.js'
 import { NodeSecrets } from '../../src/node/secrets/node-secrets.js'
 import { SecretsToSeal } from '../../src/node/secrets/secret-to-seal.js'
 import { recordingLogger } from '../raft/ws-transport/link-support.js'
@@ -53,7 +53,7 @@ t.test('a reload is refused only if it would harm somebody', async t => {
   for (const row of rows) {
     const [from, to, others, lostCount, expected] = row
     const reload = { now: STEPS[from], wanted: STEPS[to], others: othersAt(others), lostCount }
-    const refusal = reloadRefusal(reload as Parameters<typeof reloadRefusal>[0])
+    const refusal = reloadRefusal({ ...reload, isLeader: false } as Reload)
     if (expected === null) t.equal(refusal, null, JSON.stringify(row))
     else t.match(refusal, expected)
   }
@@ -62,7 +62,13 @@ t.test('a reload is refused only if it would harm somebody', async t => {
 t.test('a node with the wrong secrets says what it needs, and the others stay ready', async t => {
   const inUse = { inUse: 'old' }
   const needOf = (own: Partial<SecretReport>, others: MemberSecrets[], isRefused = false) =>
-    describeNeed({ own: own as SecretReport, others, isRefused, alsoFile: 's.also' })
+    describeNeed({
+      own: own as SecretReport,
+      others,
+      isRefused,
+      alsoFile: 's.also',
+      isLeader: false,
+    })
   const at = (step: number): Partial<SecretReport> => ({ ...STEPS[step], ...inUse })
   t.match(needOf(at(0), othersAt([2, 2])), /node 2 has changed .* to s\.also here/)
   t.match(needOf(at(2), othersAt([0, 0])), /not accepted yet by nodes 2, 3/)
@@ -73,6 +79,16 @@ t.test('a node with the wrong secrets says what it needs, and the others stay re
   t.equal(needOf(at(0), othersAt(['off', 'off'])), null, 'alone')
   t.equal(needOf({ main: 'new' }, othersAt([3, 3])), null, 'the old secret is lost everywhere')
 })
+
+t.test(
+  'a sole voter is not cut off by a newcomer that is absent or has another secret',
+  async t => {
+    const [own, , , wanted] = STEPS as [SecretReport, SecretReport, SecretReport, SecretReport]
+    const sole = { others: othersAt(['off']), isLeader: true }
+    t.equal(describeNeed({ ...sole, own, isRefused: true, alsoFile: 's.also' }), null)
+    t.match(reloadRefusal({ ...sole, now: own, wanted, lostCount: 1 }), /has sealed 1/)
+  },
+)
 
 t.test('a faulty second file does not end a start', async t => {
   const secret_file = join(t.testdir({ secret: OLD }), 'secret')

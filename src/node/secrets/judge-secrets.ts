@@ -14,6 +14,7 @@ export type Reload = {
   readonly others: readonly MemberSecrets[]
   /** How many needed values the node can open now, and could not then. */
   readonly lostCount: number
+  readonly isLeader: boolean
 }
 
 const SEE_STATUS = 'ipam cluster status says which step is next'
@@ -22,7 +23,7 @@ const SEE_STATUS = 'ipam cluster status says which step is next'
  * A single member counts, not only a majority: it could not open what this node would seal. One that is off does not.
  * @returns why the node must keep the secrets that it has; null if the reload is safe
  */
-export function reloadRefusal({ now, wanted, others, lostCount }: Reload): string | null {
+export function reloadRefusal({ now, wanted, others, lostCount, isLeader }: Reload): string | null {
   // An earlier release has one secret, and that is the one with which its links were proved.
   const linked = others
     .filter(({ isConnected }) => isConnected)
@@ -38,7 +39,7 @@ export function reloadRefusal({ now, wanted, others, lostCount }: Reload): strin
   if (cutOff.length > 0)
     return `a secret that would no longer be accepted is still the main one of ${idsOf(cutOff)}; ${SEE_STATUS}`
   // The state of a node that is cut off already may be old, and new secrets are its way back.
-  const isCutOff = others.length > 0 && linked.length === 0
+  const isCutOff = !isLeader && others.length > 0 && linked.length === 0
   if (lostCount === 0 || isCutOff) return null
   return `a secret that would no longer be accepted has sealed ${lostCount} of the stored values; ${SEE_STATUS}`
 }
@@ -49,14 +50,17 @@ export type Standing = {
   /** A node that was dialed has said that this one's secret is wrong. */
   readonly isRefused: boolean
   readonly alsoFile: string
+  /** A leader is not cut off. A sole voter may have only newcomers, which are absent or have the wrong secret. */
+  readonly isLeader: boolean
 }
 
 /** A start is not judged as a reload is. @returns what the node needs before it can serve; null if nothing */
-export function describeNeed({ own, others, isRefused, alsoFile }: Standing): string | null {
+export function describeNeed(standing: Standing): string | null {
+  const { own, others, isRefused, alsoFile, isLeader } = standing
   const connected = others.filter(({ isConnected }) => isConnected)
   const heard = connected.flatMap(({ nodeId, report }) => (report ? [{ nodeId, ...report }] : []))
   const isLinked = connected.some(({ report }) => report === null || canLink(own, report))
-  if (isLinked || others.length === 0)
+  if (isLinked || isLeader || others.length === 0)
     return lacksSecretInUse(own, heard)
       ? `stored values are sealed with a secret that this node lacks. Put it back into ${alsoFile}, and reload this node`
       : null

@@ -67,6 +67,7 @@ export class SecretWatch implements SecretFacts {
       others: this.#others(),
       isRefused: transport instanceof WsTransport && transport.isSecretRefused,
       alsoFile: this.#files.also,
+      isLeader: this.#isLeader,
     })
   }
 
@@ -103,6 +104,10 @@ export class SecretWatch implements SecretFacts {
     return ends.length === 0 ? null : Math.max(...ends)
   }
 
+  get #isLeader(): boolean {
+    return this.#driver.roleStatus().role === 'leader'
+  }
+
   #tryReload(): string | null {
     let pair: SecretPair
     try {
@@ -122,7 +127,13 @@ export class SecretWatch implements SecretFacts {
       (sum, each) => sum + (each ? this.countSealedWith(each) : 0),
       0,
     )
-    const reason = reloadRefusal({ now, wanted, others: this.#others(), lostCount })
+    const reason = reloadRefusal({
+      now,
+      wanted,
+      others: this.#others(),
+      lostCount,
+      isLeader: this.#isLeader,
+    })
     if (reason === null) this.#secrets.use(pair)
     return reason
   }

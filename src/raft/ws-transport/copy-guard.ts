@@ -1,6 +1,6 @@
 // Tells a member from a second process with its id, as on a cloned machine. Both have the secret and the same data, so
 // the only evidence is that both are alive at once. The one that was there first stays the member.
-import { deferred } from '../../lib/index.js'
+import { deferred, isWildcardAddress } from '../../lib/index.js'
 import type { NodeId } from '../core/index.js'
 import type { Clock, PeerAddress } from '../ports.js'
 import type { NodeIdentity } from './identity.js'
@@ -28,7 +28,6 @@ export type CopyGuardDependencies = {
 /** A refused node calls again every second, or after 5 s for each of its other addresses that is dead. */
 const SHOWN_MS = 15_000
 const COPIES_MAX = 100
-const WILDCARD = /^(0\.0\.0\.0|\[::\]):/
 
 export class CopyGuard {
   readonly #dependencies: CopyGuardDependencies
@@ -96,10 +95,10 @@ export class CopyGuard {
   #refuse({ nodeId, runId, raftAddress }: NodeIdentity, way: Way): PeerRefusal {
     const { clock, recordedAddress } = this.#dependencies
     const own = this.#members.get(nodeId)?.raftAddress
-    const isOwnUseful = own !== undefined && !WILDCARD.test(own)
+    const isOwnUseful = own !== undefined && !isWildcardAddress(own)
     const memberAddress = isOwnUseful ? own : (recordedAddress(nodeId) ?? 'another address')
     // A clone whose configuration is unchanged claims the member's address.
-    const isClaimUseful = raftAddress !== memberAddress && !WILDCARD.test(raftAddress)
+    const isClaimUseful = raftAddress !== memberAddress && !isWildcardAddress(raftAddress)
     const copyAddress = isClaimUseful ? raftAddress : way.address
     const name = runId ?? `${nodeId} ${copyAddress}`
     this.#copies.delete(name)
