@@ -19,10 +19,10 @@ export class ActiveReservations {
           `SELECT ${RESERVATION_COLUMNS} FROM reservations ${clauses}`,
         )
         .raw() as Statement<P, ActiveReservationRow>
-    this.#byId = select('WHERE id > ? ORDER BY id LIMIT +?')
+    this.#byId = select('WHERE id > ? ORDER BY id LIMIT ?')
     this.#expiring = select(
       `INDEXED BY reservations_by_expiry WHERE expires_ms IS NOT NULL
-         AND (expires_ms, id) > (?, ?) AND expires_ms <= ? ORDER BY expires_ms, id LIMIT +?`,
+         AND (expires_ms, id) > (?, ?) AND expires_ms <= ? ORDER BY expires_ms, id LIMIT ?`,
     )
   }
 

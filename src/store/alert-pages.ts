@@ -22,14 +22,14 @@ export class AlertPages {
   constructor(db: Database) {
     const alerts = new RecordTable(db, storedTables.alerts)
     const open = 'INDEXED BY alerts_open_by_id WHERE resolved_ms IS NULL'
-    this.#newest = alerts.select('WHERE id < ? ORDER BY id DESC LIMIT +?')
-    this.#newestOpen = alerts.select(`${open} AND id < ? ORDER BY id DESC LIMIT +?`)
-    this.#open = alerts.select(`${open} AND id > ? ORDER BY id LIMIT +?`)
+    this.#newest = alerts.select('WHERE id < ? ORDER BY id DESC LIMIT ?')
+    this.#newestOpen = alerts.select(`${open} AND id < ? ORDER BY id DESC LIMIT ?`)
+    this.#open = alerts.select(`${open} AND id > ? ORDER BY id LIMIT ?`)
     this.#openOfNetwork = alerts.select(OPEN_ABOUT_NETWORK)
     // `mails` counts the mails due and `mailed` those sent.
     // Here and below, always-true bounds like `id > 0` make SQLite use an index search instead of a scan.
     this.#toMail = alerts.select(
-      'INDEXED BY alerts_to_mail WHERE mailed < mails AND id > 0 ORDER BY id LIMIT +?',
+      'INDEXED BY alerts_to_mail WHERE mailed < mails AND id > 0 ORDER BY id LIMIT ?',
     )
     this.#openCount = alerts.prepareCount(`${open} AND id > 0`)
     this.#resolvedCount = alerts.prepareCount('INDEXED BY alerts_by_end WHERE resolved_ms > -1')

@@ -43,7 +43,7 @@ export class ClaimPages {
     const select = <P extends unknown[]>(where: string, order: string) =>
       both<P>(
         more =>
-          `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${more} ORDER BY ${order} LIMIT +?`,
+          `SELECT ${ALLOCATION_COLUMNS} FROM claims ${where} ${more} ORDER BY ${order} LIMIT ?`,
       )
     this.#expiring = select(
       `INDEXED BY claims_by_expiry WHERE status = 0 AND expires_ms IS NOT NULL

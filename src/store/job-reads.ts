@@ -13,7 +13,7 @@ export class SqliteJobReads implements JobReads {
     const jobs = new RecordReader(db, storedTables.jobs)
     this.#job = jobs.select('WHERE id = ?')
     this.#open = jobs.select(
-      'INDEXED BY jobs_open_by_id WHERE completed_ms IS NULL AND id > 0 ORDER BY id LIMIT +?',
+      'INDEXED BY jobs_open_by_id WHERE completed_ms IS NULL AND id > 0 ORDER BY id LIMIT ?',
     )
   }
 

@@ -84,7 +84,7 @@ function* readNumberClaims(db: Database): Generator<LoadedNumberClaim> {
   const select = db
     .prepare<[number, number, number], NumberClaimRaw>(
       `SELECT id, pool_id, value, details_tags FROM number_claims INDEXED BY number_claims_by_value
-       WHERE (pool_id, value) > (?, ?) ORDER BY pool_id, value LIMIT +?`,
+       WHERE (pool_id, value) > (?, ?) ORDER BY pool_id, value LIMIT ?`,
     )
     .raw()
   let after: [poolId: number, value: number] = [0, -1]
@@ -103,7 +103,7 @@ function* readReservations(db: Database): Generator<LoadedReservation> {
   const select = db
     .prepare<[number, number], ReservationRaw>(
       `SELECT id, network_id, family, first, prefix_length FROM reservations
-       WHERE id > ? AND network_id <> ${NO_NETWORK} ORDER BY id LIMIT +?`,
+       WHERE id > ? AND network_id <> ${NO_NETWORK} ORDER BY id LIMIT ?`,
     )
     .raw()
   let after = 0

@@ -1,6 +1,7 @@
 // Opens our databases with the settings that the store relies on. Only this file loads the SQLite driver.
 import { createRequire } from 'node:module'
 import type SqliteDatabase from 'better-sqlite3'
+import { withOpaqueParameters } from './opaque-parameters.js'
 
 export type Database = SqliteDatabase.Database
 export type Statement<
@@ -12,7 +13,8 @@ export type Statement<
  * Version 13 brings its binaries, but crashes a Node without Node-API 10 (before 22.14). There version 12 is compiled.
  * bin/prepare/runtime.mjs installs by the same rule.
  */
-const DRIVER = Number(process.versions.napi) >= 10 ? 'better-sqlite3-13' : 'better-sqlite3'
+export const DRIVER: string =
+  Number(process.versions.napi) >= 10 ? 'better-sqlite3-13' : 'better-sqlite3'
 /** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
 /** How long a statement waits for a lock. The checkpoint worker holds one for two fsyncs when it resets the WAL. */
@@ -24,6 +26,10 @@ export type OpenOptions = {
   /** Page cache size. */
   readonly cacheBytes: number
 }
+
+type ConnectionClass = new (source: string | Buffer, options: SqliteDatabase.Options) => Database
+
+let Connection: ConnectionClass | undefined
 
 /** @param path a file path or `:memory:` @throws a readable error if the file is not an SQLite database, or not ours */
 export function openDatabase(path: string, options: OpenOptions): Database {
@@ -48,8 +54,8 @@ export function openDatabase(path: string, options: OpenOptions): Database {
  */
 export function connect(source: string | Buffer, options: SqliteDatabase.Options = {}): Database {
   try {
-    const Driver: typeof SqliteDatabase = createRequire(import.meta.url)(DRIVER)
-    return new Driver(source, options)
+    Connection ??= connectionClass(createRequire(import.meta.url)(DRIVER))
+    return new Connection(source, options)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     const isMissing = code === 'MODULE_NOT_FOUND' || message.includes('locate the bindings file')
@@ -58,6 +64,14 @@ export function connect(source: string | Buffer, options: SqliteDatabase.Options
       `SQLite is not compiled for Node ${process.version}. In a clone, run npm run build; if ipam is installed, reinstall it.`,
       { cause: error },
     )
+  }
+}
+
+function connectionClass(Driver: ConnectionClass): ConnectionClass {
+  return class extends Driver {
+    override prepare<Parameters extends unknown[] | object, Row>(sql: string) {
+      return super.prepare<Parameters, Row>(withOpaqueParameters(sql))
+    }
   }
 }
 

@@ -64,25 +64,25 @@ export class PageQueries {
     this.#deleted = deletedPoolsReader(db)
     const networks = new RecordReader(db, storedTables.networks)
     this.#networks = networks.select(
-      'INDEXED BY networks_by_vrf WHERE vrf_id = ? AND id > ? ORDER BY id LIMIT +?',
+      'INDEXED BY networks_by_vrf WHERE vrf_id = ? AND id > ? ORDER BY id LIMIT ?',
     )
     this.#pools = networks.select(
-      'INDEXED BY networks_by_pool WHERE pool_id > ? ORDER BY pool_id LIMIT +?',
+      'INDEXED BY networks_by_pool WHERE pool_id > ? ORDER BY pool_id LIMIT ?',
     )
     this.#live = prepareAllocations(
-      `${select} claims WHERE status = 0 AND id > ? ORDER BY id LIMIT +?`,
+      `${select} claims WHERE status = 0 AND id > ? ORDER BY id LIMIT ?`,
     )
     this.#liveNotDeleted = prepareAllocations(
       `${select} claims WHERE status = 0 AND id > ?
-         AND network_id NOT IN (SELECT id FROM deletions WHERE kind = 0) ORDER BY id LIMIT +?`,
+         AND network_id NOT IN (SELECT id FROM deletions WHERE kind = 0) ORDER BY id LIMIT ?`,
     )
     this.#liveInNetwork = prepareAllocations(
       `${select} claims INDEXED BY claims_by_network
-       WHERE network_id = ? AND status = 0 AND id > ? ORDER BY id LIMIT +?`,
+       WHERE network_id = ? AND status = 0 AND id > ? ORDER BY id LIMIT ?`,
     )
     this.#all = prepareAllocations(
       `${select} claims WHERE id > ?
-       UNION ALL ${select} past_allocations WHERE id > ? ORDER BY id LIMIT +?`,
+       UNION ALL ${select} past_allocations WHERE id > ? ORDER BY id LIMIT ?`,
     )
     // One SELECT for each status, each in id order by the index; SQLite merges them.
     const selects = statuses.map(
@@ -91,10 +91,10 @@ export class PageQueries {
     )
     selects.push(`${select} past_allocations INDEXED BY past_allocations_by_network
       WHERE network_id = ? AND id > ?`)
-    this.#allInNetwork = prepareAllocations(`${selects.join(' UNION ALL ')} ORDER BY id LIMIT +?`)
+    this.#allInNetwork = prepareAllocations(`${selects.join(' UNION ALL ')} ORDER BY id LIMIT ?`)
     this.#blocks = prepareAllocations(
       `${select} claims INDEXED BY claims_by_block
-       WHERE network_id = ? AND kind = 2 AND status = 0 AND block_id > ? ORDER BY block_id LIMIT +?`,
+       WHERE network_id = ? AND kind = 2 AND status = 0 AND block_id > ? ORDER BY block_id LIMIT ?`,
     )
     this.#blockCount = prepareCount(
       `claims INDEXED BY claims_by_block
@@ -106,11 +106,11 @@ export class PageQueries {
       .fill(ofKind)
       .join(` UNION ALL SELECT ${columns} FROM ${table} `)
     this.#numberPools = new RecordReader(db, storedTables.numberPools).select(
-      `${kindSelects} ORDER BY id LIMIT +?`,
+      `${kindSelects} ORDER BY id LIMIT ?`,
     )
     this.#numbers = prepare(
       `SELECT ${NUMBER_COLUMNS} FROM number_claims INDEXED BY number_claims_by_pool
-       WHERE pool_id = ? AND id > ? ORDER BY id LIMIT +?`,
+       WHERE pool_id = ? AND id > ? ORDER BY id LIMIT ?`,
     )
     this.#number = prepare(`SELECT ${NUMBER_COLUMNS} FROM number_claims WHERE id = ?`)
     this.#numberAt = prepare(

@@ -53,7 +53,7 @@ export class SqlitePersonalReads implements PersonalReads {
       'INDEXED BY notification_rules_by_user WHERE user_id = ? ORDER BY id DESC',
     )
     this.#activeRules = this.#rules.select(
-      'INDEXED BY notification_rules_active WHERE active = 1 AND id > ? ORDER BY id LIMIT +?',
+      'INDEXED BY notification_rules_active WHERE active = 1 AND id > ? ORDER BY id LIMIT ?',
     )
     const crossings = new RecordReader(db, linkTables.crossings)
     this.#crossingsOf = crossings.select('WHERE rule_id = ? ORDER BY resource_type, resource_id')

@@ -31,7 +31,7 @@ export class SqliteRegionReads implements RegionReads {
     this.#reservations = new ReservationPages(db)
     this.#comments = new RecordReader(db, storedTables.comments).select(
       `INDEXED BY comments_by_resource
-       WHERE resource_type = ? AND resource_id = ? ORDER BY id DESC LIMIT +? OFFSET ?`,
+       WHERE resource_type = ? AND resource_id = ? ORDER BY id DESC LIMIT ? OFFSET ?`,
     )
   }
 

@@ -48,10 +48,10 @@ export class SqliteWebhookReads implements WebhookReads {
     this.#pending = pending.select('WHERE webhook_id = ? ORDER BY position')
     this.#attempt = attempts.select('WHERE id = ?')
     this.#attempts = attempts.select(
-      `${whereWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT +? OFFSET ?`,
+      `${whereWebhook} ORDER BY attempted_ms DESC, id DESC LIMIT ? OFFSET ?`,
     )
     this.#attemptsAfter = attempts.select(
-      `${whereWebhook} AND (attempted_ms, id) < (?, ?) ORDER BY attempted_ms DESC, id DESC LIMIT +?`,
+      `${whereWebhook} AND (attempted_ms, id) < (?, ?) ORDER BY attempted_ms DESC, id DESC LIMIT ?`,
     )
     this.attemptCountSince = attempts.prepareCount(`${whereWebhook} AND attempted_ms >= ?`)
     this.#lines = new ChangeLines(db)

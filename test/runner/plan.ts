@@ -24,6 +24,13 @@ const WITH_DHCP_CLIENTS = [
   'web/dhcp-page.long',
   'web/growing.long',
 ]
+/** Quick tests that run with the long ones too. CI runs those on another Node, which has another SQLite. */
+const ON_BOTH_NODES = [
+  'store/compiled-once',
+  'store/finder/journals',
+  'store/plans',
+  'cli/tune-heap',
+]
 /** The tests that compare with a recording, a generated page or generated types. */
 export const RECORDINGS: readonly string[] = [
   'cli/recorded-outputs.long',
@@ -76,6 +83,7 @@ export function chooseFiles(
     if (except.some(part => name.startsWith(nameOf(part)))) return false
     if (wanted.length > 0) return wanted.some(part => name.startsWith(part))
     if (recordings && RECORDINGS.includes(name)) return true
+    if (ON_BOTH_NODES.includes(name)) return quick || long
     return isLong(file) ? long : quick
   })
 }

@@ -77,7 +77,7 @@ export class AddressTable {
       .prepare('SELECT o.id FROM json_each(?) CROSS JOIN occupants o ON o.id = value')
       .pluck() as Statement<[string], number>
     this.#pageEnd = db
-      .prepare('SELECT max(id) FROM (SELECT id FROM occupants WHERE id > ? ORDER BY id LIMIT +?)')
+      .prepare('SELECT max(id) FROM (SELECT id FROM occupants WHERE id > ? ORDER BY id LIMIT ?)')
       .pluck() as Statement<[number, number], number | null>
     this.#addWordsBetween = addWords('id > ? AND id <= ?')
     this.#addWordsOf = addWords('id IN (SELECT value FROM json_each(?))')
@@ -157,7 +157,7 @@ export class AddressTable {
   /** Removes up to `limit` occupants of a network. @returns whether there were fewer than `limit` */
   removeNetworkOccupants(networkId: number, limit: number): boolean {
     this.#ofNetwork ??= this.#db.prepare(
-      `SELECT ${ROW_COLUMNS} FROM occupants o WHERE network_id = ? LIMIT +?`,
+      `SELECT ${ROW_COLUMNS} FROM occupants o WHERE network_id = ? LIMIT ?`,
     )
     const rows = this.#ofNetwork.all(networkId, limit)
     for (const { id } of rows) this.#remove(id)

@@ -43,7 +43,7 @@ export class ChangeTable {
       amounts: ['allocated', 'released', 'addresses_allocated', 'addresses_released'],
     })
     this.#prune = ['audit', 'places', 'sites', 'losses'].map(table =>
-      db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT +?`),
+      db.prepare(`DELETE FROM ${table} WHERE position <= ? ORDER BY position LIMIT ?`),
     )
     this.#regionDays = new RegionDayTable(db)
     this.#pruneDays = db.prepare('DELETE FROM days WHERE day < ?')

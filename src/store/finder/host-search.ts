@@ -170,7 +170,7 @@ export class HostSearch {
   #isSmall({ ranges, isNarrow }: HostSearchScope): boolean {
     if (!isNarrow || ranges.length > this.#limits.countedRangesMax) return false
     const text = `SELECT count(*) FROM (SELECT 1 FROM occupants h INDEXED BY occupants_hosts
-      WHERE h.host = 1 AND h.id BETWEEN ? AND ? LIMIT +?)`
+      WHERE h.host = 1 AND h.id BETWEEN ? AND ? LIMIT ?)`
     const count = this.#db.prepare(text).pluck()
     let remaining = this.#limits.gatherMax
     for (const { first, last } of ranges) {

@@ -101,7 +101,7 @@ export class ListingSearch {
     const stretches = stretchesOf(query).map(({ bounds }) => allOf(bounds))
     const rows = matchingRows(query, [...checks, joinSql(stretches, ' OR ', '0')])
     const text = `SELECT ${placeColumns(query.order)} ${rows.text}
-      ORDER BY ${column} IS NULL, ${orderBy([column, 'first', 'id'], query)} LIMIT +?`
+      ORDER BY ${column} IS NULL, ${orderBy([column, 'first', 'id'], query)} LIMIT ?`
     const statement = this.#db.prepare(text).raw()
     return statement.all(...rows.values, wanted) as ListingPlace[]
   }

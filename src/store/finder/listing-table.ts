@@ -25,7 +25,7 @@ export class ListingTable {
       'DELETE FROM listing WHERE id IN (SELECT value FROM json_each(?)) RETURNING id, vrf_id AS vrfId',
     )
     this.#ofNetwork = db
-      .prepare('SELECT id FROM listing WHERE network_id = ? LIMIT +?')
+      .prepare('SELECT id FROM listing WHERE network_id = ? LIMIT ?')
       .pluck() as Statement<[number, number], number>
   }
 

@@ -45,12 +45,12 @@ export class OccupantRows {
     const networks = new RecordReader(db, storedTables.networks)
     const inDefault = `WHERE vrf_id = ${DEFAULT_VRF}`
     this.#claim = prepare(`${claims} AND id = ?`)
-    this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT +?`)
+    this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT ?`)
     this.#claimsWithIds = prepare(
       `${claims} AND id IN (SELECT value FROM json_each(?)) ORDER BY id`,
     )
     this.#network = networks.select(`${inDefault} AND id = ?`)
-    this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT +?`)
+    this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT ?`)
     // Claims in a network never overlap, so only the last one that starts at or before the address can cover it.
     this.#coveringClaimCount = db
       .prepare(
@@ -60,7 +60,7 @@ export class OccupantRows {
       .pluck() as Statement<[number, Uint8Array, Uint8Array], number>
     this.#reservations = new SqliteReservationRows(db)
     this.#reservationIds = db
-      .prepare('SELECT id FROM reservations WHERE id > ? ORDER BY id LIMIT +?')
+      .prepare('SELECT id FROM reservations WHERE id > ? ORDER BY id LIMIT ?')
       .pluck() as Statement<Page, number>
   }
 

@@ -41,7 +41,7 @@ export class KeyIndex {
 
   constructor(db: Database) {
     this.#below = db.prepare(
-      'SELECT id, entries FROM key_blocks WHERE id < ? ORDER BY id DESC LIMIT +?',
+      'SELECT id, entries FROM key_blocks WHERE id < ? ORDER BY id DESC LIMIT ?',
     )
     this.#count = db.prepare(
       'SELECT (SELECT max(id) FROM key_blocks) - (SELECT min(id) FROM key_blocks) + 1 AS count',

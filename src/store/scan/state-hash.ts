@@ -139,7 +139,7 @@ function* pagesOf(db: Database, { name, columns, startKey }: Table): Generator<u
   const placeholders = startKey.map(() => '?').join(', ')
   const select = db
     .prepare<(number | string)[], unknown[]>(
-      `SELECT ${columns} FROM ${name} WHERE (${key}) > (${placeholders}) ORDER BY ${key} LIMIT +?`,
+      `SELECT ${columns} FROM ${name} WHERE (${key}) > (${placeholders}) ORDER BY ${key} LIMIT ?`,
     )
     .raw()
   let after = startKey

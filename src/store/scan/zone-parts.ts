@@ -50,7 +50,7 @@ function* candidatePages(db: Database, zone: Zone, limit: number): Generator<All
   const select = db
     .prepare<unknown[], AllocationRaw>(
       `SELECT ${ALLOCATION_COLUMNS} FROM claims NOT INDEXED WHERE id > ? AND vrf_id = ? AND family = ?
-         AND first BETWEEN ? AND ? AND status = 0 AND name_key IS NOT NULL ORDER BY id LIMIT +?`,
+         AND first BETWEEN ? AND ? AND status = 0 AND name_key IS NOT NULL ORDER BY id LIMIT ?`,
     )
     .raw()
   const cidrs = [

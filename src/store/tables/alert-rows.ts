@@ -22,7 +22,7 @@ export class SqliteAlertRows implements AlertRows {
     )
     this.#deleteResolved = db.prepare(
       `DELETE FROM alerts WHERE id IN (SELECT id FROM alerts INDEXED BY alerts_by_end
-         WHERE resolved_ms < ? ORDER BY resolved_ms, id LIMIT +?)`,
+         WHERE resolved_ms < ? ORDER BY resolved_ms, id LIMIT ?)`,
     )
   }
 

@@ -35,8 +35,8 @@ export class ChangeLines {
     const blockFrom = 'FROM change_blocks WHERE last >= ? ORDER BY last LIMIT 1'
     this.#db = db
     this.#onDamage = onDamage
-    this.#looseUp = db.prepare(`${loose} LIMIT +?`)
-    this.#looseDown = db.prepare(`${loose} DESC LIMIT +?`)
+    this.#looseUp = db.prepare(`${loose} LIMIT ?`)
+    this.#looseDown = db.prepare(`${loose} DESC LIMIT ?`)
     this.#blockFrom = db.prepare(`SELECT * ${blockFrom}`)
     this.#blockTime = db.prepare(`SELECT first, first_ms, times ${blockFrom}`)
     this.#blockBefore = db.prepare(

@@ -37,9 +37,9 @@ export class ChangePacker {
     this.#insertLoose = db.prepare('INSERT INTO changes VALUES (?, ?, ?)')
     this.#deleteLoose = db.prepare('DELETE FROM changes WHERE position BETWEEN ? AND ?')
     this.#looseAfter = db.prepare(
-      'SELECT * FROM changes WHERE position > ? ORDER BY position LIMIT +?',
+      'SELECT * FROM changes WHERE position > ? ORDER BY position LIMIT ?',
     )
-    this.#newestLoose = db.prepare('SELECT * FROM changes ORDER BY position DESC LIMIT +?')
+    this.#newestLoose = db.prepare('SELECT * FROM changes ORDER BY position DESC LIMIT ?')
     this.#saveBlock = db.prepare(
       `INSERT OR REPLACE INTO change_blocks
        VALUES (@last, @first, @line_count, @previous_hash, @hash, @first_ms, @times, @lines)`,

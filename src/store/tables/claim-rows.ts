@@ -78,27 +78,27 @@ export class ClaimRows {
        WHERE network_id = ? AND last >= ? AND first <= ? AND first >= coalesce(
          (SELECT first FROM claims INDEXED BY claims_by_address
           WHERE network_id = ? AND first <= ? ORDER BY first DESC LIMIT 1), zeroblob(0))
-       ORDER BY first LIMIT +?`,
+       ORDER BY first LIMIT ?`,
     )
     // A single address comes without its bytes, because it is only counted.
     this.#claimGroups = db.prepare(
       `SELECT creator_id AS creatorId, nullif(first, last) AS first, nullif(last, first) AS last
        FROM claims INDEXED BY claims_by_address WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ?
-       LIMIT +?`,
+       LIMIT ?`,
     )
     this.#liveBlocks = select(
       `claims INDEXED BY claims_by_block
-       WHERE network_id = ? AND kind = 2 AND status = 0 ORDER BY block_id, id LIMIT +?`,
+       WHERE network_id = ? AND kind = 2 AND status = 0 ORDER BY block_id, id LIMIT ?`,
     )
     this.#highest = select(
       `claims INDEXED BY claims_by_address
        WHERE network_id = ? AND status = 0 ORDER BY first DESC LIMIT 1`,
     )
-    this.#natOutside = select(`claims ${NAT_OUTSIDE} ORDER BY id LIMIT +?`)
+    this.#natOutside = select(`claims ${NAT_OUTSIDE} ORDER BY id LIMIT ?`)
     this.#expired = select(
-      'claims WHERE status = 0 AND expires_ms <= ? ORDER BY expires_ms, id LIMIT +?',
+      'claims WHERE status = 0 AND expires_ms <= ? ORDER BY expires_ms, id LIMIT ?',
     )
-    this.#endedHolds = select('claims WHERE held_until_ms <= ? ORDER BY held_until_ms, id LIMIT +?')
+    this.#endedHolds = select('claims WHERE held_until_ms <= ? ORDER BY held_until_ms, id LIMIT ?')
   }
 
   allocation(id: number): Allocation | null {

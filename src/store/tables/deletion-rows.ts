@@ -85,7 +85,7 @@ function selectDeletions(db: Database): Statement<[number], DeletionRaw> {
   return db
     .prepare<[number], DeletionRaw>(
       `SELECT ${DELETION_COLUMNS} FROM deletions INDEXED BY deletions_by_revision
-       WHERE revision >= 0 ORDER BY revision, kind, id LIMIT +?`,
+       WHERE revision >= 0 ORDER BY revision, kind, id LIMIT ?`,
     )
     .raw() as Statement<[number], DeletionRaw>
 }

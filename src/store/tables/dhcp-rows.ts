@@ -35,7 +35,7 @@ type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 export function anyMacSql(condition: string, order: 'id' | 'network_id, id'): string {
   return `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_mac WHERE status = 0 AND mac = @mac ${condition}
     UNION ALL SELECT ${ALLOCATION_COLUMNS} FROM other_macs CROSS JOIN claims NOT INDEXED USING (network_id, id)
-    WHERE other_mac = @mac ${condition} ORDER BY ${order} LIMIT +@limit`
+    WHERE other_mac = @mac ${condition} ORDER BY ${order} LIMIT @limit`
 }
 export type MacQuery = { mac: string; limit: number; networkId?: number; id?: number }
 
@@ -60,7 +60,7 @@ export class SqliteDhcpRows implements DhcpRows {
     const select = <P extends unknown[]>(clauses: string) =>
       db.prepare(`SELECT ${ALLOCATION_COLUMNS} FROM claims ${clauses}`).raw() as Select<P>
     this.#withMac = select(
-      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id LIMIT +?',
+      'INDEXED BY claims_by_mac WHERE status = 0 AND network_id = ? AND mac = ? ORDER BY id LIMIT ?',
     )
     const byMac = (sql: string) => db.prepare(sql).raw() as Select<[MacQuery]>
     this.#withAnyMac = byMac(anyMacSql('AND network_id = @networkId', 'id'))
@@ -82,11 +82,11 @@ export class SqliteDhcpRows implements DhcpRows {
       db.prepare(`SELECT 1 FROM host_servers WHERE ip > '' LIMIT 1`).get() !== undefined
     this.#clientNamed = select(
       `INDEXED BY claims_by_client_name WHERE status = 0 AND name_key = ? AND mac IS NOT NULL
-         AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT +?`,
+         AND ${LEASE} IS NOT NULL AND ${IS_NAMED} IS NULL ORDER BY id LIMIT ?`,
     )
     this.#withClients = select(
       `INDEXED BY claims_with_client WHERE network_id = ? AND (mac IS NOT NULL OR ${PROMISES} IS NOT NULL)
-         AND ${LEASE} IS NULL ORDER BY first LIMIT +?`,
+         AND ${LEASE} IS NULL ORDER BY first LIMIT ?`,
     )
     this.#lastPromised = select(
       `INDEXED BY claims_by_promise WHERE network_id = ? AND ${PROMISED_UNTIL} IS NOT NULL
@@ -114,7 +114,7 @@ export class SqliteDhcpRows implements DhcpRows {
       ),
     }
     const imported = (which: string) =>
-      select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT +?`)
+      select<[number, number]>(`${IMPORTED} AND ${which} ORDER BY first LIMIT ?`)
     this.#imported = {
       scopes: imported('kind <> 2 AND mac IS NULL AND expires_ms IS NULL'),
       leases: imported('kind = 0 AND mac IS NOT NULL AND expires_ms IS NOT NULL'),

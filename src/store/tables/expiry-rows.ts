@@ -66,7 +66,7 @@ export class SqliteExpiryRows implements ExpiryRows {
     this.#remove = db.prepare('DELETE FROM ends WHERE list = ? AND kind = ? AND id = ?')
     this.#has = db.prepare('SELECT 1 FROM ends WHERE list = ? AND kind = ? AND id = ?')
     this.#list = db
-      .prepare('SELECT kind, id FROM ends WHERE list = ? ORDER BY kind, id LIMIT +?')
+      .prepare('SELECT kind, id FROM ends WHERE list = ? ORDER BY kind, id LIMIT ?')
       .raw() as Statement<[number, number], [number, number]>
   }
 

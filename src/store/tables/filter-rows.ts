@@ -11,7 +11,7 @@ export class FilterRows extends RecordTable<SavedFilter> {
   constructor(db: Database) {
     super(db, storedTables.savedFilters)
     const ofUser = 'INDEXED BY saved_filters_by_user WHERE user_id = ?'
-    this.#oldest = this.select(`${ofUser} ORDER BY id LIMIT +?`)
+    this.#oldest = this.select(`${ofUser} ORDER BY id LIMIT ?`)
     this.#newest = this.select(`${ofUser} ORDER BY id DESC`)
   }
 

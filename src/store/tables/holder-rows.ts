@@ -25,11 +25,11 @@ export class SqliteHolderRows implements HolderRows {
       'WHERE name = ? AND kind = ? AND place_id BETWEEN ? AND ? ORDER BY place_id, id',
     )
     this.#page = reader.select(
-      'WHERE (name, kind, place_id, id) > (?, ?, ?, ?) ORDER BY name, kind, place_id, id LIMIT +?',
+      'WHERE (name, kind, place_id, id) > (?, ?, ?, ?) ORDER BY name, kind, place_id, id LIMIT ?',
     )
     this.#pageOfPlace = reader.select(
       `INDEXED BY holders_by_place
-       WHERE place_id = ? AND (name, kind, id) > (?, ?, ?) ORDER BY name, kind, id LIMIT +?`,
+       WHERE place_id = ? AND (name, kind, id) > (?, ?, ?) ORDER BY name, kind, id LIMIT ?`,
     )
   }
 

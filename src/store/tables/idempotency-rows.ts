@@ -33,7 +33,7 @@ export class IdempotencyRows {
     this.#capTimes = db.prepare('UPDATE idempotency SET time_ms = ? WHERE time_ms > ?')
     this.#prune = db.prepare(
       `DELETE FROM idempotency WHERE (time_ms, scope_hash) IN (
-         SELECT time_ms, scope_hash FROM idempotency WHERE time_ms < ? ORDER BY time_ms, scope_hash LIMIT +?)`,
+         SELECT time_ms, scope_hash FROM idempotency WHERE time_ms < ? ORDER BY time_ms, scope_hash LIMIT ?)`,
     )
   }
 

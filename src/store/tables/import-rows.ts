@@ -28,7 +28,7 @@ class ImportTable extends RecordTable<Import, string> {
       `WHERE state NOT IN ${UNDER_WAY} AND (? IS NULL OR user_id = ?)
        ORDER BY created_ms, revision, uid LIMIT 1`,
     )
-    this.#underWay = this.select(`WHERE state IN ${UNDER_WAY} ORDER BY revision, uid LIMIT +?`)
+    this.#underWay = this.select(`WHERE state IN ${UNDER_WAY} ORDER BY revision, uid LIMIT ?`)
     this.#newest = this.select('ORDER BY created_ms DESC, uid')
   }
 

@@ -19,12 +19,12 @@ export class SqliteJobRows extends RecordTable<TagJob> implements JobRows {
     )
     this.#deleteOfUser = db.prepare(
       `DELETE FROM jobs WHERE id IN (
-         SELECT id FROM jobs INDEXED BY jobs_by_user WHERE user_id = ? ORDER BY id LIMIT +?)`,
+         SELECT id FROM jobs INDEXED BY jobs_by_user WHERE user_id = ? ORDER BY id LIMIT ?)`,
     )
     this.#deleteEnded = db.prepare(
       `DELETE FROM jobs WHERE id IN (
          SELECT id FROM jobs INDEXED BY jobs_by_end
-         WHERE completed_ms IS NOT NULL AND completed_ms < ? ORDER BY completed_ms, id LIMIT +?)`,
+         WHERE completed_ms IS NOT NULL AND completed_ms < ? ORDER BY completed_ms, id LIMIT ?)`,
     )
     this.#oldestEndMs = db
       .prepare<[], number | null>(

@@ -13,7 +13,7 @@ export function readMisplacedClaims(db: Database, { afterId, limit }: PageReques
   return db
     .prepare<[number, number], AllocationRaw>(
       `SELECT ${ALLOCATION_COLUMNS} FROM claims
-       WHERE id > ? AND vrf_id <> ${NETWORK_VRF_SQL} ORDER BY id LIMIT +?`,
+       WHERE id > ? AND vrf_id <> ${NETWORK_VRF_SQL} ORDER BY id LIMIT ?`,
     )
     .raw()
     .all(afterId, limit)

@@ -41,7 +41,7 @@ export class SqliteNameRows implements NameRows {
       where => reader.select(`INDEXED BY dns_records_by_name WHERE ${where}`).all,
       ({ nameKey }) => nameKey,
     )
-    this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT +?')
+    this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT ?')
     this.recordCount = reader.prepareCount('WHERE zone_id = ?')
     // For `IN (?, ?)`, SQLite would build a temporary table each time. The index gives each half in id order.
     const other = 'name_key = ? AND id != ?'
@@ -51,7 +51,7 @@ export class SqliteNameRows implements NameRows {
       return others(key, id, otherKey, id)
     }
     const withData = reader.select<[number, string, number]>(
-      'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT +?',
+      'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT ?',
     )
     this.recordsTo = (type, data, limit) => withData.all(recordTypes.codeOf(type), data, limit)
     const ofType = reader.select<[number]>('INDEXED BY dns_records_by_data WHERE type = ? LIMIT 1')

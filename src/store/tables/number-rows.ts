@@ -104,7 +104,7 @@ export class NumberRows {
     this.#selectById = select('WHERE id = ?')
     this.#selectLive = select('INDEXED BY number_claims_by_value WHERE pool_id = ? AND value = ?')
     this.#selectLiveInPool = select(
-      'INDEXED BY number_claims_by_pool WHERE pool_id = ? ORDER BY id LIMIT +?',
+      'INDEXED BY number_claims_by_pool WHERE pool_id = ? ORDER BY id LIMIT ?',
     )
   }
 

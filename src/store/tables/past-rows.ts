@@ -22,14 +22,14 @@ export class PastRows {
       .prepare<[number, number, number, number], PastRaw>(
         `SELECT id, revision, network_id, first, last
          FROM past_allocations INDEXED BY past_allocations_by_revision
-         WHERE (revision, id) >= (?, ?) AND revision < ? ORDER BY revision, id LIMIT +?`,
+         WHERE (revision, id) >= (?, ?) AND revision < ? ORDER BY revision, id LIMIT ?`,
       )
       .raw() as Statement<[number, number, number, number], PastRaw>
     this.#deleteAllocation = db.prepare('DELETE FROM past_allocations WHERE id = ?')
     this.#deleteNumbersAndReservations = NUMBER_AND_RESERVATION_TABLES.map(table =>
       db.prepare(
         `DELETE FROM ${table} WHERE id IN (SELECT id FROM ${table} INDEXED BY ${table}_by_revision
-         WHERE revision < ? ORDER BY revision, id LIMIT +?)`,
+         WHERE revision < ? ORDER BY revision, id LIMIT ?)`,
       ),
     )
   }

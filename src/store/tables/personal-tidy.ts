@@ -93,7 +93,7 @@ function expiringRows(db: Database, table: string, column: string): ExpiringRows
   return {
     has: db.prepare(`SELECT 1 ${old} LIMIT 1`).pluck() as Statement<[number], number>,
     delete: db.prepare(
-      `DELETE FROM ${table} WHERE id IN (SELECT id ${old} ORDER BY ${column}, id LIMIT +?)`,
+      `DELETE FROM ${table} WHERE id IN (SELECT id ${old} ORDER BY ${column}, id LIMIT ?)`,
     ),
   }
 }
@@ -106,7 +106,7 @@ function ownedRows(
     deletedOwnerIds: orphanedOwnerIds(db, { table, column, owners }),
     delete: db.prepare(
       `DELETE FROM ${table} WHERE (${key}) IN
-         (SELECT ${key} FROM ${table} WHERE ${column} = ? ORDER BY ${key} LIMIT +?)`,
+         (SELECT ${key} FROM ${table} WHERE ${column} = ? ORDER BY ${key} LIMIT ?)`,
     ),
   }
 }

@@ -132,13 +132,13 @@ export class SqliteReservationRows implements ReservationRows {
     this.#inNetwork = select(
       RESERVATION_COLUMNS,
       `reservations INDEXED BY reservations_by_address
-       WHERE network_id = ? AND first BETWEEN ? AND ? ORDER BY first LIMIT +?`,
+       WHERE network_id = ? AND first BETWEEN ? AND ? ORDER BY first LIMIT ?`,
     )
     const inSpace = `network_id = ${NO_NETWORK} AND vrf_id = ? AND family = ?`
     this.#outsideNetworks = select(
       RESERVATION_COLUMNS,
       `reservations INDEXED BY reservations_waiting
-       WHERE ${inSpace} AND first BETWEEN ? AND ? ORDER BY first LIMIT +?`,
+       WHERE ${inSpace} AND first BETWEEN ? AND ? ORDER BY first LIMIT ?`,
     )
     // Reserved CIDRs in a space never overlap, so only the last one that starts before an address can cover it.
     const before = 'prefix_length IS NOT NULL AND first < ? ORDER BY first DESC LIMIT 1'
@@ -152,7 +152,7 @@ export class SqliteReservationRows implements ReservationRows {
     )
     this.#due = select(
       RESERVATION_COLUMNS,
-      'reservations WHERE expires_ms <= ? ORDER BY expires_ms, id LIMIT +?',
+      'reservations WHERE expires_ms <= ? ORDER BY expires_ms, id LIMIT ?',
     )
   }
 

@@ -32,28 +32,28 @@ export class SqliteSightingRows implements SightingRows {
     const pluck = <Value>(sql: string) => db.prepare(sql).pluck() as Statement<unknown[], Value>
     this.#select = {
       at: sightings.select(`WHERE ${AT}`),
-      page: sightings.select(`WHERE ${IN_SPAN} ORDER BY address LIMIT +?`),
+      page: sightings.select(`WHERE ${IN_SPAN} ORDER BY address LIMIT ?`),
       seenBefore: sightings.select(
-        'WHERE seen_ms < ? ORDER BY seen_ms, vrf_id, family, address LIMIT +?',
+        'WHERE seen_ms < ? ORDER BY seen_ms, vrf_id, family, address LIMIT ?',
       ),
     }
     this.#scans = { one: scans.select('WHERE network_id = ?'), all: scans.select('ORDER BY 1') }
     this.#ids = {
       discovered: pluck(
-        `SELECT id FROM ${DISCOVERED} WHERE discovered = 1 AND network_id = ? ORDER BY first LIMIT +?`,
+        `SELECT id FROM ${DISCOVERED} WHERE discovered = 1 AND network_id = ? ORDER BY first LIMIT ?`,
       ),
       silent: pluck(
         `SELECT r.id FROM scans CROSS JOIN ${DISCOVERED} ON r.discovered = 1 AND r.network_id = scans.network_id
          LEFT JOIN sightings s ON ${SAME_ADDRESS}
          WHERE last_scan_ms - first_scan_ms > ${SILENT_AFTER_MS} AND last_scan_ms - ifnull(s.seen_ms, 0) > ${SILENT_AFTER_MS}
-         ORDER BY scans.network_id, r.first LIMIT +?`,
+         ORDER BY scans.network_id, r.first LIMIT ?`,
       ),
     }
-    this.#count = pluck(`SELECT count(*) FROM (SELECT 1 FROM sightings WHERE ${IN_SPAN} LIMIT +?)`)
+    this.#count = pluck(`SELECT count(*) FROM (SELECT 1 FROM sightings WHERE ${IN_SPAN} LIMIT ?)`)
     this.#withMac = pluck(
       `SELECT s.address FROM sightings s INDEXED BY sightings_by_mac
        CROSS JOIN ${DISCOVERED} ON r.discovered = 1 AND r.network_id = ? AND ${SAME_ADDRESS}
-       WHERE s.mac = ? ORDER BY s.vrf_id, s.family, s.address LIMIT +?`,
+       WHERE s.mac = ? ORDER BY s.vrf_id, s.family, s.address LIMIT ?`,
     )
     this.#write = {
       save: db.prepare(

@@ -55,17 +55,17 @@ export class SqliteWebhookRows implements WebhookRows {
     this.#webhookIdsOf = prepareNumberQuery('SELECT id FROM webhooks WHERE user_id = ? ORDER BY id')
     this.#deleteSomePending = db.prepare(
       `DELETE FROM pending_deliveries WHERE webhook_id = ? AND position IN (
-         SELECT position FROM pending_deliveries WHERE webhook_id = ? ORDER BY position LIMIT +?)`,
+         SELECT position FROM pending_deliveries WHERE webhook_id = ? ORDER BY position LIMIT ?)`,
     )
     this.#deleteAttemptsOf = db.prepare(
       `DELETE FROM delivery_attempts WHERE id IN (
          SELECT id FROM delivery_attempts INDEXED BY delivery_attempts_by_webhook
-         WHERE webhook_id = ? ORDER BY attempted_ms, id LIMIT +?)`,
+         WHERE webhook_id = ? ORDER BY attempted_ms, id LIMIT ?)`,
     )
     this.#deleteAttemptsBefore = db.prepare(
       `DELETE FROM delivery_attempts WHERE id IN (
          SELECT id FROM delivery_attempts INDEXED BY delivery_attempts_by_age
-         WHERE attempted_ms < ? ORDER BY attempted_ms, id LIMIT +?)`,
+         WHERE attempted_ms < ? ORDER BY attempted_ms, id LIMIT ?)`,
     )
     this.#oldestAttemptMs = db
       .prepare<[], number | null>('SELECT min(attempted_ms) FROM delivery_attempts')
