@@ -6,7 +6,7 @@ import type { Database } from '../open.js'
 import { parseChangeLine } from '../tables/change-encoding.js'
 import { AddressTable } from './address-table.js'
 import { ChangeTable } from './change-table.js'
-import { OCCUPANT_INDEXES } from './finder-database.js'
+import { OCCUPANT_INDEXES, writeInTransaction } from './finder-database.js'
 import { type HistoryBounds, HistoryReader } from './history-reader.js'
 import { listingId } from './listing-row.js'
 import { ListingTable } from './listing-table.js'
@@ -119,20 +119,20 @@ export class IndexUpdater {
 
   /** Runs one slice. Call inside a transaction on the state. @param isSearchWaiting if so, history is left for later */
   advance(isSearchWaiting: boolean): void {
-    this.#db.transaction(() => {
+    writeInTransaction(this.#db, () => {
       const progress = this.#progress ?? this.#initialProgress()
       this.#saveProgress(this.#runSlice(progress, isSearchWaiting))
-    })()
+    })
   }
 
   /** Cleanup that can wait while queries are served. @returns whether more remains */
   tidy(): boolean {
     const progress = this.#progress
     if (progress?.phase !== 'changes') return false
-    return this.#db.transaction(() => {
+    return writeInTransaction(this.#db, () => {
       const isPruned = this.#prune(progress)
       return this.#purgeDeletedNetwork() || !isPruned
-    })()
+    })
   }
 
   #initialProgress(): Progress {

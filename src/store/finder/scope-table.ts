@@ -1,4 +1,4 @@
-// The scope of the query that is running, as the temporary table `scope_spans`. In a statement's text it would cost
+// The scope of the query that is running, as the in-memory table `scope_spans`. In a statement's text it would cost
 // SQLite the square of the number of grants to prepare.
 import { type Cidr, lastAddress, type Visible } from '../../ledger/index.js'
 import type { Database } from '../open.js'
@@ -21,8 +21,10 @@ export class ScopeTable {
   #loaded: Visible['cidrs'] | null = null
 
   constructor(db: Database) {
+    // Not a TEMP table, which would keep `writeInTransaction` from changing `temp_store`.
+    db.exec("ATTACH ':memory:' AS scope")
     // Spans do not overlap. `first` and `last` are keys of `listing`; the ids are those of `occupants`, for IPv4.
-    db.exec(`CREATE TEMP TABLE scope_spans (
+    db.exec(`CREATE TABLE scope.scope_spans (
       space INTEGER NOT NULL, first BLOB NOT NULL, last BLOB NOT NULL,
       family INTEGER NOT NULL, first_id INTEGER, last_id INTEGER,
       PRIMARY KEY (space, first)
