@@ -17,7 +17,7 @@ import { exposedSecretWarnings } from './exposed-secrets.js'
 import { loadMemberConfig } from './member-config.js'
 import { explainStartFailure } from './start-failure.js'
 import { tellSystemd } from './tell-systemd.js'
-import { tuneHeapOnceBusy } from './tune-heap.js'
+import { tuneHeap } from './tune-heap.js'
 
 type ServeOptions = {
   readonly config?: string
@@ -87,7 +87,7 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
   node = await openNode(config, nodeEnvironment).catch(refuse)
   void node.failed.then(exitSoon)
   printBanner(config, node, stdout)
-  tuneHeapOnceBusy()
+  tuneHeap()
   void node.ready.then(() => tellSystemd(environment, stderr))
   const reason = await Promise.race([stop.received, node.failed, node.sidelined])
   if (typeof reason === 'string') {
