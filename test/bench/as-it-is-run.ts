@@ -3,23 +3,25 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { type Daemon, makeCluster } from '../support/processes.js'
+import { leaderAmong } from '../system/cluster-of-three.js'
 import { bearer, callAs, signIn } from '../system/signed-in.js'
 import { until } from '../system/until.js'
+import { builds } from './builds.js'
 import { type Figures, formatFigures, measure, medians, type Work } from './closed-loop.js'
-import { etcdPuts, startEtcd } from './etcd-cluster.js'
+import { type EtcdClaims, prepareEtcdClaims } from './etcd-claims.js'
+import { type EtcdCluster, etcdPuts, startEtcd } from './etcd-cluster.js'
 import { fill } from './fill.js'
 import { requestBytes } from './raw-client.js'
 import { waitForIndex } from './search-index.js'
 import { formatRatio, inOrderOf, print, printComparison } from './statistics.js'
-import { printUsage, type Usage, watchUsage } from './usage.js'
+import { type ClusterUsage, printClusterUsage, watchCluster } from './usage.js'
 
 export type AsItIsRun = {
   readonly directory: string
-  readonly olderProgram: string | undefined
   readonly heldCount: number
   readonly turns: number
   readonly turnSeconds: number
-  readonly warmUpSeconds: number
+  readonly warmUpTurns: number
 }
 
 type Cluster = {
@@ -31,10 +33,11 @@ type Cluster = {
 type Turn = Figures & { readonly indexedPerSecond: number }
 type Side = {
   readonly cluster: Cluster
-  readonly pids: readonly number[]
+  readonly daemons: readonly Daemon[]
   readonly turns: Turn[]
-  readonly usages: Usage[]
+  readonly usages: ClusterUsage[]
 }
+type Peer = { readonly name: string; readonly work: EtcdClaims; readonly turns: Figures[] }
 
 const CLIENTS = 64
 const CIDR = '10.0.0.0/8'
@@ -45,19 +48,16 @@ export const AS_RUN_ENVIRONMENT = {
 }
 
 export async function measureAsItIsRun(options: AsItIsRun): Promise<void> {
-  const { olderProgram, heldCount } = options
-  const builds = olderProgram ? [{}, { program: olderProgram }] : [{}]
+  const { directory, heldCount, turnSeconds, warmUpTurns } = options
   const started: Daemon[] = []
-  const etcd = await startEtcd(join(options.directory, 'as-run-etcd'))
-  const puts = { clients: CLIENTS, expectedStatus: 200, requests: etcdPuts }
-  const onEtcd = async (seconds: number) =>
-    etcd === null ? [] : [await measure({ ...puts, urls: etcd.urls, seconds })]
+  const forPuts = await startEtcd(join(directory, 'etcd-puts'))
+  // A cluster of its own, as it refuses requests without a token.
+  const forClaims = await startEtcd(join(directory, 'etcd-claims'))
   try {
     const sides: Side[] = []
     for (const [n, build] of builds.entries()) {
-      const directory = join(options.directory, `as-run-${n}`)
       const daemons = await makeCluster({
-        directory,
+        directory: join(directory, `as-run-${n}`),
         nodes: 3,
         environment: AS_RUN_ENVIRONMENT,
         ...build,
@@ -66,24 +66,50 @@ export async function measureAsItIsRun(options: AsItIsRun): Promise<void> {
       for (const daemon of daemons) daemon.start()
       await Promise.all(daemons.map(daemon => daemon.ready()))
       const cluster = await prepareAsItIsRun(daemons, heldCount)
-      sides.push({ cluster, pids: daemons.map(daemon => daemon.pid), turns: [], usages: [] })
+      sides.push({ cluster, daemons, turns: [], usages: [] })
     }
-    for (const { cluster } of sides) await takeTurn(cluster, options.warmUpSeconds)
-    await onEtcd(options.turnSeconds)
-    const etcdTurns: Figures[] = []
+    const peers = forPuts && forClaims ? await preparePeers(forPuts, forClaims, heldCount) : []
+    for (let turn = 0; turn < warmUpTurns; turn++)
+      for (const { cluster } of inOrderOf(turn, sides)) await takeTurn(cluster, turnSeconds)
+    for (const peer of peers) await takePeerTurn(peer, turnSeconds)
     for (let turn = 0; turn < options.turns; turn++) {
-      const watched = sides.map(side => ({ ...side, usage: watchUsage(side.pids) }))
+      const usages = await Promise.all(sides.map(watchSide))
       for (const { cluster, turns } of inOrderOf(turn, sides))
-        turns.push(await takeTurn(cluster, options.turnSeconds))
-      etcdTurns.push(...(await onEtcd(options.turnSeconds)))
-      for (const { turns, usages, usage } of watched)
-        usages.push(usage((turns[turn] as Turn).count))
+        turns.push(await takeTurn(cluster, turnSeconds))
+      for (const peer of inOrderOf(turn, peers))
+        peer.turns.push(await takePeerTurn(peer, turnSeconds))
+      for (const noteUsage of usages) noteUsage()
     }
-    report(heldCount, sides, etcdTurns)
+    report(heldCount, sides, peers)
   } finally {
-    await etcd?.stop()
+    await Promise.all([forPuts?.stop(), forClaims?.stop()])
     await Promise.all(started.map(daemon => daemon.end('SIGKILL')))
   }
+}
+
+async function preparePeers(
+  forPuts: EtcdCluster,
+  forClaims: EtcdCluster,
+  heldCount: number,
+): Promise<Peer[]> {
+  const puts = { urls: forPuts.urls, requests: etcdPuts, expectedStatus: 200 }
+  const claims = await prepareEtcdClaims(forClaims, heldCount)
+  return [
+    { name: 'etcd put', work: puts, turns: [] },
+    { name: 'etcd with a token, claiming an address, a name and a key', work: claims, turns: [] },
+  ]
+}
+
+function takePeerTurn({ work }: Peer, seconds: number): Promise<Figures> {
+  return measure({ ...work, clients: CLIENTS, seconds })
+}
+
+/** @returns a function that notes what the side has used for its last turn */
+async function watchSide({ cluster, daemons, turns, usages }: Side): Promise<() => void> {
+  const leader = await leaderAmong(daemons, { headers: cluster.headers })
+  const pids = daemons.map(daemon => daemon.pid)
+  const usage = watchCluster(pids, leader.pid)
+  return () => void usages.push(usage((turns.at(-1) as Turn).count))
 }
 
 /** @param daemons run with `AS_RUN_ENVIRONMENT` */
@@ -126,15 +152,15 @@ async function takeTurn({ urls, headers, requests }: Cluster, seconds: number): 
   return { ...figures, indexedPerSecond: figures.count / allSeconds }
 }
 
-function report(heldCount: number, sides: readonly Side[], etcd: readonly Figures[]): void {
-  const builds = sides.map(side => side.turns)
-  const [ours = [], older] = builds
+function report(heldCount: number, sides: readonly Side[], peers: readonly Peer[]): void {
+  const turnsOfBuilds = sides.map(side => side.turns)
+  const [ours = [], older] = turnsOfBuilds
   const rates = (turns: readonly Figures[]) => turns.map(turn => turn.perSecond)
   print(`as it is run, ${CLIENTS} clients, ${heldCount} held: ${formatFigures(medians(ours))}`)
   if (older) print(`  older program: ${formatFigures(medians(older))}`)
-  if (etcd.length > 0)
-    print(`  etcd put: ${formatFigures(medians(etcd))} | ${formatRatio(rates(ours), rates(etcd))}`)
-  printComparison('allocations a second', builds, turn => turn.perSecond)
-  printComparison('until indexed', builds, turn => turn.indexedPerSecond)
-  printUsage(sides.map(side => side.usages))
+  for (const { name, turns } of peers)
+    print(`  ${name}: ${formatFigures(medians(turns))} | ${formatRatio(rates(ours), rates(turns))}`)
+  printComparison('allocations a second', turnsOfBuilds, turn => turn.perSecond)
+  printComparison('until indexed', turnsOfBuilds, turn => turn.indexedPerSecond)
+  printClusterUsage(sides.map(side => side.usages))
 }

@@ -1,53 +1,57 @@
 // npm run bench: three nodes with real fsync against three etcd nodes on the same machine. They take turns of one
 // second, so that background load affects both alike. Rates and latencies are medians of the turns; ratios are of the
 // means, ± one standard error.
-// Environment (defaults): BENCH_TURNS (9), BENCH_CLIENTS (1,16,64,256), BENCH_WARM_UP_SECONDS (15),
+// Environment (defaults): BENCH_TURNS (41), BENCH_CLIENTS (1,64), BENCH_WARM_UP_SECONDS (15),
 // BENCH_ROWS (allocate,blocks,reads,as-run), and for the row "as it is run" BENCH_HELD (100000).
-// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build, for a before and after comparison. Start each build
-// once beforehand: the first run of a build has no cache of compiled code, and stays several per cent slower.
+// IPAM_OLDER_PROGRAM=/path/to/dist/bin/ipam.js adds an older build, for a before and after comparison, and
+// IPAM_OLDER_NODE=/path/to/node runs it on another Node. Start each build once beforehand: the first run of a build has
+// no cache of compiled code, and stays several per cent slower.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Daemon, makeCluster } from '../support/processes.js'
+import { leaderAmong } from '../system/cluster-of-three.js'
 import { measureAsItIsRun } from './as-it-is-run.js'
+import { olderBuild, printNodes } from './builds.js'
 import { type Figures, formatFigures, measure, medians } from './closed-loop.js'
 import { ETCD_VALUE, type EtcdCluster, etcdPuts, startEtcd } from './etcd-cluster.js'
 import { formatCurrentMemory } from './memory.js'
 import { requestBytes } from './raw-client.js'
 import { formatRatio, median, print } from './statistics.js'
-import { printUsage, type Usage, watchUsage } from './usage.js'
+import { type ClusterUsage, printClusterUsage, watchCluster } from './usage.js'
 
-const TURNS = Number(process.env.BENCH_TURNS ?? 9)
+/** In a much shorter run, V8 is still compiling for a good part of the time. */
+const TURNS = Number(process.env.BENCH_TURNS ?? 41)
 const TURN_SECONDS = 1
 const WARM_UP_CLIENTS = 16
-const WARM_UP_SECONDS = Number(process.env.BENCH_WARM_UP_SECONDS ?? 15)
+/** In turns too: builds that are warmed one after the other differ by up to a third. */
+const WARM_UP_TURNS = Number(process.env.BENCH_WARM_UP_SECONDS ?? 15) / TURN_SECONDS
 const READ_CLIENTS = 64
 const BLOCK_CLIENTS = [1, 64]
 /** Child prefixes per second with one client, as published in go-ipam's README for its storage backends. */
 const GO_IPAM_RATES = { Redis: 777, etcd: 258 } as const
-const CLIENTS = (process.env.BENCH_CLIENTS ?? '1,16,64,256').split(',').map(Number)
+const CLIENTS = (process.env.BENCH_CLIENTS ?? '1,64').split(',').map(Number)
 const ALL_ROWS = ['allocate', 'blocks', 'reads', 'as-run']
 const ROWS = process.env.BENCH_ROWS?.split(',') ?? ALL_ROWS
 if (ROWS.some(row => !ALL_ROWS.includes(row))) throw new Error(`BENCH_ROWS takes ${ALL_ROWS}`)
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-bench-'))
 const daemons = await makeCluster({ directory: join(directory, 'ipam'), nodes: 3 })
-const program = process.env.IPAM_OLDER_PROGRAM
-const older = program
-  ? await makeCluster({ directory: join(directory, 'older'), nodes: 3, program })
+const older = olderBuild
+  ? await makeCluster({ directory: join(directory, 'older'), nodes: 3, ...olderBuild })
   : []
 const nodes = [...daemons, ...older]
 let etcd: EtcdCluster | null = null
+printNodes()
 try {
   if (ROWS.some(row => row !== 'as-run')) await startAndRun()
   if (ROWS.includes('as-run'))
     await measureAsItIsRun({
       directory,
-      olderProgram: program,
       heldCount: Number(process.env.BENCH_HELD ?? 100_000),
       turns: TURNS,
       turnSeconds: TURN_SECONDS,
-      warmUpSeconds: WARM_UP_SECONDS,
+      warmUpTurns: WARM_UP_TURNS,
     })
 } finally {
   rmSync(directory, { recursive: true })
@@ -116,7 +120,8 @@ async function run(): Promise<void> {
   // Warm up both sides first: servers run for months, so JIT-compiled code is what counts. Blocks need their own
   // warm-up: the first one makes V8 drop the code that it had compiled for addresses alone.
   for (const contest of ROWS.includes('blocks') ? [writes, blocks] : [writes])
-    await measureAll(contest(WARM_UP_CLIENTS), WARM_UP_SECONDS)
+    for (let turn = 0; turn < WARM_UP_TURNS; turn++)
+      await measureAll(contest(WARM_UP_CLIENTS), TURN_SECONDS, turn)
   const chosen = (row: string, all: Contest[]) => (ROWS.includes(row) ? all : [])
   const contests = [
     // Few clients first, so that a single client does not pay for the checkpoints that hundreds left behind.
@@ -128,20 +133,25 @@ async function run(): Promise<void> {
   ]
   for (const contest of contests) {
     const turns: Turn[] = []
-    const usages: [Usage[], Usage[]] = [[], []]
+    const usages: [ClusterUsage[], ClusterUsage[]] = [[], []]
     for (let turn = 0; turn < TURNS; turn++) {
-      const ourUsage = watchUsage(daemons.map(daemon => daemon.pid))
-      const olderUsage = watchUsage(older.map(daemon => daemon.pid))
+      const ourUsage = await watch(daemons)
+      const olderUsage = olderBuild && (await watch(older))
       const figures = await measureAll(contest, TURN_SECONDS, turn)
       turns.push(figures)
       usages[0].push(ourUsage(figures.ours.count))
-      if (figures.older !== null) usages[1].push(olderUsage(figures.older.count))
+      if (olderUsage && figures.older) usages[1].push(olderUsage(figures.older.count))
     }
     report(contest.name, turns)
-    printUsage(usages)
+    printClusterUsage(usages)
     if (contest.name.startsWith('allocate a /30')) reportBesideGoIpam(turns)
   }
   printMemory('memory after')
+}
+
+async function watch(cluster: readonly Daemon[]): Promise<(count: number) => ClusterUsage> {
+  const pids = cluster.map(daemon => daemon.pid)
+  return watchCluster(pids, (await leaderAmong(cluster)).pid)
 }
 
 type Turn = {

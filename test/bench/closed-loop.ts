@@ -12,6 +12,8 @@ export type Work = {
   readonly seconds: number
   readonly requests: (url: URL, client: number) => Requests
   readonly expectedStatus: number
+  /** What each answer's body must contain, where the status does not tell success. */
+  readonly expectedText?: string
 }
 
 export type Figures = {
@@ -85,7 +87,8 @@ function run({ connection, url, requests }: Client, { work, end, latencies }: Ru
         return
       }
       const { status, body } = answer
-      if (status !== work.expectedStatus) {
+      const lacksText = work.expectedText !== undefined && !body.includes(work.expectedText)
+      if (status !== work.expectedStatus || lacksText) {
         const text = body.toString('utf8', 0, 300)
         reject(new Error(`${url.origin} answered ${status}: ${text}`))
         return

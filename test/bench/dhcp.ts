@@ -2,7 +2,7 @@
 // pair, in turns and at rising rates, in network namespaces. Neither probes an address before it offers it.
 // Environment: DHCP_RATES, DHCP_SECONDS (3), DHCP_WARM_UP_SECONDS (8);
 // DHCP_PROFILE=1 adds where the leader's time goes.
-// With IPAM_OLDER_PROGRAM, that build takes Kea's place, and what a lease costs is compared in DHCP_TURNS (9) turns at
+// With IPAM_OLDER_PROGRAM, that build takes Kea's place, and what a lease costs is compared in DHCP_TURNS (41) turns at
 // the first rate. With DHCP_RULES=1, this build without rules does, beside one whose scope has 32.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
@@ -18,13 +18,13 @@ import { processorSecondsOf } from './processor-time.js'
 import { report } from './profile-report.js'
 import { Profiler } from './profiler.js'
 import { inOrderOf, print, sum } from './statistics.js'
-import { printUsage, type Usage, watchUsage } from './usage.js'
+import { type ClusterUsage, printClusterUsage, watchCluster } from './usage.js'
 
 const RATES = (process.env.DHCP_RATES ?? '250,500,750,1000,1500,2000,3000,4000,6000')
   .split(',')
   .map(Number)
 const SECONDS = Number(process.env.DHCP_SECONDS ?? 3)
-const TURNS = Number(process.env.DHCP_TURNS ?? 9)
+const TURNS = Number(process.env.DHCP_TURNS ?? 41)
 const HAS_RULES = process.env.DHCP_RULES === '1'
 const OLDER_PROGRAM = process.env.IPAM_OLDER_PROGRAM ?? (HAS_RULES ? ipamProgram() : undefined)
 const PROFILES = process.env.DHCP_PROFILE === '1'
@@ -50,6 +50,7 @@ if (skip) throw new Error(`the benchmark cannot run: ${skip}`)
 const directory = mkdtempSync(join(tmpdir(), 'ipam-dhcp-'))
 const labs: Lab[] = []
 let runCount = 0
+print(`Node ${process.version}`)
 try {
   const lab = await openLab()
   const inspectorPort = (await freePorts(4)).at(-1) as number
@@ -132,14 +133,15 @@ function rulesFor(range: string): object[] {
 }
 
 /** Says so if a build drops too much: its costs then include work that gave no lease. */
-async function compareBuilds(servers: readonly Server[]): Promise<void> {
+async function compareBuilds(servers: readonly (Server & LabNode)[]): Promise<void> {
   const rate = RATES[0] as number
-  for (const server of servers) await measure(server, WARM_UP.rate, WARM_UP.seconds)
-  const builds = servers.map((): (Usage & { dropped: number })[] => [])
+  for (let turn = 0; turn < WARM_UP.seconds / SECONDS; turn++)
+    for (const server of inOrderOf(turn, servers)) await measure(server, WARM_UP.rate, SECONDS)
+  const builds = servers.map((): (ClusterUsage & { dropped: number })[] => [])
   for (let turn = 0; turn < TURNS; turn++) {
     const sides = servers.map(server => ({
       server,
-      usage: watchUsage(server.pids),
+      usage: watchCluster(server.pids, server.daemon.pid),
       leases: 0,
       dropped: 0,
     }))
@@ -152,7 +154,7 @@ async function compareBuilds(servers: readonly Server[]): Promise<void> {
   const [ours, older] = shares.map(share => (100 * share).toFixed(1))
   print(`leases on three nodes, ${rate}/s: ${ours} % dropped | older ${older} %`)
   if (Math.max(...shares) >= DROPPED_MAX) print('  too many for a comparison: lower DHCP_RATES')
-  printUsage(builds)
+  printClusterUsage(builds)
 }
 
 /** A server is out once it has dropped too much at two rates in a row. */

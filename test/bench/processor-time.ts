@@ -16,8 +16,12 @@ export const processorSecondsOf = (pid: number): number => processorTime(pid) / 
 
 /** Exact, but only of the threads that are running now. */
 export function threadsTime(pid: number): number {
-  const nanoseconds = readdirSync(`/proc/${pid}/task`).map(thread =>
-    Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10),
-  )
-  return nanoseconds.reduce((sum, time) => sum + time, 0) / 1000
+  const times = readdirSync(`/proc/${pid}/task`).map(thread => threadTime(pid, Number(thread)))
+  return times.reduce((sum, time) => sum + time, 0)
+}
+
+export const mainThreadTime = (pid: number): number => threadTime(pid, pid)
+
+function threadTime(pid: number, thread: number): number {
+  return Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10) / 1000
 }

@@ -62,6 +62,8 @@ export type DaemonOptions = {
   readonly environment?: { readonly [name: string]: string }
   /** The program to run instead of this checkout's build. */
   readonly program?: string
+  /** The `node` executable, if not the one that runs the test. */
+  readonly node?: string
   /** A command that executes the rest of its line in its own process, such as `nsenter`. */
   readonly wrapper?: readonly string[]
 }
@@ -91,13 +93,13 @@ export class Daemon {
   /** @param extraNodeArgs more arguments for the `node` executable, for this start only */
   start(extraNodeArgs: readonly string[] = []): void {
     const { nodeArgs = [], args, logFile, outputFile, environment } = this.options
-    const { program = ipamProgram(), wrapper = [] } = this.options
+    const { program = ipamProgram(), node = process.execPath, wrapper = [] } = this.options
     // The test runner puts its loaders into every child's NODE_OPTIONS. `env -u` unsets it, as in production.
     const command = [
       '-u',
       'NODE_OPTIONS',
       ...wrapper,
-      process.execPath,
+      node,
       ...nodeArgs,
       ...extraNodeArgs,
       program,
@@ -161,6 +163,7 @@ export type ClusterOptions = {
   readonly environment?: { readonly [name: string]: string }
   /** The program to run instead of this checkout's build. */
   readonly program?: string
+  readonly node?: string
   /** The range from which free ports are picked. */
   readonly ports?: typeof PORTS
 }
@@ -193,6 +196,7 @@ export async function makeCluster(options: ClusterOptions): Promise<Daemon[]> {
       logFile: join(directory, `node-${nodeId}.log`),
       args: ['--config', configFile, '--node', String(nodeId), '--data-dir', dataDirectory],
       ...(options.program === undefined ? {} : { program: options.program }),
+      ...(options.node === undefined ? {} : { node: options.node }),
       ...(options.nodeArgs === undefined ? {} : { nodeArgs: options.nodeArgs }),
       ...(options.environment === undefined ? {} : { environment: options.environment }),
     })
