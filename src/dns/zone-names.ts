@@ -52,6 +52,8 @@ export class ZoneNames {
 
   /** The highest NS records between the zone's top and the name, both left out. */
   delegationAbove(name: string): ResourceRecord[] {
+    const hasNoneBetween = name.indexOf('.') + 1 + this.zone.name.length >= name.length
+    if (hasNoneBetween) return []
     const { names } = this.reads
     let key = keyOfName(this.zone.name)
     for (const label of name.slice(0, -key.length).split('.').slice(1, -1).reverse()) {

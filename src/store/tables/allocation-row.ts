@@ -1,13 +1,12 @@
 // Converts between an allocation and its SQLite row ("raw"), an array in the order of ALLOCATION_COLUMNS.
 import {
-  ADDRESS_BYTES,
   type Allocation,
-  addressToBytes,
   allocationKinds,
   allocationStatuses,
   bytesToAddress,
   families,
 } from '../../ledger/index.js'
+import { blobOf } from './address-blob.js'
 import { type DetailsRaw, detailsFromRaw, detailsToRaw } from './details-columns.js'
 import { tagsToText, textToTags } from './tags-text.js'
 
@@ -82,11 +81,6 @@ export function allocationToRaw(row: Allocation): AllocationRaw {
     row.creatorId ?? null,
     row.holders === undefined ? null : JSON.stringify(row.holders),
   ]
-}
-
-/** Uses Node's buffer pool; a new typed array would have to be moved off the heap for SQLite to read it. */
-function blobOf(address: bigint): Uint8Array {
-  return addressToBytes(address, Buffer.allocUnsafe(ADDRESS_BYTES))
 }
 
 export function allocationFromRaw(raw: AllocationRaw): Allocation {

@@ -3,7 +3,6 @@
 
 import {
   type Allocation,
-  addressToBytes,
   bytesToAddress,
   type ClaimGroup,
   nameKeyOf,
@@ -11,6 +10,7 @@ import {
 } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
+import { blobOf } from './address-blob.js'
 import {
   ALLOCATION_COLUMNS,
   ALLOCATION_JSON,
@@ -135,12 +135,12 @@ export class ClaimRows {
   }
 
   claimsIn(networkId: number, first: bigint, last: bigint, limit: number): Allocation[] {
-    const [from, to] = [addressToBytes(first), addressToBytes(last)]
+    const [from, to] = [blobOf(first), blobOf(last)]
     return this.#claimsIn.all(networkId, from, to, networkId, from, limit).map(allocationFromJson)
   }
 
   claimGroups(networkId: number, first: bigint, last: bigint, limit = -1): ClaimGroup[] {
-    const [from, to] = [addressToBytes(first), addressToBytes(last)]
+    const [from, to] = [blobOf(first), blobOf(last)]
     const groups: ClaimGroup[] = []
     // Counted as they come: GROUP BY would sort all the rows first.
     const singles = new Map<number | null, number>()

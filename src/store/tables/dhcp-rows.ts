@@ -3,12 +3,12 @@
 import {
   type AddressRange,
   type Allocation,
-  addressToBytes,
   type DhcpRows,
   holderKinds,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
+import { blobOf } from './address-blob.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 
 /** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
@@ -171,7 +171,7 @@ export class SqliteDhcpRows implements DhcpRows {
 
   leaseCountIn(networkId: number, { first, last }: AddressRange): number {
     const count = this.#leaseCountIn[last - first < SMALL_RANGE_SIZE ? 'small' : 'large']
-    return count.get({ networkId, first: addressToBytes(first), last: addressToBytes(last) }) ?? 0
+    return count.get({ networkId, first: blobOf(first), last: blobOf(last) }) ?? 0
   }
 
   imported(networkId: number, what: 'scopes' | 'leases', limit: number): Allocation[] {

@@ -4,7 +4,6 @@
 import {
   type AddressRange,
   addressBits,
-  addressToBytes,
   bytesToAddress,
   type Family,
   families,
@@ -19,6 +18,7 @@ import {
 import { assert } from '../../lib/index.js'
 import type { Database, Statement } from '../open.js'
 import { RecordCodec } from '../records/record-codec.js'
+import { blobOf } from './address-blob.js'
 
 export const RESERVATION_COLUMNS = `id, uid, network_id, vrf_id, family, first, reason, holder, holder_id,
   created_ms, expires_ms, revision, prefix_length, details, discovered`
@@ -186,7 +186,7 @@ export class SqliteReservationRows implements ReservationRows {
   }
 
   reservationsIn(networkId: number, first: bigint, last: bigint, limit: number): Reservation[] {
-    const [from, to] = [addressToBytes(first), addressToBytes(last)]
+    const [from, to] = [blobOf(first), blobOf(last)]
     const before = this.#inNetworkCidrBefore.get(networkId, from)
     return overlapping(before, { first, last }, limit, rowsMax =>
       this.#inNetwork.all(networkId, from, to, rowsMax),
@@ -196,7 +196,7 @@ export class SqliteReservationRows implements ReservationRows {
   /** Reservations in the range that belong to no network. */
   reservationsOutside(range: VrfRange, limit: number): Reservation[] {
     const { vrfId, family, first, last } = range
-    const [from, to] = [addressToBytes(first), addressToBytes(last)]
+    const [from, to] = [blobOf(first), blobOf(last)]
     const before = this.#outsideNetworksCidrBefore.get(vrfId, family, from)
     return overlapping(before, { first, last }, limit, rowsMax =>
       this.#outsideNetworks.all(vrfId, family, from, to, rowsMax),
@@ -269,7 +269,7 @@ export function pastReservationFromRow(raw: PastReservationRow): Reservation {
 function activeToRaw(reservation: Reservation): ActiveReservationRow {
   const { id, uid, networkId, vrfId, family, first, reason, holder, holderId } = reservation
   const { createdMs, expiresMs, revision } = reservation
-  const identity = [id, uid, networkId ?? NO_NETWORK, vrfId, family, addressToBytes(first)] as const
+  const identity = [id, uid, networkId ?? NO_NETWORK, vrfId, family, blobOf(first)] as const
   const prefixLength = isSingleAddress(reservation) ? null : reservation.prefixLength
   const details = reservation.details && JSON.stringify(detailsCodec.toRow(reservation.details))
   return [

@@ -1,7 +1,6 @@
 // Sightings, and the questions that join them with scans and discovered reservations.
 import {
   type Address,
-  addressToBytes,
   bytesToAddress,
   type Scan,
   SILENT_AFTER_MS,
@@ -12,6 +11,7 @@ import {
 import type { Database, Statement } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
 import { linkTables, storedTables } from '../records/stored-tables.js'
+import { blobOf } from './address-blob.js'
 
 const AT = 'vrf_id = ? AND family = ? AND address = ?'
 const IN_SPAN = 'vrf_id = ? AND family = ? AND address BETWEEN ? AND ?'
@@ -69,7 +69,7 @@ export class SqliteSightingRows implements SightingRows {
   }
 
   at(vrfId: number, { family, value }: Address): Sighting | null {
-    return this.#select.at.get(vrfId, family, addressToBytes(value))
+    return this.#select.at.get(vrfId, family, blobOf(value))
   }
 
   page(vrfId: number, span: Span, limit: number): Sighting[] {
@@ -109,7 +109,7 @@ export class SqliteSightingRows implements SightingRows {
   }
 
   delete({ vrfId, family, address }: Sighting): void {
-    this.#write.delete.run(vrfId, family, addressToBytes(address))
+    this.#write.delete.run(vrfId, family, blobOf(address))
   }
 
   deleteVrf(vrfId: number): void {
@@ -126,5 +126,5 @@ export class SqliteSightingRows implements SightingRows {
 }
 
 function spanToRaw({ family, first, last }: Span): unknown[] {
-  return [family, addressToBytes(first), addressToBytes(last)]
+  return [family, blobOf(first), blobOf(last)]
 }

@@ -22,7 +22,14 @@ export function ownerNameOf(text: string): string | null {
 
 /** The labels reversed, so that all names below a name are neighbours: `example.corp.web`. */
 export function keyOfName(name: string): string {
-  return name.includes('.') ? name.split('.').reverse().join('.') : name
+  // Every allocation and question comes here, and `split` with `join` takes twice as long.
+  let key = ''
+  let start = 0
+  for (let dot = name.indexOf('.'); dot !== -1; dot = name.indexOf('.', start)) {
+    key = `.${name.slice(start, dot)}${key}`
+    start = dot + 1
+  }
+  return name.slice(start) + key
 }
 
 /** null unless the host name is a valid DNS name. */
@@ -44,12 +51,20 @@ export function isReverseName(name: string): boolean {
 
 /** `2.0.10.in-addr.arpa` for 10.0.2.0/24. Bits that fill no whole octet or nibble are left out. */
 export function reverseNameOf({ family, first, prefixLength }: Cidr): string {
-  const [labelBits, radix] = family === 4 ? [8, 10] : [4, 16]
-  let name = family === 4 ? 'in-addr.arpa' : 'ip6.arpa'
-  for (let bits = labelBits; bits <= prefixLength; bits += labelBits) {
-    const label = BigInt.asUintN(labelBits, first >> BigInt(addressBits(family) - bits))
-    name = `${label.toString(radix)}.${name}`
+  if (family === 4) return reverseNameOfIpv4(Number(first), prefixLength)
+  let name = 'ip6.arpa'
+  for (let bits = 4; bits <= prefixLength; bits += 4) {
+    const nibble = BigInt.asUintN(4, first >> BigInt(addressBits(family) - bits))
+    name = `${nibble.toString(16)}.${name}`
   }
+  return name
+}
+
+/** Without BigInt, as it is made for every named allocation and every first answer. */
+function reverseNameOfIpv4(first: number, prefixLength: number): string {
+  let name = 'in-addr.arpa'
+  for (let bits = 8; bits <= prefixLength; bits += 8)
+    name = `${(first >>> (32 - bits)) & 255}.${name}`
   return name
 }
 

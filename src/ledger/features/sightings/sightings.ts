@@ -14,12 +14,13 @@ import { parseCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import { type Cidr, networkRange } from '../../space/address/range.js'
-import { useInNode } from '../../space/networks/address-use.js'
+import { type AddressUse, useInNode } from '../../space/networks/address-use.js'
 import { indexAfter, indexFrom, type NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import { SIGHTINGS_PER_COMMAND } from './commands.js'
 import type { Sighting } from './entities.js'
 import {
+  canReserve,
   isOfFormerDevice,
   type Seen,
   SIGHTING_KEPT_MS,
@@ -119,12 +120,13 @@ function recordOne(context: CommandContext, node: NetworkNode, seen: Seen): bool
   const { rows, timeMs, revision, changesMade } = context
   const { vrfId, family } = node.network
   const { value: address } = seen.address
-  const use = useInNode(rows, node, address)
+  // Each DHCP lease is a sighting, and needs no look at what has the address.
+  const use = (): AddressUse => useInNode(rows, node, address)
   const old = rows.sightings.at(vrfId, seen.address)
-  const mac = seen.mac ?? (old === null || isOfFormerDevice(use, old) ? null : old.mac)
+  const mac = seen.mac ?? (old === null || isOfFormerDevice(use(), old) ? null : old.mac)
   const times = { firstSeenMs: old?.firstSeenMs ?? timeMs, seenMs: timeMs }
   rows.sightings.save({ vrfId, family, address, mac, source: seen.source, ...times })
-  if (!wouldReserve(use, seen)) return false
+  if (!canReserve(seen) || !wouldReserve(use(), seen)) return false
   // It is most likely a client whose lease was lost. Nobody gets that address unprobed meanwhile.
   if (
     context.version >= HINT_VERSION &&

@@ -2,7 +2,7 @@
 
 import { hasMac } from '../../core/dhcp/host.js'
 import { isDhcpLease, isInScope } from '../../core/dhcp/leases.js'
-import type { Allocation } from '../../core/entities.js'
+import type { Allocation, Network } from '../../core/entities.js'
 import type { Address } from '../../space/address/address-text.js'
 import type { AddressUse } from '../../space/networks/address-use.js'
 import type { Occupant } from '../../space/networks/occupants.js'
@@ -30,6 +30,7 @@ export type Evidence = {
 }
 
 type Reads = {
+  networkAt(vrfId: number, address: Address): Network | null
   readonly plan: {
     useOf(vrfId: number, address: Address): AddressUse
     readonly sightings: SightingReads
@@ -57,16 +58,11 @@ export function silentSinceMs({ occupant, sighting, scan }: Evidence): number | 
 }
 
 /** False outside every network. Whether the caller may record it is not looked at. */
-export function isWorthRecording(
-  { plan }: Reads,
-  vrfId: number,
-  seen: Seen,
-  nowMs: number,
-): boolean {
-  const use = plan.useOf(vrfId, seen.address)
-  if (use.network === null) return false
-  const old = plan.sightings.at(vrfId, seen.address)
+export function isWorthRecording(reads: Reads, vrfId: number, seen: Seen, nowMs: number): boolean {
+  if (reads.networkAt(vrfId, seen.address) === null) return false
+  const old = reads.plan.sightings.at(vrfId, seen.address)
   if (old === null || nowMs - old.seenMs > SIGHTING_REFRESH_MS) return true
+  const use = reads.plan.useOf(vrfId, seen.address)
   const hasNewMac = seen.mac !== null && (seen.mac !== old.mac || isOfFormerDevice(use, old))
   return hasNewMac || wouldReserve(use, seen)
 }
@@ -77,8 +73,13 @@ export function isOfFormerDevice({ occupant }: AddressUse, { mac, seenMs }: Sigh
   return single !== null && seenMs < single.allocatedMs && differs(single, mac)
 }
 
+/** What the DHCP server has seen, it has leased. */
+export function canReserve({ source }: Seen): boolean {
+  return source !== 'dhcp'
+}
+
 export function wouldReserve({ kind, network, range }: AddressUse, seen: Seen): boolean {
-  if (kind !== 'free' || network === null || seen.source === 'dhcp') return false
+  if (kind !== 'free' || network === null || !canReserve(seen)) return false
   // Routers remember departed guests for hours.
   const served = () =>
     isInScope(network, seen.address.value, id => (id === range?.id ? range : null))
