@@ -14,6 +14,8 @@ const BUSY_FLAGS = '--heap-growing-percent=300 --no-parallel-scavenge'
 /** Node 20's limit. On a large machine Node 24 goes on to 64 MB, which takes 100 MB more memory and gains no speed. */
 const SEMI_SPACE_MB_MAX = 16
 const DEFAULT_GROWTH_FACTOR = 2
+/** Flags hold for all threads. A worker that starts now cannot grow either, so it begins with enough. */
+const NO_GROWTH_FLAGS = '--semi-space-growth-factor=1 --min-semi-space-size=8'
 
 export function tuneHeap(): void {
   let isBusy = false
@@ -21,8 +23,9 @@ export function tuneHeap(): void {
   const steerGrowth = () => {
     const toLimit = Math.max(1, Math.floor(SEMI_SPACE_MB_MAX / semiSpaceMb()))
     const wanted = isBusy ? toLimit : Math.min(toLimit, DEFAULT_GROWTH_FACTOR)
-    if (wanted !== growthFactor) setFlagsFromString(`--semi-space-growth-factor=${wanted}`)
+    if (wanted === growthFactor) return
     growthFactor = wanted
+    setFlagsFromString(wanted === 1 ? NO_GROWTH_FLAGS : `--semi-space-growth-factor=${wanted}`)
   }
   new PerformanceObserver(steerGrowth).observe({ type: 'gc' })
   onceBusy(() => {

@@ -4,7 +4,7 @@ import type { Worker } from 'node:worker_threads'
 import { DamagedHistoryError } from '../../ledger/index.js'
 import { type Deferred, deferred } from '../../lib/index.js'
 import { FinderFailedError } from '../finder-failed-error.js'
-import { startWorker } from '../worker-thread.js'
+import { SMALL_HEAP, startWorker } from '../worker-thread.js'
 import type {
   FinderPaths,
   FinderPort,
@@ -49,7 +49,11 @@ export class WorkerPort implements FinderPort {
   }
 
   #start(): Thread {
-    const worker = startWorker(new URL('./finder-worker.js', import.meta.url), this.#paths)
+    const worker = startWorker(
+      new URL('./finder-worker.js', import.meta.url),
+      this.#paths,
+      SMALL_HEAP,
+    )
     const ended = deferred<void>()
     const end = (error: Error) => {
       ended.resolve()

@@ -1,7 +1,7 @@
 // The main thread's promise-based client for the worker thread that runs long reads, hashes and checkpoints.
 import type { Worker } from 'node:worker_threads'
 import { type Deferred, deferred } from '../../lib/index.js'
-import { startWorker } from '../worker-thread.js'
+import { SMALL_HEAP, startWorker } from '../worker-thread.js'
 import type {
   FromWorker,
   ToWorker,
@@ -76,7 +76,11 @@ export class StateWorker {
   }
 
   #start(): Worker {
-    const worker = startWorker(new URL('./state-worker.js', import.meta.url), this.#options)
+    const worker = startWorker(
+      new URL('./state-worker.js', import.meta.url),
+      this.#options,
+      SMALL_HEAP,
+    )
     worker.on('message', (message: FromWorker) => this.#onMessage(message))
     worker.on('error', error => this.#fail(error))
     worker.on('exit', code => this.#fail(new Error(`The state worker exited with code ${code}.`)))
