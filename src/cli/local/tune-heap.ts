@@ -19,19 +19,24 @@ const NO_GROWTH_FLAGS = '--semi-space-growth-factor=1 --min-semi-space-size=8'
 
 export function tuneHeap(): void {
   let isBusy = false
+  setTimeout(() => limitYoungGeneration(() => isBusy), LOOK_EVERY_MS).unref()
+  onceBusy(() => {
+    isBusy = true
+    setFlagsFromString(BUSY_FLAGS)
+  })
+}
+
+/** After each collection, says how far the young generation may grow in its next step: when busy, to the limit. */
+export function limitYoungGeneration(isBusy: () => boolean): void {
   let growthFactor = DEFAULT_GROWTH_FACTOR
   const steerGrowth = () => {
     const toLimit = Math.max(1, Math.floor(SEMI_SPACE_MB_MAX / semiSpaceMb()))
-    const wanted = isBusy ? toLimit : Math.min(toLimit, DEFAULT_GROWTH_FACTOR)
+    const wanted = isBusy() ? toLimit : Math.min(toLimit, DEFAULT_GROWTH_FACTOR)
     if (wanted === growthFactor) return
     growthFactor = wanted
     setFlagsFromString(wanted === 1 ? NO_GROWTH_FLAGS : `--semi-space-growth-factor=${wanted}`)
   }
   new PerformanceObserver(steerGrowth).observe({ type: 'gc' })
-  onceBusy(() => {
-    isBusy = true
-    setFlagsFromString(BUSY_FLAGS)
-  })
 }
 
 /** The young generation is two of these. */
