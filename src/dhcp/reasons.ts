@@ -59,10 +59,6 @@ const table = {
     sentence: 'The ranges that the rules leave this client have no free address.',
     drop: 'no-address',
   },
-  'port-unknown': {
-    sentence:
-      "Its settings depend on the relay's option 82, which a renewal lacks and this node has not heard. The client is answered when it asks all servers.",
-  },
   'range-full': { sentence: "The scope's ranges have no free address.", drop: 'no-address' },
   'full-after-outage': {
     sentence:

@@ -69,8 +69,6 @@ function decide(
     recorded?.details?.isPxe && exchange.request.ciaddr !== 0 && Number(recorded.first) !== address
   const own = isLeftOver || isOnlyHint(exchange, recorded) ? null : recorded
   if (own !== null && Number(own.first) !== address) return nak('has-another')
-  if (exchange.ruling?.lacksRelay && !isRuledOut(exchange, address))
-    return { reason: 'port-unknown' }
   if (own !== null && !isDhcpLease(own)) return promise(parts, exchange, own)
   if (isRuledOut(exchange, address)) return nak('not-its-range')
   if (!isInRange(exchange, address)) return refuseOutside(exchange, address)

@@ -10,8 +10,6 @@ export type Ruling = {
   readonly decider: DhcpRule | null
   /** With the settings of those rules, and only the ranges that the client may lease from. */
   readonly scope: DhcpScope
-  /** A rule with settings asks for option 82, which is not known. */
-  readonly lacksRelay: boolean
 }
 
 type Prepared = {
@@ -46,7 +44,7 @@ export function needsSender(scope: DhcpScope): boolean {
 
 /**
  * A client that renews without option 82 keeps its address: of the rules that ask for that, those are taken to match
- * that name the range of its address.
+ * that name the range of its address. For settings alone, it counts as a client without option 82, as in dhcpd.
  * @param hasItsAddress whether it lies in that range
  */
 export function rulingOf(
@@ -55,14 +53,10 @@ export function rulingOf(
   hasItsAddress: (rangeId: number) => boolean,
 ): Ruling {
   const [{ tests, rulings }, { rules = [] }] = [preparedFor(scope), scope]
-  let [bits, lacksRelay] = [0, false]
+  let bits = 0
   for (let at = 0; at < tests.length; at++) {
     const holds = (tests[at] as Test)(traits)
-    if (holds === false) continue
-    const { ranges, settings } = rules[at] as DhcpRule
-    const tellsByRange = holds === null && ranges.length > 0 && !traits.flag('static')
-    if (holds || (tellsByRange && ranges.some(hasItsAddress))) bits |= 1 << at
-    else lacksRelay ||= !tellsByRange && Object.keys(settings).length > 0
+    if (holds ?? isTakenToMatch(rules[at] as DhcpRule, traits, hasItsAddress)) bits |= 1 << at
   }
   let ruling = rulings.get(bits)
   if (ruling === undefined) {
@@ -73,7 +67,18 @@ export function rulingOf(
     )
     rulings.set(bits, ruling)
   }
-  return lacksRelay ? { ...ruling, lacksRelay } : ruling
+  return ruling
+}
+
+/** For a rule whose match hangs on an option 82 that is not known. */
+function isTakenToMatch(
+  { match, ranges, deny }: DhcpRule,
+  traits: Traits,
+  hasItsAddress: (rangeId: number) => boolean,
+): boolean {
+  if (ranges.length > 0 && !traits.flag('static')) return ranges.some(hasItsAddress)
+  const needsRelay = match.circuit_id !== undefined || match.remote_id !== undefined
+  return !needsRelay && !deny
 }
 
 function applied(scope: DhcpScope, matched: readonly DhcpRule[]): Ruling {
@@ -81,5 +86,5 @@ function applied(scope: DhcpScope, matched: readonly DhcpRule[]): Ruling {
   const named = new Set(scope.rules?.flatMap(({ ranges }) => ranges))
   const rangeIds = decider?.ranges ?? scope.rangeIds.filter(id => !named.has(id))
   const ruled = matched.map(settingsOfRule).reduceRight<DhcpScope>(withHostSettings, scope)
-  return { matched, decider, scope: { ...ruled, rangeIds }, lacksRelay: false }
+  return { matched, decider, scope: { ...ruled, rangeIds } }
 }

@@ -244,11 +244,23 @@ t.test('a renewal lacks option 82, and the client keeps its address and settings
   const restarted = await start(t, rules)
   const renew = (client: number, ciaddr: string, more = {}) =>
     restarted.ask({ type: 'request', client, ciaddr, ...more })
-  t.same([await renew(8, hall), restarted.reason()], [null, 'port-unknown'], 'no guess, and no NAK')
+  t.has(await renew(8, hall), { type: 'ack', seconds: 3600 }, "unheard, it gets the scope's")
   t.has(await renew(8, hall, { giaddr: RELAY, raw: port('port8') }), { type: 'ack', seconds: 900 })
-  restarted.setRules(rules(restarted.small).filter(({ name }) => name !== 'hall'))
+  t.has(await renew(8, hall), { type: 'ack', seconds: 900 }, 'until its relay was heard')
   t.has(await renew(7, stage), { type: 'ack', seconds: 600 }, 'its range tells its rule')
   t.has(await renew(9, '10.1.0.199'), { type: 'ack', seconds: 3600 })
+})
+
+t.test('for settings, a renewal of which nothing was heard has no option 82', async t => {
+  const desk = await start(t, small => [
+    rule('stage', { match: { remote_id: ['a'] }, ranges: [small], settings: { lease_time: 600 } }),
+    rule('hall', { match: { remote_id: ['b'] }, settings: { lease_time: 900 } }),
+    rule('others', { match: { not_remote_id: ['c'] }, settings: { lease_time: 1200 } }),
+  ])
+  desk.allocate('10.1.0.20', { mac: '02:00:00:00:00:02' })
+  const ack = { type: 'ack', seconds: 1200 }
+  t.has(await desk.ask({ type: 'request', client: 1, ciaddr: '10.1.0.199' }), ack, 'a lease')
+  t.has(await desk.ask({ type: 'request', client: 2, ciaddr: '10.1.0.20' }), ack, 'a host')
 })
 
 t.test('a client that names itself only in its REQUEST is refused once, not for ever', async t => {
