@@ -18,8 +18,8 @@ const SILENCE: ExplainedReply = {
   unsent: [],
   unset: [],
 }
-/** They say which message it is and which node sends it. */
-const FRAME: readonly number[] = [codes.type, codes.serverId]
+/** They say which message it is, which node sends it, and which fields have options. */
+const FRAME: readonly number[] = [codes.type, codes.serverId, codes.overload]
 const ECHOES: readonly number[] = [codes.clientId, codes.architecture, codes.relayAgent]
 const settingKeys: { readonly [code: number]: keyof HostSettings } = {
   [codes.router]: 'router',

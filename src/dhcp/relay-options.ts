@@ -16,17 +16,13 @@ export const subOptions = {
 
 const ADDRESS_BYTES = 4
 
-export function areSubOptionsWhole(agent: Buffer | undefined): boolean {
-  for (let next = 0; agent !== undefined && next < agent.length; ) {
-    const length = agent[next + 1] ?? 0
-    const isLink = agent[next] === subOptions.link
-    if (next + 2 + length > agent.length || (isLink && length !== ADDRESS_BYTES)) return false
-    next += 2 + length
-  }
-  return true
+/** Then the client's network is not known, and that of the relay would be the wrong one. */
+export function hasBadLink(agent: Buffer | undefined): boolean {
+  const link = subOptionIn(agent, subOptions.link)
+  return link !== undefined && link.length !== ADDRESS_BYTES
 }
 
-/** The last with that code. */
+/** The last with that code. Some switches send a plain text in place of a list: what is cut short does not count. */
 export function subOptionIn(agent: Buffer | undefined, code: number): Buffer | undefined {
   let found: Buffer | undefined
   for (let next = 0; agent !== undefined && next < agent.length; ) {

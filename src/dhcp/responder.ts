@@ -171,7 +171,8 @@ export class Responder {
     if (request.type === 'request') return answerRequest(this.#parts, exchange)
     if (request.type !== 'inform')
       return this.#parts.endings.end(exchange, addressIn(request)).then(reason => ({ reason }))
-    if (!isInNetwork(exchange, request.ciaddr)) return { reason: 'wrong-network' }
+    if (request.ciaddr !== 0 && !isInNetwork(exchange, request.ciaddr))
+      return { reason: 'wrong-network' }
     if (isDenied(exchange)) return { reason: 'denied' }
     const own = ownOf(exchange)
     return { reason: 'informed', reply: { type: 'ack', ...settingsOf(exchange, own) }, own }
@@ -196,7 +197,8 @@ function destinationOf(
   type: Reply['type'],
 ): Pick<Answer, 'address' | 'port' | 'isAlsoBroadcast'> {
   const { request, arrival } = exchange
-  if (request.giaddr !== 0 && request.type !== 'inform') {
+  const isDirect = request.type === 'inform' && request.ciaddr !== 0
+  if (request.giaddr !== 0 && !isDirect) {
     const hasOwnPort = subOptionIn(request.options.get(codes.relayAgent), subOptions.sourcePort)
     return { address: request.giaddr, port: (hasOwnPort && arrival.sourcePort) || SERVER_PORT }
   }

@@ -199,7 +199,7 @@ export class DhcpServer {
 
   #receive(bytes: Buffer, way: Way): void {
     try {
-      const request = readRequest(bytes)
+      const request = readRequest(bytes, parseIpv4(way.from.address))
       const packet = this.#packetOf(request, way)
       const cause = 'flaw' in request ? request.flaw : this.#admit(packet as Packet)
       if (cause !== null) this.#refuse(packet, cause)

@@ -1,8 +1,8 @@
 // Reads and writes DHCPv4 messages (RFC 2131, section 2). Addresses are numbers, and 0 is none.
 
-import { optionSizeOf } from '../ledger/index.js'
+import { layOutOptions, optionSizeOf, type SizedOption, spareRoomOf } from '../lib/index.js'
 import { NO_MAC } from '../service/index.js'
-import { areSubOptionsWhole, linkIn } from './relay-options.js'
+import { hasBadLink, linkIn } from './relay-options.js'
 import type { Cause } from './silences.js'
 
 export const [SERVER_PORT, CLIENT_PORT] = [67, 68]
@@ -47,7 +47,7 @@ const requestTypes = {
 const replyTypes = { offer: 2, ack: 5, nak: 6 } as const
 export const messageTypes = [...Object.values(requestTypes), ...Object.keys(replyTypes)]
 
-export type Option = readonly [code: number, value: Buffer]
+export type Option = SizedOption
 
 type RequestType = (typeof requestTypes)[keyof typeof requestTypes]
 
@@ -81,7 +81,7 @@ export type Reply = {
   readonly serverId: number
   readonly yiaddr?: number
   readonly boot?: { readonly server: number; readonly file: string } | null
-  /** Each is left out if it does not fit after those before it. */
+  /** Each is left out if it does not fit with those before it. */
   readonly options?: readonly Option[]
 }
 
@@ -102,46 +102,64 @@ const at = {
   options: 240,
 } as const
 const [REQUEST, ETHERNET, MAC_BYTES] = [1, 1, 6]
-/** Operation, hardware type and length of its addresses. */
-const ETHERNET_REPLY = 0x020106
+const REPLY = 2
+/** Some Wi-Fi and other IEEE 802 clients have this type, and a MAC like any other. */
+const IEEE_802 = 6
 const COOKIE = 0x63825363
 const BROADCAST_FLAG = 0x8000
 const [PAD, END] = [0, 255]
 const VALUE_BYTES_MAX = 255
+/** The fields that take options too, in the order in which they are read. `bit` is theirs in option 52. */
+const SPARE_FIELDS = [
+  { name: 'field file', bit: 1, start: at.file, end: at.cookie },
+  { name: 'field sname', bit: 2, start: at.sname, end: at.file },
+] as const
 const IP_AND_UDP_BYTES = 28
 /** Relays may drop less (RFC 1542); every client takes `usual`; `max` fills an Ethernet frame. */
 const sizes = { min: 300, usual: 548, max: 1472 }
 const FIXED_LENGTHS = [
-  [codes.requested, 4, 'requested address'],
   [codes.overload, 1, 'overload'],
   [codes.type, 1, 'message type'],
   [codes.serverId, 4, 'server identifier'],
-  [codes.sizeMax, 2, 'maximum message size'],
 ] as const
 
-/** Unreadable unless it is an undamaged request of an Ethernet client. */
-export function readRequest(bytes: Buffer): Request | Unreadable {
+/** Unreadable unless it is a request of an Ethernet client. @param source the address that it came from */
+export function readRequest(bytes: Buffer, source = 0): Request | Unreadable {
   const options = new Map<number, Buffer>()
   const flaw = flawOfHead(bytes) ?? readOptions(bytes, options) ?? flawOfOptions(options)
   if (flaw !== null) {
     const heard = readHeard(bytes, options)
     return { ...heard, type: flaw.reason === 'bootp' ? 'bootp' : heard.type, flaw }
   }
-  const clientId = options.get(codes.clientId)
-  return Object.assign(readHeard(bytes, options), {
+  const heard = readHeard(bytes, options)
+  // Some clients leave `ciaddr` out of an INFORM.
+  const isOnlySource = heard.type === 'inform' && heard.ciaddr === 0 && heard.giaddr === 0
+  return Object.assign(heard, {
     type: typeOf(options) as RequestType,
     bytes,
-    // Some devices send nothing, or only a type. That tells none from another.
-    clientId: clientId !== undefined && clientId.length > 1 ? clientId.toString('hex') : null,
+    ciaddr: isOnlySource ? source : heard.ciaddr,
+    clientId: clientIdOf(bytes, options),
     serverId: options.get(codes.serverId)?.readUInt32BE() ?? 0,
   })
+}
+
+function clientIdOf(bytes: Buffer, options: Heard['options']): string | null {
+  const sent = options.get(codes.clientId)
+  // Some devices send nothing, or only a type. That tells none from another.
+  if (sent !== undefined && sent.length > 1) return sent.toString('hex')
+  // Of a longer address, the first bytes count as the MAC, and the rest may tell clients apart.
+  const end = at.chaddr + Number(bytes[at.hardwareLength])
+  if (bytes.subarray(at.chaddr + MAC_BYTES, end).every(byte => byte === 0)) return null
+  return (
+    bytes.toString('hex', at.hardwareType, at.hardwareLength) +
+    bytes.toString('hex', at.chaddr, end)
+  )
 }
 
 /** It takes any bytes. */
 export function readHeard(bytes: Buffer, options: Heard['options'] = new Map()): Heard {
   const hasHead = bytes.length >= at.chaddr + MAC_BYTES
-  const hasMac =
-    hasHead && (bytes[at.hardwareType] === ETHERNET || bytes[at.hardwareLength] === MAC_BYTES)
+  const hasMac = hasHead && (isMacType(bytes) || bytes[at.hardwareLength] === MAC_BYTES)
   const requested = options.get(codes.requested)
   return {
     type: typeOf(options) ?? 'unknown',
@@ -155,6 +173,10 @@ export function readHeard(bytes: Buffer, options: Heard['options'] = new Map()):
     link: linkIn(options.get(codes.relayAgent), options.get(codes.subnet)),
     options,
   }
+}
+
+function isMacType(bytes: Buffer): boolean {
+  return bytes[at.hardwareType] === ETHERNET || bytes[at.hardwareType] === IEEE_802
 }
 
 function typeOf(options: Heard['options']): RequestType | undefined {
@@ -174,8 +196,9 @@ function flawOfHead(bytes: Buffer): Cause | null {
   }
   if (bytes[at.operation] !== REQUEST) return { reason: 'not-a-request' }
   const [type, size] = [bytes[at.hardwareType], bytes[at.hardwareLength]]
-  if (type !== ETHERNET || size !== MAC_BYTES) {
-    const sentence = `The client has hardware type ${type} with an address of ${size} bytes. Only Ethernet is served: type 1, with 6 bytes.`
+  const holdsMac = Number(size) >= MAC_BYTES && Number(size) <= at.sname - at.chaddr
+  if (!isMacType(bytes) || !holdsMac) {
+    const sentence = `The client has hardware type ${type} with an address of ${size} bytes. Only Ethernet is served: type 1 or 6, with 6 to 16 bytes.`
     return { reason: 'other-hardware', sentence }
   }
   if (length >= at.options && bytes.readUInt32BE(at.cookie) === COOKIE) return null
@@ -198,13 +221,11 @@ export function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause 
     }
     return null
   }
-  const flaw = readField(at.options, bytes.length, 'packet')
+  let flaw = readField(at.options, bytes.length, 'packet')
   const overload = options.get(codes.overload)?.[0] ?? 0
-  return (
-    flaw ??
-    (overload & 1 ? readField(at.file, at.cookie, 'field file') : null) ??
-    (overload & 2 ? readField(at.sname, at.file, 'field sname') : null)
-  )
+  for (const { name, bit, start, end } of SPARE_FIELDS)
+    if (overload & bit) flaw ??= readField(start, end, name)
+  return flaw
 }
 
 function flawOfOptions(options: Heard['options']): Cause | null {
@@ -219,8 +240,11 @@ function flawOfOptions(options: Heard['options']): Cause | null {
     const sentence = `Option 53 has the message type ${type}. Only DISCOVER, REQUEST, DECLINE, RELEASE and INFORM are served.`
     return { reason: 'unknown-message', sentence }
   }
-  if (areSubOptionsWhole(options.get(codes.relayAgent))) return null
-  return badOption(codes.relayAgent, '(relay agent information) has a sub-option of a wrong length')
+  if (!hasBadLink(options.get(codes.relayAgent))) return null
+  return badOption(
+    codes.relayAgent,
+    '(relay agent information) has a link selection that is no address',
+  )
 }
 
 function badOption(option: number, what: string): Cause {
@@ -237,10 +261,12 @@ const scratch = Buffer.alloc(sizes.max + at.options)
 
 export function encodeReply(request: Request, reply: Reply): Buffer {
   const bytes = scratch.fill(0, 0, sizes.min)
-  bytes.writeUIntBE(ETHERNET_REPLY, 0, 3)
+  bytes[at.operation] = REPLY
+  request.bytes.copy(bytes, at.hardwareType, at.hardwareType, at.hardwareLength + 1)
   bytes.writeUInt32BE(request.bytes.readUInt32BE(at.xid), at.xid)
-  // The relay cannot reach a client at an address that is wrong (RFC 2131, 4.3.2).
-  const flag = reply.type === 'nak' && request.giaddr !== 0 ? BROADCAST_FLAG : 0
+  // The relay cannot reach a client at an address that is wrong (RFC 2131, 4.3.2), or that nobody has named.
+  const isUnreachable = reply.type === 'nak' || (request.type === 'inform' && request.ciaddr === 0)
+  const flag = isUnreachable && request.giaddr !== 0 ? BROADCAST_FLAG : 0
   bytes.writeUInt16BE(request.bytes.readUInt16BE(at.flags) | flag, at.flags)
   if (reply.type === 'ack') bytes.writeUInt32BE(request.ciaddr, at.ciaddr)
   bytes.writeUInt32BE(reply.yiaddr ?? 0, at.yiaddr)
@@ -257,14 +283,28 @@ export function encodeReply(request: Request, reply: Reply): Buffer {
 function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
   // These always go back (RFC 6842, RFC 3011, RFC 3046), so they take their room first.
   const echoes = echoesOf(request, request.giaddr === 0 ? ECHOES : RELAYED_ECHOES)
-  const asked = (request.options.get(codes.sizeMax)?.readUInt16BE() ?? 0) - IP_AND_UDP_BYTES
+  const sizeMax = request.options.get(codes.sizeMax)
+  const asked = sizeMax?.length === 2 ? sizeMax.readUInt16BE() - IP_AND_UDP_BYTES : 0
   const size = Math.min(Math.max(asked, sizes.usual), sizes.max)
   const endMax = echoes.reduce((rest, option) => rest - sizeOf(option), size - 1)
   let end = writeOption(bytes, at.options, [codes.type, Buffer.of(replyTypes[reply.type])])
   end = writeOption(bytes, end, [codes.serverId, words([reply.serverId])])
-  for (const option of reply.options ?? [])
-    if (end + sizeOf(option) <= endMax) end = writeOption(bytes, end, option)
-  for (const option of echoes) end = writeOption(bytes, end, option)
+  const spare = spareRoomOf({ hasBootFile: Boolean(reply.boot?.file) })
+  const { fields } = layOutOptions(reply.options ?? [], { options: endMax - end, spare })
+  let overload = 0
+  for (const [n, { bit, start }] of SPARE_FIELDS.entries()) {
+    const moved = fields[n + 1] ?? []
+    if (moved.length === 0) continue
+    writeField(bytes, start, moved)
+    overload |= bit
+  }
+  if (overload !== 0) end = writeOption(bytes, end, [codes.overload, Buffer.of(overload)])
+  return writeField(bytes, end, [...(fields[0] ?? []), ...echoes])
+}
+
+/** @returns where its end mark ends */
+function writeField(bytes: Buffer, start: number, options: readonly Option[]): number {
+  const end = options.reduce((next, option) => writeOption(bytes, next, option), start)
   return bytes.writeUInt8(END, end)
 }
 

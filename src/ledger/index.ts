@@ -25,7 +25,13 @@ export * from './core/claims/reservation.js'
 export { reservationText } from './core/claims/reservation-text.js'
 export * from './core/commands.js'
 export * from './core/dhcp/dhcp-fields.js'
-export { checkRouter, readDhcpTerms, readHostTerms, readRuleTerms } from './core/dhcp/dhcp-terms.js'
+export {
+  checkRouter,
+  domainTextOf,
+  readDhcpTerms,
+  readHostTerms,
+  readRuleTerms,
+} from './core/dhcp/dhcp-terms.js'
 export { isHint } from './core/dhcp/hints.js'
 export * from './core/dhcp/host.js'
 export { readHostFacts } from './core/dhcp/host-facts.js'
@@ -36,10 +42,9 @@ export * from './core/dhcp/promises.js'
 export { fieldsOfRules, parseSpan, rulesOfFields, spanText } from './core/dhcp/rule-fields.js'
 export * from './core/dhcp/scope.js'
 export {
-  OPTION_ROOM_BYTES,
-  optionSizeOf,
   optionsOfScope,
   routerOf,
+  unfitCodes,
 } from './core/dhcp/scope-options.js'
 export { equipmentOf, isServer } from './core/dhcp/served.js'
 export {

@@ -26,6 +26,7 @@ export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'
 export {
   addressesIn,
+  compressedNameBytesOf,
   encodeWords,
   hexOf,
   hexOfAddress,
@@ -39,6 +40,12 @@ export {
   TIMER_OPTIONS,
   whyNotCode,
 } from './dhcp-options/option-codes.js'
+export {
+  layOutOptions,
+  optionSizeOf,
+  type SizedOption,
+  spareRoomOf,
+} from './dhcp-options/option-layout.js'
 export {
   type OptionDefinition,
   type OptionType,

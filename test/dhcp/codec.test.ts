@@ -5,7 +5,7 @@ import { encodeReply, type Request, readRequest, type Unreadable } from '../../s
 import { cases, isDeep } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
-import { openDesk, US } from './desk.js'
+import { BROADCAST, openDesk, US } from './desk.js'
 import { numberOf, option, packet, readReply } from './messages.js'
 
 const discover = (...raw: number[]) => packet({ type: 'discover', raw })
@@ -22,18 +22,15 @@ t.test('a damaged packet is not read, and its flaw is named', async t => {
     [Buffer.concat([discover(), Buffer.alloc(1300)]), 'too-long', 'has 1544 bytes'],
     [changed(discover(), 0, 2), 'not-a-request', "a server's reply"],
     [changed(discover(), 1, 32), 'other-hardware', 'hardware type 32'],
-    [changed(discover(), 2, 16), 'other-hardware', 'of 16 bytes'],
+    [changed(discover(), 2, 17), 'other-hardware', 'of 17 bytes'],
+    [changed(discover(), 2, 5), 'other-hardware', 'of 5 bytes'],
     [changed(discover(), 236, 0), 'bootp', 'magic cookie'],
     [changed(discover(), 240, 255), 'bootp', 'option 53'],
     [changed(discover(), 242, 2), 'unknown-message', 'message type 2.'],
     [discover(53, 1, 3), 'bad-option', 'option 53 (message type) has a length of 2'],
     [discover(12).subarray(0, -1), 'bad-option', 'option 12 runs past the end of the packet'],
     [discover(12, 9, 65), 'bad-option', 'option 12 runs past the end of the packet'],
-    [discover(50, 0), 'bad-option', 'option 50 (requested address) has a length of 0'],
-    [discover(50, 3, 10, 1, 0), 'bad-option', 'option 50'],
     [discover(54, 5, 10, 1, 0, 1, 1), 'bad-option', 'option 54'],
-    [discover(57, 1, 5), 'bad-option', 'option 57'],
-    [discover(82, 3, 1, 2, 0), 'bad-option', 'option 82'],
     [discover(82, 3, 5, 1, 10), 'bad-option', 'option 82'],
     [changed(discover(52, 1, 1), 234, 12, 1), 'bad-option', 'end of the field file'],
   ]
@@ -43,6 +40,51 @@ t.test('a damaged packet is not read, and its flaw is named', async t => {
     t.match(flaw.sentence ?? reasons[flaw.reason].sentence, words)
     t.equal(mac, bytes.length === 0 ? '00:00:00:00:00:00' : '02:00:00:00:00:01')
   }
+})
+
+t.test('an odd DISCOVER that dhcpd answers gets an offer', async t => {
+  const desk = await openDesk(t)
+  desk.allocate('10.1.0.20', { mac: '02:00:00:00:00:01' })
+  const arrival = { local: numberOf(US), source: 0, isBroadcast: true }
+  for (const [what, bytes, hex] of [
+    ['hardware type 6', changed(discover(), 1, 6), {}],
+    ['a hardware length of 16', changed(discover(), 2, 16), {}],
+    ['an empty option 50', discover(50, 0), {}],
+    ['a short option 50', discover(50, 3, 10, 1, 0), {}],
+    ['a short option 57', discover(57, 1, 5), {}],
+    ['a text as option 82', discover(...option(82, 'port')), { 82: '706f7274' }],
+  ] as const) {
+    const answer = await desk.responder.handle(readRequest(bytes) as Request, arrival)
+    t.has(answer && readReply(answer.bytes), { yiaddr: '10.1.0.20', hex }, what)
+    t.same(answer?.bytes.subarray(1, 3), bytes.subarray(1, 3), 'its hardware is sent back')
+  }
+})
+
+t.test('the rest of a long hardware address tells clients apart', async t => {
+  const idOf = (last: number) =>
+    (readRequest(changed(changed(discover(), 2, 8), 35, last)) as Request).clientId
+  t.strictSame([idOf(0), idOf(7)], [null, '010200000000010007'])
+})
+
+t.test('an INFORM without ciaddr is answered at its source, by its relay, or to all', async t => {
+  const desk = await openDesk(t)
+  const source = numberOf('10.1.0.7')
+  const request = readRequest(packet({ type: 'inform' }), source) as Request
+  for (const isBroadcast of [true, false]) {
+    const answer = await desk.responder.handle(request, {
+      local: numberOf(US),
+      source,
+      isBroadcast,
+    })
+    t.has(answer, { type: 'ack', address: source, port: 68 })
+  }
+  const ack = { type: 'ack', hex: { 3: '0a010001' } }
+  t.has(await desk.ask({ type: 'inform' }), { ...ack, to: BROADCAST })
+  t.has(await desk.ask({ type: 'inform', giaddr: '10.1.0.1' }), {
+    ...ack,
+    to: '10.1.0.1:67',
+    flags: 0x8000,
+  })
 })
 
 t.test('pads are skipped, parts are joined, and nothing after the end is read', async t => {

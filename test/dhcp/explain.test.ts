@@ -30,7 +30,7 @@ t.test('each part has its source, and what is not sent its reason', async t => {
     domain: 'a.example',
     ntpServers: ['10.1.0.54'],
     routes: [{ cidr: '10.8.0.0/16', via: '10.1.0.2' }],
-    options: [{ code: 224, hex: '61'.repeat(255) }],
+    options: [{ code: 224, hex: '61'.repeat(300) }],
     boot: { ...NO_BOOT, server: '10.1.0.5', bios: 'all.0' },
   })
   const own = {
@@ -62,6 +62,14 @@ t.test('each part has its source, and what is not sent its reason', async t => {
   )
   const { out } = await run(`${line} --max-size 1500`)
   t.match(out, /10.1.0.5 \(scope\).*till.efi \(host\).*\n224 .*NOT SENT.*not asked for/s)
+})
+
+t.test('what goes into the field file is sent, and a compressed list has its names', async t => {
+  const search = ['a.lab.example', 'b.lab.example']
+  const { explain } = await start(t, { search, options: [{ code: 224, hex: '61'.repeat(255) }] })
+  const { options, not_sent } = await explain()
+  t.same([options.map(({ code }) => code), not_sent], [[51, 58, 59, 1, 3, 224, 119], []])
+  t.match(options.at(-1)?.value, /^a.lab.example, ?b.lab.example$/)
 })
 
 t.test('it changes nothing, and knows what the node remembers', async t => {

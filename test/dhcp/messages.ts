@@ -48,19 +48,34 @@ export function packet({
   return Buffer.concat([head, Buffer.from([...options.flat(), ...raw, 255])])
 }
 
-/** `order` has a code for each part of a split option; `hex` has the parts joined. @throws if it has no end */
+/**
+ * `order` has a code for each part of a split option; `hex` has the parts joined, and lacks option 52.
+ * @throws if a field with options has no end
+ */
 export function readReply(bytes: Buffer) {
   const order: number[] = []
-  const hex: { [code: number]: string } = {}
-  for (let at = 240; bytes.readUInt8(at) !== 255; at += 2 + bytes.readUInt8(at + 1)) {
-    const code = bytes.readUInt8(at)
-    order.push(code)
-    hex[code] = (hex[code] ?? '') + bytes.toString('hex', at + 2, at + 2 + bytes.readUInt8(at + 1))
+  const parts: { [code: number]: string } = {}
+  const readOptions = (field: Buffer): void => {
+    for (let at = 0; field.readUInt8(at) !== 255; at += 2 + field.readUInt8(at + 1)) {
+      const code = field.readUInt8(at)
+      order.push(code)
+      parts[code] =
+        (parts[code] ?? '') + field.toString('hex', at + 2, at + 2 + field.readUInt8(at + 1))
+    }
   }
+  readOptions(bytes.subarray(240))
+  const overload = Number(parts[52] ?? 0)
+  const readText = (bit: number, start: number, end: number): string => {
+    if ((overload & bit) === 0) return bytes.toString('latin1', start, bytes.indexOf(0, start))
+    readOptions(bytes.subarray(start, end))
+    return ''
+  }
+  const file = readText(1, 108, 236)
+  const sname = readText(2, 44, 108)
+  const { 52: _, ...hex } = parts
   const [ciaddr, yiaddr, siaddr, giaddr] = [12, 16, 20, 24].map(at =>
     textOf(bytes.readUInt32BE(at)),
   )
-  const file = bytes.toString('latin1', 108, bytes.indexOf(0, 108))
   const seconds = hex[51] === undefined ? null : Number.parseInt(hex[51], 16)
   return {
     size: bytes.length,
@@ -70,6 +85,7 @@ export function readReply(bytes: Buffer) {
     siaddr,
     giaddr,
     file,
+    sname,
     order,
     hex,
     seconds,

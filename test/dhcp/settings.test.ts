@@ -30,7 +30,7 @@ t.test('options come in the order that the client lists, between ours and its ow
     ...{ 53: '02', 54: '0a01000b', 51: '00000e10', 58: '00000708', 59: '00000a8c' },
     ...{ 1: 'ffffff00', 3: '0a010001', 6: '0a01000b0a01000c', 42: '0a010002', 26: '05dc' },
     15: hexOf('corp.example'),
-    119: hexOf('\x01a\x07example\0\x01b\x07example\0'),
+    119: hexOf('\x01a\x07example\0\x01b\xc0\x02'),
     121: '0cac100a010002000a010001',
     61: hexOf('id'),
     82: hexOf('\x01\x06port 7'),
@@ -45,13 +45,14 @@ t.test('options come in the order that the client lists, between ours and its ow
 
 t.test('what does not fit is left out, and option 57 makes room', async t => {
   const options = [224, 225].map(code => ({ code, hex: 'ab'.repeat(200) }))
-  const desk = await openDesk(t, { options })
+  const desk = await openDesk(t, { options, boot: { ...NO_BOOT, file: 'all.0' } })
   const raw = [...option(55, [224, 225, 3]), ...agent]
   const sizes = [
     [0, [224, 3, 82], 492],
     [576, [224, 3, 82], 492],
-    [715, [224, 3, 82], 492],
-    [716, [224, 225, 82], 688],
+    [657, [224, 3, 82], 492],
+    [658, [52, 224, 225, 82, 225], 630],
+    [722, [224, 225, 3, 82], 694],
     [65_535, [224, 225, 3, 82], 694],
   ] as const
   for (const [size, order, bytes] of sizes) {
@@ -59,9 +60,52 @@ t.test('what does not fit is left out, and option 57 makes room', async t => {
       type: 'discover',
       raw: [...raw, ...option(57, [size >> 8, size & 255])],
     })
-    t.same([answer?.order.slice(6), answer?.size], [order, bytes], `for ${size}`)
+    t.same(
+      [answer?.order.slice(2).filter(code => ![51, 58, 59, 1].includes(code)), answer?.size],
+      [order, bytes],
+      `for ${size}`,
+    )
   }
 })
+
+t.test(
+  'the fields file and sname take options, whole if they can, unless they are in use',
+  async t => {
+    const desk = await openDesk(t)
+    const boot = { ...NO_BOOT, file: 'all.0' }
+    const rows = [
+      ['no need', [260], null, [224, 224]],
+      ['the larger stays', [100, 230], null, [52, 225, 224]],
+      ['both fields', [60, 120, 230], null, [52, 226, 225, 224]],
+      ['split', [200, 200], null, [52, 224, 225, 225, 225]],
+      ['beside a boot file', [60, 230], boot, [52, 225, 224]],
+      ['no room beside it', [100, 230], boot, [224]],
+    ] as const
+    for (const [what, lengths, boot, order] of rows) {
+      const options = lengths.map((length, n) => ({
+        code: 224 + n,
+        hex: Buffer.from(Array.from({ length }, (_, at) => at)).toString('hex'),
+      }))
+      desk.setScope({ options, boot })
+      const answer = await desk.ask({ type: 'discover' })
+      const sent = options.filter(({ code }) => answer?.order.includes(code))
+      t.same(
+        answer?.order.filter(code => code === 52 || code >= 224),
+        order,
+        what,
+      )
+      t.has(answer, {
+        file: boot?.file ?? '',
+        hex: {
+          1: 'ffffff00',
+          3: '0a010001',
+          ...Object.fromEntries(sent.map(one => [one.code, one.hex])),
+        },
+      })
+      t.ok(Number(answer?.size) <= 548)
+    }
+  },
+)
 
 t.test('a machine that boots from the network gets the file for its firmware', async t => {
   const boot = {

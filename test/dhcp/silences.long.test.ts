@@ -15,7 +15,7 @@ t.setTimeout(300_000)
 
 const NO_MAC = '00:00:00:00:00:00'
 const macIn = (bytes: Buffer) =>
-  bytes.length >= 34 && (bytes[1] === 1 || bytes[2] === 6)
+  bytes.length >= 34 && (bytes[1] === 1 || bytes[1] === 6 || bytes[2] === 6)
     ? bytes.toString('hex', 28, 34).replace(/..\B/g, '$&:')
     : NO_MAC
 
@@ -31,7 +31,8 @@ t.test('every silence has a reason', needsLab(), async t => {
   t.teardown(() => void [socket.close(), ear.close()])
   socket.setBroadcast(true)
   const answered = new Set<string>()
-  ear.on('message', bytes => answered.add(macIn(bytes)))
+  // An INFORM without `ciaddr` is answered at its source.
+  for (const one of [ear, socket]) one.on('message', bytes => answered.add(macIn(bytes)))
   const send = (bytes: Buffer, to = '255.255.255.255') =>
     new Promise(resolve => socket.send(bytes, 67, to, resolve))
   const decisionsOf = (
@@ -46,12 +47,12 @@ t.test('every silence has a reason', needsLab(), async t => {
 
   await t.test('the terminal names the cause', async t => {
     await send(packet({ type: 'discover', client: 1 }).fill(0, 240))
-    await send(packet({ type: 'discover', client: 2, raw: [...option(12, 'Cam'), 50, 0] }))
+    await send(packet({ type: 'discover', client: 2, raw: [...option(12, 'Cam'), 54, 0] }))
     await decisionsOf('02:00:00:00:00:02')
     const why = async (who: string) =>
       (await ipam(['dhcp', 'why', who, '--failures'], { IPAM_SERVER: node.url })).out
     t.match(await why('02:00:00:00:00:01'), /10.1.0.0\/24 {2}BOOTP -> no answer\n.*it is BOOTP/)
-    t.match(await why('cam'), /:02 cam .*DISCOVER -> no answer\n.*option 50 .* length of 0/)
+    t.match(await why('cam'), /:02 cam .*DISCOVER -> no answer\n.*option 54 .* length of 0/)
   })
 
   await t.test('an answer that the system does not send is no answer', async t => {

@@ -95,7 +95,7 @@ t.test('a bad rule is refused with its field and an example', async t => {
 
 t.test("a rule's router keeps the network from shrinking, and its options may not fit", async t => {
   const { admin } = await start(t)
-  const settings = { router: '10.1.2.250', options: [{ code: 224, hex: 'ab'.repeat(255) }] }
+  const settings = { router: '10.1.2.250', options: [{ code: 224, hex: 'ab'.repeat(450) }] }
   const set = await admin(`PATCH ${DHCP}`, { enabled: false, rules: [{ name: 'big', settings }] })
   t.match(JSON.stringify(set), /options-do-not-fit/)
   t.match((await admin('POST networks/net-3/resize', { cidr: '10.1.2.0/25' })).text, /their router/)

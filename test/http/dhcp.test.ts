@@ -231,7 +231,7 @@ t.test('a router lies in the network, and stays there', async t => {
 
 t.test('options that do not fit a small reply warn once', async t => {
   const { admin } = await start(t)
-  const options = [224, 252].map(code => ({ code, hex: '61'.repeat(200) }))
+  const options = [224, 252].map(code => ({ code, hex: '61'.repeat(230) }))
   t.match((await admin(`PATCH ${DHCP}`, { options })).json.warnings, [
     { code: 'options-do-not-fit', message: 'without: 252 (wpad).' },
   ])

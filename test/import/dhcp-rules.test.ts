@@ -36,6 +36,30 @@ t.test("dhcpd's tests become matches", async t => {
   }
 })
 
+t.test('option 15 may be any text, for a scope, a rule and a host', async t => {
+  const { rules, hosts, lost } = read(`
+    class "b" { match if option user-class = "b"; option domain-name "b.example,C.example"; }
+    ${subnet(`${RANGE} option domain-name "a.example b.example";`)}
+    host h { hardware ethernet ${B}; fixed-address 10.0.0.5; option domain-name "h.example  i\\000"; }`)
+  t.same(rules, [['b', { user_class: ['b'] }, { domain: 'b.example,C.example' }]])
+  t.same([hosts[0]?.dhcpSettings, lost], [{ dhcp_domain: 'h.example i' }, []])
+  t.match(read(subnet(`${RANGE} option domain-name "\\377";`)).lost, { length: 1 })
+})
+
+t.test('only options that a small reply drops are listed, also those of a class', async t => {
+  const search = times(20, n => `"d${n}.campus.lab.example"`).replaceAll('\n', ',')
+  const lostWith = (bytes: number, more = '') =>
+    read(`
+      class "b" { match if option user-class = "b"; option root-path "${'b'.repeat(bytes)}"; }
+      class "c" { match if option user-class = "c"; option merit-dump "${'c'.repeat(bytes)}"; }
+      ${subnet(`${RANGE} option domain-search ${search}; ${more}`)}`).lost
+  t.same(lostWith(240), [])
+  t.match(lostWith(240, 'next-server 10.0.0.2; filename "all.0";'), [
+    /root-path.* > size/,
+    /merit-dump.* > size/,
+  ])
+})
+
 t.test('dhcpd: the first class wins, a subclass over its class, and a host over all', async t => {
   const { rules, hosts, lost } = read(`
     class "a" { match hardware; option domain-name "a"; }

@@ -10,7 +10,8 @@ export function keaOptions(settings: Partial<DhcpScope>, routerOrNone: string | 
   const named = [
     [3, 'routers', router],
     [6, 'domain-name-servers', settings.dnsServers?.join(', ')],
-    [15, 'domain-name', settings.domain],
+    // Kea ends a value at a comma.
+    [15, 'domain-name', settings.domain?.replaceAll(',', '\\,')],
     [42, 'ntp-servers', settings.ntpServers?.join(', ')],
     [119, 'domain-search', settings.search?.join(', ')],
   ] as const

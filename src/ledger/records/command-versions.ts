@@ -63,6 +63,12 @@ export const CARRY_VERSION = 17
 /** From this version, a static address may have DHCP settings and further MACs, and a promise may last a year. */
 export const HOST_VERSION = 17
 
+/** From this version, the warning that DHCP options do not fit allows for compression and for option 52. */
+export const OVERLOAD_VERSION = 18
+
+/** From this version, the `domain` of DHCP clients may be any text. */
+export const DOMAIN_TEXT_VERSION = 18
+
 /** From this version, what a take-over or another user's apply would carry out needs its author's rights. */
 export const WISH_VERSION = 18
 

@@ -24,6 +24,28 @@ export function nameBytesOf(name: string): number[] {
   ])
 }
 
+/** A list of valid names, each of which ends in a pointer if an earlier one ends alike (RFC 3397). */
+export function compressedNameBytesOf(names: readonly string[]): number[] {
+  const bytes: number[] = []
+  const starts = new Map<string, number>()
+  for (const name of names) {
+    const labels = name.split('.')
+    let end = [0]
+    for (const [at, label] of labels.entries()) {
+      const tail = labels.slice(at).join('.')
+      const start = starts.get(tail)
+      if (start !== undefined) {
+        end = [POINTER | (start >> 8), start & 255]
+        break
+      }
+      starts.set(tail, bytes.length)
+      bytes.push(label.length, ...Buffer.from(label, 'latin1'))
+    }
+    bytes.push(...end)
+  }
+  return bytes
+}
+
 /** @returns null if the words are not of that type */
 export function encodeWords<Why>(
   type: OptionType,

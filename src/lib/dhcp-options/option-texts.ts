@@ -2,6 +2,7 @@
 import { isIPv4 } from 'node:net'
 import {
   addressesIn,
+  compressedNameBytesOf,
   encodeWords,
   hexOf,
   namesIn,
@@ -110,7 +111,9 @@ function wantedText(type: OptionType): string {
   return `${all.map(([what]) => what).join(', then ')}${several}, such as ${all.map(([, example]) => example)}`
 }
 
-/** It has a value only if that gives the same bytes again. */
+const SEARCH = 119
+
+/** It has a value only if that gives the same bytes again, be they compressed or not. */
 export function shownOption({ code, hex }: RawOption): ShownOption {
   const usual = usualOption(code)
   const value = usual && wordsIn(usual.type.replace('*', ''), hex).join()
@@ -119,8 +122,12 @@ export function shownOption({ code, hex }: RawOption): ShownOption {
     value &&
     value === value.trim() &&
     !/[\p{C}\p{Zl}\p{Zp}]/u.test(value) &&
-    encodeValue(usual.type, value) === hex
+    (encodeValue(usual.type, value) === hex || (code === SEARCH && isCompressed(hex)))
   return { code, hex, name: usual?.name ?? null, value: isExact ? value : null }
+}
+
+function isCompressed(hex: string): boolean {
+  return hexOf(compressedNameBytesOf(namesIn(hex))) === hex
 }
 
 function wordsIn(part: string, hex: string): readonly (string | number)[] {

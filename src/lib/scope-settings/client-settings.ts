@@ -29,8 +29,8 @@ export const ofClients = {
   },
   domain: {
     name: 'domain',
-    description: 'Option 15.',
-    ...oneOrNone('dnsName', { usage: '--domain <name>', help: "the clients' domain" }),
+    description: 'Option 15: a domain, or any other text, such as several with spaces between.',
+    ...oneOrNone('domain', { usage: '--domain <name>', help: "the clients' domain" }),
   },
   ntpServers: {
     name: 'ntp_servers',

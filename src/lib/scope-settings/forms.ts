@@ -16,7 +16,7 @@ const UNIT_SECONDS = { d: 86_400, h: 3600, m: 60, s: 1 } as const
 
 export type Form<Value> = Omit<Setting<Value>, 'name' | 'description' | 'added'>
 export type Refuse = (sentence: string) => never
-type Word = 'address' | 'dnsName' | 'place'
+type Word = 'address' | 'dnsName' | 'domain' | 'place'
 
 /** They are marked in their own entries of an export, and `--range` can also make them. */
 export const ranges: Form<readonly number[]> = {

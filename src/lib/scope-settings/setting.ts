@@ -35,6 +35,8 @@ export type SettingChecks = {
   readonly version: number
   address(field: string, text: string): string
   dnsName(field: string, text: string): string
+  /** The text of option 15. */
+  domain(field: string, text: string): string
   cidr(field: string, text: string): string
   /** A CIDR; an address becomes one. */
   place(field: string, text: string): string

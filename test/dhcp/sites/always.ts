@@ -68,12 +68,18 @@ const ALWAYS: readonly Rule[] = [
       /^https?:/.test(ours.file ?? ''),
   },
   {
-    reason: 'Domain names are in lower case, without a last dot, and not compressed.',
+    reason: 'Domain names are in lower case, without a last dot, and compressed.',
     fields: [15, 119],
     holds: ({ field, old, ours }) => {
       const read = field === 'option-15' ? textIn : namesIn
       return read(old[field]).toLowerCase().replace(/\.$/, '') === read(ours[field])
     },
+  },
+  {
+    reason: 'Option 15 has single spaces, and none at its ends.',
+    fields: [15],
+    holds: ({ field, old, ours }) =>
+      textIn(old[field]).trim().replace(/\s+/g, ' ') === textIn(ours[field]),
   },
   {
     reason:

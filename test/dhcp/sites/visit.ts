@@ -21,7 +21,7 @@ const PROTOCOL = [50, 52, 53, 55, 57, 61, 81, 82]
 const ALL = Array.from({ length: 254 }, (_, n) => n + 1).filter(code => !PROTOCOL.includes(code))
 const LARGE_REPLIES = option(57, [5, 220])
 const NO_VISIT: Visit = { 'short offer': {}, offer: {}, ack: {} }
-const at = { xid: 4, flags: 10, mac: 28, sname: 44 }
+const at = { xid: 4, flags: 10, mac: 28 }
 
 /** Asks for few options, then for all, and takes the address. One who tries a pool asks for all at once. */
 export async function visit(line: Line, visitor: Visitor, wish?: string): Promise<Visit> {
@@ -87,8 +87,7 @@ export class Mailbox {
 }
 
 function fieldsOf(bytes: Buffer): Fields {
-  const { yiaddr = '', siaddr = '', file, hex } = readReply(bytes)
-  const sname = bytes.toString('latin1', at.sname, bytes.indexOf(0, at.sname))
+  const { yiaddr = '', siaddr = '', sname, file, hex } = readReply(bytes)
   const head = Object.entries({ address: yiaddr, siaddr, sname, file })
   return Object.fromEntries([
     ...head.filter(([, value]) => value !== '' && value !== '0.0.0.0'),

@@ -3,6 +3,7 @@ import { NO_ROUTER } from '../../../lib/index.js'
 import { clause } from '../../clauses/clause.js'
 import type { Fields } from '../../rows.js'
 import { type Carried, carry, HOST_NAME, LISTS, type Place, ROUTER } from './carry.js'
+import { BOOT_FILE } from './carry-size.js'
 import type { Lose } from './losses.js'
 import { hexOf } from './option-values.js'
 import { isSameChain, type Setting, type Settings, winnerOf } from './settings.js'
@@ -10,7 +11,6 @@ import { isSameChain, type Setting, type Settings, winnerOf } from './settings.j
 export type CarriedScope = Carried & { readonly settings: Settings }
 type HostPlace = Place & { readonly hostname: string | null }
 
-const BOOT_FILE = /^dhcp_boot_(?!server)/
 /** A host cannot have these, and they do not change what a static address is told. */
 const OF_SCOPES = /^dhcp_(?:ignore_client_id|ping_check|scope_enabled)$/
 

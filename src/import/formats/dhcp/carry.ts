@@ -4,7 +4,7 @@ import {
   DHCP_LEASE_SECONDS,
   DHCP_LIST_MAX,
   dnsNameOf,
-  OPTION_ROOM_BYTES,
+  domainTextOf,
   readHostTerms,
 } from '../../../ledger/index.js'
 import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText, NO_ROUTER } from '../../../lib/index.js'
@@ -12,10 +12,11 @@ import { clause } from '../../clauses/clause.js'
 import { FIELD_VALUE_MAX } from '../../fitting.js'
 import type { Fields } from '../../rows.js'
 import { bootClients, carryBoot, FILE, isBootKey } from './carry-boot.js'
+import { loseUnfit } from './carry-size.js'
 import { isShownBy } from './conditions.js'
 import type { Given } from './grants.js'
 import type { Lose } from './losses.js'
-import { addressesIn, namesIn, routesIn, textOf } from './option-values.js'
+import { addressesIn, hexOf, namesIn, routesIn, textOf } from './option-values.js'
 import { isSameValue, type Setting, type Settings, type Source, winnerOf } from './settings.js'
 
 export type Carried = { readonly gateway: string | null; readonly customFields: Fields }
@@ -44,8 +45,6 @@ export const LISTS = {
   dhcp_routes: 121,
 }
 const DEFAULT_ROUTE = '0.0.0.0/0'
-/** The mask takes the rest. */
-const OPTION_BYTES_MAX = OPTION_ROOM_BYTES - 6
 const UNFIT: Given = { effect: clause('row-loss-unfit') }
 
 export function carry(settings: Settings, place: Place): Carried {
@@ -83,12 +82,7 @@ export function carry(settings: Settings, place: Place): Carried {
       .filter(part => !list.parts.includes(part))
     if (parts.length > 0) lose(list.source, { effect: clause('row-loss-all'), parts })
   }
-  if (sent.reduce((sum, { value }) => sum + 2 + String(value).length / 2, 0) > OPTION_BYTES_MAX)
-    lose(
-      source,
-      { effect: clause('row-loss-size'), parts: sent.flatMap(({ parts }) => parts) },
-      'some',
-    )
+  loseUnfit(sent, customFields, place)
   const forced = forcedField(settings, { sent, ofRules }, place)
   return { gateway, customFields: { ...customFields, ...forced } }
 }
@@ -190,7 +184,7 @@ function fieldsOf(
     case 6:
       return listField('dns_servers', addressesIn(value))
     case 15:
-      return listField('domain', [dnsNameOf(textOf(value))])
+      return listField('domain', [domainIn(value)])
     case 42:
       return listField('ntp_servers', addressesIn(value))
     case 119:
@@ -209,6 +203,12 @@ function fieldsOf(
       return isFree && rawCount < DHCP_LIST_MAX ? listField(`option_${key}`, [value]) : UNFIT
     }
   }
+}
+
+/** Some files end it with a zero byte. null if the bytes are no text. */
+function domainIn(hex: string): string | null {
+  const text = textOf(hex)
+  return hexOf(text) === hex ? domainTextOf(text.replace(/\0$/, '')) : null
 }
 
 function listField(name: string, items: readonly (string | null)[]): Given {

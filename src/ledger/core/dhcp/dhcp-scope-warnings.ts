@@ -86,12 +86,12 @@ export function warnOfNewOptions(context: CommandContext, before: Network, scope
   const [old, cidr] = [dhcpOf(before), formatCidr(before)]
   const textOf = (one: DhcpScope | null) => one && JSON.stringify(optionsOfScope(before, one))
   const warn = (subject: string, was: DhcpScope | null, now: DhcpScope) => {
-    const options = textOf(was) === textOf(now) ? '' : unfitOptions(before, now)
+    const options = textOf(was) === textOf(now) ? '' : unfitOptions(before, now, context)
     if (options !== '') context.warn({ code: 'options-do-not-fit', subject, options })
   }
   warn(cidr, old, scope)
   // Each rule would repeat the scope's warning.
-  if (scope.rules === undefined || unfitOptions(before, scope) !== '') return
+  if (scope.rules === undefined || unfitOptions(before, scope, context) !== '') return
   for (const rule of scope.rules) {
     const earlier = old?.rules?.find(({ name }) => name === rule.name)
     const was = old && earlier ? withHostSettings(old, settingsOfRule(earlier)) : null

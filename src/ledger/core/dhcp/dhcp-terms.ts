@@ -6,12 +6,11 @@ import {
   type HostSettings,
   isAsIfAbsent,
   isFailure,
-  SETTINGS_VERSION,
   type SettingChecks,
   scopeFrom,
   settingsOfRule,
 } from '../../../lib/index.js'
-import { COMMAND_VERSION } from '../../records/command-versions.js'
+import { COMMAND_VERSION, DOMAIN_TEXT_VERSION } from '../../records/command-versions.js'
 import { formatAddress, parseAddress } from '../../space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange } from '../../space/address/range.js'
@@ -21,6 +20,7 @@ import type { DhcpScope } from './scope.js'
 
 /** Of several wrong settings these are named first, as old logs must give the same refusals. */
 const NAMED_FIRST = ['leaseSeconds', 'boot']
+const DOMAIN_BYTES_MAX = 255
 
 /** Does not check the ranges, which need the network. */
 export function readDhcpTerms(scope: DhcpScope, version = COMMAND_VERSION): DhcpScope | Refused {
@@ -34,9 +34,12 @@ export function readDhcpTerms(scope: DhcpScope, version = COMMAND_VERSION): Dhcp
 }
 
 /** The result may be empty. Whether its router lies in the network is for `checkRouter`. */
-export function readHostTerms(host: HostSettings): HostSettings | Refused {
+export function readHostTerms(
+  host: HostSettings,
+  version = COMMAND_VERSION,
+): HostSettings | Refused {
   const refusals: Refused[] = []
-  const terms = checkedHost(host, checksInto(refusals, SETTINGS_VERSION))
+  const terms = checkedHost(host, checksInto(refusals, version))
   return refusals[0] ?? terms
 }
 
@@ -45,7 +48,7 @@ export function readRuleTerms<Range>(
   rules: readonly DhcpRule<Range>[],
 ): { readonly rules: readonly DhcpRule<Range>[] } | Refused {
   const refusals: Refused[] = []
-  const terms = checkedRules(rules, 'rules', checksInto(refusals, SETTINGS_VERSION))
+  const terms = checkedRules(rules, 'rules', checksInto(refusals, COMMAND_VERSION))
   return refusals[0] ?? { rules: terms }
 }
 
@@ -72,11 +75,23 @@ export function checkRouter(
     : invalid(field, router, `must be the address of a host in ${formatCidr(network)}`)
 }
 
+/**
+ * Option 15 as it is stored; null if it cannot be. It is only sent, and names nothing here. Its spaces are as an import
+ * leaves them, so that an export comes back the same.
+ */
+export function domainTextOf(text: string): string | null {
+  const line = text.trim().replace(/\s+/g, ' ')
+  const isSendable = /^[^\p{Cc}\p{Cs}]+$/u.test(line) && Buffer.byteLength(line) <= DOMAIN_BYTES_MAX
+  return isSendable ? (dnsNameOf(line) ?? line) : null
+}
+
 function checksInto(refusals: Refused[], version: number): SettingChecks {
   const refuse: SettingChecks['refuse'] = (field, value, reason) => {
     refusals.push(invalid(field, value, reason))
     return ''
   }
+  const dnsName: SettingChecks['dnsName'] = (field, text) =>
+    dnsNameOf(text) ?? refuse(field, text, 'must be a DNS name')
   return {
     version,
     refuse,
@@ -85,7 +100,12 @@ function checksInto(refusals: Refused[], version: number): SettingChecks {
       if (parsed?.family === 4) return formatAddress(4, parsed.value)
       return refuse(field, text, 'must be an IPv4 address')
     },
-    dnsName: (field, text) => dnsNameOf(text) ?? refuse(field, text, 'must be a DNS name'),
+    dnsName,
+    domain(field, text) {
+      if (version < DOMAIN_TEXT_VERSION) return dnsName(field, text)
+      const reason = `must be a text of 1 to ${DOMAIN_BYTES_MAX} bytes, without control characters`
+      return domainTextOf(text) ?? refuse(field, text, reason)
+    },
     place(field, text) {
       const parsed = parseCidr(text.includes('/') ? text : `${text}/32`)
       if (!isFailure(parsed) && parsed.family === 4) return formatCidr(parsed)

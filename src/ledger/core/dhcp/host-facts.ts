@@ -18,7 +18,7 @@ export function readHostFacts(
   // The steps of an import are text, whose version no node has checked.
   if (version < HOST_VERSION)
     return invalid('dhcp_settings', dhcpSettings, `need command version ${HOST_VERSION}`)
-  const settings = typeof dhcpSettings === 'string' ? readSettings(dhcpSettings) : {}
+  const settings = typeof dhcpSettings === 'string' ? readSettings(dhcpSettings, version) : {}
   if (isFailure(settings)) return settings
   const macs = otherMacs === undefined ? {} : readOtherMacs(otherMacs)
   return isFailure(macs) ? macs : { ...settings, ...macs }
@@ -37,7 +37,7 @@ function readOtherMacs(texts: readonly string[]): Facts | Refused {
   return { otherMacs }
 }
 
-function readSettings(json: string): Facts | Refused {
+function readSettings(json: string, version: number): Facts | Refused {
   const given = parseOrNull(json)
   if (!isObject(given)) return invalid('dhcp_settings', json, 'must be a JSON object')
   for (const [key, value] of Object.entries(given)) {
@@ -47,7 +47,7 @@ function readSettings(json: string): Facts | Refused {
     if (value === null || !hasShape(value, setting.shape))
       return invalid(setting.name, JSON.stringify(value), 'has the wrong type')
   }
-  const terms = readHostTerms(given as HostSettings)
+  const terms = readHostTerms(given as HostSettings, version)
   if (isFailure(terms)) return terms
   return { dhcpSettings: Object.keys(terms).length === 0 ? null : JSON.stringify(terms) }
 }

@@ -51,27 +51,31 @@ export function warnOfHostsIn(
   spendReads(context, 'hosts', hosts.length)
   const wasOn = isDhcpOn(before.network)
   // Otherwise the scope has a warning of its own.
-  const scopeFits = unfitFor(network, { hostname: null, details: null }) === ''
+  const scopeFits = unfitFor(context, network, { hostname: null, details: null }) === ''
   for (const host of hosts) {
     if (host.status !== 'allocated' || host.details?.dhcpSettings === undefined) continue
     spendReads(context, 'hosts', READS_PER_HOST)
     if (readsSpent(context, 'hosts') > READS_MAX) return
     if (!wasOn) warnOfRouter(context, network, host)
     warnOfServers(context, network, host, wasOn ? before.ranges : [])
-    if (scopeFits && (!wasOn || unfitFor(before.network, host) === ''))
+    if (scopeFits && (!wasOn || unfitFor(context, before.network, host) === ''))
       warnOfSize(context, network, host)
   }
 }
 
 function warnOfSize(context: CommandContext, network: Network, host: Allocation): void {
-  const options = unfitFor(network, host)
+  const options = unfitFor(context, network, host)
   if (options !== '')
     context.warn({ code: 'options-do-not-fit', subject: claimText(host), options })
 }
 
-function unfitFor(network: Network, host: Pick<Allocation, 'hostname' | 'details'>): string {
+function unfitFor(
+  { version }: CommandContext,
+  network: Network,
+  host: Pick<Allocation, 'hostname' | 'details'>,
+): string {
   const scope = withHostSettings(dhcpOf(network) ?? DEFAULT_DHCP_SCOPE, hostSettingsOf(host))
-  return unfitOptions(network, scope, host.hostname)
+  return unfitOptions(network, scope, { version, hostname: host.hostname })
 }
 
 function warnOfRouter(context: CommandContext, network: Network, host: Allocation): void {

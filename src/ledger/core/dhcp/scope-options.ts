@@ -1,21 +1,26 @@
 // The options that a scope's settings make, and which of them a small reply has no room for.
 import {
+  compressedNameBytesOf,
   hexOf,
   hexOfAddress,
+  layOutOptions,
   NO_ROUTER,
   nameBytesOf,
   type RawOption,
+  type SizedOption,
+  spareRoomOf,
   TIMER_OPTIONS,
   usualOption,
 } from '../../../lib/index.js'
+import { OVERLOAD_VERSION } from '../../records/command-versions.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
 import type { Network } from '../entities.js'
 import { type DhcpScope, routeBytesOf } from './scope.js'
 
 const HOSTNAME = 12
+const SEARCH = 119
 /** What 548 bytes leave beside the head, type, server, times and end (268), and a usual option 61 (9) and 82 (20). */
-export const OPTION_ROOM_BYTES = 251
-const VALUE_BYTES_MAX = 255
+const OPTION_ROOM_BYTES = 251
 
 /** The router that clients are told. */
 export function routerOf(
@@ -36,7 +41,7 @@ export function optionsOfScope(network: Network, scope: DhcpScope): RawOption[] 
     { code: 6, hex: addresses(scope.dnsServers) },
     { code: 15, hex: hexOf(scope.domain ?? '') },
     { code: 42, hex: addresses(scope.ntpServers) },
-    { code: 119, hex: hexOf(scope.search.flatMap(nameBytesOf)) },
+    { code: SEARCH, hex: hexOf(compressedNameBytesOf(scope.search)) },
     { code: 121, hex: hexOf(routeBytesOf(scope.routes, router)) },
   ]
   return [
@@ -45,26 +50,43 @@ export function optionsOfScope(network: Network, scope: DhcpScope): RawOption[] 
   ]
 }
 
-/** With code and length. A long value is split (RFC 3396). */
-export function optionSizeOf(valueBytes: number): number {
-  return valueBytes + 2 * Math.max(1, Math.ceil(valueBytes / VALUE_BYTES_MAX))
+/** Those that a reply of 548 bytes drops, for a client that asks for them in this order. */
+export function unfitCodes(options: readonly RawOption[], hasBootFile: boolean): number[] {
+  return codesBeyond(options, spareRoomOf({ hasBootFile }))
+}
+
+function codesBeyond(options: readonly RawOption[], spare: readonly number[]): number[] {
+  const sized = options.map(({ code, hex }): SizedOption => [code, Buffer.from(hex, 'hex')])
+  return layOutOptions(sized, { options: OPTION_ROOM_BYTES, spare }).unfit.map(([code]) => code)
 }
 
 /** Names those that are dropped for a client that asks for all; empty if all fit. */
 export function unfitOptions(
   network: Network,
   scope: DhcpScope,
-  hostname: string | null = null,
+  { version, hostname = null }: { readonly version: number; readonly hostname?: string | null },
 ): string {
   const options = optionsOfScope(network, scope)
   if (scope.sendHostname && hostname && !options.some(({ code }) => code === HOSTNAME))
     options.push({ code: HOSTNAME, hex: hexOf(hostname) })
-  const unfit: string[] = []
-  let room = OPTION_ROOM_BYTES
-  for (const { code, hex } of options) {
-    const [size, name] = [optionSizeOf(hex.length / 2), usualOption(code)?.name]
-    if (size <= room) room -= size
-    else unfit.push(name === undefined ? String(code) : `${code} (${name})`)
-  }
-  return unfit.join(', ')
+  const unfit =
+    version < OVERLOAD_VERSION
+      ? codesBeyond(uncompressed(options, scope), [])
+      : unfitCodes(options, hasBootFile(scope))
+  return unfit.map(codeText).join(', ')
+}
+
+function uncompressed(options: readonly RawOption[], { search }: DhcpScope): RawOption[] {
+  const hex = hexOf(search.flatMap(nameBytesOf))
+  return options.map(option => (option.code === SEARCH ? { code: SEARCH, hex } : option))
+}
+
+/** For any kind of client. */
+function hasBootFile({ boot }: DhcpScope): boolean {
+  return Object.entries(boot ?? {}).some(([part, value]) => part !== 'server' && Boolean(value))
+}
+
+function codeText(code: number): string {
+  const name = usualOption(code)?.name
+  return name === undefined ? String(code) : `${code} (${name})`
 }

@@ -244,7 +244,7 @@ t.test('a router that may be leased, or that lies outside, warns', async t => {
 
 t.test('settings that do not fit warn, but tell nothing of a hidden scope', async t => {
   const world = served(t, worldOfMembers())
-  const large = (code: number) => ({ options: [{ code, hex: '00'.repeat(200) }] })
+  const large = (code: number) => ({ options: [{ code, hex: '00'.repeat(230) }] })
   world.result(serve(1, { rangeIds: [1], ...large(224) }))
   t.strictSame(warningsOf(world, setHost(2, own(large(225)))), ['options-do-not-fit'])
   world.result(serve(1))
@@ -256,6 +256,25 @@ t.test('settings that do not fit warn, but tell nothing of a hidden scope', asyn
   const command = { ...allocate(2), facts: own({ ...large(225), dnsServers: ['10.0.0.105'] }) }
   t.match(new Caller(world, ROOT).run(command), { warnings: { length: 2 } })
   t.match(new Caller(world, MIA).run(command), { ok: true, warnings: undefined })
+})
+
+t.test('from version 18, a domain is any text, and options fit by option 52', async t => {
+  const domain = 'a.example  B.example'
+  const rule = { name: 'all', match: {}, settings: { domain }, ranges: [], deny: false }
+  const options = [{ code: 224, hex: '00'.repeat(300) }]
+  const search = Array.from({ length: 12 }, (_, n) => `d${n}.campus.lab.example`)
+  for (const version of [17, 18]) {
+    const world = served(t, new World(true, version))
+    const isNew = version === 18
+    for (const command of [
+      serve(1, { domain }),
+      serve(1, { rules: [rule] }),
+      setHost(2, own({ domain })),
+    ])
+      t.equal(world.run(command).ok, isNew, `${command.type} under ${version}`)
+    for (const settings of [{ options }, { search }])
+      t.strictSame(warningsOf(world, serve(1, settings)), isNew ? [] : ['options-do-not-fit'])
+  }
 })
 
 function standStill(world: World, seconds: number): void {

@@ -100,7 +100,7 @@ t.test('bad settings and unfit networks are refused by name', async t => {
     [{ rangeIds: [2] }, 'ranges'],
     [{ dnsServers: ['fd00::1'] }, 'dns_servers'],
     [{ ntpServers: Array(33).fill('10.0.0.1') }, 'ntp_servers'],
-    [{ domain: 'a b' }, 'domain'],
+    [{ domain: 'a\0b' }, 'domain'],
     [{ search: [''] }, 'search'],
     [{ routes: [{ cidr: 'fd00::/8', via: '10.0.0.1' }] }, 'routes'],
     [{ routes: [{ cidr: '10.9.0.0/16', via: 'gateway' }] }, 'routes'],
