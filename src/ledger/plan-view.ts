@@ -106,7 +106,7 @@ export class PlanView extends RangeView {
   }
 
   #passedOver(node: NetworkNode): readonly AddressRange[] {
-    return passedOver(momentOf(this.state(), this.rows.lastTimeMs()), node)
+    return passedOver(momentOf(this.state(), this.rows), node)
   }
 
   /** The first `limit` of the largest CIDRs that hold nothing. For an empty network, that is its own. */

@@ -1,7 +1,7 @@
 // Clients that are the scope's servers, that share a MAC, or that boot from the network.
 import type { Test } from 'tap'
 import { type Command, NO_BOOT } from '../../src/ledger/index.js'
-import { client, lease, withMac } from '../ledger/dhcp-commands.js'
+import { client, lease, setHost, withMac } from '../ledger/dhcp-commands.js'
 import { allocate, expire, network, release, renew, restore } from '../ledger/world.js'
 import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
@@ -65,6 +65,26 @@ t.test("next free passes over nodes and servers, and a node's address warns anyw
   site.apply(network('10.2.0.0/24'))
   for (const command of [allocate(1, { ip: ip(2) }), allocate(2)])
     t.match(site.apply(command), { warnings: [{ code: 'address-of-node', node: 1 }] })
+})
+
+t.test("next free passes over a host's router and servers, while it names them", async t => {
+  const site = await open(t)
+  const next = (place: Parameters<typeof allocate>[1], networkId = 1): number => {
+    t.ok(site.apply(allocate(networkId, place)).ok)
+    return Number((site.gateway.allocations().at(-1)?.first ?? 0n) % 256n)
+  }
+  site.apply(network('10.2.0.0/24'))
+  const settings = { router: A, dnsServers: [ip(2), '10.2.0.1'], ntpServers: [ip(101), ip(4)] }
+  for (const command of [
+    withMac(1, ip(50)),
+    setHost(2, { dhcpSettings: JSON.stringify(settings) }),
+  ])
+    t.ok(site.apply(command).ok)
+  t.same([next({ rangeId: 1 }), next({ count: 2 }), next({ count: 1 })], [102, 5, 3])
+  t.equal(next({ count: 1 }, 2), 1, 'but not in a network of no scope')
+  t.equal(next({ ip: ip(101) }), 101, 'nor when it is asked for')
+  site.apply(setHost(2, { dhcpSettings: null }))
+  t.equal(next({ rangeId: 1 }), 100)
 })
 
 t.test('devices behind a repeater do not get one static address', async t => {

@@ -143,6 +143,7 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
       'PRIMARY KEY (ip=? AND network_id=? AND id=?)',
       'PRIMARY KEY (ip=?)',
       'PRIMARY KEY (ip>?)',
+      'PRIMARY KEY (ip>?)',
       'claims_by_client_name (name_key=?)',
       'claims_with_client (network_id=?)',
       'claims_by_promise (network_id=?',

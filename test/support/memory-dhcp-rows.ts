@@ -40,6 +40,14 @@ export function memoryDhcpRows(
           claim => claim.status === 'allocated' && serversOf(hostSettingsOf(claim)).includes(ip),
         )
         .map(({ networkId }) => networkId),
+    namedServers: (prefix, limit) => {
+      const hosts = Array.from(all()).filter(({ status }) => status === 'allocated')
+      const named = new Set(hosts.flatMap(host => serversOf(hostSettingsOf(host))))
+      return [...named]
+        .filter(ip => ip.startsWith(prefix))
+        .sort()
+        .slice(0, limit)
+    },
     clientNamed: (key, limit) =>
       Array.from(all())
         .filter(claim => claim.status === 'allocated' && isClientNamed(claim))

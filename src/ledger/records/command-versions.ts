@@ -72,6 +72,9 @@ export const DOMAIN_TEXT_VERSION = 18
 /** From this version, what a take-over or another user's apply would carry out needs its author's rights. */
 export const WISH_VERSION = 18
 
+/** From this version, "next free" also passes over the routers and servers that a host's settings name. */
+export const HOST_SERVERS_VERSION = 18
+
 /** From this version, a refused transaction also takes back what it changed in the cluster's record. */
 export const CLUSTER_ROLLBACK_VERSION = 17
 

@@ -46,6 +46,7 @@ export class SqliteDhcpRows implements DhcpRows {
   readonly #otherMacs: Record<'add' | 'remove', Statement<[string, number, number]>>
   readonly #servers: Record<'add' | 'remove', Statement<[string, number, number]>>
   readonly #networksNaming: Statement<[string], number>
+  readonly #nextServer: Statement<[string], string>
   /** Spares each lease a look-up while no host has any. It is never reset, so it needs no rollback. */
   #mayHaveServers: boolean
   readonly #clientNamed: Select<[string, number]>
@@ -77,6 +78,9 @@ export class SqliteDhcpRows implements DhcpRows {
     }
     this.#networksNaming = db
       .prepare<[string], number>('SELECT DISTINCT network_id FROM host_servers WHERE ip = ?')
+      .pluck()
+    this.#nextServer = db
+      .prepare<[string], string>('SELECT ip FROM host_servers WHERE ip > ? ORDER BY ip LIMIT 1')
       .pluck()
     this.#mayHaveServers =
       db.prepare(`SELECT 1 FROM host_servers WHERE ip > '' LIMIT 1`).get() !== undefined
@@ -141,6 +145,17 @@ export class SqliteDhcpRows implements DhcpRows {
 
   networksNaming(ip: string): number[] {
     return this.#mayHaveServers ? this.#networksNaming.all(ip) : []
+  }
+
+  /** Jumps from one to the next, as thousands of hosts may name the same. */
+  namedServers(prefix: string, limit: number): string[] {
+    const found: string[] = []
+    while (this.#mayHaveServers && found.length < limit) {
+      const next = this.#nextServer.get(found.at(-1) ?? prefix)
+      if (!next?.startsWith(prefix)) break
+      found.push(next)
+    }
+    return found
   }
 
   anywhereWithMac(mac: string, limit: number): Allocation[] {

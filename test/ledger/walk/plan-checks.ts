@@ -6,6 +6,8 @@ import {
   dhcpOf,
   gatewayOf,
   HINT_VERSION,
+  HOST_SERVERS_VERSION,
+  hostSettingsOf,
   type Ledger,
   type Network,
   networkRange,
@@ -15,6 +17,7 @@ import {
   type Result,
   rangeContains,
   rangesOverlap,
+  serversOf,
   usableRange,
 } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
@@ -61,9 +64,19 @@ function checkRange({ plan }: Ledger, range: Range, freeInNetwork: readonly Addr
   )
 }
 
-/** The addresses that the network's scope names, and those of the nodes. */
-function equipmentOf(ledger: Ledger, { id }: Network): AddressRange[] {
-  const scope = dhcpOf(ledger.plan.servingNetwork(id) ?? {})
+/** The routers and servers in the settings of the hosts that the network's scope serves. */
+function serversOfHosts(ledger: Ledger, { id, vrfId }: Network): string[] {
+  const { plan, rows } = ledger
+  return [...ledger.networksInTreeOrder(vrfId)]
+    .filter(other => plan.servingNetwork(other.id)?.id === plan.servingNetwork(id)?.id)
+    .flatMap(other => rows.claimsIn(other.id, other.first, networkRange(other).last, ALL))
+    .filter(({ status }) => status === 'allocated')
+    .flatMap(host => serversOf(hostSettingsOf(host)))
+}
+
+/** The addresses that the network's scope and its hosts name, and those of the nodes. */
+function equipmentOf(ledger: Ledger, network: Network): AddressRange[] {
+  const scope = dhcpOf(ledger.plan.servingNetwork(network.id) ?? {})
   const { commandVersion = 1, members = [] } = ledger.cluster() ?? {}
   if (scope === null || commandVersion < HINT_VERSION) return []
   const named = [
@@ -73,6 +86,7 @@ function equipmentOf(ledger: Ledger, { id }: Network): AddressRange[] {
     ...(scope.rules ?? []).flatMap(({ settings }) =>
       [settings.router ?? [], settings.dns_servers ?? []].flat().map(String),
     ),
+    ...(commandVersion < HOST_SERVERS_VERSION ? [] : serversOfHosts(ledger, network)),
     ...members.flatMap(({ dhcp }) => dhcp?.addresses ?? []),
   ]
   return named.map(ip => BigInt(parseIpv4(ip))).map(first => ({ first, last: first }))

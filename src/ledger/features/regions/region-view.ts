@@ -76,10 +76,7 @@ export class RegionView {
   nextHost(regionId: number): Address | null {
     const node = this.space.node(regionId)
     if (node?.network.region?.status !== 'Active') return null
-    const [free] = openStretches(
-      node,
-      passedOver(momentOf(this.state, this.rows.lastTimeMs()), node),
-    )
+    const [free] = openStretches(node, passedOver(momentOf(this.state, this.rows), node))
     return free === undefined ? null : { family: node.network.family, value: free.first }
   }
 }
