@@ -20,8 +20,10 @@ import {
 } from '../raft/index.js'
 import {
   installAsCurrentState,
+  type LongRule,
   type OfflineState,
   REVISIONS_SKIPPED,
+  readLongRules,
   readMisplacedNotes,
   readOfflineState,
   removeDatabase,
@@ -38,6 +40,7 @@ export type RecoveryResult = {
   /** Sentences that name the allocations whose VRF is not their network's. */
   readonly notes: readonly string[]
   readonly unsureScopeCount: number
+  readonly longRules: readonly LongRule[]
 }
 
 type LogEnd = {
@@ -77,6 +80,7 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
     }
     const { applied, cluster, databasePath } = await requireState(directory)
     const notes = readMisplacedNotes(databasePath)
+    const longRules = readLongRules(databasePath)
     const { recovering: _, diverged: __, stoppedBy: ___, ...kept } = marked
     const finalIdentity = {
       ...kept,
@@ -87,7 +91,7 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)
     const unsureScopeCount = cluster?.lostLeases?.scopes?.length ?? 0
-    return { nodeId, clusterUuid, index: applied.index, notes, unsureScopeCount }
+    return { nodeId, clusterUuid, index: applied.index, notes, unsureScopeCount, longRules }
   } finally {
     await lock.release()
   }

@@ -19,6 +19,8 @@ import {
 import {
   type CheckReport,
   installAsCurrentState,
+  type LongRule,
+  readLongRules,
   readOfflineState,
   readStateFile,
   resetStateForNewCluster,
@@ -44,6 +46,7 @@ export type RestoreResult = {
   readonly index: number
   readonly sealed: SealedReport
   readonly unsureScopeCount: number
+  readonly longRules: readonly LongRule[]
 }
 
 type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & {
@@ -110,10 +113,20 @@ async function restoreInto(
   const sealed = await settleSealedValues({ databasePath: path, directory }, secrets)
   // Make the state current, and start an empty Raft log at its index.
   await installAsCurrentState(directory, path, logPosition)
-  const unsureScopeCount = readOfflineState(directory)?.cluster?.lostLeases?.scopes?.length ?? 0
+  const state = readOfflineState(directory)
+  const unsureScopeCount = state?.cluster?.lostLeases?.scopes?.length ?? 0
+  const longRules = state === null ? [] : readLongRules(state.databasePath)
   await createLogForNewCluster(directory, identity, logPosition)
   await unlink(marker)
-  return { header, report, clusterUuid, index: logPosition.index, sealed, unsureScopeCount }
+  return {
+    header,
+    report,
+    clusterUuid,
+    index: logPosition.index,
+    sealed,
+    unsureScopeCount,
+    longRules,
+  }
 }
 
 /**

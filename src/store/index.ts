@@ -71,6 +71,7 @@ export type {
   RetentionStats,
   Surroundings,
 } from './reads.js'
+export { type LongRule, readLongRules } from './refound/long-rules.js'
 export type { NewClusterOptions, OfflineState } from './refound/refound-state.js'
 export {
   installAsCurrentState,

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { COMMAND_VERSION, type Command, leaseMsOf, unsureUntilMs } from '../../src/ledger/index.js'
-import { resetStateForNewCluster } from '../../src/store/index.js'
+import { readLongRules, resetStateForNewCluster } from '../../src/store/index.js'
 import { client, lease, promise, serve, stopServing, withMac } from '../ledger/dhcp-commands.js'
 import { rule } from '../ledger/dhcp-scopes.js'
 import { anywhere, range } from '../ledger/range-commands.js'
@@ -77,6 +77,20 @@ t.test("a rule's longer lease time keeps the scope unsure for as long", async t 
   t.same(leftMs(), [LONG_MS, LONG_MS])
   t.equal(ask(serve(1, { leaseSeconds: 600, rules: [] })), 'ok')
   t.same(leftMs(), [LONG_MS, LONG_MS], 'also once the rule is gone')
+})
+
+t.test("only a rule that outlasts its scope's lease time is named", async t => {
+  const lasting = (seconds: number) => rule(`for-${seconds}`, { settings: { lease_time: seconds } })
+  const directory = await dataDirectoryAfter(t, [
+    GENESIS,
+    ...['10.0.1.0/24', '10.0.2.0/24', '10.0.3.0/24'].map(cidr => network(cidr)),
+    serve(1, { leaseSeconds: 600, rules: [lasting(900), lasting(7200)] }),
+    serve(2, { leaseSeconds: 7200, rules: [lasting(900), lasting(7200)] }),
+    serve(3, { leaseSeconds: 7200 }),
+  ])
+  t.same(readLongRules(join(directory, STATE_FILE)), [
+    { cidr: '10.0.1.0/24', rule: 'for-7200', unsureMs: LONG_MS },
+  ])
 })
 
 t.test('the time counts from the restore, and a later command version adds none', async t => {

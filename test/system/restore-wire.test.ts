@@ -16,7 +16,15 @@ const file = join(temporaryDirectory(t), 'backup')
 const secondaries = ['127.0.0.1:9']
 const network_id = await createCorpZone(url)
 await editZone(url, 'corp.example', { secondaries })
-await call(url, `/api/v1/networks/${network_id}/dhcp`, { method: 'PUT', body: {} })
+const YEAR_SECONDS = 365 * 86_400
+const rules = [
+  {
+    name: 'plotter',
+    match: { mac: ['52:54:00:00:00:01'] },
+    settings: { lease_time: YEAR_SECONDS },
+  },
+]
+await call(url, `/api/v1/networks/${network_id}/dhcp`, { method: 'PUT', body: { rules } })
 await runIpam('backup', file, '--server', url)
 
 const ask = (serial?: number) => transfer(node, transferRequest('corp.example', serial))
@@ -36,7 +44,14 @@ async function restore(): Promise<string> {
 
 t.test('a scope is unsure, with an alert though effects are off, until it is resumed', async t => {
   t.equal(await unsure(), 0)
-  t.match(await restore(), /1 scope is unsure for one lease time.*ipam dhcp resume/)
+  const said = await restore()
+  t.match(said, /1 scope is unsure for one lease time.*ipam dhcp resume/)
+  const named = /10\.0\.0\.0\/8 is unsure until (\S+), as its rule plotter/.exec(said)?.[1] ?? ''
+  const scope = (await call(url, `/api/v1/networks/${network_id}/dhcp`)).body as {
+    unsure_until: string
+  }
+  const apartMs = Math.abs(Date.parse(named) - Date.parse(scope.unsure_until))
+  t.ok(apartMs < 3_600_000, `it names ${named}, and the node ${scope.unsure_until}`)
   await until('the alert is raised', async () => (await alertKinds()).includes('scope-unsure'))
   t.equal(await unsure(), 1)
   const resume = (body: object) => call(url, '/api/v1/dhcp/resume', { method: 'POST', body })

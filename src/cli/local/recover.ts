@@ -12,7 +12,7 @@ import { MEMBERS_FILE, pathExists } from '../../lib/index.js'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
-import { unsureNote } from './unsure-note.js'
+import { longRuleNotes, unsureNote } from './unsure-note.js'
 
 type RecoverOptions = DirectoryOptions & {
   readonly yes?: boolean
@@ -45,19 +45,19 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
       const canInvite = given['tls.ca_key'] !== undefined || pathExists(join(dataDir, MEMBERS_FILE))
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
-      const { nodeId, clusterUuid, index, notes, unsureScopeCount } = await recoverDirectory(
-        dataDir,
-      ).catch((error: Error) => {
-        throw new CommandError(
-          `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
-          exitCodes.refused,
-        )
-      })
+      const { nodeId, clusterUuid, index, notes, unsureScopeCount, longRules } =
+        await recoverDirectory(dataDir).catch((error: Error) => {
+          throw new CommandError(
+            `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
+            exitCodes.refused,
+          )
+        })
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster ${canInvite ? 'invite --count 2' : 'add ID HOST:PORT'}`
       if (!options.json) stdout(`${text}\n`)
       const say = options.json ? stderr : stdout
       say(`${KEEP_OFF}\n`)
       if (unsureScopeCount > 0) say(`DHCP: ${unsureNote(unsureScopeCount)}\n`)
+      for (const note of longRuleNotes(longRules, Date.now())) say(`${note}\n`)
       for (const note of notes) stderr(`note: ${note}\n`)
     })
 }

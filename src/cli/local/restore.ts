@@ -12,7 +12,7 @@ import {
 } from './data-directory.js'
 import { nodeIdOf } from './node-id.js'
 import { restoreSecretsOf, sealedJson, sealedLines } from './restore-secrets.js'
-import { unsureNote } from './unsure-note.js'
+import { longRuleNotes, unsureNote } from './unsure-note.js'
 
 type RestoreOptions = DirectoryOptions & {
   readonly nodeId?: number
@@ -70,7 +70,7 @@ function json({
 }
 
 function describe(
-  { header, report, clusterUuid, index, sealed, unsureScopeCount }: RestoreResult,
+  { header, report, clusterUuid, index, sealed, unsureScopeCount, longRules }: RestoreResult,
   dataDir: string,
   nodeId: number,
   configFile: string | undefined,
@@ -84,6 +84,7 @@ function describe(
     `cluster:  ${clusterUuid}, a new one; node ${nodeId} is its only member, and its log begins at ${index}`,
     'effects:  off. No lease ends and no history is pruned until you say: ipam effects on',
     ...(unsureScopeCount === 0 ? [] : [`dhcp:     ${unsureNote(unsureScopeCount)}`]),
+    ...longRuleNotes(longRules, Date.now()).map(note => `          ${note}`),
     ...report.notes.map(note => `note:     ${note}`),
     ...sealedLines(sealed, dataDir),
     '',
