@@ -5,6 +5,7 @@ import { clause, english, type Sentence, uncoded } from './clauses/clause.js'
 import type { FileColumn } from './file-columns.js'
 import { unsupportedFileTypes, workbookKindOf } from './file-signatures.js'
 import { keaConfig } from './formats/dhcp/kea-config.js'
+import { dnsmasqLeases } from './formats/dnsmasq-leases.js'
 import { commentsOf, tableFormats, textFormatOf } from './formats/formats.js'
 import { isOwnTable, ownJson, ownTable, readOwnTables } from './formats/ipam-export.js'
 import { readOwnText } from './formats/ipam-export-text.js'
@@ -60,7 +61,7 @@ export function readFile(
   release: () => void = () => {},
   { included, addressesOf }: References = {},
 ): FileMetadata {
-  if (bytes.length === 0) throw new FileRefused('file-empty', 'The file is empty.')
+  if (bytes.length === 0) return readEmpty(new RowEmitter(choices, onRow))
   const unsupported = unsupportedFileTypes.find(({ start }) =>
     bytes.subarray(0, 16).includes(start),
   )
@@ -81,7 +82,7 @@ export function readFile(
   if (readOwnText(bytes, rows, release)) return buildMetadata(ownTable.kind, 'utf-8', rows)
   const text = decode(bytes, choices.encoding)
   release()
-  if (text.text.trim() === '') throw new FileRefused('file-empty', 'The file is empty.')
+  if (text.text.trim() === '') return readEmpty(rows)
   noteGuessedEncoding(text, rows)
   const read = (whole: string): FileMetadata => {
     if (addressesOf !== undefined) rows.addressesOf = name => addressesOf(name, whole)
@@ -89,6 +90,12 @@ export function readFile(
   }
   const expanded = included?.length ? withIncludes(text.text, included, choices.encoding) : null
   return expanded === null ? read(text.text) : readWithIncludes(expanded, rows, read)
+}
+
+/** dnsmasq's lease file is empty if it has no leases. @throws FileRefused unless leases were asked for */
+function readEmpty(rows: RowEmitter): FileMetadata {
+  if (!rows.choices.leases) throw new FileRefused('file-empty', 'The file is empty.')
+  return buildMetadata(dnsmasqLeases.kind, null, rows)
 }
 
 /** The reader sees one text. Whatever names a line of it then gets its own file and line back. */
@@ -146,7 +153,9 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   const leftOut = columns.leftOut()
   if (leftOut.length > 0 && rows.count > 0)
     notes.push([clause('row-columns-left-out', { names: leftOut.join(', ') })])
-  requireRows(rows)
+  const hasNoLeases = kind.endsWith('-leases') && rows.count + accounts.unread.count === 0
+  if (hasNoLeases) notes.push([clause('row-no-leases')])
+  else requireRows(rows)
   for (const list of [
     columns.partlyLeftOut,
     rows.unreadTitles,

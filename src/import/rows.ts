@@ -2,6 +2,7 @@
 import type { Entry, EntryKind } from '../export/index.js'
 import type {
   CustomField,
+  NameSource,
   NumberKind,
   PlacementStrategy,
   RegionStatus,
@@ -141,6 +142,10 @@ export type AddressItem = {
     /** In a reverse zone, the owner of the PTR records that give the names. */
     readonly reverseName?: string
   }
+  /** Only in the files of a site: its DHCP configuration, zones and hosts file. */
+  readonly nameFrom?: NameSource
+  /** The planner adds it to a fixed address that a host in DNS has: that gets what it lacks, whatever the mode. */
+  readonly alwaysFills?: true
   /** No network is created for it. */
   readonly outside?: true
   /** Skip the address if it is in no known network, as zone files also list external hosts. */

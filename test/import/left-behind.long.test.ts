@@ -58,7 +58,7 @@ t.test('what yields to the state here is listed', async t => {
   await run('network add 10.0.1.16/28')
   await run('network add 10.0.2.0/24 --gateway 10.0.2.254')
   await run('dhcp set 10.0.2.0/24 --ntp 192.0.2.3')
-  await run('allocate --ip 10.0.2.150')
+  await load('IP,Hostname\n10.0.2.150-10.0.2.151,run', 'run.csv')
   await run('allocate --ip 10.0.1.5 --mac 02:ff:00:00:00:01')
   await run('allocate --ip 10.0.1.6 -H other')
   const conf =
@@ -74,7 +74,7 @@ t.test('what yields to the state here is listed', async t => {
       /says; gateway is 10.0.2.254 here/,
       /range 10.0.1.210-10.0.1.219 here also leases/,
       /smaller network 10.0.1.16\/28/,
-      /says; 10.0.2.150 is already in it/,
+      /says; 10.0.2.150-10.0.2.151 is already in it/,
       /mac is 02:ff.*\n.*line 3.*in 10.0.1.0\/24\)\n +a 02:00:0a:00:01:05 10.0.1.5/,
       /this address; mac is empty here/,
     ])

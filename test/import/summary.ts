@@ -7,7 +7,17 @@ import { parseImportFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
 
-const unlistedFields = new Set(['type', 'ip', 'cidr', 'first', 'last', 'hasOwnMask', 'hasZoneMask'])
+/** What `nameFrom` does is tested with the plans of whole sites. */
+const unlistedFields = new Set([
+  'type',
+  'ip',
+  'cidr',
+  'first',
+  'last',
+  'hasOwnMask',
+  'hasZoneMask',
+  'nameFrom',
+])
 
 export function summarizeRows(file: string | Buffer, choices: Partial<Choices> = {}): string[] {
   const bytes = typeof file === 'string' ? Buffer.from(file) : file

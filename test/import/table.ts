@@ -20,6 +20,7 @@ const emptyState: PlanningState = {
   hasEditVersion: true,
   hasHostVersion: true,
   hasRecordVersion: true,
+  hasNameSources: true,
   recordsOf: () => [],
   hostsAround: () => [],
   needsGrants: false,

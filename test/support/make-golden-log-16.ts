@@ -14,6 +14,7 @@ import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
 import { moves, natUndo } from './golden-chapters/moves.js'
+import { nameSources } from './golden-chapters/name-sources.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
@@ -63,6 +64,7 @@ function record(): readonly ApplyEntry[] {
   ttlRights(script)
   natUndo(script)
   crowdedImport(script)
+  nameSources(script)
   return script.entries
 }
 

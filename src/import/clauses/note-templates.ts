@@ -38,4 +38,5 @@ export const noteTemplates = {
     'Other records that are left out: {n}. Create their zone first, or import it too (--zones).',
   'row-not-rehearsed':
     'This preview was not rehearsed, as the node has no room for a copy of its data. Applying may refuse rows that it shows as added or changed.',
+  'row-no-leases': 'No leases are in the file.',
 } as const

@@ -3,11 +3,13 @@ import { lossTemplates } from './loss-templates.js'
 import { noteTemplates } from './note-templates.js'
 import { planTemplates } from './plan-templates.js'
 import { readerTemplates } from './reader-templates.js'
+import { siteTemplates } from './site-templates.js'
 import { takeOverTemplates } from './take-over-templates.js'
 
 export const templates = {
   ...readerTemplates,
   ...planTemplates,
+  ...siteTemplates,
   ...takeOverTemplates,
   ...noteTemplates,
   ...lossTemplates,

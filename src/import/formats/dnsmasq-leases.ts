@@ -9,11 +9,12 @@ import { heldBy } from './lease-holder.js'
 /** The expiry is in seconds since 1970; 0 means never. */
 const LEASE = /^(0|\d{9,11}) (\S+) ([0-9a-f.:]{3,45}) (\S+) (\S+)$/i
 /** The `duid` line holds the server's own DHCPv6 id, not a lease. */
+const ONLY_DUID = /^duid [\da-f:]+\s*$/i
 const isEntry = (line: string) => line !== '' && !line.startsWith('duid ')
 
 export const dnsmasqLeases: TextFormat = {
   kind: 'dnsmasq-leases',
-  recognizes: text => LEASE.test(firstLines(text).find(isEntry) ?? ''),
+  recognizes: text => LEASE.test(firstLines(text).find(isEntry) ?? '') || ONLY_DUID.test(text),
   read(text, rows) {
     for (const [row, line] of numberedLines(text)) {
       if (!isEntry(line)) continue

@@ -71,7 +71,7 @@ export const hosts: TextFormat = {
       const [hostname = null, ...aliases] = names
       const also = aliases.length === 0 ? null : `also ${aliases.join(', ')}`
       const description = [comment, also].filter(Boolean).join('\n') || null
-      rows.address(row, { ip, hostname, description })
+      rows.address(row, { ip, hostname, description, nameFrom: 'hosts' })
     }
   },
 }

@@ -42,7 +42,8 @@ export function addNames(records: Iterable<NameRecord>, rows: RowEmitter): void 
   for (const { row, ip, names, reverseZone = '' } of byIp.values()) {
     const [hostname = null, ...others] = names
     const description = others.length === 0 ? null : `also ${others.join(', ')}`
-    rows.address(row, { ip, hostname, description, ...placeInReverseZone(ip, reverseZone) })
+    const place = placeInReverseZone(ip, reverseZone)
+    rows.address(row, { ip, hostname, description, nameFrom: 'hosts', ...place })
   }
 }
 

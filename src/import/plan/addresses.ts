@@ -25,9 +25,10 @@ import type { PackedRows } from '../packed-rows.js'
 import { tooLarge } from '../refusal.js'
 import type { AddressItem, ItemRow, RangeItem, ReservationItem } from '../rows.js'
 import { AddressIndex, ascending } from './address-index.js'
-import { forFixedAddress, isScopeItem, leaseVerdict } from './dhcp.js'
+import { forFixedAddress, isScopeItem, leaseVerdict, rangeAround } from './dhcp.js'
 import { asNewHost } from './dhcp-hosts.js'
 import { verdictForDuplicate } from './duplicates.js'
+import type { DynamicAddresses } from './dynamic-addresses.js'
 import {
   allocationVerdict,
   hasEnds,
@@ -43,7 +44,7 @@ import {
   type PlacedItem as Item,
   networkFor,
 } from './implied-networks.js'
-import type { Merger } from './merger.js'
+import { Merger } from './merger.js'
 import { plannedHost, withNameFieldNotes } from './name-field-notes.js'
 import { NamedRangePlanner } from './named-ranges.js'
 import { type EnclosingNetwork, type NetworkPlanner, prefixContaining } from './networks.js'
@@ -80,6 +81,7 @@ export class AddressPlanner {
     readonly prefixes: PrefixPlanner,
     readonly implied: ImpliedNetworks,
     readonly holders: HolderPlanner,
+    readonly dynamic: DynamicAddresses,
     readonly merger: Merger,
   ) {
     this.#allocated = new Uint8Array(rows.roughCount)
@@ -91,7 +93,20 @@ export class AddressPlanner {
   /** Notes an address before any range is planned, so that a range leaves it out even if the range comes first. */
   indexEarly(at: number, vrf: string, item: Item): void {
     const first = firstAddressOf(item)
-    if (this.networks.at(vrf, first) !== null) this.#index.add(vrf, first, at)
+    // A name alone takes no address out of dnsmasq's range.
+    const isOnlyName = item.type === 'address' && item.nameFrom === 'hosts'
+    if (this.networks.at(vrf, first) !== null && !isOnlyName) this.#index.add(vrf, first, at)
+  }
+
+  /** That of an earlier row with the IPv4 address. */
+  earlierItem(at: number, vrf: string, value: bigint): ItemRow['item'] | null {
+    const seenAt = this.#index.find(vrf, { family: 4, value }) ?? at
+    return seenAt < at ? (this.rows.at(seenAt) as ItemRow).item : null
+  }
+
+  /** Whether one of the ranges planned so far has the IPv4 address. */
+  isInRangeOfFile(vrf: string, value: bigint): boolean {
+    return (this.#ranges.get(`${vrf} 4`)?.rowAt({ first: value, last: value }) ?? null) !== null
   }
 
   /** Yields its rows one by one, as a range may be cut into very many pieces. @throws FileRefused */
@@ -153,7 +168,7 @@ export class AddressPlanner {
       : this.holders.inNetwork(verdict, wanted.row, item, vrf, network?.cidr)
   }
 
-  /** A DHCP scope that has leases already, or had some, is a named range. @returns null for any other row */
+  /** A DHCP scope that has leases or hosts in it, or had leases, is a named range. @returns null for any other row */
   #planUsedScope(
     row: number,
     vrf: string,
@@ -161,16 +176,18 @@ export class AddressPlanner {
     range: AddressRange,
     network: EnclosingNetwork | null,
   ): Verdict | null {
-    if (network === null || !('known' in network) || !isScopeItem(item)) return null
-    const [named] = this.state.ranges(network.known, range)
-    const [holder] = this.state.holders(network.known, range, 1)
+    if (network === null || !isScopeItem(item)) return null
+    const [named] = 'known' in network ? this.state.ranges(network.known, range) : []
+    const holders = [...this.networks.holdersIn(vrf, network.cidr.family, range, network)]
+    const [holder] = holders
     if (item.own && holder && hasEnds(holder, range)) return null
     const [first, last] = 'ip' in item ? [item.ip, item.ip] : [item.first, item.last]
     const asRange = { ...item, type: 'named-range', name: null, first, last } as const
     if (named?.tags.includes(IMPORTED_TAG) && rangeContains(named, range))
       return this.#namedRanges.existing(vrf, asRange, network, named)
-    if (holder?.kind !== 'allocation' || !isImportedLease(holder.allocation)) return null
-    return this.#namedRanges.plan(row, vrf, asRange, network)
+    const plan = () => this.#namedRanges.plan(row, vrf, asRange, network)
+    if (holder?.kind === 'allocation' && isImportedLease(holder.allocation)) return plan()
+    return item.own || item.type === 'address' ? null : rangeAround(holders, range, plan)
   }
 
   #withoutNetwork(vrf: string, item: Item, first: Address): Verdict {
@@ -226,7 +243,9 @@ export class AddressPlanner {
     if (allocation.first !== allocation.last)
       return refused(clause('row-lies-in', { range: rangeText(allocation) }))
     const details = isDhcpLease(allocation) ? item : forFixedAddress(item, allocation)
-    return allocationVerdict(this.merger, site, allocation, details)
+    const mustFill = item.alwaysFills && this.merger.mode === 'keep'
+    const merger = mustFill ? new Merger(this.state, 'fill') : this.merger
+    return allocationVerdict(merger, site, allocation, details)
   }
 
   #planReservation(
@@ -279,6 +298,8 @@ export class AddressPlanner {
     const holder = this.networks.holderAt(vrf, family, range, network)
     if (holder?.kind === (item.isHold ? 'hold' : 'allocation') && hasEnds(holder, range)) {
       const site = { vrf, network: network.cidr }
+      if (family === 4 && isScopeItem(item) && !item.own)
+        yield* this.dynamic.clear(wanted, vrf, range)
       return yield plannedRow(
         wanted,
         overlapVerdict(this.merger, site, holder, { family, ...range }, item),
@@ -299,6 +320,8 @@ export class AddressPlanner {
     for (const piece of pieces) {
       const [first, last] = [formatAddress(family, piece.first), formatAddress(family, piece.last)]
       const part = { ...item, first, last }
+      if (family === 4 && isScopeItem(item) && !item.own)
+        yield* this.dynamic.clear(wanted, vrf, piece)
       const fields = { ...wanted, item: part, notes: [...wanted.notes, ...note] }
       yield plannedRow(fields, this.#planRangePiece(wanted.row, vrf, part, piece, network))
     }

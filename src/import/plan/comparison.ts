@@ -164,7 +164,7 @@ function difference(field: string, stored: string | null, imported: string | nul
 }
 
 /** `web-1` is `WEB-1.example.com`. */
-function isSameName(...names: [string, string]): boolean {
+export function isSameName(...names: [string, string]): boolean {
   const [one = '', other = ''] = names.map(name => name.toLowerCase().replace(/\.?$/, '.'))
   return one.startsWith(other) || other.startsWith(one)
 }

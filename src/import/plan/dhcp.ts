@@ -1,6 +1,7 @@
 // Plans what a DHCP server's files say about addresses and networks that an earlier import, or our server, has filled.
 
 import {
+  type AddressRange,
   type Allocation,
   DEFAULT_VRF_NAME,
   dhcpOf,
@@ -17,13 +18,33 @@ import {
 import { IMPORTED_TAG } from '../../lib/index.js'
 import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import type { AddressItem, Compared, Fields, NetworkItem, RangeItem } from '../rows.js'
+import { isLease } from './dynamic-addresses.js'
+import { rangeOfHolder } from './networks.js'
 import { claimStep } from './steps.js'
-import type { PlanningState } from './types.js'
-import { addVerdict, type Verdict } from './verdict.js'
+import type { Holder, PlanningState } from './types.js'
+import { addVerdict, refused, type Verdict, withNote } from './verdict.js'
 
 /** Whether the row stands for addresses that a server hands out, and not for one client's. */
 export function isScopeItem({ tags, mac, expiresMs }: AddressItem | RangeItem): boolean {
   return tags.includes(IMPORTED_TAG) && mac === null && expiresMs === null
+}
+
+/**
+ * For a scope in which single addresses are taken: a named range occupies nothing, so it can lie around them.
+ * @returns null if nothing is in it, or more than single addresses
+ */
+export function rangeAround(
+  holders: readonly Holder[],
+  { first, last }: AddressRange,
+  plan: () => Verdict,
+): Verdict | null {
+  const isSingle = (holder: Holder) =>
+    rangeOfHolder(holder).first === rangeOfHolder(holder).last &&
+    !(holder.kind === 'allocation' && isImportedScope(holder.allocation))
+  if (holders.length === 0 || !holders.every(isSingle)) return null
+  const n = holders.filter(one => one.kind !== 'allocation' || !isLease(one.allocation)).length
+  if (BigInt(n) > last - first) return refused(clause('row-range-full'))
+  return withNote(plan(), n === 0 ? null : clause('row-range-around', { n }))
 }
 
 /** For a row whose address is in `stored`. @returns null unless the row is a lease, and meets an imported scope or lease */
@@ -39,10 +60,10 @@ export function leaseVerdict(vrf: string, item: AddressItem, stored: Allocation)
 
 /** Kea writes a lease for a fixed address too. That may fill in a name or a MAC, but does not mark it as a lease. */
 export function forFixedAddress(item: AddressItem, stored: Allocation): AddressItem {
-  const isLease = item.expiresMs !== null || stored.tags.includes('status=reserved')
+  const isLeaseRow = item.expiresMs !== null || stored.tags.includes('status=reserved')
   if (
     item.own ||
-    !isLease ||
+    !isLeaseRow ||
     !item.tags.includes(IMPORTED_TAG) ||
     stored.tags.includes(IMPORTED_TAG)
   )

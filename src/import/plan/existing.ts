@@ -29,6 +29,7 @@ import { CANNOT_CHANGE, type ClaimChanges, entryFields, SERVED } from './entry-f
 import { heldByOther } from './holders.js'
 import type { Merger, Obstacles } from './merger.js'
 import { withNameFieldNotes } from './name-field-notes.js'
+import { rangeOfHolder } from './networks.js'
 import { inUse, rangeText, takenAs } from './overlaps.js'
 import { withRequiredFields } from './required-fields.js'
 import { hostFactsOf, missingInside } from './steps.js'
@@ -40,7 +41,7 @@ type ClaimItem = AddressItem | RangeItem | BlockItem
 export type Site = { readonly vrf: string; readonly network: Cidr | undefined }
 
 export function hasEnds(holder: Holder, { first, last }: AddressRange): boolean {
-  const range = holder.kind === 'allocation' ? holder.allocation : holder.range
+  const range = rangeOfHolder(holder)
   return range.first === first && range.last === last
 }
 

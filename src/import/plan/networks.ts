@@ -33,6 +33,7 @@ export type EnclosingNetwork =
   | { readonly cidr: HostCidr; readonly known: Network }
   | { readonly cidr: HostCidr; readonly made: NewNetwork }
 
+const HOLDERS_PER_PAGE = 500
 const WIRE_PREFIX_LENGTH_MIN = { 4: 20, 6: 64 } as const
 
 export class NetworkPlanner {
@@ -48,6 +49,9 @@ export class NetworkPlanner {
   readonly newAllUsable = new Map<number, boolean>()
   /** The gateways that this import gives to existing networks, by their ids. */
   readonly newGateways = new Map<number, bigint | null>()
+
+  /** The ids of the allocations that this import releases. */
+  readonly released = new Set<number>()
 
   /** @param state what exists before the import */
   constructor(
@@ -149,14 +153,36 @@ export class NetworkPlanner {
     range: AddressRange,
     network: EnclosingNetwork | null,
   ): Holder | undefined {
-    if (network !== null && 'known' in network)
-      return this.state.holders(network.known, range, 1)[0]
-    const around = this.state.holdingNetwork(vrf, { family, value: range.first })
-    const [holder] = around === null ? [] : this.state.holders(around, range, 1)
-    // A block stays in its own network.
-    const isBlock = holder?.kind === 'allocation' && holder.allocation.prefixLength !== null
-    return isBlock ? undefined : holder
+    const [holder] = this.holdersIn(vrf, family, range, network, 1)
+    return holder
   }
+
+  /** As `holderAt`, but all of them, in address order. */
+  *holdersIn(
+    vrf: string,
+    family: Family,
+    range: AddressRange,
+    network: EnclosingNetwork | null,
+    pageSize = HOLDERS_PER_PAGE,
+  ): Generator<Holder> {
+    const known = network !== null && 'known' in network ? network.known : null
+    const around = known ?? this.state.holdingNetwork(vrf, { family, value: range.first })
+    for (let { first } = range; around !== null && first <= range.last; ) {
+      const page = this.state.holders(around, { first, last: range.last }, pageSize)
+      for (const holder of page) {
+        const allocation = holder.kind === 'allocation' ? holder.allocation : null
+        // A block stays in its own network.
+        if (known === null && allocation !== null && allocation.prefixLength !== null) return
+        if (allocation === null || !this.released.has(allocation.id)) yield holder
+        first = rangeOfHolder(holder).last + 1n
+      }
+      if (page.length < pageSize) return
+    }
+  }
+}
+
+export function rangeOfHolder(holder: Holder): AddressRange {
+  return holder.kind === 'allocation' ? holder.allocation : holder.range
 }
 
 const firstAddressOf = ({ cidr }: NewNetwork) => cidr.first

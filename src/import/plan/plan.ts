@@ -12,11 +12,16 @@ import {
   type ItemRow,
   type NetworkItem,
 } from '../rows.js'
+import { AddressRecords } from './address-records.js'
 import { AddressPlanner } from './addresses.js'
 import { CataloguePlanner } from './catalogue.js'
+import { CLIENT_NAME, ClientNames, type Spot } from './client-names.js'
+import { DynamicAddresses } from './dynamic-addresses.js'
 import { HolderPlanner } from './holders.js'
+import { HostNames } from './host-names.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
 import { Labels } from './labels.js'
+import { isOfDhcpServer, LateNetworks } from './late-networks.js'
 import { Mentions } from './mentions.js'
 import { Merger } from './merger.js'
 import { NatPlanner } from './nat.js'
@@ -28,6 +33,7 @@ import { PlannedZones } from './planned-zones.js'
 import { PrefixPlanner } from './prefixes.js'
 import { RefusedNetworks } from './refused-networks.js'
 import { withRequiredFields } from './required-fields.js'
+import { isSiteItem, SiteAddresses } from './site-addresses.js'
 import { networkStep } from './steps.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 import { addVerdict, leftOut, NEEDS_UPGRADE, plannedRow, refused, type Verdict } from './verdict.js'
@@ -76,6 +82,9 @@ export function* makePlan(
     }
   }
   yield* planner.planImplied()
+  yield* planner.beginSite()
+  for (const [at, row] of planner.late.giveToZones())
+    plannedEarly.set(at, [...(plannedEarly.get(at) ?? []), row])
   // Indexing the addresses first is only needed if the file has ranges.
   const [range] = rows.ofType('range')
   for (const [at, row] of range === undefined ? [] : rows.ofType('address', 'reservation')) {
@@ -127,6 +136,9 @@ class Planner {
   readonly #records: RecordPlanner
   readonly #zoneHosts: ZoneHostPlanner
   readonly #surplus: ZoneSurplus
+  readonly #dynamic: DynamicAddresses
+  readonly late: LateNetworks
+  readonly #site: SiteAddresses
 
   constructor(
     readonly rows: PackedRows,
@@ -144,13 +156,25 @@ class Planner {
     const zones = new PlannedZones(state)
     this.#zones = new ZonePlanner(zones, this.#networks, merger)
     this.#records = new RecordPlanner(zones, merger)
-    this.#zoneHosts = new ZoneHostPlanner(zones, this.#records, this.#networks, merger)
+    const stored = new AddressRecords(zones)
+    const dynamic = new DynamicAddresses(this.#networks, new ClientNames(stored), this.#records)
+    this.#dynamic = dynamic
+    this.late = new LateNetworks(stored)
+    this.#zoneHosts = new ZoneHostPlanner(zones, this.#records, dynamic, merger)
     this.#surplus = new ZoneSurplus(this.#zoneHosts)
     this.#networkRows = new NetworkRows(this.#networks, this.#numbers, this.#holders, merger)
     this.#prefixes = new PrefixPlanner(state, this.#networks, merger)
     this.implied = new ImpliedNetworks(this.#networks, this.vrfs, options)
     this.#facts = new NetworkFacts(this.#networks, this.vrfs, this.#networkRows.joined)
-    this.addresses = new AddressPlanner(rows, this.#prefixes, this.implied, this.#holders, merger)
+    this.addresses = new AddressPlanner(
+      rows,
+      this.#prefixes,
+      this.implied,
+      this.#holders,
+      dynamic,
+      merger,
+    )
+    this.#site = new SiteAddresses(this.addresses, new HostNames(dynamic, merger.mode), this.late)
     this.#nat = new NatPlanner(this.addresses, this.vrfs)
   }
 
@@ -173,6 +197,8 @@ class Planner {
     if (item.type === 'vrf') return [plannedRow(parsedRow, this.vrfs.plan(item))]
     if (item.type === 'pool') return [plannedRow(parsedRow, this.#numbers.pool(item))]
     if (item.type === 'number') return this.#numbers.number(parsedRow, item)
+    if (item.type === 'record' && this.#dynamic.clients.isNeedlessMarker(item))
+      return [plannedRow(parsedRow, leftOut(CLIENT_NAME))]
     if (item.type === 'record') return this.#records.plan(parsedRow, item)
     const vrf = this.vrfs.nameHere(item.vrf)
     const fault = this.vrfs.faults.get(vrf)
@@ -232,6 +258,21 @@ class Planner {
     }
   }
 
+  /** Once the networks are planned: finds what the zones here say about the addresses of a DHCP server's file. */
+  *beginSite(): Generator<null> {
+    if (this.state.zones().length === 0 || !this.#dynamic.mayRelease) return
+    for (const [at, row] of this.rows.ofType('network', 'range', 'address')) {
+      yield null
+      const item = row.item as NetworkItem | AddressItem
+      const isServed = item.type === 'network' && isOfDhcpServer(item)
+      if (isServed || (item.type !== 'network' && isSiteItem(item))) yield* this.late.records.load()
+      if (!isServed) continue
+      const vrf = this.vrfs.nameHere(item.vrf)
+      if (this.#networks.findPlanned(vrf, item.cidr) ?? this.state.network(vrf, item.cidr))
+        this.late.add(at, row, vrf, item.cidr)
+    }
+  }
+
   /** Plans the rows that had to wait for their inside address. */
   *planWaiting(): Generator<PlannedRow> {
     for (const at of this.#nat.resume()) {
@@ -254,6 +295,14 @@ class Planner {
       const item = { ...emptyAddress, ip, description: 'Gateway' }
       const notes = [clause('row-router')]
       yield* this.addresses.plan(at, { row, sheet, item, notes, cells: null }, vrf, item)
+    }
+    for (const { at, parsed, vrf, ...named } of this.late.hosts()) {
+      yield null
+      const address = addressFrom(named.item.ip)
+      const isDynamic = this.#dynamic.has({ vrf, address: address.value })
+      if (isDynamic || !this.addresses.isFree(vrf, address)) continue
+      const row = { ...parsed, item: named.item, notes: [clause('row-zone-came-first')] }
+      yield* this.#site.planNamed({ at, parsed: row, vrf }, named)
     }
     const surplus = yield* this.#surplus.finish()
     const mentions = yield* this.#mentions.finish()
@@ -286,6 +335,8 @@ class Planner {
   }
 
   #placed(at: number, row: ItemRow, vrf: string, item: PlacedItem): Iterable<PlannedRow> {
+    const wanted = { at, parsed: row, vrf }
+    if (item.type === 'address' && isSiteItem(item)) return this.#site.plan(wanted, item)
     if (item.type !== 'address' || item.dns === undefined) {
       const ready = item.type === 'address' ? this.#nat.resolve(at, vrf, item) : item
       return ready === null ? [] : this.addresses.plan(at, row, vrf, ready)
@@ -293,13 +344,15 @@ class Planner {
     const address = addressFrom(item.ip)
     const isInPlan =
       this.#networks.at(vrf, address) !== null || this.implied.staysOutside(vrf, item, address)
-    const allocate = (host: AddressItem) => this.addresses.plan(at, row, vrf, host)
+    const allocate = (host: AddressItem) => this.#site.plan(wanted, host)
     return this.#zoneHosts.plan(row, vrf, { ...item, dns: item.dns }, isInPlan ? allocate : null)
   }
 
   *beginZoneFile(zoneRow: ItemRow): Generator<null> {
     yield* this.#zones.findNetworks(this.rows, this.vrfs.nameHere(null))
     yield* this.#surplus.begin(zoneRow, this.rows)
+    const isDynamic = (spot: Spot) => this.#dynamic.has(spot)
+    yield* this.#dynamic.clients.begin(this.rows, this.vrfs.nameHere(null), isDynamic)
   }
 
   *joinNetworkRows(): Generator<null> {

@@ -1,6 +1,7 @@
 // The zones as they will be after the rows of an import so far, and what hosts publish in them.
 import {
   type Allocation,
+  addressBits,
   type DnsRecord,
   dnsOnlyOf,
   keyOfName,
@@ -10,6 +11,7 @@ import {
   type Refusal,
   recordsOf,
   recordText,
+  reverseNameOf,
   ZONES_MAX,
   type Zone,
   ZoneTable,
@@ -84,6 +86,15 @@ export class PlannedZones {
       return zone !== null && this.recordsAt(zone, name).firstOf('CNAME') !== undefined
     })
   }
+}
+
+/** An import gives a zone the serial of its file. So does a restore, after which every zone counts as imported. */
+export function isFromFile(zone: Zone): boolean {
+  return zone.serialOffset !== undefined
+}
+
+export function ptrNameOf({ family, first }: Pick<Allocation, 'family' | 'first'>): string {
+  return reverseNameOf({ family, first, prefixLength: addressBits(family) })
 }
 
 export function markOf(host: Allocation | null): ReturnType<typeof dnsOnlyOf> {

@@ -101,6 +101,7 @@ function withAllocationFields(
         dhcpSettings,
         otherMacs,
         ttlCapped,
+        nameFrom: (hostname !== null && item.nameFrom) || null,
       },
     ),
   )

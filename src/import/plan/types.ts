@@ -89,6 +89,8 @@ export interface PlanningState {
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
+  /** Whether a host can remember which file gave it its name. */
+  readonly hasNameSources: boolean
   /** Whether the caller may change only what a grant allows. */
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]

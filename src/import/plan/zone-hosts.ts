@@ -4,6 +4,7 @@ import {
   type Allocation,
   addressBits,
   type CustomFieldChanges,
+  formatAddress,
   overrulesPtr,
   type PublishedRecord,
   type Publisher,
@@ -15,13 +16,16 @@ import {
   type Zone,
 } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
+import { clause } from '../clauses/clause.js'
 import { isHostname } from '../fitting.js'
 import type { AddressItem, Fields, ItemRow, NameInZone } from '../rows.js'
+import { CLIENT_NAME, type Spot } from './client-names.js'
+import type { DynamicAddresses } from './dynamic-addresses.js'
+import { yieldsToZone } from './host-names.js'
 import type { Merger } from './merger.js'
-import type { NetworkPlanner } from './networks.js'
 import { markOf, type PlannedZones } from './planned-zones.js'
 import type { FieldChange, PlannedRow } from './types.js'
-import { changeVerdict, plannedRow, unchangedVerdict, type Verdict } from './verdict.js'
+import { changeVerdict, leftOut, plannedRow, unchangedVerdict, type Verdict } from './verdict.js'
 import { type RecordPlanner, recordRow, ttlDiffers } from './zone-records.js'
 
 type ZoneAddress = AddressItem & Required<Pick<AddressItem, 'dns'>>
@@ -39,18 +43,28 @@ type Subject = {
 /** Yields rows, and returns the name for which the host then answers. */
 type HostPlan = Generator<PlannedRow, string | null>
 
-/** Sets or removes custom fields of a host. */
-export function fieldsVerdict(host: Allocation, customFields: CustomFieldChanges): Verdict {
+/** Sets or removes custom fields of a host. @param isConfirmed the zone has the name that a weaker file gave it */
+export function fieldsVerdict(
+  host: Allocation,
+  customFields: CustomFieldChanges,
+  isConfirmed = false,
+): Verdict {
   const changes = Object.entries(customFields).map(([field, to]): FieldChange => {
     const from = host.details?.customFields[field]
     return { field, from: from === undefined ? null : `${from}`, to: `${to ?? ''}` }
   })
-  if (changes.length === 0) return unchangedVerdict()
+  if (changes.length === 0 && !isConfirmed) return unchangedVerdict()
   const target = { type: 'allocation.update', id: host.id, ifRevision: null } as const
   // The file may have the very TTL that somebody without the right has stored.
   const isTakenOver = 'dns_ttl' in customFields && host.details?.ttlZoneId !== undefined
-  const set = isTakenOver ? { customFields, ttlCapped: false } : { customFields }
-  return changeVerdict({ phase: 'address', command: { ...target, set } }, changes)
+  const nameFrom = isConfirmed ? 'zone' : host.details?.nameFrom
+  const set = {
+    ...(changes.length > 0 && { customFields }),
+    ...(isTakenOver && { ttlCapped: false }),
+    ...(nameFrom && { nameFrom }),
+  }
+  const notes = changes.length === 0 ? [clause('row-name-confirmed')] : []
+  return changeVerdict({ phase: 'address', command: { ...target, set } }, changes, notes)
 }
 
 export class ZoneHostPlanner {
@@ -64,7 +78,7 @@ export class ZoneHostPlanner {
   constructor(
     readonly zones: PlannedZones,
     readonly records: RecordPlanner,
-    readonly networks: NetworkPlanner,
+    readonly dynamic: DynamicAddresses,
     readonly merger: Merger,
   ) {}
 
@@ -74,8 +88,11 @@ export class ZoneHostPlanner {
     { dns, ...item }: ZoneAddress,
     allocate: Allocate,
   ): Generator<PlannedRow> {
-    const { names, reverseName } = dns
-    const subject = this.#subject(parsed, vrf, item, dns.zone, allocate)
+    const { reverseName } = dns
+    const { family, value: address } = addressFrom(item.ip)
+    const isDynamic = family === 4 && this.dynamic.has({ vrf, address })
+    const names = isDynamic ? yield* this.#withoutClients(parsed, { vrf, address }, dns) : dns.names
+    const subject = isDynamic ? null : this.#subject(parsed, vrf, item, dns.zone, allocate)
     const answered =
       subject &&
       (yield* reverseName === undefined
@@ -91,6 +108,34 @@ export class ZoneHostPlanner {
     }
   }
 
+  /** @returns the names of a dynamic address that no DHCP server wrote */
+  *#withoutClients(
+    parsed: ItemRow,
+    spot: Spot,
+    { names, reverseName }: ZoneAddress['dns'],
+  ): Generator<PlannedRow, NameInZone[]> {
+    const { clients } = this.dynamic
+    const lease = this.dynamic.allocationAt(spot)
+    if (lease !== null) this.inFile.add(lease.id)
+    const ip = formatAddress(4, spot.address)
+    const others: NameInZone[] = []
+    for (const one of names) {
+      const name = one.name.toLowerCase()
+      const isPtr = reverseName !== undefined
+      const isClients = isPtr
+        ? clients.isClientPtr(spot, name) || clients.isLaterClientPtr(spot, name)
+        : clients.isMarked(name)
+      if (isClients) {
+        const terms = isPtr
+          ? { name: reverseName, type: 'PTR', data: `${name}.` }
+          : { name, type: 'A', data: ip }
+        yield recordRow(parsed, terms, leftOut(CLIENT_NAME))
+        if (this.dynamic.mayRelease) yield* clients.forget(parsed, spot, name, isPtr)
+      } else others.push(one)
+    }
+    return others
+  }
+
   /** @returns null if the zone was refused */
   #subject(
     parsed: ItemRow,
@@ -101,11 +146,10 @@ export class ZoneHostPlanner {
   ): Subject | null {
     const zone = this.zones.planned.byName(zoneName)
     const { family, value: first } = addressFrom(item.ip)
-    const [range, network] = [
-      { first, last: first },
-      this.networks.at(vrf, { family, value: first }),
-    ]
-    const holder = this.networks.holderAt(vrf, family, range, network)
+    const { networks } = this.dynamic
+    const range = { first, last: first }
+    const network = networks.at(vrf, { family, value: first })
+    const holder = networks.holderAt(vrf, family, range, network)
     const found = holder?.kind === 'allocation' ? holder.allocation : null
     const stored = found?.kind === 'address' ? found : null
     const place = { vrfId: this.zones.vrfIdOf(vrf), family, first }
@@ -153,24 +197,40 @@ export class ZoneHostPlanner {
   *#adopt(subject: Subject, stored: Allocation, name: string, ttl?: number): Generator<PlannedRow> {
     const { parsed, item, zone } = subject
     const { mode } = this.merger
-    const fields: { [name: string]: number | null } =
+    const fields: { [name: string]: number | string | null } =
       markOf(stored) === 'ptr' ? { dns_only: null } : {}
+    const isConfirmed = this.#outranks(stored)
+    if (isConfirmed && this.#hasClosedPtr(stored)) fields.dns_only = 'address'
     const from = ttlOf(stored, zone)
     if (ttl !== undefined && ttl !== from) {
-      if (mode === 'overwrite' || (mode === 'fill' && !this.#answersAlready(subject)))
+      if (
+        mode === 'overwrite' ||
+        isConfirmed ||
+        (mode === 'fill' && !this.#answersAlready(subject))
+      )
         fields.dns_ttl = ttl === zone.ttl ? null : ttl
       else {
         const record = { name, type: typeOf(item), data: item.ip }
         return yield recordRow(parsed, record, ttlDiffers(from, ttl))
       }
     }
-    yield plannedRow(parsed, fieldsVerdict(stored, fields))
+    yield plannedRow(parsed, fieldsVerdict(stored, fields, isConfirmed))
+  }
+
+  /** Whether the host's name is only that of a DHCP configuration or a hosts file, and may give way to the zone's. */
+  #outranks(stored: Allocation | null): boolean {
+    return this.merger.mode !== 'keep' && yieldsToZone(stored)
+  }
+
+  #hasClosedPtr(host: Publisher): boolean {
+    return this.zones.publishedBy(host).some(({ zone }) => this.closedZones.has(zone.name))
   }
 
   /** Another name would change an answer of another zone, or one that the file has. */
   #keepsName({ zone, stored }: Subject, names: readonly NameInZone[]): boolean {
     const hostname = stored?.hostname?.toLowerCase().replace(/\.$/, '')
-    if (!stored || !hostname) return false
+    if (!stored || !hostname || this.#outranks(stored)) return false
+    if (stored.details?.nameFrom === 'sent') return true
     if (markOf(stored) === 'ptr' || names.some(({ name }) => name.toLowerCase() === hostname))
       return true
     return this.zones
@@ -198,7 +258,10 @@ export class ZoneHostPlanner {
         const record = { name: owner, type: 'PTR', data: `${name}.` }
         yield recordRow(parsed, record, ttlDiffers(zone.ttl, ttl))
       } else if (ttl !== zone.ttl || (isMarked && mode === 'keep')) return null
-      else yield plannedRow(parsed, fieldsVerdict(stored, isMarked ? { dns_only: null } : {}))
+      else {
+        const fields = isMarked ? { dns_only: null } : {}
+        yield plannedRow(parsed, fieldsVerdict(stored, fields, this.#outranks(stored)))
+      }
       return name
     }
     // A name that may be an answer of a forward zone stays.
@@ -212,10 +275,14 @@ export class ZoneHostPlanner {
   /** @returns whether the host gets the name, and with it the fields */
   *#name(subject: Subject, hostname: string, fields: Fields): Generator<PlannedRow, boolean> {
     const { item, stored, allocate } = subject
-    const customFields = stored?.hostname && this.merger.mode !== 'overwrite' ? {} : fields
+    const mayRename =
+      !stored?.hostname || this.merger.mode === 'overwrite' || this.#outranks(stored)
+    const customFields = mayRename ? fields : {}
+    const named = { ...item, hostname, customFields, isHost: false, nameFrom: 'zone' } as const
     let isNamed = false
-    for (const row of allocate?.({ ...item, hostname, customFields, isHost: false }) ?? []) {
-      isNamed ||= row.result === 'add' || row.changes.some(({ field }) => field === 'hostname')
+    for (const row of allocate?.(named) ?? []) {
+      const isAdded = row.result === 'add' && row.type === 'address'
+      isNamed ||= isAdded || row.changes.some(({ field }) => field === 'hostname')
       // A record gives the answer instead, so that is no error.
       yield row.result === 'refused' ? { ...row, result: 'left-out' } : row
     }

@@ -1,21 +1,19 @@
 // Looks at what the ledger has beside a zone file, as an imported zone is to answer as its file does and no more.
 import {
   type Allocation,
-  addressBits,
   cidrOfReverseName,
   claimText,
   type DnsRecord,
-  isDhcpLease,
   isReverseName,
   isUnpublished,
-  reverseNameOf,
   type Zone,
 } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
 import { type Clause, uncoded } from '../clauses/clause.js'
 import type { PackedRows } from '../packed-rows.js'
 import { type AddressItem, emptyAddress, type ItemRow, type ZoneItem } from '../rows.js'
-import { markOf } from './planned-zones.js'
+import { isLease } from './dynamic-addresses.js'
+import { markOf, ptrNameOf } from './planned-zones.js'
 import type { PlannedRow } from './types.js'
 import { plannedRow, withNote } from './verdict.js'
 import { fieldsVerdict, type ZoneHostPlanner } from './zone-hosts.js'
@@ -65,6 +63,7 @@ export class ZoneSurplus {
   /** After the last row: marks the hosts whose PTR the file lacks. @returns notes on what else answers */
   *finish(): Generator<PlannedRow | null, Clause[]> {
     const { zones, records, addedPtrs } = this.hosts
+    const { deleted } = this.hosts.dynamic.clients.records
     const item = this.#row?.item as ZoneItem | undefined
     const zone = item && zones.planned.byName(item.zone)
     // A part of a zone says nothing about the rest.
@@ -74,7 +73,7 @@ export class ZoneSurplus {
     const ofPtrs = new Tally('Reverse zones that get PTR records from the hosts of this file')
     for (const host of zones.state.hostsAround(zone)) yield this.#visit(zone, host, ofHosts)
     for (const { id, name, type } of this.#recordsOf(zone)) {
-      if (!records.inFile.has(id)) ofRecords.add(`${name} ${type}`)
+      if (!records.inFile.has(id) && !deleted.has(id)) ofRecords.add(`${name} ${type}`)
       yield null
     }
     for (const name of addedPtrs.keys()) ofPtrs.add(name)
@@ -93,7 +92,10 @@ export class ZoneSurplus {
       if (zones.planned.longestFor(name) !== zone || isUnpublished(host)) return null
       if (records.has(name, 'PTR') || records.has(name, 'CNAME')) return null
       // A short name gives no PTR yet, but would once its forward zone is there.
-      if (markOf(host) === undefined && merger.mode !== 'keep' && !isDhcpLease(host)) {
+      // The hosts of a DHCP configuration or a hosts file have a PTR, as they would if their file came later.
+      const isOfOtherFile = (host.details?.nameFrom ?? 'zone') !== 'zone'
+      const mayMark = merger.mode !== 'keep' && !isLease(host) && !isOfOtherFile
+      if (markOf(host) === undefined && mayMark) {
         const item = { ...emptyAddress, ip: claimText(host) }
         const verdict = fieldsVerdict(host, { dns_only: 'address' })
         const why = uncoded(`the file has no PTR record for ${host.hostname}`)
@@ -121,8 +123,4 @@ export class ZoneSurplus {
   #recordsOf(zone: Zone): Iterable<DnsRecord> {
     return zone.id < 0 ? [] : this.hosts.zones.state.recordsOf(zone)
   }
-}
-
-function ptrNameOf({ family, first }: Pick<Allocation, 'family' | 'first'>): string {
-  return reverseNameOf({ family, first, prefixLength: addressBits(family) })
 }

@@ -4,10 +4,12 @@ import { byValue, since } from '../records/command.js'
 import {
   HOLDER_VERSION,
   HOST_VERSION,
+  NAME_SOURCE_VERSION,
   PROMISE_VERSION,
   TTL_RIGHTS_VERSION,
 } from '../records/command-versions.js'
-import { count, customFieldChanges, flag, maybe, text, texts } from '../records/field.js'
+import { count, customFieldChanges, flag, maybe, oneOf, text, texts } from '../records/field.js'
+import { nameSources } from '../records/names.js'
 import { changes, type ValueOf } from '../records/record.js'
 import { hostFacts } from './region-facts.js'
 
@@ -39,6 +41,8 @@ export const factFields = {
   ttlCapped: since(TTL_RIGHTS_VERSION, flag),
   /** For undo, which brings `dns_ttl` back with its author's rights. It is not checked, so no request may set it. */
   ttlZoneId: since(TTL_RIGHTS_VERSION, maybe(count)),
+  /** For imports. An edit that lacks it takes the mark away, as somebody has then made the host their own. */
+  nameFrom: since(NAME_SOURCE_VERSION, maybe(oneOf(nameSources))),
 }
 
 /**
@@ -62,6 +66,7 @@ export const singleLineFacts: {
     | 'otherMacs'
     | 'ttlCapped'
     | 'ttlZoneId'
+    | 'nameFrom'
   >]: {
     readonly name: string
     readonly charactersMax: number

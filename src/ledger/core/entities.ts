@@ -25,6 +25,7 @@ import {
   type allocationKinds,
   allocationStatuses,
   families,
+  nameSources,
   numberKinds,
   routeFormats,
   strategies,
@@ -194,6 +195,8 @@ export const AllocationDetails = record({
   otherMacs: optional(notInHistory(texts)),
   /** The only zone whose TTL its `dns_ttl` may exceed, or `NO_ZONE_ID`. Absent if its author managed all zones. */
   ttlZoneId: optional(count),
+  /** Absent unless an import gave it its host name, and only the files of a site have changed it since. */
+  nameFrom: optional(notInHistory(oneOf(nameSources))),
 })
 export type AllocationDetails = RecordOf<typeof AllocationDetails>
 

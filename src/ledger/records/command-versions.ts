@@ -95,3 +95,6 @@ export const TTL_RIGHTS_VERSION = 18
 
 /** From this version, the undo of a move takes the host's NAT links back, also those of addresses that are hidden. */
 export const NAT_UNDO_VERSION = 18
+
+/** From this version, a host remembers which file gave it its name, and an import can release it for a DHCP range. */
+export const NAME_SOURCE_VERSION = 18

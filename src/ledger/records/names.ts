@@ -1,5 +1,5 @@
 // All enums that are stored by list index. Add new values at the end.
-import { NameCodes } from './name-codes.js'
+import { NameCodes, type NameOf } from './name-codes.js'
 
 export const strategies = new NameCodes('placement strategy', [
   'first',
@@ -14,6 +14,18 @@ export const allocationStatuses = new NameCodes('status', ['allocated', 'release
 
 /** A `run` is a range of consecutive addresses. */
 export const allocationKinds = new NameCodes('kind of allocation', ['address', 'run', 'block'])
+
+/**
+ * The file that gave an imported host its name, the weakest first: a DHCP configuration in which it is only a `label`, a
+ * `hosts` file, a `zone`, or a DHCP configuration whose server `sent` it to the host.
+ */
+export const nameSources = new NameCodes('source of a host name', [
+  'label',
+  'hosts',
+  'zone',
+  'sent',
+])
+export type NameSource = NameOf<typeof nameSources>
 
 /** Each value equals its code. */
 export const families = new NameCodes('address family', [null, null, null, null, 4, null, 6])

@@ -18,6 +18,7 @@ import {
   isCapWorthTelling,
   isTtlCapped,
   MODEL_VERSION,
+  NAME_SOURCE_VERSION,
   type NameRows,
   type Network,
   type NumberClaim,
@@ -58,6 +59,7 @@ export class ImportState implements PlanningState {
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
+  readonly hasNameSources: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -73,6 +75,7 @@ export class ImportState implements PlanningState {
     this.hasEditVersion = version >= IMPORT_EDIT_VERSION
     this.hasHostVersion = version >= HOST_VERSION
     this.hasRecordVersion = version >= RECORD_VERSION
+    this.hasNameSources = version >= NAME_SOURCE_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }

@@ -58,7 +58,8 @@ function isAboutSettings(why: Clause): boolean {
 /** @returns no clause if clients get what the row says */
 export function whyNotApplied({ type, result, clauses }: ShownRow): Sentence {
   const exists = type === 'reservation' || clauses[0]?.code === 'row-exists'
-  const isLost = result === 'refused' || (result === 'left-out' && !exists)
+  const isOnlyName = clauses[0]?.code === 'row-name-needs-zone'
+  const isLost = result === 'refused' || (result === 'left-out' && !exists && !isOnlyName)
   return isLost ? clauses : clauses.filter(changesAnswer)
 }
 

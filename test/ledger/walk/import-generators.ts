@@ -7,6 +7,8 @@ import {
   type ImportCommand,
   type ImportState,
   isDhcpLease,
+  isImportedLease,
+  isOnlyName,
   stepText,
 } from '../../../src/ledger/index.js'
 import { IMPORTED_TAG } from '../../../src/lib/index.js'
@@ -93,6 +95,11 @@ const stepGenerators: {
       ...draw.some({ expiresMs: draw.expiresMs(), correctsMac: true, natInside } as const, 0.25),
     }
   },
+  'allocation.release': draw => {
+    const yielding = draw.allocations().filter(one => isOnlyName(one) || isImportedLease(one))
+    const { id, revision } = draw.existing(yielding) ?? draw.pick(draw.allocations()) ?? { id: 1 }
+    return { id, ifRevision: revision ?? null }
+  },
   'number-pool.create': numberGenerators['number-pool.create'],
   'number.allocate': numberGenerators['number.allocate'],
   'allocation.create': draw => {
@@ -111,6 +118,10 @@ const stepGenerators: {
       } as const
       const ip = formatAddress(leased.family, leased.first)
       return { ...lease, vrf: 'default', place: { ip }, expiresMs: draw.nowMs + 3_600_000 }
+    }
+    if (draw.chance(0.3)) {
+      const named = { hostname: hostname(draw, draw.name()), facts: { nameFrom: 'zone' } } as const
+      return { vrf: draw.vrf(), place: { ip: draw.ip() }, ...named }
     }
     return {
       ...claimFields(draw),

@@ -8,9 +8,14 @@ import { addDelegatedPrefix } from '../scopes.js'
 import { readDeclarations } from './dhcpd.js'
 import { find, parse, type Statement } from './dhcpd-syntax.js'
 
+const LEASE = /^[ \t]*(?:lease|iaaddr|iaprefix)\s+[\da-f.:/]+\s*\{/m
+/** What dhcpd writes first, even if it has no leases. */
+const HEADER =
+  /^# The format of this file is documented in the dhcpd\.leases|^authoring-byte-order /m
+
 export const dhcpdLeases: TextFormat = {
   kind: 'dhcpd-leases',
-  recognizes: text => /^[ \t]*(?:lease|iaaddr|iaprefix)\s+[\da-f.:/]+\s*\{/m.test(text),
+  recognizes: text => LEASE.test(text) || HEADER.test(text),
   read(text, rows) {
     // The file is append-only, so the last entry for an address or host wins.
     const leases = new Map<string, Statement>()
@@ -37,11 +42,17 @@ function readLease(ip: string, lease: Statement, rows: RowEmitter): void {
   }
   const facts = {
     expiresMs: leaseEndMs(find(lease, 'ends')?.words ?? []),
-    hostname: find(lease, 'client-hostname')?.words[1] ?? null,
+    hostname: labelInDns(lease) ?? find(lease, 'client-hostname')?.words[1] ?? null,
     mac: readMac(find(lease, 'hardware')?.words[2] ?? '').mac,
   }
   if (ip.includes('/')) addDelegatedPrefix(lease.row, ip, facts, rows)
   else rows.lease(lease.row, { ip, ...facts, ...heldBy(clientIdOf(find(lease, 'uid')), facts) })
+}
+
+/** The name that dhcpd wrote into the zone, which need not be the one that the client sent. */
+function labelInDns({ inside }: Statement): string | undefined {
+  const set = inside?.find(({ words }) => words[0] === 'set' && words[1] === 'ddns-fwd-name')
+  return set?.words.at(-1)?.split('.')[0]
 }
 
 /** dhcpd writes it in hex, or as a string with octal escapes. */

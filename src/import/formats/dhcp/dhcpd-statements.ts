@@ -59,7 +59,6 @@ export const CLIENT_ID: Harm = {
 /** What these do unless they are switched off. */
 const features = new Map<string, Harm>([
   ['ddns-update-style', harms.dnsUpdates],
-  ['zone', harms.dnsUpdates],
   ['on', harms.feature],
   ['execute', harms.feature],
   ['failover', harms.feature],

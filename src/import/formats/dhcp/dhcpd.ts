@@ -73,6 +73,8 @@ class DhcpdReader {
   /** How many subnets are declared in each block, or are that block. */
   readonly #subnetCounts = new Map<Block, number>()
   readonly #classSettings = new Map<DhcpdSubnet, Setting[]>()
+  /** The zones that it updated. A site may have hundreds, and they are listed as one. */
+  readonly #zones: Source[] = []
   /** What needs all classes. */
   readonly #deferred: (() => void)[] = []
 
@@ -95,7 +97,8 @@ class DhcpdReader {
           source,
           /\.key$/.test(first) ? harms.dnsUpdates : harms.include,
         )
-      } else if (word === 'prefix6') this.#site.later(() => readPrefixes(statement, this.rows))
+      } else if (word === 'zone') this.#zones.push(source)
+      else if (word === 'prefix6') this.#site.later(() => readPrefixes(statement, this.rows))
       else if (word === 'range' || word === 'range6') this.#readRange(statement, place)
       else if (DECLARATION.test(word)) this.#declare(statement, source, place)
       else if (/^switch\b/.test(word)) this.#readSwitch(statement, place)
@@ -121,6 +124,12 @@ class DhcpdReader {
       else addRange(subnet, path, range)
     }
     for (const step of this.#deferred) step()
+    const [zone, ...others] = this.#zones
+    if (zone !== undefined) {
+      const more = others.length === 0 ? '' : ` (and ${others.length} more)`
+      const source = { ...zone, statement: zone.statement + more }
+      this.#site.losses.within(null)(source, harms.dnsUpdates)
+    }
     this.#site.finish()
   }
 

@@ -54,6 +54,7 @@ export const dnsmasqHosts: TextFormat = {
   read: (text, rows) => new DnsmasqReader(linesOf(text, 'dhcp-host='), rows).read(),
 }
 
+const hostKey = (ip: string, name: string): string => `${ip} ${name.toLowerCase()}`
 const isAddress = (value: string) => readAddress(value) !== null
 
 function linesOf(text: string, lead: string): Line[] {
@@ -78,6 +79,10 @@ class DnsmasqReader {
   readonly #names: readonly NameRecord[]
   /** Of `host-record`, which gives a `dhcp-host` with that name its address. */
   readonly #addressOfName = new Map<string, string>()
+  /** The other way round: a `dhcp-host` without a name gets that of its address. */
+  readonly #nameOfAddress = new Map<string, string>()
+  /** Address and name of each `dhcp-host`. */
+  readonly #hostNames = new Set<string>()
   /** Then a host may have its address from there, and the ledger stands in for that file. */
   readonly #readsEtcHosts: boolean
   readonly #machine: readonly MachineAddress[]
@@ -96,8 +101,11 @@ class DnsmasqReader {
       .filter(({ name, values }) => name === 'shared-network' && isIPv4(values[1] ?? ''))
       .slice(0, SHARED_NETWORKS_MAX)
     this.#names = lines.flatMap(namesOf)
-    for (const { name, ip } of lines.filter(line => line.name === 'host-record').flatMap(namesOf))
-      if (isIPv4(ip)) this.#addressOfName.set(name.toLowerCase(), ip)
+    for (const { name, ip } of lines.filter(line => line.name === 'host-record').flatMap(namesOf)) {
+      if (!isIPv4(ip)) continue
+      this.#addressOfName.set(name.toLowerCase(), ip)
+      if (!this.#nameOfAddress.has(ip)) this.#nameOfAddress.set(ip, name)
+    }
   }
 
   read(): void {
@@ -112,7 +120,8 @@ class DnsmasqReader {
         if (servesDhcp && name !== 'addn-hosts') this.#site.losses.within(null)(line, harms.include)
       } else if (servesDhcp && namesOf(line).length === 0) this.#settings.account(line)
     }
-    this.#site.later(() => addNames(this.#names, this.rows))
+    const others = this.#names.filter(({ ip, name }) => !this.#hostNames.has(hostKey(ip, name)))
+    this.#site.later(() => addNames(others, this.rows))
     this.#joinWires()
     this.#site.finish()
   }
@@ -227,18 +236,22 @@ class DnsmasqReader {
 
   #readHost(line: Line): void {
     const [{ row, values }, { rows }, site] = [line, this, this.#site]
-    const name = values.find(isHostName) ?? null
+    const written = values.filter(isHostAddress)
+    const ownName = values.find(isHostName)
+    const name = ownName ?? written.map(ip => this.#nameOfAddress.get(ip)).find(Boolean) ?? null
+    // dnsmasq sends only the first label of a name from a hosts file.
+    const named =
+      ownName || !name ? line : { ...line, values: [...values, name.replace(/\..*/, '')] }
     const [mac = null, ...otherMacs] = values
       .filter(value => MAC.test(value))
       .map(text => readMac(text).mac)
-    const written = values.filter(isHostAddress)
     const addresses = written.length > 0 || name === null ? written : this.#addressesOf(name)
     const isByMac = mac !== null && !values.some(value => /^(?:id:[^*]|tag:)/.test(value))
     const add = (mac: string | null, ip: string | null) =>
       site.addHost({
         ...{ name, mac, ip, source: line },
         identity: isByMac && mac !== null ? undefined : this.#settings.tags.identityOf(line),
-        settings: subnet => this.#settings.ofHost(line, { ip, mac }, subnet?.ranges ?? []),
+        settings: subnet => this.#settings.ofHost(named, { ip, mac }, subnet?.ranges ?? []),
       })
     if (addresses.length === 0) {
       for (const each of [mac, ...otherMacs]) add(each, null)
@@ -254,6 +267,7 @@ class DnsmasqReader {
     if (addresses.length > 0 && addresses.every(ip => ip.includes(':')))
       for (const each of [mac, ...otherMacs]) add(each, null)
     for (const ip of addresses) {
+      if (name !== null) this.#hostNames.add(hostKey(ip, name))
       for (const each of [mac, ...otherMacs]) add(each, readAddress(ip) ?? ip)
       site.later(() =>
         ip.startsWith('[::')

@@ -39,7 +39,7 @@ export class Losses {
     }
   }
 
-  /** In the order of the file. @param declared its networks */
+  /** In the order of the file. @param declared those of its networks that have clients */
   list(declared: readonly string[]): Loss[] {
     const losses = [...this.#entries.values()].flatMap(entry => {
       const isEverywhere =

@@ -169,7 +169,8 @@ export class Site<Of extends Subnet = Subnet> {
     for (const emit of this.#waiting)
       for (const row of this.rows.collect(emit)) this.rows.emit(this.#statics.complete(row))
     const networks = [...this.#subnets.keys()]
-    this.rows.dhcp = { networks, losses: this.losses.list(networks) }
+    const withClients = [...members.values()].filter(one => !one.isIdle).map(({ cidr }) => cidr)
+    this.rows.dhcp = { networks, losses: this.losses.list(withClients) }
     if (this.rows.count > 0) this.rows.notes.push(...this.ignored.notes)
   }
 

@@ -30,6 +30,8 @@ export type Home = CarriedScope &
 type Static = {
   readonly macs: string[]
   readonly fields: Fields
+  /** Whether the old server told the host its name. */
+  readonly isNameSent: boolean
   /** Made again when needed, as a file may have a great many hosts. */
   readonly settings: () => Settings
 }
@@ -71,7 +73,8 @@ export class StaticAddresses {
       ...carryHost(own.settings, home, { ...home, source, lose, hostname }),
       ...own.fields,
     }
-    this.#byAddress.set(ip, { macs: [mac], fields, settings })
+    const isNameSent = (fields.dhcp_send_hostname ?? home.customFields.dhcp_send_hostname) === true
+    this.#byAddress.set(ip, { macs: [mac], fields, isNameSent, settings })
     return fields
   }
 
@@ -95,7 +98,12 @@ export class StaticAddresses {
     }
     return {
       ...parsed,
-      item: { ...item, dhcpSettings: found.fields, ...(otherMacs.length > 0 && { otherMacs }) },
+      item: {
+        ...item,
+        nameFrom: found.isNameSent ? 'sent' : 'label',
+        dhcpSettings: found.fields,
+        ...(otherMacs.length > 0 && { otherMacs }),
+      },
     }
   }
 

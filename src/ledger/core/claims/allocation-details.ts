@@ -147,7 +147,7 @@ export function changedDetails(
 ): AllocationDetails | null {
   const isUnchanged =
     !detailNames.some(name => set[name] !== undefined) &&
-    !(set.shared || old?.shared) &&
+    !(set.shared || old?.shared || set.nameFrom || old?.nameFrom) &&
     !(set.dhcpSettings || old?.dhcpSettings || set.otherMacs?.length || old?.otherMacs)
   return isUnchanged ? old : withFacts(old ?? EMPTY_DETAILS, set)
 }
@@ -177,7 +177,7 @@ export function leftDetails({ details }: Allocation, next: Allocation): Allocati
 
 /** Of the host's new allocation. Promises and conflicts belong to the old address. */
 export function movedDetails(old: Allocation): AllocationDetails {
-  const { promises: _, promisesAtMs: __, ...kept } = old.details ?? EMPTY_DETAILS
+  const { promises: _, promisesAtMs: __, nameFrom: ___, ...kept } = old.details ?? EMPTY_DETAILS
   const movedFrom = { id: old.id, vrfId: old.vrfId, ip: claimText(old) }
   return { ...kept, formerMacs: [], movedFrom }
 }
@@ -199,6 +199,8 @@ function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<Alloca
   for (const name of detailNames) if (set[name] !== undefined) byName[name] = set[name]
   if (mac !== undefined) details.formerMacs = formerMacsAfter(old, mac)
   if (host !== undefined) details.host = mergeHost(old.host, host)
+  if (set.nameFrom) details.nameFrom = set.nameFrom
+  else if (set.nameFrom === null) delete details.nameFrom
   if (dhcpSettings) details.dhcpSettings = dhcpSettings
   else if (dhcpSettings === null) delete details.dhcpSettings
   if (otherMacs?.length) {

@@ -35,6 +35,7 @@ import { checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
 import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
 import { withNameIfFree } from '../names/lease-names.js'
+import { withNameSource } from '../names/name-source.js'
 import { decideAddressRecord, decidePublication } from '../names/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../names/ttl-rights.js'
 import { changesNothing } from '../no-change.js'
@@ -100,7 +101,8 @@ export function changeAllocation(
   const publication = decideAddressRecord(context, named, old)
   if (isFailure(publication)) return publication
   const judged = withTtlRights(context, withNaming(named, publication ?? {}), old, set)
-  const after = hasNewTerms ? keepingPromises(context, old, judged) : judged
+  const marked = withNameSource(context, old, judged, set)
+  const after = hasNewTerms ? keepingPromises(context, old, marked) : marked
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
   warnIfTtlCapped(context, after, set.customFields?.dns_ttl === undefined ? old : undefined)
   if (hasNewMac || set.otherMacs || set.hostname !== undefined) publishName(context, after, old)

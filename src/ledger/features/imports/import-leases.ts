@@ -1,13 +1,17 @@
-// Makes room for an imported lease.
+// Makes room for what a DHCP server's files bring: leases, ranges and fixed addresses.
 
-import { releaseClaim } from '../../core/claims/allocations.js'
+import { isFailure } from '../../../lib/index.js'
+import { liveAllocation, releaseClaim } from '../../core/claims/allocations.js'
 import type { CommandContext } from '../../core/command-context.js'
-import type { Refused } from '../../core/decision.js'
+import { type Decision, invalid, type Refused } from '../../core/decision.js'
 import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import { isImportedLease, isImportedScope } from '../../core/dhcp/leases.js'
+import { claimText } from '../../core/history/images.js'
+import { isOnlyName } from '../../core/names/name-source.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { checkRangePlace, openClaim } from '../ranges/ranges.js'
 import { refuseUngrantedStep } from './grants.js'
+import type { ReleaseStep } from './steps.js'
 
 /** A scope becomes a range, so that it stays whole however its leases come and go. An earlier import's lease ends. */
 export function makeRoomForLease(
@@ -30,4 +34,13 @@ export function makeRoomForLease(
     checkRangePlace(context, node, claim, null)
   if (refused === null) openClaim(context, node, claim)
   return refused
+}
+
+/** It leaves no hold, as the next step takes the address. */
+export function releaseForDhcp(context: CommandContext, step: ReleaseStep): Decision {
+  const claim = liveAllocation(context, step)
+  if (isFailure(claim)) return claim
+  return isOnlyName(claim) || isImportedLease(claim)
+    ? releaseClaim(context, claim, claim.details, 0)
+    : invalid('ip', claimText(claim), 'is in use, so an import does not release it')
 }

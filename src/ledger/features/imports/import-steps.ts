@@ -23,6 +23,7 @@ import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { overDiscovered } from './import-discovered.js'
 import { applyEdit, checkHostNotServed } from './import-edits.js'
 import { checkNetworkHolder } from './import-holders.js'
+import { releaseForDhcp } from './import-leases.js'
 import { undoCommandFor } from './previous-values.js'
 import {
   type ImportCommand,
@@ -56,6 +57,8 @@ export function runImportStep(
   const decision = applyCommand(context, command)
   if (!decision.ok) return { decision, undoRecord: null }
   if (deleted) return { decision, undoRecord: { revision, deleted } }
+  if (command.type === 'allocation.release')
+    return { decision, undoRecord: { revision, released: command.id } }
   if (undoCommand !== null) {
     const isChanged =
       context.version >= IMPORT_EDIT_VERSION
@@ -133,6 +136,8 @@ function applyCommand(context: CommandContext, command: ImportCommand): Decision
       return deleteRecord(context, command)
     case 'allocation.create':
       return overDiscovered(context, command, importClaim)
+    case 'allocation.release':
+      return releaseForDhcp(context, command)
     case 'block.place':
       return overDiscovered(context, command, importBlock)
     case 'reservation.add':

@@ -10,6 +10,7 @@ import { type Decision, refuse } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
 import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
+import { restoreAllocation } from '../allocations/restoring.js'
 import { deleteCustomField } from '../catalogue/custom-fields.js'
 import { deleteTag } from '../catalogue/tag-catalogue.js'
 import { deleteNetwork } from '../networks/networks.js'
@@ -52,6 +53,7 @@ export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecor
 function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Command | null {
   if ('back' in undoRecord) return undoRecord.back
   if ('deleted' in undoRecord) return recordCreation(context, undoRecord.deleted)
+  if ('released' in undoRecord) return restoring(undoRecord)
   const { made } = undoRecord
   const ifRevision = null
   if (made === 'number') {
@@ -87,6 +89,7 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     // With its old id and revision, so that the import that made it can still be undone.
     return command && createRecord(context, command, { id, createdMs, revision })
   }
+  if ('released' in undoRecord) return restoreAllocation(context, restoring(undoRecord))
   if (undoRecord.made === 'number') return releaseNumber(context, undoRecord)
   const { id } = undoRecord
   switch (undoRecord.made) {
@@ -146,6 +149,13 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     case 'vrf':
       return deleteVrf(context, { type: 'vrf.delete', id, ifRevision })
   }
+}
+
+function restoring({
+  released: id,
+  revision: ifRevision,
+}: Extract<RowUndoRecord, { released: number }>): Command<'allocation.restore'> {
+  return { type: 'allocation.restore', id, ifRevision }
 }
 
 /** Deleting a network ends its holds, which may be older than the import. */

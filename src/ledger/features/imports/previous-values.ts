@@ -181,9 +181,11 @@ function previousAllocation(
   const changesTtl =
     set.customFields?.dns_ttl !== undefined || 'ttlCapped' in set || 'ttlZoneId' in set
   const keepsAuthor = changesTtl && version >= TTL_RIGHTS_VERSION
+  const hasSource = details?.nameFrom !== undefined || 'nameFrom' in set
   return {
     ...pick(previous, set),
     ...naming,
+    ...(hasSource && { nameFrom: details?.nameFrom ?? null }),
     ...(keepsAuthor && { ttlZoneId: details?.ttlZoneId ?? null }),
     ...previousCustomFields(customFields, set.customFields),
   }

@@ -11,6 +11,7 @@ import {
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
+  NAME_SOURCE_VERSION,
   PROMISE_VERSION,
   RECORD_VERSION,
   TTL_RIGHTS_VERSION,
@@ -53,6 +54,8 @@ export type ClaimEditStep = UpdateAllocationCommand &
     /** The new MAC is a correction, so the old one is not kept as a conflict. */
     readonly correctsMac?: true
   }
+/** Frees the address of a host that is only a name, or of an imported lease, for what a DHCP server's file has there. */
+export type ReleaseStep = Pick<Command<'allocation.release'>, 'type' | 'id' | 'ifRevision'>
 /** Allocates a block at an exact CIDR, to reproduce one exported from another cluster. */
 export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
   readonly type: 'block.place'
@@ -112,11 +115,14 @@ export type ImportCommand =
   | Command<'zone.create'>
   | Command<'record.create' | 'record.delete'>
   | ClaimStep
+  | ReleaseStep
   | BlockStep
   | ReserveStep
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (step.type === 'allocation.release' || factsOf(step)?.nameFrom !== undefined)
+    return NAME_SOURCE_VERSION
   if (factsOf(step)?.ttlCapped !== undefined) return TTL_RIGHTS_VERSION
   if (needsRecordVersion(step)) return RECORD_VERSION
   if (needsHostVersion(step)) return HOST_VERSION
@@ -220,8 +226,9 @@ export type CreatedEntityKind =
   | 'custom-field'
   | 'hold'
 /**
- * How to undo one row: delete the entity that it `made`, run the `back` command, or restore the record that it `deleted`. It applies only while the entity is
- * still at `revision`. A pool or region shares its revision with its network, which another row may edit, so it must
+ * How to undo one row: delete the entity that it `made`, run the `back` command, or restore the record that it `deleted`
+ * or the allocation that it `released`. It applies only while the entity is still at `revision`.
+ * A pool or region shares its revision with its network, which another row may edit, so it must
  * still have the values `ifStill` instead.
  */
 export type UndoRecord = { readonly revision: number } & (
@@ -229,6 +236,7 @@ export type UndoRecord = { readonly revision: number } & (
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
   | { readonly back: EditStep; readonly ifStill?: object }
   | { readonly deleted: DnsRecord }
+  | { readonly released: number }
 )
 export type RowUndoRecord = { readonly row: number } & UndoRecord
 /** Rows that did not go as planned. `type` is the step's type. */
