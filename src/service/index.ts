@@ -210,7 +210,7 @@ export {
 export { sortInSlices } from './sort-in-slices.js'
 export { dependsOnProvider } from './stored-password.js'
 export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'
-export { previewTakeOver } from './take-over/take-over.js'
+export { previewTakeOver, withoutTheirRanges } from './take-over/take-over.js'
 export { type TakenWire, wiresToTakeOver } from './take-over/wires.js'
 export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
 export { mayBeUndone } from './undo/steps.js'

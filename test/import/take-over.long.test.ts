@@ -39,7 +39,7 @@ async function open(t: Test) {
     const [{ id }] = (await (await api('/networks')).json()) as [Entry]
     return (await api(`/networks/${id}/dhcp`, body && 'PUT', body)).json()
   }
-  return { gateway, exported, entries, imported, scope }
+  return { api, gateway, exported, entries, imported, scope }
 }
 
 t.test('scopes and leases are taken over in either order of the files', async t => {
@@ -148,4 +148,16 @@ t.test("Kea gets a scope's own default route, and no second one", async t => {
   await scope({ routes: [{ cidr: '0.0.0.0/0', via: '10.0.0.2' }] })
   const [subnet] = JSON.parse(await exported('kea')).Dhcp4.subnet4
   t.match(subnet['option-data'].at(-1), { code: 121, data: /^000a000002$/ })
+})
+
+t.test('a take-over is refused while none of the ranges has arrived', async t => {
+  const { gateway, imported, scope, api } = await open(t)
+  const file = 'subnet 10.0.0.0 netmask 255.255.255.0 { range 10.0.0.100 10.0.0.101; }'
+  await imported('IP,Hostname\n10.0.0.100/24,one\n10.0.0.101/24,two')
+  t.match((await imported(file)).join(), /all of its addresses are in use here/)
+  t.match(await (await api('/dhcp/take-over')).json(), { networks: [{ cidr: '10.0.0.0/24' }] })
+  t.match(JSON.stringify(await scope({ take_over: true })), /none has arrived.*again/)
+  gateway.apply({ type: 'allocation.release', id: 1, ifRevision: null })
+  await imported(file)
+  t.match(await scope({ take_over: true }), { ranges: [String] })
 })

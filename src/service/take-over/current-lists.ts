@@ -8,7 +8,12 @@ import { visitInSlices } from '../time-slicer.js'
 import { allowsAt } from './loss-as-seen.js'
 
 /** What one file has in one network. */
-type Share = { isServed: boolean; hasRange: boolean; readonly hosts: Set<string> }
+type Share = {
+  isServed: boolean
+  /** The first address of each. */
+  readonly ranges: string[]
+  readonly hosts: Set<string>
+}
 type File = {
   readonly list: StoredLosses
   readonly shares: ReadonlyMap<string, Share>
@@ -62,11 +67,11 @@ async function readShares(access: Access, list: StoredLosses, places: Ipv4Places
   await visitInSlices(access, list.served(), ([what, place]) => {
     hasOnlyHosts &&= what === 'host'
     for (const cidr of places.overlapping(place)) {
-      const share = shares.get(cidr) ?? { isServed: false, hasRange: false, hosts: new Set() }
+      const share = shares.get(cidr) ?? { isServed: false, ranges: [], hosts: new Set() }
       shares.set(cidr, share)
       if (what === 'host') share.hosts.add(place)
       else share.isServed = true
-      share.hasRange ||= what === 'range'
+      if (what === 'range') share.ranges.push(place)
     }
   })
   return { list, shares, hasOnlyHosts }
@@ -80,9 +85,10 @@ function replaces({ newer, older }: Record<'newer' | 'older', File>, cidr: strin
   if (before === undefined) return isSameName
   if (now === undefined || (before.isServed && !now.isServed)) return false
   if (isSameName) return true
-  if (before.hasRange) return now.hasRange
+  const hasRange = now.ranges.length > 0
+  if (before.ranges.length > 0) return hasRange
   // Settings without a host of their own were for the hosts of another file.
   return before.hosts.size === 0
-    ? now.hosts.size === 0 || now.hasRange
+    ? now.hosts.size === 0 || hasRange
     : [...before.hosts].every(ip => now.hosts.has(ip))
 }

@@ -30,18 +30,57 @@ export async function previewTakeOver(access: Access, only: Network | null): Pro
   const { view } = access
   if (only !== null && (only.family !== 4 || only.vrfId !== DEFAULT_VRF_ID))
     return { waiting: [], losses: [] }
-  const waiting: Network[] = []
+  const candidates: Network[] = []
+  const idle: Network[] = []
   await visitInSlices(
     access,
     only ? [only] : view.reads.networksInTreeOrder(DEFAULT_VRF_ID),
     network => {
-      if (network.family === 4 && waits(view, network)) waiting.push(network)
+      if (network.family !== 4) return
+      const isIdle = !waits(view, network)
+      if (!isIdle || hasSettings(network)) candidates.push(network)
+      if (isIdle && hasSettings(network)) idle.push(network)
     },
   )
+  // One whose ranges were lost waits too, so that its take-over is refused rather than passed over.
+  const skipped = new Set(idle)
+  for (const network of await withoutTheirRanges(access, idle)) skipped.delete(network)
+  const waiting = candidates.filter(network => !skipped.has(network))
   const networks = only ? [only] : waiting
   const losses =
     networks.length === 0 ? [] : await new LossFinder(access, networks, only === null).find()
   return { waiting, losses }
+}
+
+/** Those without a scope in which the old server had ranges, of which none has arrived: no client would get a lease. */
+export async function withoutTheirRanges(
+  access: Access,
+  networks: readonly Network[],
+): Promise<Network[]> {
+  const { view } = access
+  const bare = networks.filter(
+    network =>
+      network.family === 4 &&
+      network.vrfId === DEFAULT_VRF_ID &&
+      dhcpOf(network) === null &&
+      !hasImported(view, network, 'scopes') &&
+      !hasImportedRange(view, network),
+  )
+  if (bare.length === 0) return []
+  const lists = await currentLists(access, new Ipv4Places(bare.map(formatCidr)))
+  return bare.filter(network => {
+    const cidr = formatCidr(network)
+    const ranges = lists.flatMap(({ cidrs, shares }) =>
+      cidrs.has(cidr) ? (shares.get(cidr)?.ranges ?? []) : [],
+    )
+    return ranges.some(first => !isOfInnerSubnet(view, network, first))
+  })
+}
+
+function isOfInnerSubnet({ reads }: View, outer: Network, ip: string): boolean {
+  const address = parseAddress(ip)
+  const inner = address && reads.networkAt(DEFAULT_VRF_ID, address)
+  return inner !== null && inner.id !== outer.id && (hasSettings(inner) || dhcpOf(inner) !== null)
 }
 
 export function waits(view: View, network: Network): boolean {

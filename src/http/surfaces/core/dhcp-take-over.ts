@@ -1,11 +1,14 @@
 // /api/v1/dhcp/take-over: what to know before taking over from another DHCP server.
 import { type Static, Type } from '@sinclair/typebox'
 import { formatCidr, type Network } from '../../../ledger/index.js'
+import { IMPORTED_TAG } from '../../../lib/index.js'
 import {
   previewTakeOver,
+  Refused,
   type TakenWire,
   visitInSlices,
   wiresToTakeOver,
+  withoutTheirRanges,
 } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -96,6 +99,13 @@ function shownWire(wire: TakenWire): Static<typeof DhcpTakenWire> {
     left_out: [...wire.leftOut],
     would_join: wire.spared.map(formatCidr),
   }
+}
+
+/** @throws Refused if the take-over would leave every client without a lease */
+export async function requireOldRanges({ access }: Call, network: Network): Promise<void> {
+  if ((await withoutTheirRanges(access, [network])).length === 0) return
+  const reason = `had DHCP ranges on the old server, and none has arrived, so no client would get a lease. The list of what is left behind says why. Correct that and import the configuration again, or add the range with the tag ${IMPORTED_TAG}. To serve only static addresses, take the ranges out of the file and import it again`
+  throw new Refused({ code: 'invalid', field: 'network', value: formatCidr(network), reason })
 }
 
 export function warnOfWire({ access }: Call, { network, leftOut, spared }: TakenWire): void {

@@ -39,6 +39,7 @@ import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
 import {
   previewNetworkTakeOver,
   previewSiteTakeOver,
+  requireOldRanges,
   warnOfLosses,
   warnOfWire,
 } from './dhcp-take-over.js'
@@ -83,6 +84,9 @@ const setDhcpScope = defineRoute({
     if (given.boot) given.boot = bootAfter(kept.boot ?? null, given.boot)
     // Unlike null, an empty `boot` keeps the parts that older programs do not know.
     const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, boot: NO_BOOT, ...kept, ...given })
+    const namesRanges =
+      scope.rangeIds.length > 0 || scope.rules?.some(rule => rule.ranges.length > 0)
+    if (body.take_over && !namesRanges) await requireOldRanges(call, findRealNetwork(call))
     const command = {
       type: 'dhcp.set',
       networkId,
