@@ -14,6 +14,8 @@ export function resolve(
     isStale,
   }: { readonly reads: Reads; readonly zone: Zone; readonly isStale: boolean },
 ): Reply {
+  const upper = type === 'DS' && asked === zone.name ? reads.zones().above(zone) : null
+  if (upper !== null) return { ...dsFromAbove(asked, reads, upper), isStale }
   const names = new ZoneNames(reads, zone)
   const answers: ResourceRecord[] = []
   const reply = (rcode: 'NOERROR' | 'NXDOMAIN', isNegative: boolean): Reply => {
@@ -49,4 +51,13 @@ export function resolve(
     if (isLoop || answers.length === CNAMES_MAX || reads.zones().longestFor(name)?.id !== zone.id)
       return reply('NOERROR', false)
   }
+}
+
+/** A zone's DS belongs to the zone above it (RFC 4035, section 3.1.4.1), and ours have none for each other. */
+function dsFromAbove(name: string, reads: Reads, upper: Zone): Reply {
+  const names = new ZoneNames(reads, upper)
+  const ns = names.delegationAbove(name)
+  return ns.length > 0
+    ? { rcode: 'NOERROR', zone: upper, referral: { ns, glue: names.glueOf(ns) } }
+    : { rcode: 'NOERROR', zone: upper, isNegative: true }
 }

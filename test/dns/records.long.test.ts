@@ -134,6 +134,27 @@ t.test('a name below an NS record gets a referral with glue', { skip }, async t 
   t.strictSame(await answers('annex.corp.example DS'), ['annex 60 DS 1 13 9 00'])
 })
 
+t.test('the DS of a lower zone of ours is denied by the zone above', { skip }, async t => {
+  await create(url, 'zones', { name: 'upper.example' })
+  await add('away', 'NS', 'ns.other.example', {}, 'upper.example')
+  for (const name of ['lower.upper.example', 'far.away.upper.example'])
+    await create(url, 'zones', { name, ns: ['ns.other.example'] })
+  for (const [question, zone] of [
+    ['lower.upper.example DS', 'upper.example'],
+    ['lower.upper.example MX', 'lower.upper.example'],
+    ['upper.example DS', 'upper.example'],
+  ] as const) {
+    const { status, flags, authority } = await dig(node, question)
+    t.strictSame(
+      [status, flags.includes('aa'), authority.map(line => line.split(' IN SOA ')[0])],
+      ['NOERROR', true, [`${zone}. 5`]],
+      question,
+    )
+  }
+  const { authority } = await dig(node, 'far.away.upper.example DS')
+  t.strictSame(authority, ['away.upper.example. 60 IN NS ns.other.example.'])
+})
+
 t.test('a part of a /24 is delegated by CNAMEs (RFC 2317)', { skip }, async t => {
   const part = '0/25.0.4.10.in-addr.arpa'
   await create(url, 'zones', { name: part })

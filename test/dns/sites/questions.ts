@@ -17,6 +17,7 @@ export function questionsFor(zones: readonly Zone[]): Question[] {
     const inZone = (name: string): boolean => isWithin(name, top)
     const names = [...new Set(entries.flatMap(({ owner }) => lineageOf(owner).filter(inZone)))]
     add(names, [...USUAL_TYPES, ...entries.map(({ type }) => type)])
+    add([top], ['DS'])
     const wildcards = entries.filter(({ owner }) => owner.startsWith('*.'))
     const usual = top.endsWith('.arpa.') ? 'PTR' : 'A'
     add(names.flatMap(strangersNear).filter(inZone), [usual, ...wildcards.map(({ type }) => type)])
