@@ -15,7 +15,7 @@ function laterFieldsOf(row: Row): readonly string[] {
   const isRecordOrName = 'type' in row && 'data' in row
   if (isRecordOrName) return ['strings', 'ttl', 'revision']
   const isZone = 'tsig_key' in row
-  return isZone ? ['ns_ttl'] : []
+  return isZone ? ['ns_ttl', 'left_out_records'] : []
 }
 
 function olderFieldsOf(row: Row): string[] {

@@ -111,7 +111,7 @@ t.test('what 1.3.0 added to a row moves no older column of a later row', async t
   t.match(await header('list'), new RegExp(`,${older},holders,moved_from$`))
   t.match(
     await header('zone add a.test --networks 10.0.0.0/24 --reverse'),
-    /,revision,reverse_zones,ns_ttl$/,
+    /,revision,reverse_zones,ns_ttl,left_out_records$/,
   )
   await cli('record add a.test zz TXT hello')
   t.equal(

@@ -4,7 +4,14 @@ import { type Api, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
-import { type Column, isHumanReadable, show, showList } from '../output.js'
+import {
+  type Column,
+  formatCell,
+  formatFields,
+  isHumanReadable,
+  show,
+  showList,
+} from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
 
@@ -37,7 +44,7 @@ const columns: readonly Column<Api.Zone>[] = [
 
 export function zoneCommand(io: ProcessIo): Command {
   const group = new Command('zone')
-  for (const make of [addCommand, listCommand, setCommand, deleteCommand])
+  for (const make of [addCommand, listCommand, showCommand, setCommand, deleteCommand])
     group.addCommand(make(io))
   return group
 }
@@ -110,6 +117,24 @@ function listCommand(io: ProcessIo): Command {
     const { zones: rows } = await client.call({ method: 'GET', path: PATH })
     await showList(output, { answer: rows, rows, columns, emptyText: 'No zones found.' })
   })
+}
+
+function showCommand(io: ProcessIo): Command {
+  const command = newCommand('show', 'show a zone, and the records that its transfers leave out')
+  return command.action(async (name: string) => {
+    const { client, output } = contextOf(command, io)
+    const zone = await client.call({ method: 'GET', path: `${PATH}/{name}`, params: { name } })
+    await show(output, zone, formatZone)
+  })
+}
+
+/** A node of an earlier release does not say what is left out. */
+function formatZone({ left_out_records: leftOut = [], ...fields }: Api.Zone): string {
+  const lines = leftOut.map(
+    ({ id, name, type, reason }) =>
+      `Transfers leave out ${name} ${type} (${id}): ${formatCell(reason)}`,
+  )
+  return [formatFields(fields), ...lines].join('\n')
 }
 
 function setCommand(io: ProcessIo): Command {

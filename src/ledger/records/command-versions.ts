@@ -90,6 +90,9 @@ export const WHOLE_LISTS_VERSION = 9
 /** From this version, a record has any type and its own TTL and can be edited, and names can be delegated. */
 export const RECORD_VERSION = 17
 
+/** From this version, a record that a secondary would refuse is not stored. */
+export const TRANSFERABLE_VERSION = 18
+
 /** From this version, `dns_ttl` and `dns_only` do only what their author may do, and may have any value. */
 export const TTL_RIGHTS_VERSION = 18
 

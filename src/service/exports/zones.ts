@@ -5,6 +5,7 @@ import {
   dataInZoneFile,
   delegationsOf,
   entryOf,
+  transferFaultOf,
   type Zone,
   type ZoneEntry,
 } from '../../ledger/index.js'
@@ -25,7 +26,8 @@ export function* zoneEntries(
     if (!kinds.has('record')) continue
     for (const record of allPages(page => reads.names.recordPage(zone.id, page))) {
       const entry = recordEntry(vrf, zone, record)
-      if (!filter.other(entry)) yield null
+      const isLeftOut = servedZone !== null && transferFaultOf(record) !== null
+      if (isLeftOut || !filter.other(entry)) yield null
       else yield servedZone === null ? entry : servedEntry(record)
     }
     if (servedZone !== null) yield* delegationsOf(zone, reads.zones(), reads.names).map(servedEntry)

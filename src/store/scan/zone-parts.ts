@@ -10,6 +10,7 @@ import {
   entryOf,
   lastAddress,
   parseCidr,
+  transferFaultOf,
   type Zone,
   type ZoneEntry,
   ZoneTable,
@@ -36,7 +37,7 @@ export function* zoneParts(db: Database, zoneId: number, limit: number): Generat
   const names = new SqliteNameRows(db)
   for (let afterId: number | undefined = 0; afterId !== undefined; ) {
     const page = names.recordPage(zoneId, { afterId, limit })
-    yield { zone, records: page }
+    yield { zone, records: page.filter(record => transferFaultOf(record) === null) }
     afterId = page[limit - 1]?.id
   }
   const delegations = delegationsOf(zone, zones, names)

@@ -91,6 +91,11 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
         listening={listening}
         question={first ? `${first.name} ${first.type}` : `${zone.name} SOA`}
       />
+      {zone.left_out_records.map(({ id, name, type, reason }) => (
+        <p key={id} className="soon-word">
+          {t('dnsLeftOut', { record: `${name} ${type}`, reason })}
+        </p>
+      ))}
       <TextInput
         className="dns-filter"
         aria-label={t('filter')}

@@ -32,6 +32,7 @@ import { requireId } from '../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { etagWith, notModified } from './networks.js'
+import { precheckRecord } from './record-precheck.js'
 import { searchText } from './search-text.js'
 import { DnsRecord, DnsRecordPatch, NewDnsRecord, PublishedName, recordJson } from './zone-views.js'
 
@@ -76,6 +77,7 @@ const createRecord = defineRoute({
       throw invalidValueError('data', '', 'must be given, or for a TXT its strings')
     const terms = { name, recordType, data, ...more, ...(ttl != null && { ttl }) }
     const command = { type: 'record.create', zone: call.param('name'), ...terms } as const
+    await precheckRecord(call, command, body)
     const { result, headers } = await submit(call, command, body)
     return { ...recordAnswer(call, expectResult(result, 'record').record, headers), status: 201 }
   },
@@ -120,6 +122,7 @@ const updateRecord = defineRoute({
     const [zone, id] = [call.param('name'), requireId('Record', call.param('id'))]
     const target = { zone, id, ifRevision: ifMatchRevision(call) }
     const command = { type: 'record.update', ...target, set: termsOf(body) } as const
+    await precheckRecord(call, command, body)
     const { result, headers } = await submit(call, command, body)
     return recordAnswer(call, expectResult(result, 'record').record, headers)
   },

@@ -14,7 +14,12 @@ import {
   textsOfStrings,
   type Zone as ZoneRow,
 } from '../../../ledger/index.js'
-import { type PublishedName as PublishedRow, zoneNetworksSeenBy } from '../../../service/index.js'
+import {
+  LEFT_OUT_SHOWN_MAX,
+  leftOutRecordsOf,
+  type PublishedName as PublishedRow,
+  zoneNetworksSeenBy,
+} from '../../../service/index.js'
 import {
   idSchema,
   listOf,
@@ -132,6 +137,16 @@ export const DnsRecordPatch = Type.Partial(Type.Object(recordTerms), {
   ...noExtraFields,
 })
 
+const LeftOutRecord = Type.Object(
+  {
+    id: idSchema('record-1'),
+    name: Type.String(),
+    type: Type.String(),
+    reason: Type.String(),
+  },
+  { title: 'LeftOutRecord', ...noExtraFields },
+)
+
 const zoneFields: ViewFields<ShownZone, Call> = {
   id: [idSchema('zone-1'), ({ id }) => formatId.other('zone', id)],
   name: [Type.String(), ({ name }) => name],
@@ -152,6 +167,18 @@ const zoneFields: ViewFields<ShownZone, Call> = {
   updated_at: timestampField(({ updatedMs }) => updatedMs),
   revision: [Type.Integer(), ({ revision }) => revision],
   ns_ttl: [ttlOrNull('null is its `ttl`.'), ({ nsTtl }) => nsTtl ?? null],
+  left_out_records: [
+    {
+      ...listOf(LeftOutRecord),
+      readOnly: true,
+      description: `Up to ${LEFT_OUT_SHOWN_MAX} records that transfers and zone files leave out, as a secondary would refuse them.`,
+    },
+    (zone, call) =>
+      leftOutRecordsOf(call.view.reads, zone).map(record => ({
+        ...record,
+        id: formatId.other('record', record.id),
+      })),
+  ],
 }
 export const Zone = view('Zone', zoneFields)
 

@@ -53,7 +53,7 @@ export function updateRecord(context: CommandContext, command: Command<'record.u
   const [zone, old] = found
   const terms =
     checkRevision(command.ifRevision, old.revision) ??
-    readRecord(context.state.zones, zone, withChanges(old, command.set))
+    readRecord(context.state.zones, zone, editedRecord(old, command.set), context.version, old)
   if (isFailure(terms)) return terms
   const set = readSet(context, terms, old.id)
   if (isFailure(set)) return set
@@ -87,7 +87,7 @@ function seenRecord(
 }
 
 /** What a client sends back as it has read it stays as it is, although the API shows no final dot, and only UTF-8. */
-function withChanges(
+export function editedRecord(
   old: DnsRecord,
   { ttl, ...set }: Command<'record.update'>['set'],
 ): Parameters<typeof readRecord>[2] {

@@ -11,10 +11,15 @@ import {
   keyOfName,
   ownerNameOf,
 } from '../../core/names/names.js'
-import { COMMAND_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
+import {
+  COMMAND_VERSION,
+  RECORD_VERSION,
+  TRANSFERABLE_VERSION,
+} from '../../records/command-versions.js'
 import { numberOfType } from '../../records/record-types.js'
 import { layoutOf } from './data/layouts.js'
-import { readData } from './data/record-data.js'
+import { type RecordData, readData, recordText } from './data/record-data.js'
+import { transferFaultOf } from './data/transfer-faults.js'
 import type { DnsRecord, Zone } from './entities.js'
 import type { ZoneView } from './zone-table.js'
 import { checkTtl, NAME_RULE } from './zone-terms.js'
@@ -25,12 +30,16 @@ type Given = Omit<Command<'record.create'>, 'type' | 'zone'>
 /** Answering with these would need more than their data. */
 const SIGNING = 'RRSIG NSEC NSEC3 NSEC3PARAM DNSKEY CDS CDNSKEY SIG NXT ZONEMD'.split(' ')
 
-/** The record as it would be stored, whatever other records there are. */
+/**
+ * The record as it would be stored, whatever other records there are.
+ * @param old what the record has now, which it may keep even if transfers leave it out
+ */
 export function readRecord(
   zones: ZoneView,
   zone: Zone,
   given: Given,
   version = COMMAND_VERSION,
+  old?: RecordData,
 ): RecordTerms | Refused {
   const { recordType: type, ttl } = given
   const isOld = version < RECORD_VERSION
@@ -46,6 +55,9 @@ export function readRecord(
   if (type === 'PTR' && isReverseName(zone.name) && /^[\w-]+$/.test(given.data.trim()))
     return invalid('data', given.data, 'must be a full name, such as web.corp.example')
   const terms = { name, nameKey: keyOfName(name), type, ...content }
+  const isKept = old !== undefined && recordText(old) === recordText(terms)
+  const fault = version < TRANSFERABLE_VERSION || isKept ? null : transferFaultOf(terms)
+  if (fault !== null) return invalid('data', given.data, `must not stop a secondary: ${fault}`)
   return checkPlace(zone, terms) ?? checkTtl('ttl', ttl) ?? withTtl(terms, ttl)
 }
 

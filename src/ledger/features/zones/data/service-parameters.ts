@@ -95,20 +95,31 @@ export const serviceParameters: Part = {
     return all.includes(null) ? null : all.sort().join('')
   },
   show(bytes) {
-    const found = new Map<number, Bytes>()
-    for (let at = 0, last = -1; at < bytes.length; ) {
-      const key = numberOfBytes(bytes.slice(at, at + 2))
-      const end = at + 4 + numberOfBytes(bytes.slice(at + 2, at + 4))
-      if (!(key > last && end <= bytes.length)) return null
-      found.set(key, bytes.slice(at + 4, end))
-      ;[at, last] = [end, key]
-    }
+    const found = valuesOf(bytes)
+    if (found === null) return null
     const words = [...found].map(([key, value]) => {
       const shown = (values[key] ?? text).show(value)
       return shown === null ? null : `${nameOfKey(key)}${shown && `=${shown}`}`
     })
     return words.includes(null) || lacksKey(found) ? null : words.join(' ')
   },
+}
+
+export function dohPathOf(parameters: Bytes): Bytes | undefined {
+  return valuesOf(parameters)?.get(DOH_PATH)
+}
+
+/** By the number of their key; null unless they are whole and in order. */
+function valuesOf(bytes: Bytes): Map<number, Bytes> | null {
+  const found = new Map<number, Bytes>()
+  for (let at = 0, last = -1; at < bytes.length; ) {
+    const key = numberOfBytes(bytes.slice(at, at + 2))
+    const end = at + 4 + numberOfBytes(bytes.slice(at + 2, at + 4))
+    if (!(key > last && end <= bytes.length)) return null
+    found.set(key, bytes.slice(at + 4, end))
+    ;[at, last] = [end, key]
+  }
+  return found
 }
 
 function lacksKey(found: ReadonlyMap<number, Bytes>): boolean {
