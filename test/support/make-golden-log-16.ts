@@ -9,12 +9,14 @@ import { crowdedImport } from './golden-chapters/crowded-import.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { growth } from './golden-chapters/growth.js'
 import { holders } from './golden-chapters/holders.js'
+import { hostServers } from './golden-chapters/host-servers.js'
 import { hostSettings } from './golden-chapters/host-settings.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
 import { moves, natUndo } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
+import { optionTexts } from './golden-chapters/option-texts.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
@@ -23,6 +25,7 @@ import { rules } from './golden-chapters/rules.js'
 import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
+import { transferable } from './golden-chapters/transferable.js'
 import { troubles } from './golden-chapters/troubles.js'
 import { ttlRights } from './golden-chapters/ttl-rights.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
@@ -65,6 +68,9 @@ function record(): readonly ApplyEntry[] {
   natUndo(script)
   crowdedImport(script)
   nameSources(script)
+  hostServers(script)
+  optionTexts(script)
+  transferable(script)
   return script.entries
 }
 
