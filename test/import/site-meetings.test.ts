@@ -134,3 +134,38 @@ subnet 10.7.${n}.0 netmask 255.255.255.0 { option routers 10.7.${n}.1; range 10.
   ])
   t.equal(dhcp?.losses.length, 2)
 })
+
+t.test('under the version of 1.3.0, a host with several domains arrives without them', async t => {
+  const site = await Site.start(t, VERSION_OF_1_3)
+  const host = 'hardware ethernet 52:54:00:00:01:20; fixed-address 10.7.0.20;'
+  const file = `${RANGE}host a { ${host} option domain-name "a.example b.example"; }`
+  t.match(linesAbout(site.import(file), '10.7.0.20'), [/^add .* without dhcp_domain.* upgraded/])
+})
+
+t.test("the configuration deletes the clients' records that an earlier release stored", async t => {
+  const site = await Site.start(t)
+  for (const file of ['config', 'forward', 'reverse', 'leases'] as const)
+    site.import(siteFiles[file])
+  t.equal((await site.call('PUT', 'networks/net-1/dhcp', { take_over: true })).status, 200)
+  const before = await site.answers()
+  for (const [zone, name, type, data] of [
+    ['lab.example', 'gone', 'A', '10.7.0.111'],
+    ['lab.example', 'gone', 'TXT', '31b5c0c2f400004000800000000000000a'],
+    ['0.7.10.in-addr.arpa', '111', 'PTR', 'gone.lab.example.'],
+  ])
+    t.equal((await site.call('POST', `zones/${zone}/records`, { name, type, data })).status, 201)
+  site.import(siteFiles.config)
+  t.strictSame(await site.answers(), before)
+})
+
+t.test('zones that come after the take-over leave the range and the leases alone', async t => {
+  const site = await Site.start(t)
+  for (const file of ['config', 'leases'] as const) site.import(siteFiles[file])
+  t.equal((await site.call('PUT', 'networks/net-1/dhcp', { take_over: true })).status, 200)
+  const before = await site.addresses()
+  for (const file of ['reverse', 'forward'] as const) site.import(siteFiles[file])
+  t.strictSame(await site.addresses(), [...before, '10.7.0.53'])
+  const records = (await site.importer.entries()).filter(({ entry }) => entry === 'record')
+  t.notMatch(JSON.stringify(records), /anna|gone/)
+  t.ok((await site.answers()).includes('anna A 10.7.0.110'))
+})

@@ -6,6 +6,7 @@ import {
   type Cidr,
   type CustomFieldChanges,
   DEFAULT_VRF_NAME,
+  dnsNameOf,
   fieldsOfHost,
   hasHostTerms,
   hostOfFields,
@@ -96,10 +97,12 @@ function fieldNamesOf({ dhcpSettings, otherMacs }: AddressItem): string[] {
 function obstacleOf(
   state: PlanningState,
   { vrf, network }: Site,
-  { own, ip }: AddressItem,
+  { own, ip, dhcpSettings }: AddressItem,
   stored: Allocation | null,
 ): Clause | null {
   if (!state.hasHostVersion) return NEEDS_UPGRADE
+  const domain = String(dhcpSettings?.dhcp_domain ?? '')
+  if (domain !== '' && dnsNameOf(domain) === null && !state.hasDomainTexts) return NEEDS_UPGRADE
   // Our own export brings back whatever was stored.
   if (vrf !== DEFAULT_VRF_NAME && !own) return clause('row-vrf-not-served')
   const { family, value: first } = addressFrom(ip)

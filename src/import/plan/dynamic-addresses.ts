@@ -43,8 +43,7 @@ export class DynamicAddresses {
   }
 
   /** By what is here already: the address is leased, or lies in an imported range and is no static address. */
-  has(spot: Spot): boolean {
-    const allocation = this.allocationAt(spot)
+  has(spot: Spot, allocation = this.allocationAt(spot)): boolean {
     if (allocation !== null) return isLease(allocation) || isImportedScope(allocation)
     const { vrf, address } = spot
     const network = this.state.networkAt(vrf, { family: 4, value: address })

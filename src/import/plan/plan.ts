@@ -336,10 +336,13 @@ class Planner {
 
   #placed(at: number, row: ItemRow, vrf: string, item: PlacedItem): Iterable<PlannedRow> {
     const wanted = { at, parsed: row, vrf }
-    if (item.type === 'address' && isSiteItem(item)) return this.#site.plan(wanted, item)
-    if (item.type !== 'address' || item.dns === undefined) {
-      const ready = item.type === 'address' ? this.#nat.resolve(at, vrf, item) : item
-      return ready === null ? [] : this.addresses.plan(at, row, vrf, ready)
+    if (item.type !== 'address') return this.addresses.plan(at, row, vrf, item)
+    if (item.dns === undefined) {
+      const ready = this.#nat.resolve(at, vrf, item)
+      if (ready === null) return []
+      return isSiteItem(ready)
+        ? this.#site.plan(wanted, ready)
+        : this.addresses.plan(at, row, vrf, ready)
     }
     const address = addressFrom(item.ip)
     const isInPlan =

@@ -46,9 +46,9 @@ export class SiteAddresses {
     const spot = { vrf, address }
     const { nameFrom } = item
     if (nameFrom === undefined) return this.#dhcpAddress(wanted, spot, item)
-    if (nameFrom === 'hosts' && this.#isDynamic(spot))
-      return this.#asRecord(parsed, spot, item, clause('row-name-in-range'))
     const stored = this.dynamic.allocationAt(spot)
+    if (nameFrom === 'hosts' && this.#isDynamic(spot, stored))
+      return this.#asRecord(parsed, spot, item, clause('row-name-in-range'))
     if (isFixedAddress(item) && (stored === null || isImportedLease(stored)))
       return this.#newFixedAddress(wanted, spot, item, stored)
     if (stored?.kind !== 'address' || isLease(stored)) return this.#asUsual(wanted, item)
@@ -78,9 +78,9 @@ export class SiteAddresses {
     return this.addresses.plan(at, parsed, vrf, this.dynamic.state.hasNameSources ? item : unmarked)
   }
 
-  #isDynamic(spot: Spot): boolean {
+  #isDynamic(spot: Spot, stored: Allocation | null): boolean {
     const isInFilesRange = this.addresses.isInRangeOfFile(spot.vrf, spot.address)
-    return this.dynamic.has(spot) || (isInFilesRange && this.dynamic.allocationAt(spot) === null)
+    return this.dynamic.has(spot, stored) || (isInFilesRange && stored === null)
   }
 
   *#dhcpAddress(wanted: Wanted, spot: Spot, item: AddressItem): Generator<PlannedRow> {

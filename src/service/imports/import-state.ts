@@ -12,6 +12,7 @@ import {
   type Details,
   DHCP_VERSION,
   type DnsRecord,
+  DOMAIN_TEXT_VERSION,
   formatNumber,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
@@ -60,6 +61,7 @@ export class ImportState implements PlanningState {
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
   readonly hasNameSources: boolean
+  readonly hasDomainTexts: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -76,6 +78,7 @@ export class ImportState implements PlanningState {
     this.hasHostVersion = version >= HOST_VERSION
     this.hasRecordVersion = version >= RECORD_VERSION
     this.hasNameSources = version >= NAME_SOURCE_VERSION
+    this.hasDomainTexts = version >= DOMAIN_TEXT_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()
   }
