@@ -70,13 +70,10 @@ export class Mailbox {
   }
 
   /** Never resolves if the server is silent. */
-  send(to: string, { mac, options = {} }: Visitor, message: Message): Promise<Fields> {
-    const own = Object.entries(options).flatMap(([code, value]) => option(Number(code), value))
-    const bytes = packet({ ...message, raw: [...(message.raw ?? []), ...own] })
+  send(to: string, visitor: Visitor, message: Message): Promise<Fields> {
+    const bytes = packetOf(visitor, message)
     const id = ++this.#lastId
     bytes.writeUInt32BE(id, at.xid)
-    bytes.writeUInt16BE(0x8000, at.flags)
-    bytes.write(mac.replaceAll(':', ''), at.mac, 'hex')
     this.sockets[0].send(bytes, 67, to)
     return new Promise(resolve => this.#waiting.set(id, resolve))
   }
@@ -86,7 +83,15 @@ export class Mailbox {
   }
 }
 
-function fieldsOf(bytes: Buffer): Fields {
+export function packetOf({ mac, options = {} }: Visitor, message: Message): Buffer {
+  const own = Object.entries(options).flatMap(([code, value]) => option(Number(code), value))
+  const bytes = packet({ ...message, raw: [...(message.raw ?? []), ...own] })
+  bytes.writeUInt16BE(0x8000, at.flags)
+  bytes.write(mac.replaceAll(':', ''), at.mac, 'hex')
+  return bytes
+}
+
+export function fieldsOf(bytes: Buffer): Fields {
   const { yiaddr = '', siaddr = '', sname, file, hex } = readReply(bytes)
   const head = Object.entries({ address: yiaddr, siaddr, sname, file })
   return Object.fromEntries([

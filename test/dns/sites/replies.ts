@@ -13,16 +13,19 @@ export type Reply = {
   readonly additional: readonly Entry[]
 }
 
-async function dig({ host, port }: DnsAddress, lines: readonly string[]): Promise<string> {
+/** `wrapper` runs `dig` in another network namespace. */
+type Asked = DnsAddress & { readonly wrapper?: readonly string[] }
+
+async function dig({ host, port, wrapper = [] }: Asked, lines: readonly string[]): Promise<string> {
   const flags = '+norecurse +nocookie +noidnin +noidnout +time=10 +noall +comments +answer'
   const args = ['-r', `@${host}`, '-p', String(port), ...flags.split(' '), '-f', '-']
-  const running = promisify(execFile)('dig', args, { maxBuffer: Infinity })
+  const running = promisify(execFile)('env', [...wrapper, 'dig', ...args], { maxBuffer: Infinity })
   running.child.stdin?.end(lines.map(line => `@${host} -p ${port} ${line}\n`).join(''))
   return (await running).stdout
 }
 
 /** @returns a reply for each question, in their order */
-export async function askAll(server: DnsAddress, questions: readonly Question[]): Promise<Reply[]> {
+export async function askAll(server: Asked, questions: readonly Question[]): Promise<Reply[]> {
   const lines = questions.map(({ name, type }) => `-q ${name} -t ${type} +authority +additional`)
   const replies = (await dig(server, lines)).split(';; ->>HEADER<<-').slice(1).map(replyIn)
   if (replies.length === questions.length) return replies
