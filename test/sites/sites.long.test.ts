@@ -51,9 +51,11 @@ for (const { server, programs, inProcess, withPackets } of CASES)
         t.strictSame(differences(transcript, moved.transcript), [])
         t.strictSame(moved.plan, plan)
       })
-    for (const order of withPackets)
-      await t.test(`with packets: ${order}`, async t => {
-        const options = { directory: temporaryDirectory(t), program: ipamProgram() }
-        t.strictSame(differences(transcript, await moveToNode(filesOf(order), options)), [])
-      })
+    await Promise.all(
+      withPackets.map(async (order, at) => {
+        const options = { directory: join(directory, `order-${at}`), program: ipamProgram() }
+        const ours = await moveToNode(filesOf(order), options)
+        t.strictSame(differences(transcript, ours), [], `with packets: ${order}`)
+      }),
+    )
   })
