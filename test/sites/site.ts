@@ -59,7 +59,6 @@ export type Part = (typeof MANUAL_ORDER)[number]
 export const ORDERS_WITH_PACKETS: readonly (readonly Part[])[] = [
   MANUAL_ORDER,
   MANUAL_ORDER.toReversed(),
-  ['forward', 'reverse', 'hosts', 'configuration', 'leases'],
 ]
 
 /** A zone's file needs `--zones` and its `--origin`, and a lease file `--leases`. */

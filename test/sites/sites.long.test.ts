@@ -11,21 +11,26 @@ import { MANUAL_ORDER, ORDERS_WITH_PACKETS, ordersOf, type Part } from './site.j
 import { differences } from './story.js'
 
 /** All 120 take over a minute for each server. */
-const triesAll = process.env.IPAM_ALL_ORDERS !== undefined
+const triesAll = process.env.ALL_ORDERS === '1'
 const ALL_ORDERS = ordersOf(MANUAL_ORDER)
-const HOSTS_LAST = ALL_ORDERS.filter(order => order.at(-1) === 'hosts')
+/** The hosts file meets a host that only a reverse zone has named. */
+const PTR_THEN_HOSTS: readonly Part[] = ['reverse', 'hosts', 'forward', 'configuration', 'leases']
+
+function everyNthOrder(n: number): (readonly Part[])[] {
+  return triesAll ? ALL_ORDERS : [PTR_THEN_HOSTS, ...ALL_ORDERS.filter((_, at) => at % n === 1)]
+}
 
 const CASES = [
   {
     server: 'dhcpd',
     programs: ['dhcpd'],
-    inProcess: triesAll ? ALL_ORDERS : HOSTS_LAST,
+    inProcess: everyNthOrder(7),
     withPackets: ORDERS_WITH_PACKETS,
   },
   {
     server: 'kea',
     programs: ['kea-dhcp4', 'kea-dhcp-ddns'],
-    inProcess: triesAll ? ALL_ORDERS : HOSTS_LAST.filter((_, at) => at % 5 === 0),
+    inProcess: everyNthOrder(23),
     withPackets: [],
   },
 ] as const

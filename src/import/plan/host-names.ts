@@ -94,8 +94,12 @@ export class HostNames {
   }
 
   *#rename({ parsed, vrf, item, stored, plan }: Meeting): Generator<PlannedRow> {
-    const { hostname, nameFrom } = item
+    const { hostname } = item
     const isPtrOnly = markOf(stored) === 'ptr'
+    // As in the other order, where the reverse zone confirms the name.
+    const isConfirmed =
+      isPtrOnly && item.nameFrom === 'hosts' && isSameName(stored.hostname ?? '', hostname ?? '')
+    const nameFrom = isConfirmed ? 'zone' : item.nameFrom
     const renamed = { ...(isPtrOnly ? withBothRecords(stored) : stored), hostname }
     const answers = stored.details?.nameFrom === 'label' ? [] : this.dynamic.answersOf(vrf, stored)
     const lost = missingFrom(this.zones.publishedBy(renamed), answers)
