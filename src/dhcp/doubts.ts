@@ -1,5 +1,11 @@
-// What the ledger has at an address, but may be wrong about: the hints of a backup, and what a scan has reserved.
-import { type Allocation, DEFAULT_VRF_ID, isHint, unsureUntilMs } from '../ledger/index.js'
+// What the ledger has at an address, but may be wrong about: the hints of a backup, and what a scan or an import has reserved for nobody.
+import {
+  type Allocation,
+  DEFAULT_VRF_ID,
+  isHint,
+  isUnheld,
+  unsureUntilMs,
+} from '../ledger/index.js'
 import { claimAt, type Exchange, knowsHints } from './exchange.js'
 
 export function isUnsure({ network, reads, nowMs }: Exchange): boolean {
@@ -28,7 +34,7 @@ export function isInDoubt(exchange: Exchange, address: number): boolean {
   const { occupant } = plan.useOf(DEFAULT_VRF_ID, at)
   if (occupant?.kind !== 'reservation') return isOnlyHint(exchange, claimAt(exchange, address))
   return (
-    occupant.reservation.discovered &&
+    isUnheld(occupant.reservation) &&
     (isUnsure(exchange) || !plan.sightings.at(DEFAULT_VRF_ID, at)?.mac)
   )
 }

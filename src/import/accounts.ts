@@ -3,7 +3,7 @@
 
 import { formatAddress, formatCidr, networkRange, parseCidr } from '../ledger/index.js'
 import { firstAtOrAfter, isFailure } from '../lib/index.js'
-import { addressesIn, type Mention } from './address-finder.js'
+import { addressesIn, type Mention, NEVER_INVENTORY } from './address-finder.js'
 import { AddressSet } from './address-set.js'
 import type { FileColumn } from './file-columns.js'
 import { excerptOf } from './fitting.js'
@@ -32,8 +32,6 @@ const SERVERS_MAX = 20
 const [LEAD_CHARACTERS, EXCERPT_CHARACTERS] = [50, 120]
 /** How far above a value its option's name may stand. */
 const OPTION_CHARACTERS = 300
-/** Masks, wildcard masks, and loopback, multicast and link-local addresses. */
-const NEVER_INVENTORY = /^(?:(?:0|127|22[4-9]|2[34]\d|25[0-5])\.|fe80:|ff[\da-f]{2}:)/
 /** Settings that name a server for clients to use. Routers (option 3) are not among them: a gateway is inventory. */
 const SERVER =
   /(?<![a-z])(?:dns|ntp|wins|tftp|relay|forwarders)(?:servers?|(?![a-z\d]))|name-?servers?|(?:time|log|next|dhcp)-server|server-id|dhcp-boot|^\s*server=|:\/\/\[?$|(?:option(?:value|id)?[\s=>]+(?:[\w:-]+,)?|"code":\s*)0*(?:[467]|23|4[24]|66|150)\b/i

@@ -1,5 +1,6 @@
 // Finds the addresses and CIDRs in any text, knowing nothing of its format.
 import { readAddress } from './address-cell.js'
+import { cidrOf } from './cidr-cell.js'
 
 /** `ip` is canonical. `at` and `end` are its place in the text. */
 export type Mention = {
@@ -19,6 +20,18 @@ const ADDRESS = new RegExp(`(?:${IPV4}|${IPV6})(?:/(\\d{1,3})(?!\\d|\\.\\d))?`, 
 const MAY_HAVE_ADDRESS = /\.\d{1,3}\.\d{1,3}\.|[\da-f]{4}:/i
 const CANONICAL_IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.|$)){4}$/
 const NONE: readonly Mention[] = []
+
+/** Masks, wildcard masks, and loopback, multicast and link-local addresses. */
+export const NEVER_INVENTORY = /^(?:(?:0|127|22[4-9]|2[34]\d|25[0-5])\.|fe80:|ff[\da-f]{2}:)/
+
+/** @returns its CIDR if it is a network, and null if it is a host, with or without a mask */
+export function networkOfMention({ ip, prefixLength }: Mention): string | null {
+  const isSingle = prefixLength === null || prefixLength >= (ip.includes(':') ? 127 : 31)
+  // This spares most hosts the arithmetic.
+  if (isSingle || (prefixLength <= 24 && !/(?:\.0|:)$/.test(ip))) return null
+  const cidr = `${ip}/${prefixLength}`
+  return cidrOf(cidr) === cidr ? cidr : null
+}
 
 export function addressesIn(text: string): Iterable<Mention> {
   return MAY_HAVE_ADDRESS.test(text) ? find(text) : NONE

@@ -24,6 +24,7 @@ import type { ColumnMeaning } from './header-words.js'
 import { NamedSubnets } from './named-subnets.js'
 import { networkByEnds } from './network-ends.js'
 import { addNetwork, networkOf, readNetworkLine } from './network-lines.js'
+import { OwnCells } from './own-cells.js'
 import { textOfItem } from './plan/verdict.js'
 import { type Remarked, readRemarkedAddresses } from './remarks.js'
 import type { RowEmitter } from './row-emitter.js'
@@ -69,8 +70,9 @@ export function readAddressLines(
   context: TableContext,
   rows: RowEmitter,
 ): void {
+  const ownCells = new OwnCells(columns, lines)
   const readers = addressColumnsOf(columns, lines).map(
-    column => new AddressLines(column, lines, context, rows),
+    column => new AddressLines(column, lines, { ...context, ownCells }, rows),
   )
   const [main] = readers as [AddressLines]
   const { listsLeases } = main.columns
@@ -130,7 +132,7 @@ class AddressLines {
   constructor(
     { columns, isMain, label }: AddressColumn,
     readonly lines: SheetRows,
-    readonly context: TableContext,
+    readonly context: TableContext & { readonly ownCells: OwnCells },
     readonly rows: RowEmitter,
   ) {
     this.columns = columns
@@ -247,6 +249,7 @@ class AddressLines {
   #addLease(line: TableRow, address: AddressCell): void {
     const { ip } = address
     const { row } = line
+    this.rows.mentions.free({ row, sheet: this.rows.sheet }, ip)
     if (line.status === 'declined') {
       const reason = uncoded(
         'the DHCP server does not hand it out: another machine answered at that address',
@@ -283,7 +286,7 @@ class AddressLines {
       this.rows.add(line.row, expiry.ms === null ? item : { ...item, expiresMs: expiry.ms }, notes)
   }
 
-  /** @returns why the row counts as a free address, or null if it does not */
+  /** @returns why the row is not allocated, or null if it is */
   #whyFree(line: TableRow, status: Status | null, prefixLength: number | null): Clause | null {
     if (status === 'free') return clause('row-free')
     if (status !== null || !this.#hasHostDetails || line.text('status') !== '') return null
@@ -291,10 +294,17 @@ class AddressLines {
     const isUsed = line.saysYes('gateway') || hostDetails.some(meaning => line.text(meaning) !== '')
     if (isUsed) return null
     this.#enumeration ??= new Enumeration(this.lines, this.columns.at('address'))
-    if (this.#enumeration.covers(line.text('address'), prefixLength))
-      return clause('row-only-address')
+    if (this.#enumeration.covers(line.text('address'), prefixLength)) return this.#whyNoHost(line)
     this.rows.noteOnce(IN_USE_NOTE)
     return null
+  }
+
+  /** In a list that goes through its network, only a row without any cell of its own is free. */
+  #whyNoHost(line: TableRow): Clause {
+    const cells = this.context.ownCells.of(line.source)
+    if (cells.length === 0) return clause('row-only-address')
+    if (cells.some(({ text }) => statusFromHostname(text) === 'free')) return clause('row-free')
+    return clause('row-other-cells', { columns: excerptOf(cells.map(one => one.title).join(', ')) })
   }
 
   /** The prefix length from the network column, the mask column or the title, if the address is in that network. */

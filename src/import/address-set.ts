@@ -7,14 +7,21 @@ export class AddressSet {
   readonly #groups = new Map<number | string, number>()
 
   add(ip: string): this {
-    const key = keyOf(ip)
+    return this.addNumber(keyOf(ip))
+  }
+
+  has(ip: string): boolean {
+    return this.hasNumber(keyOf(ip))
+  }
+
+  /** Row numbers are neighbours too. */
+  addNumber(key: number | string): this {
     const group = groupOf(key)
     this.#groups.set(group, (this.#groups.get(group) ?? 0) | bitOf(key))
     return this
   }
 
-  has(ip: string): boolean {
-    const key = keyOf(ip)
+  hasNumber(key: number | string): boolean {
     return ((this.#groups.get(groupOf(key)) ?? 0) & bitOf(key)) !== 0
   }
 }

@@ -10,6 +10,7 @@ export { meaningNames } from './header-words.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'
 export { type ListPiece, packList, unpackList } from './packed-list.js'
+export type { KeptAddress } from './plan/mentions.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {

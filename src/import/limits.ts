@@ -9,6 +9,8 @@ export const CELLS_MAX = 10_000_000
 export const ROWS_MAX = 1_100_000
 /** Limit for networks, ranges and numbers. Unlike single addresses, they are kept uncompressed in memory. */
 export const OTHER_ROWS_MAX = 100_000
+/** Of a longer range that a file only mentions, only the ends are kept. That refuses nothing. */
+export const MENTIONED_RANGE_MAX = 1024
 /** Rows per sheet, including trailing empty ones. */
 export const SHEET_ROWS_MAX = 200_000
 export const COLUMNS_MAX = 1000

@@ -116,7 +116,7 @@ export function gatewayOf(
   line: TableRow,
   cidr: string,
 ): { readonly ip: string | null; readonly note?: Sentence } {
-  const [ip, text] = [findGateway(line, cidr), line.text('gateway')]
+  const [ip, text] = [findGateway(line, cidr, false), line.text('gateway')]
   if (ip !== null || /^(?:yes|no|)$/i.test(text)) return { ip }
   // The gateway of a dual-stack row is usually only the IPv4 one.
   if (cidr.includes(':') !== text.includes(':')) return { ip }
@@ -127,11 +127,11 @@ export function gatewayOf(
 }
 
 /** Of several gateways, the first in the address family. @param place an address or network with its prefix length */
-function findGateway(line: TableRow, place: string): string | null {
+function findGateway(line: TableRow, place: string, isHost = true): string | null {
   for (const at of line.columns.gateways) {
     const text = textOf(line.cell('gateway', at))
     // In a list of hosts, 1 and 0 say whether the host is the gateway.
-    if (line.columns.has('address') && /^[01]$/.test(text)) continue
+    if (isHost && line.columns.has('address') && /^[01]$/.test(text)) continue
     let parsed = isShortAddress(text)
       ? [readShortAddress(text, cidrOf(place))]
       : readAddresses(text)

@@ -12,6 +12,8 @@ import { readOwnText } from './formats/ipam-export-text.js'
 import { notePartialList } from './formats/json.js'
 import { notRead, refuseOtherKind } from './formats/other-kinds.js'
 import { JoinedText } from './joined-text.js'
+import { OTHER_ROWS_MAX } from './limits.js'
+import type { Mentioned } from './mentioned.js'
 import { NameList } from './name-list.js'
 import { FileRefused } from './refusal.js'
 import { RowEmitter } from './row-emitter.js'
@@ -25,6 +27,8 @@ import { readWorkbook } from './workbook.js'
 
 const XML = /^\s*(?:<\?xml|<[\w:-]+(?: [^<>]*)?>\s*<\w)/
 const MARKDOWN_RULE = /--:? ?\|/
+/** What these list beside their rows is a former lease, or has not answered. */
+const KINDS_WITHOUT_MENTIONS = /-leases$|^nmap/
 
 /** What was found out about a file while reading it. */
 export type FileMetadata = {
@@ -38,6 +42,8 @@ export type FileMetadata = {
   readonly columns: readonly FileColumn[]
   /** What went into no row. */
   readonly unread: Unread
+  /** The addresses that stand somewhere in it, and that no row asks for. */
+  readonly mentioned: readonly Mentioned[]
   readonly dhcp?: NonNullable<RowEmitter['dhcp']>
 }
 
@@ -69,7 +75,10 @@ export function readFile(
     throw new FileRefused('file-unknown', `This is ${unsupported.name}, whatever its name says.`)
   const rows = new RowEmitter(choices, onRow)
   // What a corrected row said before is not missed.
-  for (const { sheet, row } of choices.cells) rows.accounts.settle(sheet, row)
+  for (const { sheet, row } of choices.cells) {
+    rows.accounts.settle(sheet, row)
+    rows.mentions.ignoreRow(sheet, row)
+  }
   const workbookKind = workbookKindOf(bytes)
   if (workbookKind !== null) {
     const sheets = readWorkbook(bytes)
@@ -77,6 +86,7 @@ export function readFile(
     if (isIpamExport) readOwnTables(sheets, rows)
     else readTables(sheets, rows)
     rows.accounts.checkSheets(sheets, false)
+    if (!isIpamExport) rows.mentions.scanSheets(sheets, rows.columns.all)
     return buildMetadata(isIpamExport ? ownTable.kind : workbookKind, null, rows)
   }
   if (readOwnText(bytes, rows, release)) return buildMetadata(ownTable.kind, 'utf-8', rows)
@@ -142,6 +152,7 @@ function inOwnFiles(metadata: FileMetadata, joined: JoinedText): FileMetadata {
   return {
     ...metadata,
     notes,
+    mentioned: metadata.mentioned.map(one => ({ ...one, ...joined.placeOf(one.row) })),
     unread: { ...unread, lines },
     ...(dhcp && { dhcp: { ...dhcp, losses } }),
   }
@@ -170,7 +181,11 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
   if (rows.choices.origin !== null && kind !== 'zone-file')
     notes.push([uncoded('The origin (--origin) is not used, as this is not read as a zone file.')])
   const dhcp = rows.dhcp && { dhcp: rows.dhcp }
-  return { kind, encoding, notes, columns: columns.shown, unread: accounts.unread, ...dhcp }
+  const hasMentions = !KINDS_WITHOUT_MENTIONS.test(kind)
+  if (hasMentions && rows.mentions.isCut)
+    notes.push([clause('row-too-many-mentions', { max: OTHER_ROWS_MAX })])
+  const found = { unread: accounts.unread, mentioned: hasMentions ? rows.mentions.all : [] }
+  return { kind, encoding, notes, columns: columns.shown, ...found, ...dhcp }
 }
 
 /** @throws FileRefused if the file yielded no rows */
@@ -191,7 +206,9 @@ function readText(text: string, rows: RowEmitter): string {
   if (format !== undefined) {
     format.read(text, rows)
     rows.accounts.checkText(text, commentsOf(format, text))
-    if (format !== ownJson) notePartialList(text, rows)
+    if (format === ownJson) return format.kind
+    notePartialList(text, rows)
+    if (!KINDS_WITHOUT_MENTIONS.test(format.kind)) rows.mentions.scanText(text)
     return format.kind
   }
   if (!isMarkdown && XML.test(text)) throw notRead('XML of an unknown program')
@@ -201,6 +218,7 @@ function readText(text: string, rows: RowEmitter): string {
   else tableFormat.read(sheet.rows, rows)
   for (const { row, text } of sheet.swallowed) rows.unread(row, `inside a quoted cell: ${text}`)
   rows.accounts.checkSheets([sheet], !isMarkdown)
+  if (!rows.isExact) rows.mentions.scanSheets([sheet], rows.columns.all)
   const isColumnless = () =>
     sheet.rows.filter(({ cells }) => cells.length > 1).length < sheet.rows.length / 4
   if (rows.count === 0 && rows.accounts.unread.count > 0 && !isMarkdown && isColumnless())

@@ -4,7 +4,8 @@ import { getHeapStatistics } from 'node:v8'
 import { CapExceeded, CappedProcess, type Caps, PIECE_BYTES, releaseBytes } from '../lib/index.js'
 import type { Choices } from './choices.js'
 import { OTHER_ROWS_HEAP_SHARE, READING_CAPS } from './limits.js'
-import type { ListPiece } from './packed-list.js'
+import type { Mentioned } from './mentioned.js'
+import { type ListPiece, unpackList } from './packed-list.js'
 import { PackedRows, type RowBatch } from './packed-rows.js'
 import type { FileMetadata } from './read-file.js'
 import type { ReadAnswer, ReadQuestion, ReadWork } from './read-worker.js'
@@ -50,11 +51,15 @@ export async function readInProcess(
     releaseBytes(bytes)
     const batches: RowBatch[] = []
     const dhcp: PackedDhcp = { networks: [], losses: [] }
+    const mentioned: Mentioned[] = []
     for (;;) {
       const answer = await reader.ask('next')
       if (answer.type === 'refused') throw new FileRefused(answer.reason, answer.message)
-      if (answer.type === 'done')
-        return { ...answer.metadata, rows: new PackedRows(batches), ...(answer.isDhcp && { dhcp }) }
+      if (answer.type === 'done') {
+        const rows = new PackedRows(batches)
+        return { ...answer.metadata, rows, mentioned, ...(answer.isDhcp && { dhcp }) }
+      }
+      if (answer.type === 'mentioned') mentioned.push(...unpackList<Mentioned>(answer.piece.text))
       if (answer.type === 'names' && lookUp)
         await reader.ask({ found: await lookUp(answer.question) })
       if (answer.type === 'dhcp') dhcp[answer.list].push(answer.piece)

@@ -29,9 +29,10 @@ export type ReadAnswer =
   | { readonly type: 'names'; readonly question: NameQuestion }
   | { readonly type: 'rows'; readonly batches: readonly RowBatch[] }
   | { readonly type: 'dhcp'; readonly list: 'networks' | 'losses'; readonly piece: ListPiece }
+  | { readonly type: 'mentioned'; readonly piece: ListPiece }
   | {
       readonly type: 'done'
-      readonly metadata: Omit<FileMetadata, 'dhcp'>
+      readonly metadata: Omit<FileMetadata, 'dhcp' | 'mentioned'>
       readonly isDhcp: boolean
     }
   | { readonly type: 'refused'; readonly reason: FileFault; readonly message: string }
@@ -77,13 +78,14 @@ function* readWithNames(): Generator<ReadAnswer, Reading> {
 
 function* read(): Generator<ReadAnswer> {
   try {
-    const { packer, dhcp, ...metadata } = yield* readWithNames()
+    const { packer, dhcp, mentioned, ...metadata } = yield* readWithNames()
     const stored = { ...metadata, notes: metadata.notes.map(english) }
     if (Buffer.byteLength(JSON.stringify(stored)) > METADATA_BYTES_MAX)
       throw tooLarge('has too much text in its headers')
     yield* inPieces(packer.finish())
     for (const list of ['networks', 'losses'] as const)
       for (const piece of packList(dhcp?.[list] ?? [])) yield { type: 'dhcp', list, piece }
+    for (const piece of packList(mentioned)) yield { type: 'mentioned', piece }
     yield { type: 'done', metadata, isDhcp: dhcp !== undefined }
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error

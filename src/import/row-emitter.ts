@@ -7,6 +7,7 @@ import { FileColumns } from './file-columns.js'
 import { excerptOf, fitToStoredFields } from './fitting.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import type { Loss } from './loss.js'
+import { FileMentions } from './mentioned.js'
 import { NameList } from './name-list.js'
 import { tooLarge } from './refusal.js'
 import {
@@ -39,6 +40,7 @@ export class RowEmitter {
   addressesOf: (name: string) => readonly string[] = () => []
   readonly columns = new FileColumns()
   readonly accounts = new Accounts()
+  readonly mentions = new FileMentions()
   /** Of formats other than plain tables: the keys and columns that have a value and are not read. */
   readonly unreadKeys = new NameList('row-fields-left-out')
   readonly unknownStatuses = new NameList('row-statuses-unknown')
@@ -95,6 +97,12 @@ export class RowEmitter {
 
   leaveOut(row: number, type: RowType, value: string, ...reason: Sentence): void {
     this.emit({ row, sheet: this.sheet, result: 'left-out', type, value, reason, cells: null })
+  }
+
+  /** Leaves out an address that the row shows to be nobody's, or a DHCP client's. */
+  leaveFree(row: number, ip: string, ...reason: Sentence): void {
+    this.mentions.free({ row, sheet: this.sheet }, ip)
+    this.leaveOut(row, 'address', ip, ...reason)
   }
 
   refuse(row: number, type: RowType, value: string, ...reason: Sentence): void {
@@ -166,6 +174,7 @@ export class RowEmitter {
       throw tooLarge(`has more than ${OTHER_ROWS_MAX} networks, ranges and numbers`)
     row.cells = this.cellsOf(row.row)
     this.accounts.enter(row, this.columns.all)
+    this.mentions.enter(row, this.isExact)
     this.take(row)
   }
 }

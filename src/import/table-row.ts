@@ -17,19 +17,8 @@ const yesWords: ReadonlySet<string> = new Set(
 /** phpIPAM's headers for the status column. */
 const phpipamHeaders: ReadonlySet<string> = new Set(['ipstate', 'tag'])
 
-/** Columns in which a vertically merged cell applies to every row it spans. */
-const mergeableMeanings: ReadonlySet<ColumnMeaning> = new Set([
-  'network',
-  'mask',
-  'vlan',
-  'vlanName',
-  'vrf',
-  'location',
-  'section',
-  'gateway',
-  'site',
-  'tenant',
-])
+/** A vertically merged cell fills every row that it spans, but for these: an address is still only one. */
+const unmergedMeanings: ReadonlySet<ColumnMeaning> = new Set(['address', 'first', 'last'])
 
 /** @returns null for the default VRF */
 export function vrfOf(name: string): string | null {
@@ -90,7 +79,7 @@ export class TableRow {
   cell(meaning: ColumnMeaning, at: number = this.columns.at(meaning)): Cell {
     // `source.above` has the values of merged cells that start in an earlier row.
     const cell = this.source.cells[at] ?? null
-    return cell === null && mergeableMeanings.has(meaning)
+    return cell === null && !unmergedMeanings.has(meaning)
       ? (this.source.above?.get(at) ?? null)
       : cell
   }
@@ -98,7 +87,8 @@ export class TableRow {
   get customFields(): Fields {
     if (this.columns.fields.length === 0) return {}
     const entries = this.columns.fields.map(
-      ([title, at]) => [title, textOf(this.source.cells[at])] as const,
+      ([title, at]) =>
+        [title, textOf(this.source.cells[at] ?? this.source.above?.get(at))] as const,
     )
     return Object.fromEntries(entries.filter(([, text]) => text !== ''))
   }

@@ -81,7 +81,7 @@ export class ImportRehearsal {
     const context = this.#nextContext()
     const surprises: Surprise[] = []
     for (const { row, command } of parseSteps(steps, context.version)) {
-      const { decision, undoRecord } = runImportStep(context, command)
+      const { decision, undoRecord } = runImportStep(context, command, 'rehearsal')
       if (isDoneAlready(decision, undoRecord)) surprises.push({ row, result: 'same' })
       else if (!decision.ok) {
         const { refusal } = decision

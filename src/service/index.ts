@@ -117,9 +117,11 @@ export {
   POINTS_MIN,
 } from './forecast.js'
 export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
+export { freeKept } from './imports/free-kept.js'
 export { readNameAddresses } from './imports/name-addresses.js'
 export type { ListedLoss } from './imports/row-losses.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
+export { itemsOfList, lengthOfList } from './imports/stored-list.js'
 export { StoredLosses } from './imports/stored-losses.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
 export { memberChangeBlockedReason } from './members/blockers.js'

@@ -130,7 +130,7 @@ async function askNetboxWrites(world: World): Promise<Record<string, number[]>> 
 
 async function askWritesWithoutExample(world: World, ids: Ids): Promise<void> {
   const { gateway } = world.ipam
-  for (const action of ['apply', 'undo']) {
+  for (const action of ['apply', 'free', 'undo']) {
     await world.ask(`POST /api/v1/imports/${ids['/api/v1/imports']}/${action}`)
     // The leader's job: the example's import has one part.
     for (const { uid, part, step } of gateway.store.reads.imports.running(1))

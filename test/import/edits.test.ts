@@ -218,7 +218,7 @@ t.test('an undo does not end a hold that its network adopted', async t => {
   const importer = await having(t, hold)
   importer.import(fileOf({ entry: 'network', vrf, network: '10.51.0.0/28' }))
   importer.undo()
-  t.strictSame(await importer.entries('&entries=hold'), [{ ...hold, network: '10.51.0.0/28' }])
+  t.strictSame(await importer.entries('&entries=hold'), [{ ...hold, network: '10.51.0.0/24' }])
 })
 
 t.test("an old export cuts short neither a holder's time nor another host's", async t => {

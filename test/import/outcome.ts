@@ -2,7 +2,7 @@
 import type { Test } from 'tap'
 import { type Entry, Importer } from './importer.js'
 
-/** `before` is imported first. `stored` has the entries that are new or changed, `told` the reasons and notes. */
+/** `before` is imported first. `stored` has the entries that are new or changed, `told` the reasons, kept addresses and notes. */
 export type Case = {
   readonly name: string
   readonly before?: string
@@ -19,12 +19,12 @@ export async function outcomeOf(
   const importer = await Importer.start(t)
   if (before !== undefined) importer.import(before)
   const old = (await importer.entries()).map(lineOf)
-  const { rows, notes } = importer.import(file)
+  const { rows, notes, kept } = importer.import(file)
   const reasons = rows.flatMap(({ value, result, reason }) =>
     reason === null || USUAL_REASON.test(reason) ? [] : `${result} ${value}: ${reason}`,
   )
   const stored = (await importer.entries()).map(lineOf).filter(line => !old.includes(line))
-  return { stored, told: [...reasons, ...notes] }
+  return { stored, told: [...reasons, ...kept.map(({ ip }) => `kept ${ip}`), ...notes] }
 }
 
 export function testOutcomes(t: Test, cases: readonly Case[]): void {

@@ -1,5 +1,6 @@
 // Imports one file after another into a state, and has each judged.
 import { FileRefused, mergeModes } from '../../src/import/index.js'
+import { isUnheld, reservationText } from '../../src/ledger/index.js'
 import { fileOf } from '../export/properties/edited-file.js'
 import type { Fail } from '../export/properties/run.js'
 import type { Fields } from '../export/properties/test-node.js'
@@ -8,7 +9,7 @@ import { Chance } from './preview-chance.js'
 import type { Desk, Row, Upload } from './preview-desk.js'
 import { directedImports } from './preview-directed.js'
 import { fileMakers } from './preview-files.js'
-import { judgeRefusals, judgeRows, judgeState } from './preview-judge.js'
+import { judgeRefusals, judgeRows, judgeState, judgeUndo } from './preview-judge.js'
 import { type File, tableFiles } from './preview-samples.js'
 
 export type Case = {
@@ -54,6 +55,7 @@ export async function runCases(
     }
     const isDoubted = chance.is(0.3) && preview.ledgerCodes.length > 0
     const bare = isDoubted ? await desk.previewUnrehearsed(caller.token, upload) : null
+    const unheld = unheldOf(desk)
     const applied = await desk.apply(caller.token, bare ?? preview)
     const states = { before: entries, after: await node.entries() }
     if (bare !== null) judgeRefusals(preview, bare, applied, failCase)
@@ -66,8 +68,11 @@ export async function runCases(
     entries = states.after
     if (applied.about.made === 0 || !chance.is(undoProbability)) return
     // The world is small, and would soon be full.
-    await desk.undo(admin.token, applied)
+    const undone = await desk.undo(admin.token, applied)
     entries = await node.entries()
+    judgeUndo(undone, { before: states.before, after: entries }, failCase)
+    if (unheldOf(desk).join() !== unheld.join())
+      failCase('the undo leaves other addresses kept', `${unheld} -> ${unheldOf(desk)}`)
   }
   const drawConfined = () => (chance.is(0.7) ? addMember : addNarrowedToken)(desk, entries, chance)
 
@@ -87,6 +92,15 @@ export async function runCases(
       await run(file, caller, 0)
   for (const { upload, caller } of directedImports(desk, admin)) await run(upload, caller, 0)
   return cases
+}
+
+/** The addresses that scans have reserved or imports keep, which no export has. */
+function unheldOf({ node }: Desk): string[] {
+  return node.gateway.store.reads
+    .activeReservations({ afterId: 0, limit: 1_000_000 })
+    .filter(isUnheld)
+    .map(one => `${one.vrfId} ${reservationText(one)} ${one.holder}`)
+    .sort()
 }
 
 export function drawOptions(chance: Chance): Upload['options'] {

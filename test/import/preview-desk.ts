@@ -106,9 +106,10 @@ export class Desk {
     return this.#read(token, about.id)
   }
 
-  async undo(token: string, { about }: Shown): Promise<void> {
+  async undo(token: string, { about }: Shown): Promise<Shown> {
     await this.call(token, 'POST', `/api/v1/imports/${about.id}/undo`)
     finishImports(this.node)
+    return this.#read(token, about.id)
   }
 
   /** @throws unless it succeeds */

@@ -73,7 +73,10 @@ export function judgeState({ rows }: Shown, states: States, fail: Fail): void {
   }
   for (const row of rows.filter(({ result }) => result === 'change')) {
     const own = effects.filter(({ from, to }) => from && to && isAbout(row, to))
-    const shown = own.filter(effect => row.changes.every(change => shows(effect, change)))
+    const losesGateway = rows.some(other => takesGateway(other, row.value))
+    const lasting = row.changes.filter(({ field }) => !(losesGateway && field === 'gateway'))
+    if (losesGateway && lasting.length === 0) continue
+    const shown = own.filter(effect => lasting.every(change => shows(effect, change)))
     if (shown.length === 0)
       fail(`${row.type}: what is changed is not so`, `${rowText(row)}: ${JSON.stringify(own)}`)
     for (const effect of shown) unclaimed.delete(effect)
@@ -92,6 +95,31 @@ export function judgeState({ rows }: Shown, states: States, fail: Fail): void {
       `${JSON.stringify(effect)} ${about.join('; ')}`,
     )
   }
+}
+
+/** Nobody has touched the state in between, so it must be as before. */
+export function judgeUndo({ rows }: Shown, states: States, fail: Fail): void {
+  const staying = rows.filter(({ reason_parts: [first] }) => first?.code === 'row-stays')
+  // What that network needs stays with it.
+  if (staying.some(row => hasNowhereToReturn(row, states))) return
+  for (const row of staying)
+    fail(`${row.type}: the undo leaves it (${row.reason_parts[1]?.code})`, rowText(row))
+  for (const effect of staying.length === 0 ? effectsOf(states) : []) {
+    const what = effect.from ? (effect.to ? 'differs' : 'is gone') : 'is left'
+    fail(`${(effect.to ?? effect.from)?.entry}: after the undo it ${what}`, JSON.stringify(effect))
+  }
+}
+
+/** A new network with older addresses stays if no plain network lay around them, or if it is a pool or region. */
+function hasNowhereToReturn({ type, value }: Row, { before, after }: States): boolean {
+  if (type !== 'network') return false
+  const span = spanOf(value)
+  const isFacet = ({ entry }: Fields) => entry === 'region' || entry === 'ip-pool'
+  const older = before.filter(one => (one.address ?? one.block) && contains(span, spanOfEntry(one)))
+  const isPool = (one: Fields) => (pool: Fields) =>
+    pool.entry === 'ip-pool' && pool.network === one.network
+  const isFixed = after.some(one => isFacet(one) && one.network === value)
+  return older.some(one => isFixed || one.network === undefined || before.some(isPool(one)))
 }
 
 function effectsOf({ before, after }: States): Effect[] {
@@ -152,9 +180,15 @@ function isThere(row: Row, { after }: States, rows: readonly Row[]): boolean {
   )
 }
 
+function takesGateway({ reason_parts: parts }: Row, cidr: string): boolean {
+  return parts.some(({ code, fields }) => code === 'row-takes-gateway' && fields.cidr === cidr)
+}
+
 /** What the manual says that a row does beside its own entry. */
 function entails(row: Row, { from, to }: Effect): boolean {
   const entry = (to ?? from) as Fields
+  if (entry.entry === 'network' && takesGateway(row, entry.network))
+    return isDeepStrictEqual({ ...from, gateway: null }, { gateway: null, ...to })
   // The first lease opens the run of its scope as a range.
   const isScope = entry.tags?.includes('status=dhcp') && /range$/.test(entry.entry)
   return isScope && row.type === 'address' && contains(spanOfEntry(entry), spanOf(row.value))

@@ -2,6 +2,7 @@
 import { wordRefusal } from '../../src/http/surfaces/core/imports-view.js'
 import {
   english,
+  type KeptAddress,
   type PlanOptions,
   type PlanParts,
   rehearsedPlan,
@@ -20,6 +21,7 @@ import type { parseImportFile } from './read.js'
 export type Preview = {
   readonly rows: readonly ShownRow[]
   readonly notes: readonly string[]
+  readonly kept: readonly KeptAddress[]
   readonly parts: PlanParts
 }
 
@@ -36,6 +38,8 @@ export function previewOn(
   for (const row of parsed.rows) packer.add(row)
   const planning = rehearsedPlan({
     rows: new PackedRows(packer.finish()),
+    mentioned: parsed.mentioned,
+    fileName: null,
     options: { vrf: 'default', existing: 'fill', ...options },
     version: store.reads.cluster()?.commandVersion ?? 1,
     state: () => new ImportState(store),
@@ -57,11 +61,12 @@ export function previewOn(
     step = planning.next(need?.type === 'run' ? (scratch?.run(need.steps) ?? null) : null)
   }
   scratch?.close()
-  const { parts, notes } = step.value
+  const { parts, notes, kept } = step.value
   const unread = parsed.unread.lines.map(({ row, text }) => `unread ${row}: ${text}`)
   return {
     rows: parts.counts.flatMap((_, at) => unpackRows(parts.part(at).rows)),
     notes: [...parsed.notes, ...notes.map(english), ...unread],
+    kept,
     parts,
   }
 }

@@ -58,7 +58,7 @@ testOutcomes(t, [
       'address 10.1.1.2 in 10.1.1.0/24 description=VRRP 10.1.1.1 with 10.1.1.3 to 192.0.2.1',
       'address 10.1.1.3 in 10.1.1.0/24 description=b',
     ],
-    told: ['Addresses that stay free, as the file only mentions them: 10.1.1.1.'],
+    told: ['kept 10.1.1.1'],
   },
   {
     name: 'an unread cell of an imported row',
@@ -120,6 +120,7 @@ testOutcomes(t, [
     file: '## Shop 10.1.1.0/24\n\n| Range | Usage |\n|---|---|\n| .1 - .9 | switches |\n\n| Name | IP |\n|---|---|\n| a | 10.1.1.20 |',
     stored: ['network 10.1.1.0/24 description=Shop', 'address 10.1.1.20 in 10.1.1.0/24 hostname=a'],
     told: [
+      ...Array.from({ length: 9 }, (_, at) => `kept 10.1.1.${at + 1}`),
       'The table at row 3 has no column of addresses, networks, VLANs or AS numbers and is left out.',
       'unread 5: .1 - .9 | switches',
     ],

@@ -43,6 +43,7 @@ const emptyState: PlanningState = {
   knownTags: () => [],
   tags: () => [],
   reservation: () => null,
+  isUnheld: () => false,
   natInsideOf: () => null,
   vrf: () => null,
   network: () => null,

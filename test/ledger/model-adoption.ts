@@ -16,6 +16,7 @@ import {
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { inTheWay, rangeInTheWay } from './model-holders.js'
+import { AS_GATEWAY, giveWay, isKept } from './model-kept.js'
 import { refuse } from './model-refused.js'
 import { contains, isLive, type ModelSpace, single, touches } from './model-space.js'
 
@@ -23,6 +24,8 @@ export type Adopted = {
   readonly claims: readonly Allocation[]
   readonly reservations: readonly Reservation[]
   readonly ranges: readonly Range[]
+  /** Kept addresses that have no place in the network. */
+  readonly displaced: readonly Reservation[]
   /** The parent, if it loses its gateway to the network. */
   readonly gatewayFrom: Network | undefined
 }
@@ -62,16 +65,20 @@ export function adoptedAt(space: ModelSpace, place: Place): Adopted {
     if (stays || !contains(usableRange(cidr), claim)) refuse(inTheWay(cidr, claim))
   }
   // Reservations in its range move too, from the parent or, if there is none, from outside all networks (`waiting`).
-  const reservations = (
+  const reserved = (
     parent === undefined ? space.waiting(vrfId, cidr.family) : space.reserved(parent.id)
   ).filter(one => one.id !== converting?.id && touches(range, networkRange(one)))
-  for (const one of reservations) {
-    if (one.prefixLength > cidr.prefixLength && fitsIn(cidr, one)) continue
+  const reservations = reserved.filter(
+    one => one.prefixLength > cidr.prefixLength && fitsIn(cidr, one),
+  )
+  const displaced = reserved.filter(one => !reservations.includes(one))
+  for (const one of displaced) {
+    if (isKept(one)) continue
     const at = { cidr: formatCidr(cidr), reservationId: one.id, ip: reservationText(one) }
     refuse({ code: 'reservation-in-the-way', ...at })
   }
   if (from?.isOutside && claims.length > 0) note('an outside address adopted')
-  return { claims, reservations, ranges, gatewayFrom: hasGateway ? parent : undefined }
+  return { claims, reservations, ranges, displaced, gatewayFrom: hasGateway ? parent : undefined }
 }
 
 /** A reserved address must be one that hosts can use; a reserved CIDR only has to be smaller than the network. */
@@ -87,10 +94,12 @@ export function adopt(model: ModelClaims, network: Network, adopted: Adopted): v
   const place = { networkId: network.id, vrfId: network.vrfId }
   const isElsewhere = ({ networkId, vrfId }: Allocation | Reservation | Range) =>
     networkId !== place.networkId || vrfId !== place.vrfId
+  giveWay(model, adopted.displaced)
   for (const claim of adopted.claims.filter(isElsewhere))
     model.put({ ...claim, ...place, revision })
   for (const one of adopted.reservations.filter(isElsewhere)) {
-    model.putReservation({ ...one, ...place, revision })
+    if (isKept(one) && one.first === network.subnet?.gateway) giveWay(model, [one], AS_GATEWAY)
+    else model.putReservation({ ...one, ...place, revision })
   }
   for (const one of adopted.ranges.filter(isElsewhere))
     model.putRange({ ...one, ...place, revision })

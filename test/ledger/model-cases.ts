@@ -184,10 +184,41 @@ export const EXPECTED = [
   'a holder found among several networks',
   'a VLAN named',
   'a VLAN number skipped',
+  'reservation.add created a kept address',
+  'a taken address not kept',
+  ...[
+    'the next address',
+    'a run',
+    'a block',
+    'a block of a pool',
+    'a child network',
+    'an address from a range',
+  ].map(choice => `${choice} passed over a kept address`),
+  ...[
+    'allocation.create',
+    'allocation.move',
+    'allocation.restore',
+    'reservation.convert',
+    'dhcp.lease',
+  ].map(type => `${type} converted a kept address`),
+  ...[
+    ...['create', 'restore'].map(verb => `allocation.${verb}`),
+    ...['create', 'place', 'cancel'].map(verb => `reservation.${verb}`),
+    ...['create', 'resize', 'split', 'merge', 'move', 'delete'].map(verb => `network.${verb}`),
+    ...['range.create', 'range.update', 'pool.delete', 'region.retire'],
+  ].map(type => `${type} cancelled a kept address`),
+  ...['create', 'resize', 'split', 'merge', 'move', 'delete'].map(
+    verb => `network.${verb} moved a kept address`,
+  ),
+  ...['create', 'update'].map(verb => `subnet.${verb} made a kept address the gateway`),
+  'a kept address no longer usable',
+  'a kept address not leased',
 ]
 
 /** Counts the special cases that involve subnets and reservations. */
 export function noteOffice({ action, n, before, after }: Change): void {
+  // Kept addresses have their own cases, and must not stand in for other reservations.
+  if (after?.kept) return
   if (action.startsWith('reservation.')) note(action)
   if (action === 'reservation.converted' && after?.made_network_id != null) note('became a region')
   // It was reserved outside all networks, and a network has now been created around it.
@@ -207,7 +238,7 @@ export function noteRegion({ action, regionId, before, after }: Change): void {
 }
 
 export function noteRetirement(changes: readonly Change[]): void {
-  const actions = new Set(changes.map(({ action }) => action))
+  const actions = new Set(changes.filter(({ after }) => !after?.kept).map(({ action }) => action))
   if (!actions.has('network.deleted')) return
   if (actions.has('allocation.released')) note('hosts went with their region')
   if (actions.has('reservation.cancelled')) note('reservations went with their region')
@@ -218,7 +249,7 @@ export function outcomeName(request: Request, outcome: Outcome, revision: number
   if (outcome.revision !== revision) return 'retried'
   if (outcome.originalRevision !== revision) return 'replayed'
   if (outcome.ok && outcome.result.type === 'conversion' && outcome.result.allocation !== null) {
-    note('became a host')
+    if (!outcome.result.reservation.isKept) note('became a host')
   }
   const { command } = request
   if (outcome.ok && command.type === 'region.create' && 'country' in command.place) {
@@ -234,7 +265,7 @@ export function outcomeName(request: Request, outcome: Outcome, revision: number
 
 /** Counts what a command took along to another network or VRF. */
 export function noteMove({ type }: Command, { action, before, after }: Change): void {
-  if (action === 'reservation.moved') note(`${type} moved a reservation`)
+  if (action === 'reservation.moved' && !after?.kept) note(`${type} moved a reservation`)
   if (action === 'range.moved') note(`${type} moved a range`)
   const isRouted = action.startsWith('network.') && after?.gateway != null
   const hasMoved = before?.gateway !== after?.gateway || before?.vrf_id !== after?.vrf_id

@@ -107,7 +107,8 @@ export class ModelClaims {
       const holder = adopted.reservations.findLast(one =>
         contains(networkRange(one), single(gateway)),
       )
-      if (holder) refuse(takenByReservation(holder, formatAddress(cidr.family, gateway)))
+      if (holder && !holder.isKept)
+        refuse(takenByReservation(holder, formatAddress(cidr.family, gateway)))
     }
     const network: Network = {
       id: this.nextNetworkId(),

@@ -14,6 +14,7 @@ import type { ModelClaims } from './model-claims.js'
 import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { coveredBy, isHolder } from './model-holders.js'
 import { checkMayAllocate, checkNamesFree, regionOf } from './model-hosts.js'
+import { isNobodys } from './model-kept.js'
 import { type Now, refuse } from './model-refused.js'
 import type { ModelRegions } from './model-regions.js'
 import type { ModelReservations } from './model-reservations.js'
@@ -37,7 +38,8 @@ export class ModelConversions {
 
   convert({ id, ifRevision, to }: Convert): Result {
     const found = this.parts.reservations.find(id)
-    if (!isHolder(this.now, found)) return refuse({ code: 'reservation-not-found', id })
+    if (!isHolder(this.now, found) && !isNobodys(found))
+      return refuse({ code: 'reservation-not-found', id })
     const { status } = found
     if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
     this.parts.reservations.checkRevision(found, ifRevision)

@@ -7,10 +7,12 @@ import {
   formatCidr,
   type Network,
 } from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenAt, textOf } from './model-holders.js'
+import { isKept, isNobodys } from './model-kept.js'
 import {
   allMacs,
   keptMsOf,
@@ -98,10 +100,12 @@ export function leased(
   const mayLeave = own?.details?.isPxe || command.isMoving
   if (own && !mayLeave && isServed(own.first) && !nodeAddresses.includes(textOf(own)))
     refuse({ code: 'holder-differs', name, value: textOf(own) })
+  // Only a client that is at the address already gets it, as that is no automatic choice.
   const found =
-    cell.reservation?.discovered &&
+    isNobodys(cell.reservation) &&
     (seen.get(value)?.mac ?? (isOwn && mac)) === mac &&
     cell.reservation
+  if (isKept(cell.reservation) && !found) note('a kept address not leased')
   const hold = yielding(now, network, cell, { mac })
   if (!isFree(cell) && !found && !hold) refuse(takenAt(now, network, cell, ip))
   if (own) claims.end(own, 'released')

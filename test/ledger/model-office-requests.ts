@@ -13,6 +13,7 @@ import {
   type Reservation,
   type SubnetFacts,
 } from '../../src/ledger/index.js'
+import { isKept } from './model-kept.js'
 import type { Targets } from './model-requests.js'
 import { addressIn, aimedAtReservation } from './model-reservation-requests.js'
 import { isLive } from './model-space.js'
@@ -115,9 +116,16 @@ export function atHolder(ip: string, networkId: number, targets: Targets): strin
   return formatAddress(network.family, found)
 }
 
-/** An address in or next to the network; about half the time an allocated one. */
-function atClaim(network: Network, gateway: string, { allocations }: Targets): string {
-  const claims = allocations.filter(claim => isLive(claim) && claim.networkId === network.id)
+/** An address in or next to the network; about half the time an allocated or kept one. */
+function atClaim(
+  network: Network,
+  gateway: string,
+  { allocations, reservations }: Targets,
+): string {
+  const kept = reservations.filter(one => isKept(one) && one.status === 'active')
+  const claims = [...allocations.filter(isLive), ...kept].filter(
+    one => one.networkId === network.id,
+  )
   const value = Number((parseAddress(gateway)?.value ?? 0n) % 97n)
   const claim = claims[value % Math.max(claims.length, 1)]
   if (claim === undefined || value % 2 === 0) return addressIn(network, gateway)

@@ -17,6 +17,7 @@ import type { ModelClaims, Place } from './model-claims.js'
 import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
+import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
 import { askedAgain } from './model-names.js'
 import { promisedTo, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
@@ -37,7 +38,9 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   if (hold) claims.put({ ...hold, heldUntilMs: null, revision: now.revision })
   const place = choose(claims, network, command.place)
   const [cell] = space.cells(network, single(place.first))
-  const converted = cell?.reservation ?? undefined
+  // Only a single address is converted. A named run just takes the place of those that are kept.
+  const converted = (place.kind === 'address' && cell?.reservation) || undefined
+  if (place.kind === 'run') giveWay(claims, keptIn(space, network, place))
   // `said`: the optional fields that the command sets, such as the owner or MAC address.
   const { hostname, description, tags, ttlMs, facts: said } = carriedOver(command, converted)
   const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
@@ -124,11 +127,11 @@ function one(address: bigint): Place {
   return { ...single(address), kind: 'address', prefixLength: null }
 }
 
-/** An explicitly requested address: it must be free, the gateway's alone, or reserved by the caller. */
+/** An explicitly requested address: it must be free, the gateway's alone, or reserved by the caller or by nobody. */
 function named(claims: ModelClaims, network: Network, ip: string): Place {
   const { value, cell } = claims.own(network, ip)
   const { reservation, covering } = cell
-  if (isFree(cell) || cell.gateway || reservation?.discovered) return one(value)
+  if (isFree(cell) || cell.gateway || isNobodys(reservation)) return one(value)
   if (reservation === null || !isSingleAddress(reservation) || !isHolder(claims.now, reservation))
     return refuse(takenAt(claims.now, network, cell, ip))
   return covering === null ? one(value) : refuse(coveredBy(reservation, covering))
@@ -142,7 +145,7 @@ function inRange(claims: ModelClaims, network: Network, id: number): Place {
   return one(free.address)
 }
 
-/** An explicitly requested run: all of its addresses must be free. */
+/** An explicitly requested run: all of its addresses must be free or kept. */
 function between(
   claims: ModelClaims,
   network: Network,
@@ -155,7 +158,7 @@ function between(
   for (let at = first; at <= last; at++) {
     const ip = formatAddress(network.family, at)
     const { cell } = claims.own(network, ip)
-    if (!isFree(cell)) refuse(takenAt(claims.now, network, cell, ip))
+    if (!isFree(cell) && !isKept(cell.reservation)) refuse(takenAt(claims.now, network, cell, ip))
   }
   return { first, last, kind: first === last ? 'address' : 'run', prefixLength: null }
 }

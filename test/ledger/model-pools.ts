@@ -15,6 +15,7 @@ import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
 import { rangeInTheWay } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
+import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
 import { type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, rangeOf } from './model-space.js'
 
@@ -95,7 +96,7 @@ export class ModelPools {
     const blocks = this.blocks(network)
     const others = space.claims(network.id, rangeOf(network)).filter(isLive).length - blocks.length
     if (others > 0) refuse({ code: 'pool-in-use', pool: command.name, allocations: others })
-    const reservations = space.reserved(network.id).length
+    const reservations = reservedFirmly(space, network).length
     // Whether the network is more than a pool, and so stays when the pool is deleted.
     const isMore = network.subnet !== null || network.region !== null
     if (reservations > 0 && !isMore) {
@@ -106,6 +107,7 @@ export class ModelPools {
       this.claims.put({ ...block, ...released, revision: this.now.revision })
     }
     if (!isMore) {
+      giveWay(this.claims, keptIn(space, network))
       space.networks = space.networks.filter(other => other !== network)
     } else this.keepNetwork(network)
     return { type: 'none' }

@@ -21,3 +21,13 @@ export type Now = {
   userId: number | null
   isAdmin: boolean
 }
+
+/** @param attempt must change nothing before it refuses @returns null if it is refused */
+export function unlessRefused<Value>(attempt: () => Value): Value | null {
+  try {
+    return attempt()
+  } catch (error) {
+    if (error instanceof Refused) return null
+    throw error
+  }
+}

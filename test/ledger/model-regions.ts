@@ -15,6 +15,7 @@ import type { ModelCountries } from './model-countries.js'
 import { noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
 import { hostsIn, type ModelHosts } from './model-hosts.js'
+import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, isLive, rangeOf, touches } from './model-space.js'
 
@@ -79,7 +80,7 @@ export class ModelRegions {
     const hosts = hostsIn(space, network)
     const live = space.claims(id, rangeOf(network)).filter(isLive)
     const blocks = live.filter(({ kind }) => kind === 'block').length
-    const reserved = space.reserved(id)
+    const reserved = reservedFirmly(space, network)
     if (cascade) checkUnused(id, blocks, 0, 0)
     else checkUnused(id, hosts.length + blocks, reserved.length, space.rangesIn(network).length)
     for (const host of hosts) {
@@ -93,6 +94,7 @@ export class ModelRegions {
       const end = { status: 'cancelled', endedMs, cancelReason: reason, revision } as const
       this.claims.putReservation({ ...one, ...end })
     }
+    giveWay(this.claims, keptIn(space, network))
     space.ranges = space.ranges.filter(({ networkId }) => networkId !== id)
     space.networks = space.networks.filter(other => other !== network)
     return { type: 'region-retired', hosts: hosts.length }

@@ -19,6 +19,7 @@ import {
   type Reservation,
 } from '../../src/ledger/index.js'
 import { choiceCommands } from './model-choice-requests.js'
+import { aimedKeeping, keepings } from './model-kept-requests.js'
 import { aimedAtOffice, atHolder, subnetCommands } from './model-office-requests.js'
 import { aimedAtPool, numberCommands, poolCommands, transactions } from './model-pool-requests.js'
 import { aimedAtRange, rangeCommands } from './model-range-requests.js'
@@ -177,6 +178,7 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 14, arbitrary: poolCommands(networks, ttls) },
   { weight: 8, arbitrary: numberCommands },
   { weight: 7, arbitrary: subnetCommands(networks, addresses) },
+  { weight: 12, arbitrary: keepings },
   { weight: 22, arbitrary: reservationCommands(addresses) },
   { weight: 5, arbitrary: regionCommands },
   { weight: 8, arbitrary: aboutRanges },
@@ -225,6 +227,7 @@ const commandsAboutShapes: fc.Arbitrary<Command> = fc.oneof(
   { weight: 2, arbitrary: fc.constant(expire()) },
   { weight: 3, arbitrary: subnetCommands(networks, addresses) },
   { weight: 5, arbitrary: reservationCommands(addresses) },
+  { weight: 7, arbitrary: keepings },
 )
 /** Mostly about ranges, addresses outside networks, and networks whose addresses are all usable. */
 const commandsAboutRanges: fc.Arbitrary<Command> = fc.oneof(
@@ -232,6 +235,7 @@ const commandsAboutRanges: fc.Arbitrary<Command> = fc.oneof(
   { weight: 4, arbitrary: commands },
   { weight: 4, arbitrary: commandsAboutShapes },
   { weight: 1, arbitrary: regionCommands },
+  { weight: 1, arbitrary: keepings },
 )
 /** Idempotency keys; null for none. */
 const keys = fc.oneof(
@@ -344,6 +348,8 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
     case 'range.delete':
     case 'range.open':
       return { ...command, ...aimedAtRange(command, targets) }
+    case 'reservation.add':
+      return { ...command, ...aimedKeeping(command, targets) }
     case 'bulk':
       return { ...command, steps: command.steps.map(one => aimed(one, targets)) }
     case 'transaction':

@@ -14,8 +14,10 @@ import {
   parseCidr,
   type Reservation,
   type ReservationChanges,
+  type Result,
   reservationText,
 } from '../../src/ledger/index.js'
+import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { fieldsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
@@ -28,6 +30,7 @@ import {
   takenByReservation,
   textOf,
 } from './model-holders.js'
+import { giveWay, isKept, isNobodys, keptIn, reservedFirmly } from './model-kept.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, isFree, rangeOf, touches } from './model-space.js'
 
@@ -72,6 +75,25 @@ export class ModelReservations {
     return this.reserve({ family, first, prefixLength: addressBits(family) }, network, facts)
   }
 
+  /** Reserves one address of the network, or keeps it. The tests send no other changes in a command that keeps one. */
+  add({ networkId, ip, keptBy: holder, ...facts }: Of<'reservation.add'>): Result {
+    const network = this.claims.findNetwork(networkId)
+    const { value: first, cell } = this.claims.own(network, ip)
+    const cidr = { family: network.family, first, prefixLength: addressBits(network.family) }
+    if (holder === undefined) {
+      this.checkAddress(network, ip)
+      return { type: 'reservation', reservation: this.reserve(cidr, network, facts) }
+    }
+    if (!isFree(cell)) {
+      note('a taken address not kept')
+      return { type: 'none' }
+    }
+    const uid = `00000000-0000-4000-8000-${this.now.revision.toString(16).padStart(12, '0')}`
+    const made = this.reserve(cidr, network, { uid, reason: facts.reason, expiresMs: null })
+    const kept = { ...made, holder, holderId: null, isKept: true }
+    return { type: 'reservation', reservation: this.claims.putReservation(kept) }
+  }
+
   /** Reserves any CIDR, even outside all networks. */
   place({ cidr: text, ttlMs, uid, reason, details }: Of<'reservation.place'>): Reservation {
     const cidr = parseCidr(text)
@@ -82,25 +104,27 @@ export class ModelReservations {
   }
 
   cancel({ id, ifRevision, reason: cancelReason }: Of<'reservation.cancel'>): Reservation {
-    const found = this.findMine(id, ifRevision)
+    const found = this.findActive(id)
+    if (!isNobodys(found)) this.checkMine(found)
+    this.checkRevision(found, ifRevision)
     const { timeMs: endedMs, revision } = this.now
     const end = { status: 'cancelled', endedMs, cancelReason, revision } as const
     return this.claims.putReservation({ ...found, ...end })
   }
 
   update({ id, ifRevision, set }: Of<'reservation.update'>): Reservation {
-    const found = this.findMine(id, ifRevision)
+    const found = this.findActive(id)
+    this.checkMine(found)
+    this.checkRevision(found, ifRevision)
     const { reason = found.reason, expiresMs = found.expiresMs, ...details } = set
     const after = { ...found, reason, expiresMs, details: changed(found.details, details) }
     return this.claims.putReservation(edited(this.now, found, after))
   }
 
-  private findMine(id: number, ifRevision: number | null): Reservation {
+  private findActive(id: number): Reservation {
     const found = this.find(id)
     const { status } = found
     if (status !== 'active') return refuse({ code: 'reservation-ended', id, status })
-    this.checkMine(found)
-    this.checkRevision(found, ifRevision)
     return found
   }
 
@@ -134,11 +158,16 @@ export class ModelReservations {
     return this.claims.space.around(1, family, { first, last: first }, 999)[0]
   }
 
-  /** The address must be free, or inside a CIDR that the caller has reserved. */
+  /** The address must be free, kept, or inside a CIDR that the caller has reserved. */
   private checkAddress(network: Network, ip: string): void {
     const { cell } = this.claims.own(network, ip)
     const { reservation } = cell
-    if (isFree(cell) || (reservation !== null && this.isMyRange(reservation))) return
+    if (
+      isFree(cell) ||
+      isKept(reservation) ||
+      (reservation !== null && this.isMyRange(reservation))
+    )
+      return
     refuse(takenAt(this.now, network, cell, ip))
   }
 
@@ -175,7 +204,7 @@ export class ModelReservations {
     const home = network ?? space.outside(1, cidr.family)
     if (home !== undefined) this.checkFree(home, cidr)
     const reserved =
-      network === undefined ? space.waiting(1, cidr.family) : space.reserved(network.id)
+      network === undefined ? space.waiting(1, cidr.family) : reservedFirmly(space, network)
     const other = reserved
       .filter(one => touches(range, networkRange(one)))
       .find(one => !isSingleAddress(one) || !isHolder(this.now, one))
@@ -210,11 +239,13 @@ export class ModelReservations {
     { uid, reason, expiresMs, details }: Facts,
   ): Reservation {
     const { timeMs: createdMs, revision, actor: holder, userId: holderId } = this.now
+    const range = networkRange({ family, first, prefixLength })
+    if (network !== undefined) giveWay(this.claims, keptIn(this.claims.space, network, range))
     const reservation: Reservation = {
       id: this.claims.nextReservationId(),
       uid,
       networkId: network?.id ?? null,
-      vrfId: 1,
+      vrfId: network?.vrfId ?? 1,
       family,
       first,
       prefixLength,

@@ -30,8 +30,9 @@ import {
   reserver,
   textOf,
 } from './model-holders.js'
+import { giveWay, isKept, keptIn, passOn, reservedFirmly } from './model-kept.js'
 import { checkNamesApart } from './model-names.js'
-import { refuse } from './model-refused.js'
+import { refuse, unlessRefused } from './model-refused.js'
 import { contains, isHeld, isInside, isLive, rangeOf, single, touches } from './model-space.js'
 
 type Aimed = { readonly id: number; readonly ifRevision: number | null }
@@ -42,7 +43,13 @@ type Content = {
   readonly ranges: Range[]
 }
 
-const NOTHING: Adopted = { claims: [], reservations: [], ranges: [], gatewayFrom: undefined }
+const NOTHING: Adopted = {
+  claims: [],
+  reservations: [],
+  ranges: [],
+  displaced: [],
+  gatewayFrom: undefined,
+}
 /** The id of a target that is a new network. */
 const NEW = 0
 
@@ -131,11 +138,21 @@ export class ModelReshaping {
     const network = this.claims.findNetwork(id)
     const [parent] = this.around(network, [])
     const live = space.claims(id, rangeOf(network)).filter(isLive)
-    const counts = [live.length, space.reserved(id).length, space.rangesIn(network).length] as const
+    const counts = [
+      live.length,
+      reservedFirmly(space, network).length,
+      space.rangesIn(network).length,
+    ] as const
     if (toParent && counts.some(count => count > 0)) return this.handOver(network, parent)
     const isFixed = parent?.pool || network.pool || network.region
     checkUnused(id, ...counts, isFixed ? undefined : parent)
+    const kept = keptIn(space, network)
+    const heir = toParent && kept.length > 0 ? parent : undefined
+    // Kept addresses never block a deletion: if the rest cannot be handed over, they go to the parent alone.
+    const handedOver = heir && unlessRefused(() => this.handOver(network, heir))
+    if (handedOver) return handedOver
     space.networks = space.networks.filter(other => other !== network)
+    for (const one of kept) passOn(this.claims, one, heir)
     return { type: 'none' }
   }
 
@@ -180,6 +197,9 @@ export class ModelReshaping {
     contents.forEach(({ claims }, at) => {
       checkNamesApart([...claims, ...(adoptions[at] as Adopted).claims].filter(isLive))
     })
+    const placed = contents.flatMap(({ reservations }) => reservations)
+    const homeless = sources.flatMap(one => keptIn(space, one)).filter(one => !placed.includes(one))
+    giveWay(this.claims, homeless)
     const networks = targets.map(target => {
       const made = target.id === NEW && { id: this.claims.nextNetworkId(), createdMs: now.timeMs }
       return { ...target, ...made, updatedMs: now.timeMs, revision: now.revision }
@@ -228,7 +248,7 @@ export class ModelReshaping {
       .filter(other => !sources.includes(other))
   }
 
-  /** What the target takes over from the networks that stay. In another VRF, that must be nothing. */
+  /** What the target takes over from the networks that stay. In another VRF, that must be nothing but kept addresses, which end. */
   private adoption(sources: readonly Network[], target: Network): Adopted {
     const { space } = this.claims
     const { vrfId } = target
@@ -247,11 +267,12 @@ export class ModelReshaping {
     for (const claim of adopted.claims) {
       refuse({ code: 'place-taken', cidr, taken: textOf(claim), holder: claimHolder(claim) })
     }
-    for (const one of adopted.reservations) {
+    for (const one of adopted.reservations.filter(one => !isKept(one))) {
       refuse({ code: 'place-taken', cidr, taken: reservationText(one), holder: reserver(one) })
     }
     for (const range of adopted.ranges) refuse(rangeInTheWay(cidr, range))
-    return adopted
+    const displaced = [...adopted.displaced, ...adopted.reservations]
+    return { ...adopted, reservations: [], displaced }
   }
 
   /** Finds a target for everything in the sources: its own network if it fits there, or else the first that fits. */
@@ -269,11 +290,16 @@ export class ModelReshaping {
         refuse({ ...left, what: textOf(claim), holder: claimHolder(claim) })
       content.claims.push(claim)
     }
-    for (const one of sources.flatMap(source => space.reserved(source.id))) {
+    for (const one of sources.flatMap(source => reservedFirmly(space, source))) {
       const content =
         contentFor(one.networkId, target => fitsIn(target, one)) ??
         refuse({ ...left, what: reservationText(one), holder: reserver(one) })
       content.reservations.push(one)
+    }
+    for (const one of sources.flatMap(source => keptIn(space, source))) {
+      const content = contentFor(one.networkId, target => fitsIn(target, one))
+      const isInBlock = content?.claims.some(claim => contains(claim, single(one.first)))
+      if (!isInBlock) content?.reservations.push(one)
     }
     for (const range of sources.flatMap(source => space.rangesIn(source))) {
       const cutting = targets.find(target => touches(rangeOf(target), range))

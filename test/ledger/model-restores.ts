@@ -10,6 +10,7 @@ import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { aboutRange, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
+import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
 import { checkNamesApart } from './model-names.js'
 import { refuse } from './model-refused.js'
 import {
@@ -52,8 +53,9 @@ export function restored(claims: ModelClaims, command: Command<'allocation.resto
   checkNamesApart([...space.claims(network.id, rangeOf(network)).filter(isLive), found])
   claims.checkMacNotShared(found)
   const end = { allocationId: id, endedMs: now.timeMs, revision: now.revision }
+  if (found.kind !== 'address') giveWay(claims, keptIn(space, network, found))
   for (const { reservation } of space.cells(network, single(found.first)))
-    if (reservation?.discovered)
+    if (reservation !== null && isNobodys(reservation))
       claims.putReservation({ ...reservation, ...end, status: 'converted' })
   // A block in a pool needs a block id. It has none if it has never been in one.
   const isNumbered = found.kind !== 'block' || found.blockId !== null || network.pool === null
@@ -106,7 +108,7 @@ function checkPlace(claims: ModelClaims, network: Network, found: Allocation): v
   for (let address = found.first; address <= found.last; address += 1n) {
     const cell = cells.find(one => one.address === address)
     const isUsable = cell?.usable || network.pool !== null
-    if (cell !== undefined && isFree(cell) && isUsable) continue
+    if (cell !== undefined && (isFree(cell) || isKept(cell.reservation)) && isUsable) continue
     if ((cell?.gateway || cell?.reservation?.discovered) && found.kind === 'address') continue
     const ip = formatAddress(network.family, address)
     // `own` refuses an address that is in a child network or that hosts cannot use.

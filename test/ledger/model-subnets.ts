@@ -18,6 +18,7 @@ import type { ModelClaims } from './model-claims.js'
 import { fieldsAfter } from './model-details.js'
 import { edited } from './model-edits.js'
 import { takenByReservation } from './model-holders.js'
+import { AS_GATEWAY, giveWay, isKept, keptIn, reservedFirmly } from './model-kept.js'
 import type { ModelNumbers } from './model-numbers.js'
 import { type Now, refuse } from './model-refused.js'
 import { contains, rangeOf, single } from './model-space.js'
@@ -126,9 +127,9 @@ export class ModelSubnets {
       contains(usableRange(before), single(edge)) && !contains(usableRange(after), single(edge))
     for (const address of [before.first, lastAddress(before)].filter(isLost)) {
       const [claim] = space.claims(before.id, single(address))
-      const reservation = space
-        .reserved(before.id)
-        .find(one => isSingleAddress(one) && one.first === address)
+      const reservation = reservedFirmly(space, before).find(
+        one => isSingleAddress(one) && one.first === address,
+      )
       const isTaken = claim !== undefined && (claim.kind !== 'block' || before.pool === null)
       if (!isTaken && reservation === undefined && after.subnet?.gateway !== address) continue
       const ip = formatAddress(before.family, address)
@@ -139,6 +140,12 @@ export class ModelSubnets {
 
   private replace(before: Network, set: Network): Network {
     this.checkEdges(before, set)
+    for (const one of keptIn(this.claims.space, before)) {
+      if (one.first === set.subnet?.gateway) giveWay(this.claims, [one], AS_GATEWAY)
+      if (contains(usableRange(set), single(one.first))) continue
+      note('a kept address no longer usable')
+      giveWay(this.claims, [one])
+    }
     const after = edited(this.now, before, set)
     this.claims.space.replaceNetwork(after)
     return after
@@ -148,7 +155,8 @@ export class ModelSubnets {
     if (text === null) return
     // `own` refuses an address that this network cannot hand out; `cell` is the address's state.
     const { cell } = this.claims.own(network, text)
-    if (cell.reservation !== null) refuse(takenByReservation(cell.reservation, text))
+    if (cell.reservation !== null && !isKept(cell.reservation))
+      refuse(takenByReservation(cell.reservation, text))
   }
 
   /** Checks the gateway of a network that does not exist yet. */

@@ -181,6 +181,8 @@ export class Model {
         return { type: 'network', network: this.subnets.update(command) }
       case 'reservation.create':
         return { type: 'reservation', reservation: this.reservations.create(command) }
+      case 'reservation.add':
+        return this.reservations.add(command)
       case 'reservation.cancel':
         return { type: 'reservation', reservation: this.reservations.cancel(command) }
       case 'reservation.place':

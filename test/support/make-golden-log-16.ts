@@ -14,6 +14,7 @@ import { hostSettings } from './golden-chapters/host-settings.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
+import { keptAddresses } from './golden-chapters/kept-addresses.js'
 import { moves, natUndo } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
@@ -71,6 +72,7 @@ function record(): readonly ApplyEntry[] {
   hostServers(script)
   optionTexts(script)
   transferable(script)
+  keptAddresses(script)
   return script.entries
 }
 

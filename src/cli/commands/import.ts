@@ -1,14 +1,15 @@
 // ipam import: previews a file's changes and applies them after confirmation, or undoes an import.
 import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
-import type { Answer, Client } from '../../client/index.js'
+import { type Answer, type Client, RefusedError } from '../../client/index.js'
 import { chooseColumns } from '../columns.js'
 import { caForOthers } from '../connection.js'
 import { contextOf, type ProcessIo, withColumnsOption } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
-import { type Column, isHumanReadable, type Output, showList } from '../output.js'
+import { type Column, formatCell, isHumanReadable, type Output, showList } from '../output.js'
 import { promptLine } from '../password.js'
+import { freeKept, keptText, readKept } from './import-kept.js'
 import {
   readSource,
   UPLOAD_TIMEOUT_MS,
@@ -30,6 +31,7 @@ type Options = UploadOptions & {
   readonly dryRun?: boolean
   readonly yes?: boolean
   readonly undo?: string
+  readonly free?: string
   readonly fromNetbox?: string
   readonly token?: string
 }
@@ -47,10 +49,14 @@ const columns: readonly Column<Row>[] = [
   { title: 'VALUE', value: row => row.value },
   { title: 'REASON', value: row => row.reason, text: true },
 ]
+
 /** In a DHCP server's configuration or a zone file, a row's sheet is the included file. */
-const columnsWithFile = columns.map(column =>
-  column.title === 'SHEET' ? { title: 'FILE', value: column.value } : column,
-)
+function columnsWithSheet(kind: string, isHuman: boolean): readonly Column<Row>[] {
+  const hasIncludes = /^(?:dhcpd|dnsmasq|kea|zone-file)/.test(kind)
+  if (!hasIncludes && !isHuman) return columns
+  const title = hasIncludes ? 'FILE' : 'SHEET'
+  return columns.map(column => (column.title === 'SHEET' ? { title, value: column.value } : column))
+}
 
 export function importCommand(io: ProcessIo): Command {
   const command = withColumnsOption(new Command('import'))
@@ -99,6 +105,9 @@ export function importCommand(io: ProcessIo): Command {
     )
     .option('--encoding <name>', 'such as windows-1252, if it was guessed wrong')
     .option('--undo <id>', 'undo the import with this id')
+    .addOption(
+      new Option('--free <id>', 'free the addresses that this import keeps').conflicts('undo'),
+    )
   return command.action(async (file: string | undefined, options: Options) => {
     const { fromNetbox: url, token = null } = options
     // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
@@ -111,6 +120,7 @@ export function importCommand(io: ProcessIo): Command {
       await undoImport(client, io, output, options.undo)
       return
     }
+    if (options.free !== undefined) return freeKept(client, output, options.free)
     if ((file === undefined) === (url === undefined))
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
     const source =
@@ -152,14 +162,29 @@ async function undoImport(
 ): Promise<void> {
   const undone = await runToCompletion(client, io, id, 'undo')
   const { kept } = undone
-  if (isHumanReadable(output))
-    output.write(kept === 0 ? 'The import was undone.\n' : `The rest was undone.\n`)
-  else await showRows(client, io, output, undone)
+  if (!isHumanReadable(output)) await showRows(client, io, output, undone)
+  else if (kept === 0) output.write('The import was undone.\n')
+  else output.write(`${await stayingText(client, id)}The rest was undone.\n`)
   if (kept > 0)
     throw new CommandError(
-      `${kept} ${kept === 1 ? 'thing stays' : 'things stay'}, as somebody has changed ${kept === 1 ? 'it' : 'them'} since`,
+      `${kept} ${kept === 1 ? 'thing stays' : 'things stay'}`,
       exitCodes.refused,
     )
+}
+
+/** A server of an earlier release does not know the filter. */
+async function stayingText(client: Client, id: string): Promise<string> {
+  const query = { stayed: true, limit: SHOWN_ROWS_MAX }
+  const rows = await client
+    .call({ method: 'GET', path: ROWS_PATH, params: { id }, query })
+    .catch(error => {
+      if (error instanceof RefusedError && error.status === 400) return []
+      throw error
+    })
+  return rows
+    .filter(({ reason_parts: parts }) => parts?.[0]?.code === 'row-stays')
+    .map(({ type, value, reason }) => `${type} ${formatCell(value)}: ${formatCell(reason)}\n`)
+    .join('')
 }
 
 /** A server of an earlier release has neither the count nor the list. */
@@ -178,17 +203,19 @@ async function showRows(client: Client, io: ProcessIo, output: Output, shown: Im
         params: { id },
         timeoutMs: UPLOAD_TIMEOUT_MS,
       })
-  const hasIncludes =
-    /^(?:dhcpd|dnsmasq|kea|zone-file)/.test(kind) && rows.some(({ sheet }) => sheet !== null)
+  const hasSheets = rows.some(({ sheet }) => sheet !== null)
+  const kept_addresses = await readKept(client, shown, isHuman)
+  if (isHuman) output.write(keptText(shown, kept_addresses))
   const left_behind = await readLeftBehind(client, shown)
   await showList(output, {
-    answer: { kind, summary, notes, unread_lines, rows, left_behind },
+    answer: { kind, summary, notes, unread_lines, rows, left_behind, kept_addresses },
     rows,
     rowsField: 'rows',
-    columns: hasIncludes && output.choice === null ? columnsWithFile : columns,
+    columns: hasSheets && output.choice === null ? columnsWithSheet(kind, isHuman) : columns,
     emptyText: 'Nothing in the file is new.',
   })
-  if (output.format === 'csv') io.stderr(leftBehindText(left_behind))
+  if (output.format === 'csv')
+    io.stderr(keptText(shown, kept_addresses) + leftBehindText(left_behind))
   if (!isHuman) return
   const hiddenCount = RESULTS_BY_PRIORITY.reduce(
     (sum, result) => sum + summary[result],

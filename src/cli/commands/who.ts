@@ -89,6 +89,14 @@ async function readRelationLines(
   }
 }
 
+/** @param owner `import ID` */
+function keptHints(ip: string, owner: string | null): Lines {
+  return {
+    'to use it': `ipam allocate --ip ${ip}`,
+    'to free all': `ipam import --free ${owner?.split(' ')[1]}`,
+  }
+}
+
 function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines): string {
   const { ip, state, holder, since, until, history_starts_at: start } = tenure
   const subject = `${ip} in VRF ${formatCell(holder?.vrf ?? tenure.vrf)}${otherVrfs} at ${localTime(tenure.at)}`
@@ -104,6 +112,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines):
     owner: holder.owner,
     description: holder.description,
     tags: holder.tags.join(','),
+    ...(holder.kept && until === null && keptHints(ip, holder.owner)),
     fields: fieldsText(holder.custom_fields),
     [state === 'hold' ? 'held until' : 'expires']:
       holder.expires_at && localTime(holder.expires_at),
@@ -111,7 +120,9 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines):
   const verdict = {
     allocation: `${holder?.dhcp ? 'leased by DHCP' : 'allocated'} as ${holder?.resource}`,
     hold: `on hold after ${holder?.resource} ended`,
-    reservation: `reserved${holder?.discovered ? ' for an unknown device' : ''} as ${holder?.resource}`,
+    reservation: holder?.kept
+      ? `kept from automatic choice as ${holder.resource}`
+      : `reserved${holder?.discovered ? ' for an unknown device' : ''} as ${holder?.resource}`,
     gateway: 'the gateway',
     nobody: 'nobody',
   }[state]

@@ -28,6 +28,7 @@ export type CodeWith<Name extends string> = {
 const leadIns: ReadonlySet<string | null> = new Set<ClauseCode>([
   'row-exists',
   'row-stays',
+  'row-cannot-keep',
   'row-network-impossible',
 ])
 

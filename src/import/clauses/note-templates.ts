@@ -3,6 +3,10 @@
 export const noteTemplates = {
   'row-read-as-vrf': "'{text}' is read as the VRF {name}.",
   'row-mentioned': 'Addresses that stay free, as the file only mentions them: {addresses}.',
+  'row-cannot-keep': 'Some addresses cannot be kept from automatic choice:',
+  'row-too-many-mentions':
+    'The file mentions more than {max} addresses that it does not allocate. The rest stay free.',
+  'row-networks-mentioned': 'Networks that are not made, as they stand only in a text: {names}.',
   'row-cells-left-out': 'Columns with cells that are left out, as their rows say: {names}.',
   'row-titles-left-out': 'Rows above a table with cells that are left out: {names}.',
   'row-fields-left-out': 'Fields that are left out: {names}.',

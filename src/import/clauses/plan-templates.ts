@@ -21,6 +21,7 @@ export const planTemplates = {
   'row-fills': 'it counts as in use, so {cidr} is nearly full',
   'row-twice': 'the file has it twice',
   'row-row-has-it': 'row {row} has it already',
+  'row-takes-addresses': 'addresses in use, such as {ip}, move to it from {cidr}',
   'row-row-same': 'row {row} says the same',
   'row-rows-differ': 'rows {first} and {second} both have it, as {one} and as {other}',
   'row-first-counts': 'the first one counts',

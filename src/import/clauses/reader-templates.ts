@@ -13,6 +13,7 @@ export const readerTemplates = {
   'row-not-in-subnet': 'it is not in its subnet {cidr}',
   'row-open-end': 'the + after {ip} names no end, so the addresses above it stay free',
   'row-free': 'the file marks it as free',
+  'row-other-cells': 'the row names no host, but is not empty: {columns}',
   'row-only-address': 'the row has only an address, so it counts as free',
   'row-expired': 'it has already expired',
   'row-totals': 'a row of totals',

@@ -35,10 +35,9 @@ export const neighborTable: TextFormat = {
       const { mac } = readMac(entry?.mac ?? '')
       if (ip === null)
         rows.refuse(row, 'address', excerptOf(line), uncoded('the line is not a neighbor entry'))
-      else if (mac === null)
-        rows.leaveOut(row, 'address', ip, uncoded('no host answered at this address'))
+      else if (mac === null) rows.leaveFree(row, ip, uncoded('no host answered at this address'))
       else if (MULTICAST_MAC.test(mac))
-        rows.leaveOut(row, 'address', ip, uncoded('it is a broadcast or multicast address'))
+        rows.leaveFree(row, ip, uncoded('it is a broadcast or multicast address'))
       else if (/^(?:fe80:|169\.254\.)/.test(ip))
         rows.leaveOut(row, 'address', ip, uncoded('it is a link-local address'))
       else

@@ -68,9 +68,15 @@ export function addScope(scope: Scope, rows: RowEmitter): void {
   for (const range of scope.ranges) addDynamicRange(range, rows, holes)
 }
 
+/** The ends of a DHCP range or of an exclusion from it are read, though they may get no row. They name no host. */
+function noteEnds({ first, last }: RawRange, rows: RowEmitter): void {
+  rows.irrelevant(`${first} ${last}`)
+  rows.mentions.ignore(`${first} ${last}`)
+}
+
 /** The valid ones, in ascending order. */
 export function holesOf(ranges: readonly RawRange[], rows: RowEmitter): ParsedRange[] {
-  for (const hole of ranges) if (parseRange(hole)) rows.irrelevant(`${hole.first} ${hole.last}`)
+  for (const hole of ranges) if (parseRange(hole)) noteEnds(hole, rows)
   return asHoles(ranges)
 }
 
@@ -164,7 +170,7 @@ export function addDynamicRange(
     )
     return
   }
-  rows.irrelevant(`${range.first} ${range.last}`)
+  noteEnds(range, rows)
   const common = { description: 'DHCP', tags: [IMPORTED_TAG], ...fields }
   for (const { first, last } of piecesOf(range, holes))
     if (first === last) rows.address(range.row, { ip: first, ...common })

@@ -43,7 +43,10 @@ export function tablesOf(
     if (records === undefined) {
       // The report of unread lines must not quote users, passwords or logs.
       const [first, last] = [lineAt(index), lineAt(from + body.length - 1)]
-      for (let row = first; row <= last; row++) rows.irrelevant(row)
+      for (let row = first; row <= last; row++) {
+        rows.irrelevant(row)
+        rows.mentions.ignoreRow(null, row)
+      }
     } else if (create !== undefined) {
       const names = body.split('\n)', 1)[0]?.matchAll(/(?:^|,)\s*[`"](\w+)[`"]\s+\w/gm) ?? []
       columns.set(

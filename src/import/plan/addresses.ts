@@ -36,6 +36,7 @@ import {
   reservationVerdict,
   type Site,
 } from './existing.js'
+import { FileNetworks } from './file-networks.js'
 import { asAddress, gatewayReason, isHostAtGateway } from './gateway-rows.js'
 import type { HolderPlanner } from './holders.js'
 import {
@@ -73,6 +74,7 @@ export class AddressPlanner {
   readonly #namedRanges: NamedRangePlanner
   /** By the index of its row, 1 for an address that the import allocates. */
   readonly #allocated: Uint8Array
+  readonly fileNetworks = new FileNetworks()
   readonly state: PlanningState
   readonly networks: NetworkPlanner
 
@@ -113,6 +115,7 @@ export class AddressPlanner {
   *plan(at: number, wanted: ItemRow, vrf: string, item: Item): Generator<PlannedRow> {
     const first = firstAddressOf(item)
     const network = this.networks.at(vrf, first)
+    if (network !== null) this.fileNetworks.add(vrf, network.cidr)
     if (network === null && !this.implied.staysOutside(vrf, item, first))
       yield plannedRow(wanted, this.#withoutNetwork(vrf, item, first))
     else if (item.type === 'named-range')

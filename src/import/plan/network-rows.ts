@@ -15,6 +15,7 @@ import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import { FIELDS_MAX, storableTags } from '../fitting.js'
 import { clearing, gives, spares } from '../own-row.js'
 import { emptyNetwork, type ItemRow, type NetworkItem } from '../rows.js'
+import { adoptionNotes } from './adoption-notes.js'
 import { withGrantedWire, withServedSettings } from './dhcp.js'
 import { entryFields } from './entry-fields.js'
 import { type HolderPlanner, heldByOther } from './holders.js'
@@ -108,6 +109,7 @@ export class NetworkRows {
       ...(item.holdHours ? { holdHours: item.holdHours } : {}),
     }
     const made = { cidr, command }
+    notes.push(...adoptionNotes(this.networks, vrf, made))
     const added = withRequiredFields(this.state, addVerdict(networkStep(made), ...notes))
     const parent = holder ? this.networks.enclosing(vrf, cidr)?.cidr : undefined
     const verdict = this.holders.inNetwork(added, row, item, vrf, parent)

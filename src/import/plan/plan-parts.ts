@@ -8,6 +8,7 @@ import {
   type ImportStep,
   importStepVersion,
   PART_CHARACTERS_MAX,
+  PART_STEPS_MAX,
   parseSteps,
   stepText,
 } from '../../ledger/index.js'
@@ -36,6 +37,8 @@ export type Correction = Pick<PlannedRow, 'result' | 'reason'>
 export class PlanParts {
   readonly counts: number[][] = []
   stepCount = 0
+  /** Whether `fill` gave any, even if all were corrected away. */
+  hadSteps = false
   /** Equal for equal plans. Set by `seal`. */
   digest = ''
   /** The highest command version that a step needs. Set by `fill`. */
@@ -91,7 +94,32 @@ export class PlanParts {
       (sum, { bytesInAll }) => sum + bytesInAll,
       0,
     )
+    this.hadSteps = this.stepCount > 0
     if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
+  }
+
+  /** Steps without a row, to run after all others. Call it before `seal`. @throws FileRefused */
+  *addLastSteps(steps: readonly ImportStep[]): Generator<void> {
+    const last = new StepParts(PART_STEPS_MAX, this.clusterVersion)
+    for (const step of steps) {
+      last.add(step)
+      this.version = Math.max(this.version, importStepVersion(step.command))
+      yield
+    }
+    this.#stepParts.push(...last.finish())
+    this.#stepBytes += last.bytesInAll
+    this.stepCount += steps.length
+    if (this.count > IMPORT_PARTS_MAX) throw tooLarge('has too much text')
+  }
+
+  /** No row has this index or a higher one. */
+  get rowRoom(): number {
+    return this.counts.length * PART_ROWS
+  }
+
+  /** The rows of the part that has this one. */
+  rowsAround(index: number): ShownRow[] {
+    return unpackRows(this.#rows[Math.floor(index / PART_ROWS)] as string)
   }
 
   /**

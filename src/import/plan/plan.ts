@@ -2,7 +2,9 @@
 
 import { DEFAULT_VRF_NAME } from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
-import { type Clause, clause, type Sentence } from '../clauses/clause.js'
+import { type Clause, clause, isClause, type Sentence } from '../clauses/clause.js'
+import { OTHER_ROWS_MAX } from '../limits.js'
+import type { Mentioned } from '../mentioned.js'
 import type { PackedRows } from '../packed-rows.js'
 import {
   type AddressItem,
@@ -14,6 +16,7 @@ import {
 } from '../rows.js'
 import { AddressRecords } from './address-records.js'
 import { AddressPlanner } from './addresses.js'
+import { adoptionNotes } from './adoption-notes.js'
 import { CataloguePlanner } from './catalogue.js'
 import { CLIENT_NAME, ClientNames, type Spot } from './client-names.js'
 import { DynamicAddresses } from './dynamic-addresses.js'
@@ -22,7 +25,7 @@ import { HostNames } from './host-names.js'
 import { ImpliedNetworks, type PlacedItem } from './implied-networks.js'
 import { Labels } from './labels.js'
 import { isOfDhcpServer, LateNetworks } from './late-networks.js'
-import { Mentions } from './mentions.js'
+import { type KeptAddress, Mentions } from './mentions.js'
 import { Merger } from './merger.js'
 import { NatPlanner } from './nat.js'
 import { NetworkFacts } from './network-facts.js'
@@ -58,10 +61,13 @@ const earlyTypes: readonly Item['type'][] = [
   'zone',
 ]
 
+type Keeping = { readonly mentioned: readonly Mentioned[]; found: readonly KeptAddress[] }
+
 /**
  * Yields rows in file order, with implicitly created objects inserted where first needed. To save memory, it remembers
  * only the row index of each address. Yields null during the early passes, so that other work can run.
  * @param notes gets the notes on the file as a whole, after the last row
+ * @param keeping its `found` then gets the mentioned addresses that could be handed out
  */
 export function* makePlan(
   rows: PackedRows,
@@ -69,8 +75,11 @@ export function* makePlan(
   options: PlanOptions = defaultOptions,
   notes: Sentence[] = [],
   refusedNetworks = new RefusedNetworks(),
+  keeping: Keeping = { mentioned: [], found: [] },
 ): Generator<PlannedRow | null> {
   const planner = new Planner(rows, state, options, refusedNetworks)
+  const mentions = new Mentions(planner.addresses, keeping.mentioned)
+  const vrfOf = ({ item }: ItemRow) => planner.vrfs.nameHere('vrf' in item ? item.vrf : null)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
   yield* planner.vrfs.list(rows)
   for (const type of earlyTypes) {
@@ -93,16 +102,24 @@ export function* makePlan(
     yield null
   }
   for (const [at, row] of rows.all()) {
-    yield* plannedEarly.get(at) ?? []
     // A row without an item already has its result: the parser refused or skipped it.
-    if (!('item' in row)) yield { changes: [], step: null, ...row }
-    else if (!earlyTypes.includes(row.item.type)) yield* planner.plan(at, row)
-    if ('item' in row) planner.noteMentions(row.item)
+    if (!('item' in row)) {
+      yield { changes: [], step: null, ...row }
+      continue
+    }
+    const isEarly = earlyTypes.includes(row.item.type)
+    if (!isEarly) yield* plannedEarly.get(at) ?? []
+    const planned = isEarly ? (plannedEarly.get(at) ?? []) : planner.plan(at, row)
+    yield* mentions.watch(row, vrfOf(row), planned)
     // A row that waits yields nothing.
-    if ('item' in row && 'natInside' in row.item) yield null
+    if ('natInside' in row.item) yield null
   }
-  yield* planner.planWaiting()
+  for (const [row, planned] of planner.planWaiting())
+    yield* mentions.watch(row, vrfOf(row), planned)
   for (const note of yield* planner.finish()) notes.push([note])
+  keeping.found = yield* mentions.finish(planner.vrfs.nameHere(null))
+  notes.push(...mentions.notes)
+  if (mentions.isCut) notes.push([clause('row-too-many-mentions', { max: OTHER_ROWS_MAX })])
 }
 
 function* inTurn(...lists: Iterable<PlannedRow>[]): Generator<PlannedRow> {
@@ -126,7 +143,6 @@ class Planner {
   /** For `NetworkFacts.updates`, under the same index. */
   readonly #updates = new Map<number, { readonly cidr: string; readonly verdict: Verdict }>()
   readonly #labels: Labels
-  readonly #mentions = new Mentions((vrf, address) => this.addresses.isFree(vrf, address))
   readonly addresses: AddressPlanner
   readonly #networkRows: NetworkRows
   readonly #nat: NatPlanner
@@ -215,6 +231,7 @@ class Planner {
     ]
     switch (item.type) {
       case 'network':
+        this.addresses.fileNetworks.add(vrf, cidrFrom(item.cidr))
         // A gateway that is not applied may still be a router, unless it is a user's edit.
         if (item.gateway !== null && !(item.own && this.options.existing === 'overwrite'))
           this.#facts.noteGateway({ at, vrf, ip: item.gateway })
@@ -274,16 +291,12 @@ class Planner {
   }
 
   /** Plans the rows that had to wait for their inside address. */
-  *planWaiting(): Generator<PlannedRow> {
+  *planWaiting(): Generator<readonly [ItemRow, Iterable<PlannedRow>]> {
     for (const at of this.#nat.resume()) {
       const row = this.rows.at(at) as ItemRow
       const item = row.item as PlacedItem
-      yield* this.#placed(at, row, this.vrfs.nameHere(item.vrf), item)
+      yield [row, this.#placed(at, row, this.vrfs.nameHere(item.vrf), item)]
     }
-  }
-
-  noteMentions(item: Item): void {
-    if ('vrf' in item) this.#mentions.add(this.vrfs.nameHere(item.vrf), item)
   }
 
   /** Allocates the routers that did not become a gateway and have no row. @returns the notes on the file */
@@ -305,14 +318,7 @@ class Planner {
       yield* this.#site.planNamed({ at, parsed: row, vrf }, named)
     }
     const surplus = yield* this.#surplus.finish()
-    const mentions = yield* this.#mentions.finish()
-    return [
-      ...this.vrfs.notes,
-      ...this.implied.finish(),
-      ...this.#facts.notes,
-      ...surplus,
-      ...mentions,
-    ]
+    return [...this.vrfs.notes, ...this.implied.finish(), ...this.#facts.notes, ...surplus]
   }
 
   /** The networks that this row is the first to make or change. */
@@ -324,7 +330,10 @@ class Planner {
     ]
     const rows: PlannedRow[] = []
     if (made !== undefined) {
-      const verdict = addVerdict(networkStep(made.network), ...made.reason)
+      const moves = adoptionNotes(this.#networks, made.network.command.vrf, made.network).filter(
+        one => !isClause(one, 'row-takes-gateway'),
+      )
+      const verdict = addVerdict(networkStep(made.network), ...made.reason, ...moves)
       rows.push(
         networkRow(place, made.network.command.cidr, withRequiredFields(this.state, verdict)),
       )

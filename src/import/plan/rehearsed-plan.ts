@@ -1,14 +1,21 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
 import type { ImportCommand, Surprise } from '../../ledger/index.js'
 import type { Clause, Sentence } from '../clauses/clause.js'
+import { OTHER_ROWS_MAX } from '../limits.js'
+import type { Mentioned } from '../mentioned.js'
 import type { PackedRows } from '../packed-rows.js'
+import { addressesOfRefused, planKept } from './kept-plan.js'
+import type { KeptAddress } from './mentions.js'
 import { makePlan } from './plan.js'
-import { type Correction, PlanParts } from './plan-parts.js'
+import { type Correction, PART_ROWS, PlanParts } from './plan-parts.js'
 import { RefusedNetworks } from './refused-networks.js'
+import type { ShownRow } from './shown-rows.js'
 import type { PlanningState, PlanOptions } from './types.js'
 
 export type PlanRequest = {
   readonly rows: PackedRows
+  readonly mentioned: readonly Mentioned[]
+  readonly fileName: string | null
   readonly options: PlanOptions
   /** The cluster's. */
   readonly version: number
@@ -28,7 +35,9 @@ export type PlanNeed =
 export type RehearsedPlan = {
   readonly parts: PlanParts
   readonly notes: readonly Sentence[]
+  readonly kept: readonly KeptAddress[]
 }
+export type Rehearsing<Result> = Generator<PlanNeed, Result, readonly Surprise[] | null>
 
 /** Each try but the first follows a refused network, and may meet another that takes its place. */
 const TRIES_MAX = 5
@@ -39,28 +48,31 @@ const TRIES_MAX = 5
  * The driver answers `run` with null if it cannot rehearse; the rest of the plan then stays as it is.
  * @throws FileRefused
  */
-export function* rehearsedPlan(
-  request: PlanRequest,
-): Generator<PlanNeed, RehearsedPlan, readonly Surprise[] | null> {
-  const { rows, options, version } = request
+export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> {
+  const { rows, mentioned, options, version } = request
   const refused = new RefusedNetworks()
   for (let tries = 1; ; tries++) {
     const notes: Sentence[] = []
     const parts = new PlanParts(rows.roughCount, version)
-    for (const _ of parts.fill(makePlan(rows, request.state(), options, notes, refused))) yield null
-    const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null)
+    const keeping = { mentioned, found: [] as readonly KeptAddress[] }
+    const plan = makePlan(rows, request.state(), options, notes, refused, keeping)
+    for (const _ of parts.fill(plan)) yield null
+    const toKeep = [...keeping.found]
+    const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null, toKeep)
     if (isStale) continue
+    const last = yield* planKept(request, parts, toKeep)
     for (const _ of parts.seal()) yield null
-    return { parts, notes }
+    return { parts, notes: [...notes, ...last.notes], kept: last.kept }
   }
 }
 
-/** @returns whether it has added to `refused`, and left the rest undone */
+/** @param toKeep gets the addresses of refused steps @returns whether it has added to `refused`, and left the rest undone */
 function* rehearse(
   { word }: PlanRequest,
   parts: PlanParts,
   refused: RefusedNetworks | null,
-): Generator<PlanNeed, boolean, readonly Surprise[] | null> {
+  toKeep: KeptAddress[],
+): Rehearsing<boolean> {
   if (parts.stepCount === 0) return false
   yield { type: 'begin', parts }
   let isStale = false
@@ -70,13 +82,22 @@ function* rehearse(
     if (surprises.length === 0) continue
     const commands = new Map(parts.stepsOf(part).map(({ row, command }) => [row, command]))
     const corrections = new Map<number, Correction>()
+    const rowsByPart: ShownRow[][] = []
+    const shownRow = (index: number): ShownRow => {
+      const at = Math.floor(index / PART_ROWS)
+      rowsByPart[at] ??= parts.rowsAround(index)
+      return rowsByPart[at][index % PART_ROWS] as ShownRow
+    }
     for (const surprise of surprises) {
       const { row, result } = surprise
       if (result === 'same') corrections.set(row, { result, reason: [] })
       else {
         const reason = word(surprise)
         corrections.set(row, { result, reason: [reason] })
-        if (refused?.add(commands.get(row) as ImportCommand, surprise.facet, reason)) isStale = true
+        const command = commands.get(row) as ImportCommand
+        if (refused?.add(command, surprise.facet, reason)) isStale = true
+        if (toKeep.length < OTHER_ROWS_MAX)
+          toKeep.push(...addressesOfRefused(command, () => shownRow(row)))
       }
     }
     if (!isStale) for (const _ of parts.correct(part, corrections)) yield null

@@ -23,7 +23,7 @@ export class Repeats {
   /** @param reason of a row that is `same` */
   noteIfRepeat(index: number, row: Named, [first]: Sentence): void {
     if (first === undefined || !repeatCodes.has(first.code)) return
-    const key = keyOf(row, Reflect.get(first.fields, 'row'))
+    const key = keyOf(row, String(first.fields.row ?? '').split(' ', 1)[0])
     const indexes = this.#indexes.get(key) ?? []
     this.#indexes.set(key, indexes)
     indexes.push(index)
@@ -35,7 +35,7 @@ export class Repeats {
   }
 }
 
-/** @param firstRow the number of the earlier row, if the repeat names it */
+/** @param firstRow the number of the earlier row, if the repeat names it; without its sheet */
 function keyOf({ type, value }: Named, firstRow: unknown = ''): string {
   return `${firstRow} ${type} ${value}`
 }

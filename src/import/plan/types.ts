@@ -123,6 +123,8 @@ export interface PlanningState {
   knownTags(): readonly { readonly tag: string; readonly title: string | null }[]
   /** The reservation of exactly that CIDR, unless a scan made it. */
   reservation(vrf: string, cidr: Cidr): Reservation | null
+  /** Whether a scan has reserved it, or an import keeps it. */
+  isUnheld(vrf: string, address: Address): boolean
   natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null

@@ -30,6 +30,7 @@ import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
 import type { Namesakes } from './names/namesakes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
+import type { Taken } from './taken.js'
 import { WARNINGS_MAX, type Warning } from './warnings.js'
 
 /** The ledger's in-memory state, apart from sessions. */
@@ -92,6 +93,8 @@ export class CommandContext {
   warnings: Warning[] | null = null
   /** null until the command meets a host name that many have. */
   namesakes: Namesakes | null = null
+  /** Collects what the running step of an import takes; null at other times. */
+  taken: Taken[] | null = null
 
   constructor(
     readonly rows: LedgerRows,

@@ -101,3 +101,9 @@ export const NAT_UNDO_VERSION = 18
 
 /** From this version, a host remembers which file gave it its name, and an import can release it for a DHCP range. */
 export const NAME_SOURCE_VERSION = 18
+
+/** From this version, an import keeps the addresses that its file only mentions from automatic choice. */
+export const KEPT_VERSION = 18
+
+/** From this version, the undo of an import also gives back what its steps took from others. */
+export const GIVE_BACK_VERSION = 18

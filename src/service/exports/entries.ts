@@ -24,6 +24,7 @@ import {
   isDhcpLease,
   isImportedLease,
   isTtlCapped,
+  isUnheld,
   type Network,
   type NumberKind,
   networkRange,
@@ -188,7 +189,7 @@ function* dynamicStretches(
     for (const occupant of page) {
       const allocation = occupant.kind === 'allocation' ? occupant.allocation : null
       if (allocation && (isDhcpLease(allocation) || isImportedLease(allocation))) continue
-      if (occupant.kind === 'reservation' && occupant.reservation.discovered) continue
+      if (occupant.kind === 'reservation' && isUnheld(occupant.reservation)) continue
       const taken = rangeOfOccupant(occupant)
       if (taken.first > first) yield { first, last: taken.first - 1n }
       if (taken.last >= first) first = taken.last + 1n
@@ -232,7 +233,7 @@ function* allocations(
   }
 }
 
-/** Without what scans reserved: that is no part of the plan, and an import would reserve it for good. */
+/** Without what scans reserved or imports keep: that is no part of the plan, and an import would reserve it for good. */
 function* reservations(
   reads: Reads,
   vrfs: readonly Vrf[],
@@ -242,7 +243,7 @@ function* reservations(
   for (const reservation of allPages(page => reads.activeReservations(page))) {
     const vrf = vrfNames.get(reservation.vrfId)
     const isWithin = cidr === null || contains(cidr, reservation)
-    const isPlanned = isWithin && !reservation.discovered
+    const isPlanned = isWithin && !isUnheld(reservation)
     const matches = isPlanned && filter.occupant({ kind: 'reservation', reservation })
     const network = reservation.networkId === null ? null : reads.network(reservation.networkId)
     const networkCidr = network === null ? undefined : formatCidr(network)

@@ -7,6 +7,7 @@ import {
   type Address,
   type AddressRange,
   type Allocation,
+  addressBits,
   type Cidr,
   type CustomField,
   type Details,
@@ -18,6 +19,7 @@ import {
   IMPORT_EDIT_VERSION,
   isCapWorthTelling,
   isTtlCapped,
+  isUnheld,
   MODEL_VERSION,
   NAME_SOURCE_VERSION,
   type NameRows,
@@ -179,7 +181,14 @@ export class ImportState implements PlanningState {
   reservation(vrf: string, cidr: Cidr): Reservation | null {
     const vrfId = this.vrfIdOf(vrf)
     const found = vrfId === null ? null : this.view.reads.exactReservation(vrfId, cidr)
-    return found?.discovered ? null : found
+    return found !== null && isUnheld(found) ? null : found
+  }
+
+  isUnheld(vrf: string, { family, value: first }: Address): boolean {
+    const vrfId = this.vrfIdOf(vrf)
+    const cidr = { family, first, prefixLength: addressBits(family) }
+    const found = vrfId === null ? null : this.view.reads.exactReservation(vrfId, cidr)
+    return found !== null && isUnheld(found)
   }
 
   natInsideOf(allocation: Allocation): NatInside | null {
@@ -225,14 +234,14 @@ export class ImportState implements PlanningState {
     return this.view.reads.plan.vlanOf(network)
   }
 
-  /** What occupies the range: allocations, holds, reservations and the gateway. What scans reserved gives way. */
+  /** What occupies the range: allocations, holds, reservations and the gateway. A reservation of nobody's gives way. */
   holders({ id }: Network, { first, last }: AddressRange, limit: number): readonly Holder[] {
     const { reads } = this.view
     const lowest = reads.occupants(id, first, last, limit)
-    if (!lowest.some(isDiscovered)) return lowest.map(holderOf)
+    if (!lowest.some(givesWay)) return lowest.map(holderOf)
     const holders: Holder[] = []
     for (const page of occupantPages(reads, id, { first, last })) {
-      holders.push(...page.filter(occupant => !isDiscovered(occupant)).map(holderOf))
+      holders.push(...page.filter(occupant => !givesWay(occupant)).map(holderOf))
       if (holders.length >= limit) break
     }
     return holders.slice(0, limit)
@@ -251,8 +260,8 @@ export class ImportState implements PlanningState {
   }
 }
 
-function isDiscovered(occupant: Occupant): boolean {
-  return occupant.kind === 'reservation' && occupant.reservation.discovered
+function givesWay(occupant: Occupant): boolean {
+  return occupant.kind === 'reservation' && isUnheld(occupant.reservation)
 }
 
 function holderOf(occupant: Occupant): Holder {

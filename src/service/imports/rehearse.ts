@@ -17,7 +17,7 @@ export const PLAN_VERSION = 8
 /** About what a step adds to the copy, with its indexes. */
 const BYTES_PER_STEP = 1000
 
-type Request = Pick<Parameters<typeof rehearsedPlan>[0], 'rows' | 'options' | 'word'>
+type Request = Omit<Parameters<typeof rehearsedPlan>[0], 'version' | 'state'>
 /** null if it was rehearsed. */
 export type WhyNotRehearsed = 'no-room' | 'failed' | null
 

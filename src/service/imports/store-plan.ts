@@ -27,6 +27,7 @@ import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { requireDiskRoom } from './disk-room.js'
 import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
+import { appendList, type StoredList } from './stored-list.js'
 import { appendDhcp, plannedLossCount, type StoredDhcp } from './stored-losses.js'
 
 /** Maximum number of parts in flight. */
@@ -59,6 +60,8 @@ export type ImportMetadata = {
   readonly isRehearsed?: boolean
   /** Only for the configuration of a DHCP server, and not in an import of an earlier release. */
   readonly dhcp?: StoredDhcp
+  /** Of `KeptAddress`. Absent if it keeps none. */
+  readonly kept?: StoredList
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
   readonly upload?: { readonly key: string; readonly plan: string }
 }
@@ -91,16 +94,18 @@ export type StoredPlan = { readonly uid: string; readonly replayedFrom: number |
  */
 export async function planImport(
   uploader: Uploader,
-  { name, file: { rows, dhcp: read, ...fileInfo }, options }: Upload,
+  { name, file: { rows, mentioned, dhcp: read, ...fileInfo }, options }: Upload,
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
-  const planned = await planAndRehearse(uploader.access, { rows, options, word: uploader.word })
+  const request = { rows, mentioned, fileName: name, options, word: uploader.word }
+  const planned = await planAndRehearse(uploader.access, request)
   const { parts, whyNotRehearsed } = planned
   const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
   const notes = [...warning, ...fileInfo.notes, ...planned.notes]
   const dhcp = read && (await appendDhcp(uploader.access, { rows, read, parts, vrf: options.vrf }))
   const lossCount = dhcp ? plannedLossCount(dhcp) : 0
   if (lossCount > 0) notes.push([clause('row-left-behind', { n: lossCount })])
+  const kept = planned.kept.length > 0 && (await appendList(uploader.access, parts, planned.kept))
   const about = {
     ...fileInfo,
     notes: notes.map(english),
@@ -108,6 +113,7 @@ export async function planImport(
     counts: parts.counts,
     isRehearsed: whyNotRehearsed === null,
     ...(dhcp && { dhcp }),
+    ...(kept && { kept }),
   }
   return storePlan(uploader, { name, about, parts }, key)
 }

@@ -1,23 +1,14 @@
 // What the import of a DHCP server's file keeps for the take-over. It lies in the parts after the rows, which nodes of
 // earlier releases store and never read.
-import {
-  clause,
-  type ListPiece,
-  PART_ROWS,
-  packList,
-  type ShownRow,
-  unpackList,
-  unpackRows,
-} from '../../import/index.js'
+import { clause, PART_ROWS, type ShownRow, unpackRows } from '../../import/index.js'
 import type { Import, ImportExceptions } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { visitInSlices } from '../time-slicer.js'
 import type { View } from '../view.js'
 import { type DhcpPlan, PlannedLosses, type Served } from './planned-losses.js'
 import { generalLoss, isServable, type ListedLoss, lossOfRow } from './row-losses.js'
+import { appendList, itemsOfList, lengthOfList, type StoredList } from './stored-list.js'
 
-/** `counts` has the number of items in each part, from `firstPart` on. */
-type StoredList = { readonly firstPart: number; readonly counts: readonly number[] }
 export type StoredDhcp = {
   readonly vrf: string
   /** Whether its user could change only what a grant allowed. */
@@ -30,21 +21,16 @@ export type StoredDhcp = {
 export async function appendDhcp(access: Access, plan: DhcpPlan): Promise<StoredDhcp> {
   const planned = new PlannedLosses(access.view, plan)
   await visitInSlices(access, planned.find(), () => {})
-  const append = async (pieces: ListPiece[], more: readonly unknown[]): Promise<StoredList> => {
-    await visitInSlices(access, packList(more), piece => pieces.push(piece))
-    const firstPart = plan.parts.append(pieces.map(({ text }) => text))
-    return { firstPart, counts: pieces.map(({ count }) => count) }
-  }
   return {
     vrf: plan.vrf,
     needsGrants: access.rights?.permits('update') === false,
-    served: await append([], planned.served),
-    losses: await append([...plan.read.losses], planned.losses),
+    served: await appendList(access, plan.parts, planned.served),
+    losses: await appendList(access, plan.parts, planned.losses, plan.read.losses),
   }
 }
 
 export function plannedLossCount({ losses }: StoredDhcp): number {
-  return losses.counts.reduce((sum, count) => sum + count, 0)
+  return lengthOfList(losses)
 }
 
 /** Its lists end early if the import is deleted meanwhile. */
@@ -60,24 +46,12 @@ export class StoredLosses {
   }
 
   served(): Generator<Served> {
-    return this.#items(this.dhcp.served, 0)
+    return itemsOfList(this.view, this.stored.uid, this.dhcp.served, 0)
   }
 
   *losses(skipCount = 0): Generator<ListedLoss> {
-    yield* this.#items<ListedLoss>(this.dhcp.losses, skipCount)
+    yield* itemsOfList<ListedLoss>(this.view, this.stored.uid, this.dhcp.losses, skipCount)
     yield* [...this.#ofApplying()].slice(Math.max(0, skipCount - plannedLossCount(this.dhcp)))
-  }
-
-  *#items<Item>({ firstPart, counts }: StoredList, skipCount: number): Generator<Item> {
-    let toSkip = skipCount
-    for (const [at, count] of counts.entries()) {
-      if (toSkip < count) {
-        const part = this.view.reads.imports.part(this.stored.uid, firstPart + at)
-        if (part === null) return
-        yield* unpackList<Item>(part.rows).slice(toSkip)
-      }
-      toSkip = Math.max(0, toSkip - count)
-    }
   }
 
   *#ofApplying(): Generator<ListedLoss> {
@@ -90,7 +64,8 @@ export class StoredLosses {
       const { refused, same } = JSON.parse(text) as ImportExceptions
       // A subnet that somebody else has made meanwhile lacks the file's settings.
       const forestalled = same.filter(([, type]) => type === 'subnet.create')
-      for (const [index] of [...refused, ...forestalled]) {
+      const ofRows = refused.filter(([, type]) => type !== 'address.keep')
+      for (const [index] of [...ofRows, ...forestalled]) {
         const part = Math.floor(index / PART_ROWS)
         rowsByPart[part] ??= unpackRows(imports.part(uid, part)?.rows ?? '')
         const row = rowsByPart[part][index % PART_ROWS]

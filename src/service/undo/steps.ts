@@ -155,6 +155,16 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
     const command = { type: 'reservation.drop', ...place } as const
     return [{ command, frees: true }]
   }
+  if (image?.kept) {
+    const fields = { uid: randomUUID(), reason: String(reason), expiresMs: null }
+    const command = {
+      type: 'reservation.add',
+      ...place,
+      ...fields,
+      keptBy: String(holder),
+    } as const
+    return [{ command, frees: false }]
+  }
   const isCallersReservation =
     holderId === null ? context.userId === null : holderId === context.userId
   if (!isCallersReservation) return `only ${holder} can reserve it again`

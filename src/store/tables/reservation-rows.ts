@@ -1,5 +1,5 @@
 // Reservation rows: active ones in one table, ended ones in another. A single address has a NULL prefix length, and a
-// reservation outside any network has network id 0.
+// reservation outside any network has network id 0. The column `discovered` is 2 for a kept address.
 
 import {
   type AddressRange,
@@ -71,6 +71,9 @@ const NOT_ENDED = {
 export const ACTIVE_FIELDS = RESERVATION_COLUMNS.split(',').length
 /** The network id of a reservation outside any network. */
 export const NO_NETWORK = 0
+
+const DISCOVERED = 1
+const KEPT = 2
 
 const detailsCodec = new RecordCodec(ReservationDetails)
 
@@ -247,7 +250,8 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     expiresMs: raw[10],
     revision: raw[11],
     details: raw[13] === null ? null : detailsCodec.fromRow(JSON.parse(raw[13])),
-    discovered: raw[14] === 1,
+    discovered: raw[14] === DISCOVERED,
+    ...(raw[14] === KEPT && { isKept: true }),
   }
 }
 
@@ -282,7 +286,7 @@ function activeToRaw(reservation: Reservation): ActiveReservationRow {
     revision,
     prefixLength,
     details,
-    reservation.discovered ? 1 : 0,
+    reservation.isKept ? KEPT : Number(reservation.discovered),
   ]
 }
 

@@ -115,6 +115,7 @@ export function AddressPanel(props: Props): ReactNode {
             </Fact>
           </dl>
           {state === 'held' && mac && <p className="quiet dhcp-note">{t('dhcpHeldForClient')}</p>}
+          {holder?.record?.kept && <p className="quiet dhcp-note">{t('keptWhy')}</p>}
           {isScanned && <SightingSection network={network} address={address} />}
           {allocation && !allocation.dhcp && (
             <HolderSection

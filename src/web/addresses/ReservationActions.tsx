@@ -44,14 +44,18 @@ export function ReservationActions({ networkId, reservation, onEdit }: Props): R
   return (
     <div className="buttons">
       {cidr === null && <Button onClick={() => setAllocating(true)}>{t('allocate')}</Button>}
-      <RenewMenu
-        label={t('extend')}
-        isPrimary={false}
-        onChoose={hours => renewReservations(networkId, [reservation], timeIn(hours))}
-      />
-      <Button variant="default" onClick={onEdit}>
-        {t('edit')}
-      </Button>
+      {!reservation.kept && (
+        <>
+          <RenewMenu
+            label={t('extend')}
+            isPrimary={false}
+            onChoose={hours => renewReservations(networkId, [reservation], timeIn(hours))}
+          />
+          <Button variant="default" onClick={onEdit}>
+            {t('edit')}
+          </Button>
+        </>
+      )}
       {cidr === null && (
         <ActionButton work={() => unreserve(networkId, [ip])}>{t('release')}</ActionButton>
       )}

@@ -51,7 +51,9 @@ export async function allocateReserved(
   fields: AllocationFields,
 ): Promise<void> {
   const { ip, description, reason } = reservation
-  const allocate = { network_id: networkId, ip, description: description ?? reason, ...fields }
+  // Why it was kept says nothing about the host.
+  const text = description ?? (reservation.kept ? null : reason)
+  const allocate = { network_id: networkId, ip, description: text, ...fields }
   const { allocations } = await applyBulk(networkId, [{ allocate }])
   showNotice(t('addressAllocated', { ip }), async () => {
     const releases = allocations.map(({ id }) => ({ release: { id, hold: false } as const }))

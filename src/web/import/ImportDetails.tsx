@@ -22,6 +22,7 @@ import {
   saveRefused,
   useIsPlanning,
 } from './imports'
+import { KeptAddresses } from './KeptAddresses'
 import { LeftBehind } from './LeftBehind'
 import { Reason } from './Reason'
 import { Rows } from './Rows'
@@ -80,6 +81,9 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
           ))}
       </div>
       {isUnderWay(importJob) && <Progress importJob={importJob} />}
+      {importJob.kept_addresses > 0 && importJob.state !== 'undone' && (
+        <KeptAddresses importJob={importJob} />
+      )}
       {importJob.notes.map((note, index) => (
         <p key={note} className="quiet">
           <Reason parts={importJob.note_parts[index] ?? []} />
@@ -102,11 +106,12 @@ function headlineOf({
   steps,
   made: changeCount,
   kept: notUndoneCount,
+  kept_addresses: keptCount,
 }: Import): string {
   const total = results.reduce((sum, result) => sum + summary[result], 0)
   switch (state) {
     case 'planned':
-      if (steps > 0) return t('rowsWillChange', { n: steps, all: total })
+      if (steps > 0) return t('rowsWillChange', { n: steps - keptCount, all: total })
       return summary.same === total && !summary.unread
         ? t('nothingNew')
         : t('nothingWillChange', { refused: summary.refused, skipped: summary['left-out'] })

@@ -216,7 +216,9 @@ export const addressGenerators = {
   'reservation.add': draw => {
     const network = draw.network()
     const ip = draw.ipIn(network)
-    return { ...newReservation(draw), networkId: network.id, ip, expiresMs: draw.expiresMs() }
+    const kept = draw.some({ keptBy: 'import 000000000001' }, 0.4)
+    const place = { networkId: network.id, ip }
+    return { ...newReservation(draw), ...place, expiresMs: draw.expiresMs(), ...kept }
   },
   'reservation.place': draw => ({
     ...newReservation(draw),

@@ -1,8 +1,9 @@
-// An address that a scan has reserved goes only to who names it, or to the DHCP client that was seen there. If the
+// An address that a scan has reserved, or that an import keeps, goes only to who names it, or to the DHCP client that was seen there. If the
 // scan saw no MAC, that is the client which uses the address already.
 import { ok } from 'node:assert'
 import {
   type Command,
+  isUnheld,
   type Outcome,
   type Reservation,
   type Result,
@@ -27,7 +28,7 @@ export function watchDiscovered(reads: Reads, step: Step): (outcome: Outcome) =>
     command.type === 'dhcp.lease' && (macAt(one) ? macAt(one) === command.mac : command.isOwn)
   const standing = reads
     .activeReservations({ afterId: 0, limit: ALL })
-    .filter(({ discovered }) => discovered)
+    .filter(isUnheld)
     .filter(one => !isClients(one))
   return outcome => {
     if (!outcome.ok || outcome.originalRevision !== revision) return
@@ -36,7 +37,7 @@ export function watchDiscovered(reads: Reads, step: Step): (outcome: Outcome) =>
       for (const { vrfId, family, first } of standing) {
         const isThere = claim.vrfId === vrfId && claim.family === family
         const isTaken = isThere && rangeContains(claim, { first, last: first })
-        ok(!isTaken, `${command.type} gave out an address that was seen in use`)
+        ok(!isTaken, `${command.type} gave out an address that was seen in use, or is kept`)
       }
   }
 }

@@ -137,6 +137,7 @@ const stepGenerators: {
       cidr: formatCidr(draw.near(network)),
     }
   },
+  'address.keep': draw => ({ vrf: draw.vrf(), ip: draw.ipIn(draw.network()), reason: 'a file' }),
   'reservation.add': draw => ({
     uid: draw.uid(),
     vrf: draw.vrf(),

@@ -112,8 +112,9 @@ export class ScopeJudge {
     const level = LEVELS.indexOf(/^(network|range|record)$/.test(entity) ? 'manage' : 'allocate')
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
-    // A split's parts are their source's, and ranges and records have no creator. What was discovered is anybody's.
-    const isOwn = creator === id || entity === 'range' || entity === 'record' || after?.discovered
+    // A split's parts are their source's, and ranges and records have no creator. What was discovered or kept is anybody's.
+    const isNobodys = after?.discovered || after?.kept
+    const isOwn = creator === id || entity === 'range' || entity === 'record' || isNobodys
     const spots = [before, after].flatMap(image => (image ? this.#spotOf(change, image) : []))
     for (const spot of [...spots, ...placesNewlyShared(change)]) {
       const allows = (term: Term) =>

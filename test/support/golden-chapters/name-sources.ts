@@ -3,7 +3,11 @@ import { type ImportCommand, stepText } from '../../../src/ledger/index.js'
 import { network } from '../../ledger/world.js'
 import type { GoldenScript } from '../golden-script.js'
 
-function runImport(script: GoldenScript, uid: string, commands: readonly ImportCommand[]): void {
+export function runImport(
+  script: GoldenScript,
+  uid: string,
+  commands: readonly ImportCommand[],
+): void {
   const steps = commands.map((command, row) => stepText({ row, command }, 18))
   const part = { rows: '', steps: `[${steps.join()}]` }
   const counts = { partCount: 1, stepCount: steps.length }

@@ -1,7 +1,7 @@
 // The rows of GET /api/v1/addresses, as JSON and as CSV.
 import { Type } from '@sinclair/typebox'
 import { csvText, escapeFormula } from '../../../export/index.js'
-import { formatCidr, isDhcpLease } from '../../../ledger/index.js'
+import { formatCidr, isDhcpLease, isKept } from '../../../ledger/index.js'
 import { assert } from '../../../lib/index.js'
 import { listingStates, type Occupant, type Reads } from '../../../service/index.js'
 import {
@@ -46,6 +46,7 @@ export const ListedAddress = Type.Object(
     custom_fields: customFieldsResponse,
     dhcp: TakenAddress.properties.dhcp,
     discovered: TakenAddress.properties.discovered,
+    kept: TakenAddress.properties.kept,
   },
   { title: 'ListedAddress', ...noExtraFields },
 )
@@ -78,6 +79,7 @@ function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
       tags: details?.tags ?? [],
       custom_fields: details?.customFields ?? {},
       discovered,
+      ...(isKept(occupant.reservation) && { kept: true }),
     }
   }
   const { id, allocatedMs } = occupant.allocation
@@ -97,7 +99,7 @@ function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
 
 export const CUSTOM_COLUMN = 'custom_fields.'
 export const plainColumns = Object.keys(ListedAddress.properties).filter(
-  name => !['custom_fields', 'dhcp', 'discovered'].includes(name),
+  name => !['custom_fields', 'dhcp', 'discovered', 'kept'].includes(name),
 )
 
 export function listedCsv(

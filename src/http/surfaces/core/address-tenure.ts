@@ -30,6 +30,9 @@ const Holder = Type.Object(
     custom_fields: Type.Object({}, { additionalProperties: true }),
     dhcp: Type.Boolean({ description: 'Whether it was a DHCP lease.' }),
     discovered: Type.Boolean({ description: 'Whether it was reserved for an unknown device.' }),
+    kept: Type.Optional(
+      Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
+    ),
     expires_at: nullableText('When it was due to end; of a DHCP lease, after its last renewal.'),
   },
   { nullable: true, description: 'With the details it had then.', ...noExtraFields },
@@ -76,6 +79,7 @@ export function presentHolder(reads: Reads, occupant: PastOccupant) {
     custom_fields: image.custom_fields ?? {},
     dhcp: isLease,
     discovered: image.discovered === true,
+    ...(image.kept === true && { kept: true }),
     expires_at: isLease ? leaseExpiryOf(reads, id) : endsAt && wholeSeconds(endsAt),
   }
 }

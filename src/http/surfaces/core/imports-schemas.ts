@@ -157,6 +157,23 @@ export const ImportRow = Type.Object({
   }),
 })
 
+export const KeptAddress = Type.Object(
+  {
+    ip: Type.String({ examples: ['10.0.0.1'] }),
+    vrf: Type.String(),
+    row: Type.Integer({ description: 'The row or line that mentions it.' }),
+    sheet: optionalText,
+    column: optionalText,
+    text: Type.String({ description: 'The cell, or a part of the row or line.' }),
+  },
+  { title: 'KeptAddress', ...noExtraFields },
+)
+
+export const FreedAddresses = Type.Object({
+  freed: rowCount,
+  refused: Type.Integer({ description: 'Those that you may not free.' }),
+})
+
 export const Import = Type.Object({
   id: Type.String({ examples: ['5f0c1a2b3c4d'] }),
   name: Type.String({ nullable: true, description: 'The file name given by the client.' }),
@@ -208,6 +225,10 @@ export const Import = Type.Object({
   }),
   left_behind: Type.Integer({
     description: "How much of a DHCP server's configuration is not carried over; see /left-behind.",
+  }),
+  kept_addresses: Type.Integer({
+    description:
+      'Addresses that the file only mentions, and that it keeps from automatic choice; see /kept-addresses. Each is a step, but has no row.',
   }),
   configures_dhcp: Type.Boolean({
     description:

@@ -3,6 +3,7 @@
 import {
   type Clause,
   clause,
+  type KeptAddress,
   PART_ROWS,
   type Reason,
   type RowResult,
@@ -16,7 +17,9 @@ import type { Import, ImportExceptions, PlannedThings, Refusal } from '../../../
 import {
   type Access,
   type ImportMetadata,
+  itemsOfList,
   type ListedLoss,
+  lengthOfList,
   type Reads,
   StoredLosses,
 } from '../../../service/index.js'
@@ -85,6 +88,7 @@ export class ImportView {
       ended_at: endedMs === null ? null : timestamp(endedMs),
       rehearsed: this.about.isRehearsed ?? false,
       left_behind: this.#losses?.count() ?? 0,
+      kept_addresses: lengthOfList(this.about.kept),
       configures_dhcp: this.#losses !== undefined,
     }
   }
@@ -92,6 +96,21 @@ export class ImportView {
   *losses(afterId: number): Generator<{ readonly id: number; readonly loss: ListedLoss }> {
     let id = afterId
     for (const loss of this.#losses?.losses(afterId) ?? []) yield { id: ++id, loss }
+  }
+
+  *keptAddresses(afterId: number): Generator<{ readonly id: number; readonly kept: KeptAddress }> {
+    const { view } = this.access
+    const { kept: list } = this.about
+    let id = afterId
+    for (const kept of list ? itemsOfList<KeptAddress>(view, this.stored.uid, list, afterId) : [])
+      yield { id: ++id, kept }
+  }
+
+  /** The rows that an undo has left in place. */
+  *stayingRows(afterId: number): Generator<NumberedRow> {
+    if (this.stored.kept === 0) return
+    for (const numbered of this.rows(afterId, 'add'))
+      if (this.#outcomes.get(numbered.id - 1)?.planned === null) yield numbered
   }
 
   /** Yields rows in file order. @param result only rows with this result; null for all */
@@ -125,13 +144,14 @@ export class ImportView {
   /** `same`: the entity already existed when its step ran. `kept`: an undo could not revert the row. */
   #recordOutcomes({ refused, same, kept }: ImportExceptions): void {
     const plannedAs = (type: string) => (type.endsWith('.update') ? 'change' : 'add')
-    for (const [row, type, refusal] of refused)
+    const hasRow = ([, type]: readonly [number, string, ...unknown[]]) => type !== 'address.keep'
+    for (const [row, type, refusal] of refused.filter(hasRow))
       this.#outcomes.set(row, {
         result: 'refused',
         why: reasonOf([wordRefusal(this.access, refusal)]),
         planned: plannedAs(type),
       })
-    for (const [row, type] of same) {
+    for (const [row, type] of same.filter(hasRow)) {
       const why = reasonOf([clause('row-done-by-other')])
       this.#outcomes.set(row, { result: 'same', why, planned: plannedAs(type) })
     }

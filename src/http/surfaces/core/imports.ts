@@ -7,6 +7,7 @@ import { FileRefused, type RowResult, readInProcess, results } from '../../../im
 import { IMPORTS_MAX, type Import as StoredImport } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import {
+  freeKept,
   isOwnOf,
   planImport,
   Refused,
@@ -25,7 +26,7 @@ import { submit } from '../../commands/submit.js'
 import { answerList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
-import { Import, ImportQuery, ImportRow } from './imports-schemas.js'
+import { FreedAddresses, Import, ImportQuery, ImportRow, KeptAddress } from './imports-schemas.js'
 import { idempotencyOfUpload, readUpload } from './imports-upload.js'
 import { ImportView, wordRefusal } from './imports-view.js'
 import { LeftBehind, writeLoss } from './left-behind.js'
@@ -38,6 +39,7 @@ const SLICE_ROWS = 500
 
 const writeImport = jsonWriter(Import)
 const writeRow = jsonWriter(ImportRow)
+const writeKept = jsonWriter(KeptAddress)
 
 const createImport = defineRoute({
   method: 'POST',
@@ -115,6 +117,7 @@ const listImportRows = defineRoute({
   reads: true,
   query: Type.Object({
     result: Type.Optional(Type.String({ enum: [...results] })),
+    stayed: Type.Optional(Type.Boolean({ description: 'Only the rows that an undo has left.' })),
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Rows in the order of the file.', schema: listOf(ImportRow) } },
@@ -122,11 +125,12 @@ const listImportRows = defineRoute({
     await call.awaitRead()
     const view = findImport(call)
     const result = (query.result as RowResult | undefined) ?? null
+    const rowsAfter = (id: number) => (query.stayed ? view.stayingRows(id) : view.rows(id, result))
     return answerList(call, query, {
-      page: ({ afterId, limit }) => takeFirst(view.rows(afterId, result), limit),
+      page: ({ afterId, limit }) => takeFirst(rowsAfter(afterId), limit),
       idOf: ({ id }) => id,
       render: ({ row }) => writeRow(row),
-      scan: () => inSlices(view.rows(0, result)),
+      scan: () => inSlices(rowsAfter(0)),
     })
   },
 })
@@ -151,6 +155,52 @@ const listImportLeftBehind = defineRoute({
       render: ({ loss }) => writeLoss(loss),
       scan: () => inSlices(view.losses(0)),
     })
+  },
+})
+
+const listKeptAddresses = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/imports/:id/kept-addresses'],
+  id: 'listImportKeptAddresses',
+  tag,
+  summary: 'List the addresses that an import keeps from automatic choice',
+  description:
+    'As planned: the file mentions them, and allocates none of them. Whoever names one gets it.',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
+  answers: { 200: { description: 'Each with its cell.', schema: listOf(KeptAddress) } },
+  handle: async (call, { query }) => {
+    await call.awaitRead()
+    const view = findImport(call)
+    return answerList(call, query, {
+      page: ({ afterId, limit }) => takeFirst(view.keptAddresses(afterId), limit),
+      idOf: ({ id }) => id,
+      render: ({ kept }) => writeKept(kept),
+      scan: () => inSlices(view.keptAddresses(0)),
+    })
+  },
+})
+
+const freeKeptAddresses = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/imports/:id/free'],
+  id: 'freeImportKeptAddresses',
+  tag,
+  summary: 'Free the addresses that an import still keeps',
+  description: "This also works for another user's import, and for one that is no longer stored.",
+  permission: 'release',
+  scoped: true,
+  answers: { 200: { description: 'How many were freed.', schema: FreedAddresses } },
+  handle: async call => {
+    await call.awaitRead()
+    const uid = call.param('id')
+    const counts = await freeKept(call.access, uid)
+    const isUnknown = call.view.reads.imports.import(uid) === null
+    if (isUnknown && counts.freed + counts.refused === 0)
+      throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) })
+    return { status: 200, body: JSON.stringify(counts) }
   },
 })
 
@@ -304,6 +354,8 @@ export const importRoutes: readonly Route[] = [
   readImport,
   listImportRows,
   listImportLeftBehind,
+  listKeptAddresses,
+  freeKeptAddresses,
   applyImport,
   undoImport,
   deleteImport,

@@ -50,6 +50,12 @@ export const Reservation = view<Row>('Reservation', {
     Type.Boolean({ description: 'Made because the address was seen in use.' }),
     ({ discovered }) => discovered,
   ],
+  kept: [
+    Type.Optional(
+      Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
+    ),
+    ({ isKept }) => isKept,
+  ],
   revision: [
     Type.Integer({ description: 'Log index of its last change.' }),
     ({ revision }) => revision,

@@ -8,6 +8,7 @@ import {
   DECLINED,
   formatAddress,
   isDhcpLease,
+  isKept,
   type Network,
 } from '../../../ledger/index.js'
 import { isConflict, type Occupant, rangeOfOccupant } from '../../../service/index.js'
@@ -45,6 +46,9 @@ export const TakenAddress = Type.Object(
     discovered: Type.Optional(
       Type.Boolean({ description: 'Whether it is reserved because it was seen in use.' }),
     ),
+    kept: Type.Optional(
+      Type.Boolean({ description: 'Present if an import keeps it: whoever names it gets it.' }),
+    ),
     ends_at: nullableTimestampSchema,
   },
   { title: 'TakenAddress', ...noExtraFields },
@@ -62,6 +66,7 @@ export function presentTaken(occupant: Occupant) {
         description: reason,
         owner: details?.owner ?? holder,
         discovered,
+        ...(isKept(occupant.reservation) && { kept: true }),
         ends_at: timeOrNull(expiresMs),
       }
       const given = details && {

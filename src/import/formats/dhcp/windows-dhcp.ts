@@ -162,7 +162,7 @@ function readLease(lease: Element, rows: RowEmitter): void {
   if (ip === null || /reserv/i.test(state)) return
   const end = readDateCell(lease.textOf('LeaseExpiryTime'), 'month-first')
   if (/declined|expired/i.test(state))
-    rows.leaveOut(lease.row, 'address', ip, uncoded(`a lease that is ${state.toLowerCase()}`))
+    rows.leaveFree(lease.row, ip, uncoded(`a lease that is ${state.toLowerCase()}`))
   else
     rows.lease(lease.row, {
       ip,

@@ -60,8 +60,13 @@ export function reservationAt(
   return context.rows.reservationsIn(node.network.id, address, address, 2).at(-1) ?? null
 }
 
-/** The address's discovered reservation. No reserved CIDR lies around one. */
-export function discoveredAt(
+/** Whether it is nobody's: a scan has discovered the address, or an import keeps it. */
+export function isUnheld({ discovered, isKept }: Reservation): boolean {
+  return discovered || isKept === true
+}
+
+/** The address's reservation if that is nobody's. No reserved CIDR lies around one. */
+export function unheldAt(
   context: CommandContext,
   node: NetworkNode,
   address: bigint,
@@ -69,7 +74,7 @@ export function discoveredAt(
   const reservation = node.space.isFree(address, address)
     ? null
     : reservationAt(context, node, address)
-  return reservation?.discovered ? reservation : null
+  return reservation !== null && isUnheld(reservation) ? reservation : null
 }
 
 /** Whether one address can be allocated by name. From version 10 the gateway's can, to give it a name and a MAC. */
@@ -109,9 +114,9 @@ export function isHeldByCaller({ origin }: CommandContext, reservation: Reservat
   return origin.userId === undefined && holder === origin.actor
 }
 
-/** Whether the caller may convert or cancel the reservation. A discovered one is anybody's. */
+/** Whether the caller may convert or cancel the reservation. One of nobody's is anybody's. */
 export function isOpenToCaller(context: CommandContext, reservation: Reservation): boolean {
-  return reservation.discovered || isHeldByCaller(context, reservation)
+  return isUnheld(reservation) || isHeldByCaller(context, reservation)
 }
 
 /** The refusal for a taken address, naming its holder. */

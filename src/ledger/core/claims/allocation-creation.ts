@@ -29,6 +29,7 @@ import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './alloc
 import { noteExpiryChange } from './expiry-shift.js'
 import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
 import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
+import { endKept } from './kept.js'
 import { checkNoRangeAround } from './marked-runs.js'
 import { storedNode } from './outside.js'
 import {
@@ -153,6 +154,7 @@ export function claimPlace(
   held: Allocation | null,
   facts: ClaimFacts,
 ): Allocation {
+  endKept(context, chosen.kept)
   const allocation =
     held === null
       ? converting(context, chosen.reservation ?? null, () =>

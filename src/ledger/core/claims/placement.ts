@@ -29,19 +29,22 @@ import {
   addressTaken,
   checkAddressInNetwork,
   checkNoEnclosingReservation,
-  discoveredAt,
   isAllocatable,
   isOpenToCaller,
   reservationAt,
+  unheldAt,
 } from './address-holders.js'
+import { keptIn, lowestTaken } from './kept.js'
 import { nodeForAddress } from './outside.js'
 import { freeInRange, namedRange } from './range-places.js'
 import type { Reservation } from './reservation.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
 export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
-  /** Set if the caller had reserved the address, or a device was discovered there. */
+  /** Set if the caller had reserved the address, or it has a reservation of nobody's. */
   readonly reservation?: Reservation
+  /** The kept addresses in a run that the caller named. */
+  readonly kept?: readonly Reservation[]
 }
 
 /** The network that the command allocates in. It may stand in for a hidden one: see `nodeForAddress`. */
@@ -237,13 +240,13 @@ function chooseRange(
   if (refused !== null) return refused
   const [first, last] = [from.value, to.value]
   if (last < first) return invalid('last', place.last, 'must not be below first')
-  if (first === last && discoveredAt(context, node, first) !== null)
+  if (first === last && unheldAt(context, node, first) !== null)
     return chooseAddress(context, node, place.first)
   const kind = first === last ? 'address' : 'run'
   if (node.space.isFree(first, last)) return { first, last, kind, prefixLength: null }
-  // Find the lowest taken address, to name it in the refusal.
-  const [free] = node.space.intervals(first, 1)
-  const value = free?.first === first ? free.last + 1n : first
+  const kept = keptIn(context, node, { first, last })
+  const value = lowestTaken(node, { first, last }, kept)
+  if (value === null) return { first, last, kind, prefixLength: null, kept }
   const address = { family: from.family, value }
   return checkAddressInNetwork(context, node.network, address) ?? addressTaken(context, node, value)
 }

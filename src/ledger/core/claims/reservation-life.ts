@@ -13,7 +13,7 @@ import { Reservation } from './reservation.js'
 
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> &
-  Partial<Pick<Reservation, 'details' | 'discovered'>>
+  Partial<Pick<Reservation, 'details' | 'discovered' | 'isKept'>>
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
 export type ReservationEnding = Partial<
@@ -29,7 +29,7 @@ const ADDRESSES_PER_PAGE = 1000
 export function reserve(
   context: CommandContext,
   place: { readonly node: NetworkNode | null; readonly vrfId: number; readonly cidr: Cidr },
-  { uid, reason, expiresMs, details = null, discovered = false }: ReservationFacts,
+  { uid, reason, expiresMs, details = null, discovered = false, isKept }: ReservationFacts,
   holder: Origin = context.origin,
 ): Reservation {
   const { rows, timeMs, revision } = context
@@ -56,6 +56,7 @@ export function reserve(
     revision,
     details,
     discovered,
+    ...(isKept && { isKept }),
   }
   rows.insertReservation(reservation)
   context.state.holdings.reservationChanged(null, reservation)
@@ -85,6 +86,8 @@ export function endReservation(
 ): Reservation {
   const { timeMs: endedMs, revision } = context
   const after = { ...reservation, ...end, endedMs, revision }
+  if (reservation.discovered || reservation.isKept)
+    context.taken?.push({ kind: 'reservation', id: reservation.id })
   return replaceReservation(context, `reservation.${end.status}`, reservation, after)
 }
 
@@ -101,7 +104,7 @@ export function converting(
   return allocation
 }
 
-/** For a discovered reservation whose device turns out to be the router. */
+/** For a reservation of nobody's whose address turns out to be the router's. */
 export function giveWayToGateway(context: CommandContext, reservation: Reservation): void {
   freeReserved(context, reservation)
   endReservation(context, reservation, { status: 'cancelled', cancelReason: 'It is the gateway.' })

@@ -25,6 +25,7 @@ import {
   isHeldByCaller,
   reservationHolderOf,
 } from './address-holders.js'
+import { isKept, keptIn } from './kept.js'
 import type { Reservation } from './reservation.js'
 import { reservationText } from './reservation-text.js'
 
@@ -37,6 +38,8 @@ export type ReservationTarget = {
 
 /** `node` is the most specific containing network, or null. */
 type Place = { readonly node: NetworkNode | null }
+/** The `kept` addresses there must end first. */
+type FoundPlace = Place & { readonly kept?: readonly Reservation[] }
 
 /**
  * Checks that the caller may reserve `site.cidr`, and finds the network it belongs in; writes nothing. A single address
@@ -45,16 +48,17 @@ type Place = { readonly node: NetworkNode | null }
 export function findReservationPlace(
   context: CommandContext,
   site: ReservationTarget,
-): Place | Refused {
+): FoundPlace | Refused {
   const { vrfId, cidr } = site
   if (isSingleAddress(cidr)) return placeOfAddress(context, site)
   const refused = checkNetworksInside(context, vrfId, cidr)
   if (refused !== null) return refused
   const { parent: node } = context.space.locate(vrfId, cidr)
   const withClaims = node ?? context.space.outside.of(vrfId, cidr.family)
+  const kept = node === null ? [] : keptIn(context, node, networkRange(cidr))
   return (
     (withClaims === null ? null : checkClaims(context, withClaims, cidr)) ??
-    checkReservations(context, { node, vrfId, cidr }) ?? { node }
+    checkReservations(context, { node, vrfId, cidr }, kept.length) ?? { node, kept }
   )
 }
 
@@ -77,7 +81,7 @@ export function reservationsAt(
 function placeOfAddress(
   context: CommandContext,
   { vrfId, cidr, allowOutsideNetworks }: ReservationTarget,
-): Place | Refused {
+): FoundPlace | Refused {
   const { family, first: value } = cidr
   const node = nodeAtAddress(context.space, vrfId, { family, value })
   if (node === null && !allowOutsideNetworks) {
@@ -92,6 +96,7 @@ function placeOfAddress(
   if (outside?.space.isFree(value, value) === false) return addressTaken(context, outside, value)
   // At most two can match: an enclosing CIDR, then the address itself.
   const [covering, other] = reservationsAt(context, { node, vrfId, cidr }, 2)
+  if (covering !== undefined && isKept(covering)) return { node, kept: [covering] }
   const isInCallersCidr =
     covering !== undefined && !isSingleAddress(covering) && isHeldByCaller(context, covering)
   if (isInCallersCidr && other === undefined) return { node }
@@ -123,9 +128,11 @@ function checkClaims(context: CommandContext, node: NetworkNode, cidr: Cidr): Re
 function checkReservations(
   context: CommandContext,
   place: Place & { readonly vrfId: number; readonly cidr: Cidr },
+  keptCount: number,
 ): Refused | null {
   const { cidr } = place
-  const reservations = reservationsAt(context, place, COMMAND_ROWS_MAX + 1)
+  const all = reservationsAt(context, place, COMMAND_ROWS_MAX + 1 + keptCount)
+  const reservations = all.filter(reservation => !isKept(reservation))
   const other = reservations.find(
     reservation => !isSingleAddress(reservation) || !isHeldByCaller(context, reservation),
   )

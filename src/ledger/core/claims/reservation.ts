@@ -11,6 +11,7 @@ import {
   notInHistory,
   number,
   oneOf,
+  optional,
   text,
   texts,
   time,
@@ -92,5 +93,7 @@ export const Reservation = record({
     historyAs('discovered', flag, discovered => discovered || undefined),
     () => false,
   ),
+  /** Made because an imported file mentions the address; see kept.ts. Absent unless true. */
+  isKept: optional(historyAs('kept', flag, isKept => isKept || undefined)),
 })
 export type Reservation = RecordOf<typeof Reservation>

@@ -6,12 +6,13 @@ import { checkRevision, checkTtl } from '../../core/checks.js'
 import {
   addressTaken,
   checkAddressInNetwork,
-  discoveredAt,
   isAllocatable,
+  unheldAt,
 } from '../../core/claims/address-holders.js'
 import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
 import { replaceAllocation } from '../../core/claims/allocations.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
+import { endKept, keptIn, lowestTaken } from '../../core/claims/kept.js'
 import { checkMarking } from '../../core/claims/marked-runs.js'
 import { namedRange } from '../../core/claims/range-places.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
@@ -34,7 +35,6 @@ import { PROMISE_VERSION } from '../../records/command-versions.js'
 import { isoTime } from '../../records/iso-time.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { rangeContains } from '../../space/address/range.js'
-import { freeParts } from '../../space/free-space/free-intervals.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress, relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
@@ -94,7 +94,8 @@ export function restoreAllocation(
   const named = withNaming(live, publication)
   const isClients = context.version >= PROMISE_VERSION && isClientNamed(found)
   const restored = isClients ? withNameIfFree(context, named) : named
-  const allocation = converting(context, discoveredAt(context, node, found.first), () => {
+  if (!isHeld && found.kind !== 'address') endKept(context, keptIn(context, node, found))
+  const allocation = converting(context, unheldAt(context, node, found.first), () => {
     if (isHeld) context.space.resumeClaim(node, found)
     else context.space.claim(node, found)
     context.forgetEndedClaim(id)
@@ -195,12 +196,12 @@ function checkEnds(context: CommandContext, node: NetworkNode, claim: Allocation
 
 /** The refusal names the holder of the claim's lowest taken address. */
 function checkFree(context: CommandContext, node: NetworkNode, claim: Allocation): Refused | null {
-  const { network, space } = node
+  const { network } = node
   const isAddress = claim.kind === 'address'
-  if (isAddress && discoveredAt(context, node, claim.first) !== null) return null
-  if (isAddress ? isAllocatable(context, node, claim.first) : space.isFree(claim.first, claim.last))
-    return null
-  const value = isAddress ? claim.first : lowestTaken(node, claim)
+  if (isAddress && unheldAt(context, node, claim.first) !== null) return null
+  if (isAddress && isAllocatable(context, node, claim.first)) return null
+  const value = isAddress ? claim.first : lowestTaken(node, claim, keptIn(context, node, claim))
+  if (value === null) return null
   const address = { family: network.family, value }
   const [holder] = context.rows.claimsIn(network.id, value, value, 1)
   // Inside a block, the address may belong to a child network.
@@ -232,11 +233,6 @@ function checkPoolOrder(
       ? claim.kind !== 'block' && node.choice?.remembers(claim) === true
       : claim.revision >= pool.strategyRevision
   return isNeeded ? refuse({ code: 'allocation-rests', id: claim.id, pool: pool.name }) : null
-}
-
-function lowestTaken({ space }: NetworkNode, claim: Allocation): bigint {
-  const [lowest] = freeParts(space, claim)
-  return lowest?.part.first === claim.first ? lowest.part.last + 1n : claim.first
 }
 
 /** Assigns a block id if the block returns into a pool, and was not in one before. */

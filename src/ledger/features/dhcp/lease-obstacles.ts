@@ -1,10 +1,6 @@
 // What stands in the way of a new lease, and what of that gives way.
 
-import {
-  addressTaken,
-  checkAddressInNetwork,
-  discoveredAt,
-} from '../../core/claims/address-holders.js'
+import { addressTaken, checkAddressInNetwork, unheldAt } from '../../core/claims/address-holders.js'
 import { releasedDetails } from '../../core/claims/allocation-details.js'
 import { endClaim, endHold } from '../../core/claims/allocations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
@@ -58,7 +54,7 @@ export function whatYields(
 ): Yielding | Refused {
   const [{ rows, state, timeMs: nowMs }, { network }, { value }] = [context, node, address]
   if (node.space.isFree(value, value)) return { held: null, hint: null, discovered: null }
-  const discovered = discoveredAt(context, node, value)
+  const discovered = unheldAt(context, node, value)
   const held = holdThatYields(context, node, value, { macs: [mac] })
   const yielding = { held, discovered, hint: null }
   if (held !== null) return yielding

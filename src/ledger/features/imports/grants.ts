@@ -3,14 +3,14 @@ import { isFailure } from '../../../lib/index.js'
 import { refuseUngranted } from '../../core/access/command-scopes.js'
 import type { Guarded, Touches } from '../../core/access/touch.js'
 import { refuseTouches } from '../../core/access/touch.js'
-import { atAddress, natReference, taking } from '../../core/access/touch-addresses.js'
+import { atAddress, natReference, ONE, taking } from '../../core/access/touch-addresses.js'
 import { ifSeen, inNetwork, seenSite, using } from '../../core/access/touch-targets.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { ofNewReservation } from '../reservations/grants.js'
-import type { BlockStep, ClaimStep, ImportCommand, ReserveStep } from './steps.js'
+import type { BlockStep, ClaimStep, ImportCommand, KeepStep, ReserveStep } from './steps.js'
 
 export function ofImportedClaim(context: Guarded, step: ClaimStep): Touches {
   const { vrf, place, outside = false, facts } = step
@@ -45,9 +45,17 @@ export function refuseUngrantedStep(
 ): Refused | null {
   if (context.rights === null) return null
   const guarded = context as Guarded
+  if (step.type === 'address.keep') return refuseTouches(guarded, 'allocate', ofKept(guarded, step))
   if (isPlacing(step)) return refuseTouches(guarded, 'allocate', ofPlacing(guarded, step))
   if (typeof context.commands[step.type].grant !== 'string') return refuseUngranted(context, step)
   return refuse({ code: 'not-permitted', permission: 'update', userId: context.rights.userId })
+}
+
+/** A kept address counts for nobody, so it must not be a way around `addresses_max`. */
+function ofKept(context: Guarded, { vrf, ip }: KeepStep): Touches {
+  return using(atAddress(context, vrf, ip, false), ({ touch }) => [
+    { ...touch, adds: ONE, holderId: null },
+  ])
 }
 
 type Placing = ClaimStep | BlockStep | ReserveStep

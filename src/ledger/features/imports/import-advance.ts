@@ -122,7 +122,7 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
   for (; next < last && hasRoom(context); next++) {
     const { row, command } = steps[next] as ImportStep
-    const { decision, undoRecord } = runImportStep(context, command)
+    const { decision, undoRecord } = runImportStep(context, command, current.uid)
     if (undoRecord !== null) undoRecords.push({ row, ...undoRecord })
     if (isDoneAlready(decision, undoRecord)) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
@@ -151,7 +151,7 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
   const recordCountBefore = undoRecords.length
   while (undoRecords.length > 0 && hasRoom(context)) {
     const undoRecord = undoRecords.pop() as RowUndoRecord
-    const refusal = undoImportStep(context, undoRecord)
+    const refusal = undoImportStep(context, undoRecord, current.uid)
     if (refusal !== null) kept.push([undoRecord.row, refusal])
   }
   context.rows.imports.parts.save({

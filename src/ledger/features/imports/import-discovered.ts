@@ -1,6 +1,7 @@
-// A plan that is imported over a scanned network takes the addresses that scans have reserved.
+// An imported plan takes the addresses that scans have reserved, and those that earlier imports keep.
 import { isFailure } from '../../../lib/index.js'
 import type { Span } from '../../core/access/places.js'
+import { keptIn } from '../../core/claims/kept.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -14,7 +15,7 @@ import type { BlockStep, ClaimStep, ReserveStep } from './steps.js'
 
 type Step = BlockStep | ClaimStep | ReserveStep
 
-/** Cancels the discovered reservations in the step's way, unless the step is refused all the same. */
+/** Cancels the reservations of nobody's in the step's way, unless the step is refused all the same. */
 export function overDiscovered<Taking extends Step>(
   context: CommandContext,
   step: Taking,
@@ -31,13 +32,15 @@ export function overDiscovered<Taking extends Step>(
   return decision
 }
 
-function discoveredUnder({ vrfs, space, rows }: CommandContext, step: Step): Reservation[] {
+function discoveredUnder(context: CommandContext, step: Step): Reservation[] {
+  const { vrfs, space, rows } = context
   const [vrf, span] = [vrfs.named(step.vrf), spanOf(step)]
   if (vrf === null || span === null) return []
   const node = nodeAtAddress(space, vrf.id, { family: span.family, value: span.first })
   if (!node?.reservations) return []
   const found = rows.reservationsIn(node.network.id, span.first, span.last, COMMAND_ROWS_MAX)
-  return found.filter(({ discovered }) => discovered)
+  const discovered = found.filter(reservation => reservation.discovered)
+  return [...discovered, ...keptIn(context, node, span)]
 }
 
 /** null also for a single allocation, which converts its reservation. */

@@ -26,14 +26,18 @@ export function makeRoomForLease(
     const decision =
       refuseUngrantedStep(context, { type: 'allocation.release', ...target }) ??
       releaseClaim(context, claim, claim.details, 0)
-    return decision.ok ? null : decision
+    if (!decision.ok) return decision
+    context.taken?.push({ kind: 'lease', id: claim.id })
+    return null
   }
   if (!isImportedScope(claim) || promisesIn(context, claim).length > 0) return null
   const refused =
     refuseUngrantedStep(context, { type: 'range.open', ...target }) ??
     checkRangePlace(context, node, claim, null)
-  if (refused === null) openClaim(context, node, claim)
-  return refused
+  if (refused !== null) return refused
+  openClaim(context, node, claim)
+  context.taken?.push({ kind: 'run', id: claim.id })
+  return null
 }
 
 /** It leaves no hold, as the next step takes the address. */

@@ -5,7 +5,8 @@ import { sees } from '../../core/access/touch.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid } from '../../core/decision.js'
 import type { Result } from '../../core/outcomes.js'
-import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
+import type { Taken } from '../../core/taken.js'
+import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
 import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import { createCustomField } from '../catalogue/custom-fields.js'
 import { createTag } from '../catalogue/tag-catalogue.js'
@@ -23,6 +24,7 @@ import { importBlock, importClaim, importReservation } from './import-claims.js'
 import { overDiscovered } from './import-discovered.js'
 import { applyEdit, checkHostNotServed } from './import-edits.js'
 import { checkNetworkHolder } from './import-holders.js'
+import { keepMentioned } from './import-kept.js'
 import { releaseForDhcp } from './import-leases.js'
 import { undoCommandFor } from './previous-values.js'
 import {
@@ -34,10 +36,24 @@ import {
 } from './steps.js'
 
 /** `undoRecord` names the entity that the step `made`, or has a command that changes it `back`; null if unchanged. */
+type StepOutcome = { readonly decision: Decision; readonly undoRecord: UndoRecord | null }
+
+/** @param uid the import's */
 export function runImportStep(
   context: CommandContext,
   step: ImportCommand,
-): { readonly decision: Decision; readonly undoRecord: UndoRecord | null } {
+  uid: string,
+): StepOutcome {
+  const took: Taken[] = []
+  context.taken = context.version >= GIVE_BACK_VERSION ? took : null
+  const outcome = runStep(context, step, uid)
+  context.taken = null
+  const { decision, undoRecord } = outcome
+  if (undoRecord === null || took.length === 0) return outcome
+  return { decision, undoRecord: { ...undoRecord, took } }
+}
+
+function runStep(context: CommandContext, step: ImportCommand, uid: string): StepOutcome {
   const { revision } = context
   if (context.version < importStepVersion(step))
     return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
@@ -54,7 +70,7 @@ export function runImportStep(
   }
   const { changesMade } = context
   const deleted = command.type === 'record.delete' && context.rows.dnsRecords.byKey(command.id)
-  const decision = applyCommand(context, command)
+  const decision = applyCommand(context, command, uid)
   if (!decision.ok) return { decision, undoRecord: null }
   if (deleted) return { decision, undoRecord: { revision, deleted } }
   if (command.type === 'allocation.release')
@@ -109,8 +125,10 @@ function vlanClaimIdOf(context: CommandContext, { vlan }: VlanLink): number | nu
   return context.rows.numberClaim(pool.id, vlan.number)?.id ?? null
 }
 
-function applyCommand(context: CommandContext, command: ImportCommand): Decision {
+function applyCommand(context: CommandContext, command: ImportCommand, uid: string): Decision {
   switch (command.type) {
+    case 'address.keep':
+      return keepMentioned(context, command, uid)
     case 'tag.create':
       return createTag(context, command)
     case 'vrf.create':
@@ -180,7 +198,11 @@ function undoRecordOfCreate(result: Result, revision: number): UndoRecord | null
     case 'record':
       return { revision, made: 'record', id: result.record.id }
     case 'reservation':
-      return { revision, made: 'reservation', id: result.reservation.id }
+      return {
+        revision,
+        made: result.reservation.isKept ? 'kept' : 'reservation',
+        id: result.reservation.id,
+      }
     case 'number-pool':
       return { revision, made: 'number-pool', id: result.pool.id }
     case 'number':

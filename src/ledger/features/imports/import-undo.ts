@@ -1,7 +1,6 @@
 // Undoes one import step, unless the entity was modified since.
 
 import { checkRevision } from '../../core/checks.js'
-import { addressTaken } from '../../core/claims/address-holders.js'
 import { endHold, releaseClaim } from '../../core/claims/allocations.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -13,7 +12,6 @@ import { formatNumber } from '../../space/numbers/number-format.js'
 import { restoreAllocation } from '../allocations/restoring.js'
 import { deleteCustomField } from '../catalogue/custom-fields.js'
 import { deleteTag } from '../catalogue/tag-catalogue.js'
-import { deleteNetwork } from '../networks/networks.js'
 import { deleteVrf } from '../networks/vrfs.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
@@ -22,8 +20,10 @@ import { withFinalDot } from '../zones/data/record-data.js'
 import { createRecord, deleteRecord } from '../zones/dns-records.js'
 import type { DnsRecord } from '../zones/entities.js'
 import { deleteZone } from '../zones/zones.js'
+import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
+import { freeMentioned } from './import-kept.js'
 import { undoCommandFor } from './previous-values.js'
 import type { RowUndoRecord } from './steps.js'
 
@@ -40,13 +40,18 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
   'vrf-not-found',
 ])
 
-/** @returns why the step cannot be undone, or null on success */
-export function undoImportStep(context: CommandContext, undoRecord: RowUndoRecord): Refusal | null {
+/** @param uid the import's @returns why the step cannot be undone, or null on success */
+export function undoImportStep(
+  context: CommandContext,
+  undoRecord: RowUndoRecord,
+  uid: string,
+): Refusal | null {
   const command = context.rights && commandLike(context, undoRecord)
   const decision =
-    (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord)
-  if (decision === null || decision.ok || gone.has(decision.refusal.code)) return null
-  return decision.refusal
+    (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord, uid)
+  if (decision !== null && !decision.ok && !gone.has(decision.refusal.code)) return decision.refusal
+  giveBack(context, undoRecord)
+  return null
 }
 
 /** The command that needs the same rights as the undo; null if its pool or zone is gone. */
@@ -71,7 +76,8 @@ function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Comman
   if (made === 'record') return recordDeletion(context, undoRecord.id)
   const target = { id: undoRecord.id, ifRevision }
   if (made === 'allocation' || made === 'hold') return { type: 'allocation.release', ...target }
-  if (made === 'reservation') return { type: 'reservation.cancel', reason: null, ...target }
+  if (made === 'reservation' || made === 'kept')
+    return { type: 'reservation.cancel', reason: null, ...target }
   return { type: `${made}.delete`, ...target }
 }
 
@@ -79,10 +85,14 @@ function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Comman
  * Runs the record's `back` command, which reverts an update, or deletes the entity that the step `made`.
  * @returns null if there is nothing left to undo, or if a reservation or number was ended successfully
  */
-function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decision | null {
+function decideUndo(
+  context: CommandContext,
+  undoRecord: RowUndoRecord,
+  uid: string,
+): Decision | null {
   const { rows, numbers } = context
   const { revision: ifRevision } = undoRecord
-  if ('back' in undoRecord) return revert(context, undoRecord)
+  if ('back' in undoRecord) return revert(context, undoRecord, uid)
   if ('deleted' in undoRecord) {
     const { id, createdMs, revision } = undoRecord.deleted
     const command = recordCreation(context, undoRecord.deleted)
@@ -119,6 +129,9 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
       if (refused === null) endReservationAsCancelled(context, found, null)
       return refused
     }
+    case 'kept':
+      freeMentioned(context, id)
+      return null
     case 'number-pool': {
       const pool = numbers.pool(id)
       if (pool === null) return null
@@ -140,10 +153,7 @@ function decideUndo(context: CommandContext, undoRecord: RowUndoRecord): Decisio
     case 'range':
       return deleteRange(context, { type: 'range.delete', id, ifRevision })
     case 'network':
-      return (
-        checkNoHold(context, id) ??
-        deleteNetwork(context, { type: 'network.delete', id, ifRevision })
-      )
+      return undoNetwork(context, undoRecord, uid)
     case 'tag':
       return deleteTag(context, { type: 'tag.delete', id, ifRevision })
     case 'vrf':
@@ -158,17 +168,10 @@ function restoring({
   return { type: 'allocation.restore', id, ifRevision }
 }
 
-/** Deleting a network ends its holds, which may be older than the import. */
-function checkNoHold(context: CommandContext, id: number): Decision | null {
-  const node = context.version < IMPORT_EDIT_VERSION ? null : context.space.node(id)
-  if (node === null || node.liveClaims > 0) return null
-  const [held] = context.rows.claimsIn(id, node.range.first, node.range.last, 1)
-  return held === undefined ? null : addressTaken(context, node, held.first)
-}
-
 function revert(
   context: CommandContext,
   { back, revision, ifStill }: Extract<RowUndoRecord, { back: unknown }>,
+  uid: string,
 ): Decision | null {
   const current: { readonly [name: string]: unknown } | undefined = undoCommandFor(
     context,
@@ -177,9 +180,11 @@ function revert(
   if (current === undefined) return null
   const isAsLeft =
     ifStill && Object.entries(ifStill).every(([name, value]) => current[name] === value)
+  const network = back.type === 'subnet.update' && context.space.node(back.id)?.network
+  const ifRevision = network ? revisionAsLeft(context, network, revision, uid) : revision
   context.isReverting = context.version >= IMPORT_EDIT_VERSION
   try {
-    return applyEdit(context, { ...back, ifRevision: isAsLeft ? null : revision })
+    return applyEdit(context, { ...back, ifRevision: isAsLeft ? null : ifRevision })
   } finally {
     context.isReverting = false
   }

@@ -79,7 +79,7 @@ export function undoRecordsText(records: readonly RowUndoRecord[], version: numb
   const stored: (RowUndoRecord | Run)[] = []
   for (const record of records) {
     const last = stored.at(-1)
-    if (!('made' in record) || record.made !== 'allocation') stored.push(record)
+    if (!('made' in record) || record.made !== 'allocation' || record.took) stored.push(record)
     else if (Array.isArray(last) && continues(last, record)) last[3]++
     else stored.push([record.row, record.revision, record.id, 1])
   }

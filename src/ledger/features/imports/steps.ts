@@ -4,12 +4,14 @@ import type { AllocationFacts } from '../../core/allocation-facts.js'
 import type { Command } from '../../core/commands.js'
 import type { Refusal } from '../../core/outcomes.js'
 import type { RegionFacet } from '../../core/region-facts.js'
+import type { Taken } from '../../core/taken.js'
 import {
   ACCESS_VERSION,
   DHCP_VERSION,
   HOLDER_VERSION,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
+  KEPT_VERSION,
   MODEL_VERSION,
   NAME_SOURCE_VERSION,
   PROMISE_VERSION,
@@ -71,6 +73,13 @@ export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
   readonly holder?: string
   readonly details?: ReservationChanges
 } & ({ readonly ip: string } | { readonly cidr: string })
+/** Keeps an address that the file only mentions from automatic choice. */
+export type KeepStep = {
+  readonly type: 'address.keep'
+  readonly vrf: string
+  readonly ip: string
+  readonly reason: string
+}
 /** The network's VLAN, which an earlier step may have made. If it is not there, the network gets only its number. */
 export type VlanLink = { readonly vlan?: { readonly pool: string; readonly number: number } }
 export type NetworkStep = Command<'subnet.create'> &
@@ -118,9 +127,11 @@ export type ImportCommand =
   | ReleaseStep
   | BlockStep
   | ReserveStep
+  | KeepStep
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
+  if (step.type === 'address.keep') return KEPT_VERSION
   if (step.type === 'allocation.release' || factsOf(step)?.nameFrom !== undefined)
     return NAME_SOURCE_VERSION
   if (factsOf(step)?.ttlCapped !== undefined) return TTL_RIGHTS_VERSION
@@ -225,13 +236,18 @@ export type CreatedEntityKind =
   | 'record'
   | 'custom-field'
   | 'hold'
+  | 'kept'
 /**
  * How to undo one row: delete the entity that it `made`, run the `back` command, or restore the record that it `deleted`
  * or the allocation that it `released`. It applies only while the entity is still at `revision`.
  * A pool or region shares its revision with its network, which another row may edit, so it must
  * still have the values `ifStill` instead.
  */
-export type UndoRecord = { readonly revision: number } & (
+export type UndoRecord = {
+  readonly revision: number
+  /** What else the step took. Absent if nothing. */
+  readonly took?: readonly Taken[]
+} & (
   | { readonly made: CreatedEntityKind; readonly id: number }
   | { readonly made: 'number'; readonly poolId: number; readonly value: number }
   | { readonly back: EditStep; readonly ifStill?: object }

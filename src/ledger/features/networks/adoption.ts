@@ -3,6 +3,7 @@
 // have the same gateway, and takes it over from the parent.
 // Ranges move like claims. Without a parent, it adopts what was outside all networks.
 
+import { isKept } from '../../core/claims/kept.js'
 import { RANGES_MAX, type Range } from '../../core/claims/range.js'
 import { checkRangeCount, moveRange, rangeInTheWay } from '../../core/claims/range-places.js'
 import { recordAllocationChange } from '../../core/claims/region-checks.js'
@@ -41,6 +42,8 @@ export type Adoption = {
    */
   readonly reservations: readonly Reservation[]
   readonly ranges: readonly Range[]
+  /** Kept addresses that have no place afterwards. The caller ends them first. */
+  readonly displaced?: readonly Reservation[]
   /** `live`: the network is created inside a live block, which stays with the parent. */
   readonly enclosure: 'none' | 'live'
 }
@@ -77,7 +80,10 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   const served = checkNotServed(from, ranges)
   if (served !== null) return served
   const overlapping = reservationsAt(context, { node: parent, vrfId, cidr }, limit)
-  const reservations = overlapping.filter(({ id }) => id !== converting?.id)
+  const displaced = overlapping.filter(one => isKept(one) && !mayAdopt(cidr, one))
+  const reservations = overlapping.filter(
+    one => one.id !== converting?.id && !displaced.includes(one),
+  )
   const rows = Math.min(claims.length + reservations.length, limit)
   if (rows > COMMAND_ROWS_MAX) {
     return refuse({ code: 'too-many-rows', rows, rowsMax: COMMAND_ROWS_MAX })
@@ -87,7 +93,7 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   const keepsBlocks =
     context.version >= 9 && parent?.network.pool?.strategy === 'least_recently_released'
   const obstacle = checkAdoptable(cidr, claims, reservations, keepsBlocks)
-  const adoption = { moved: claims, reservations, ranges, enclosure: 'none' } as const
+  const adoption = { moved: claims, reservations, ranges, displaced, enclosure: 'none' } as const
   return obstacle ?? checkRangeCount(cidr, ranges.length) ?? adoption
 }
 
@@ -161,6 +167,12 @@ export function adopt(
     plan.enclosure,
     rangesOf(inherited.stretches, inherited.reservations),
   )
+  if (plan.moved.length + plan.reservations.length + plan.ranges.length > 0)
+    context.taken?.push({
+      kind: 'contents',
+      allocationId: context.rows.lastId('allocation'),
+      reservationId: context.rows.lastId('reservation'),
+    })
   for (const claim of plan.moved) {
     const moved = { ...claim, networkId: network.id, revision: context.revision }
     context.rows.updateAllocation(moved)
@@ -186,7 +198,9 @@ function rangesOf(
 }
 
 function clearGateway(context: CommandContext, network: Network): void {
-  const { subnet } = network
+  const { id: networkId, family, subnet } = network
+  const ip = formatAddress(family, subnet?.gateway ?? 0n)
+  context.taken?.push({ kind: 'gateway', networkId, ip })
   const { timeMs: updatedMs, revision } = context
   const after = { ...network, subnet: subnet && { ...subnet, gateway: null }, updatedMs, revision }
   context.rows.networks.save(after)

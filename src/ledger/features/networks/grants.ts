@@ -19,6 +19,7 @@ import {
   using,
 } from '../../core/access/touch-targets.js'
 import { heldNetwork } from '../../core/claims/holders.js'
+import { isKept } from '../../core/claims/kept.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
 import type { Command } from '../../core/commands.js'
 import { invalid, type Refused } from '../../core/decision.js'
@@ -228,7 +229,8 @@ function creatorsIn(
   spendReads(context, 'creators', count)
   // What was not read may be somebody else's.
   if (count >= limit) return [null]
-  return [...claims.map(({ creatorId }) => creatorId), ...reserved.map(({ holderId }) => holderId)]
+  const held = reserved.filter(reservation => !isKept(reservation))
+  return [...claims.map(({ creatorId }) => creatorId), ...held.map(({ holderId }) => holderId)]
 }
 
 /** One grant must allow both. A refusal names the second. */

@@ -2,15 +2,18 @@
 import { isFailure } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { sees } from '../../core/access/touch.js'
+import { keptIn } from '../../core/claims/kept.js'
+import { freeReserved, moveReservation } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { CARRY_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
+import { networkRange, rangeContains, usableRange } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { type Prepared, written } from './network-effects.js'
-import { prepareEmptyDeletion } from './networks.js'
+import { dropNetwork, enclosingBlockStateOf, prepareEmptyDeletion } from './networks.js'
 import { prepareReshaping } from './reshape-networks.js'
 import { facetOf } from './subnets.js'
 
@@ -27,10 +30,17 @@ export function prepareDeletion(
 ): Prepared | Refused {
   const prepared = prepareEmptyDeletion(context, command)
   const node = context.space.node(command.id)
-  if (!isFailure(prepared) || node === null || context.version < CARRY_VERSION) return prepared
+  if (node === null || context.version < CARRY_VERSION) return prepared
+  const parent = seenParentOf(context, node)
+  if (!isFailure(prepared)) {
+    // Its reservations are all kept addresses. They go along if they can.
+    if (!command.toParent || parent === null || node.reservations === 0) return prepared
+    const handOver = prepareHandOver(context, node, parent)
+    if (!isFailure(handOver)) return handOver
+    return { ...prepared, write: () => passKeptOn(context, node, parent) }
+  }
   const { refusal } = prepared
   if (refusal.code !== 'network-in-use' && refusal.code !== 'lease-in-the-way') return prepared
-  const parent = seenParentOf(context, node)
   if (command.toParent)
     return parent === null
       ? invalid('to_parent', true, `needs a network around ${formatCidr(node.network)}`)
@@ -54,9 +64,26 @@ function prepareHandOver(
   const { network } = parent
   const gateway = (network.subnet?.gateway ?? null) === null ? gatewayOf(node.network) : null
   const subnet = gateway === null ? network.subnet : { ...facetOf(context, network), gateway }
-  if (gateway !== null) {
+  const prepared = prepareReshaping(context, [parent, node], [{ ...network, subnet }], null, done)
+  if (gateway !== null && !isFailure(prepared)) {
     const ip = formatAddress(network.family, gateway)
     context.warn({ code: 'gateway-goes-to-parent', cidr: formatCidr(network), ip })
   }
-  return prepareReshaping(context, [parent, node], [{ ...network, subnet }], null, done)
+  return prepared
+}
+
+/** Deletes the network as an empty one, and gives the parent those of its kept addresses that are free there. */
+function passKeptOn(context: CommandContext, node: NetworkNode, parent: NetworkNode): Decision {
+  const isInBlock = enclosingBlockStateOf(context, node) !== 'none'
+  const usable = usableRange(parent.network)
+  const going = keptIn(context, node, node.range).filter(
+    one => !isInBlock && rangeContains(usable, networkRange(one)),
+  )
+  for (const one of going) {
+    freeReserved(context, one)
+    moveReservation(context, one, parent.network.id)
+  }
+  dropNetwork(context, node)
+  for (const one of going) context.space.reserve(parent, networkRange(one))
+  return done()
 }

@@ -4,6 +4,7 @@
 import { isFailure } from '../../../lib/index.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkRevision } from '../../core/checks.js'
+import { endKept, keptIn } from '../../core/claims/kept.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { giveWayToGateway } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -22,7 +23,7 @@ import { effectsOf, type Prepared, written } from './network-effects.js'
 /** A validated new network and what it will adopt. */
 export type NetworkPlan = VrfCidr & {
   readonly adoption: Adoption
-  /** The discovered reservation at its gateway. */
+  /** The reservation of nobody's at its gateway. */
   readonly router?: Reservation
 }
 type NetworkFacts = Pick<
@@ -53,6 +54,7 @@ export function makeNetwork(
   facts: NetworkFacts,
 ): Network {
   if (plan.router !== undefined) giveWayToGateway(context, plan.router)
+  endKept(context, plan.adoption.displaced)
   const network = { ...plannedNetwork(context, plan, facts), id: context.rows.nextId('network') }
   context.rows.networks.save(network)
   context.record('network.created', 'network', network.id, null, imageOf(Network, network))
@@ -145,7 +147,8 @@ export function prepareEmptyDeletion(
   if (node === null) return refuse({ code: 'network-not-found', id })
   const refused = checkRevision(command.ifRevision, node.network.revision) ?? checkDhcpOff(node)
   if (refused !== null) return refused
-  const { liveClaims, reservations } = node
+  const { liveClaims } = node
+  const reservations = heldReservationCount(context, node)
   const ranges = node.ranges?.count ?? 0
   if (liveClaims + reservations + ranges > 0)
     return networkInUse(context, id, liveClaims, reservations, ranges)
@@ -155,6 +158,11 @@ export function prepareEmptyDeletion(
   }
   const effects = () => effectsOf(context, [node.network], [])
   return checkNoClients(context, node) ?? checkChildrenMayRise(node) ?? { effects, write }
+}
+
+/** Kept addresses do not count, as they end with their network. */
+export function heldReservationCount(context: CommandContext, node: NetworkNode): number {
+  return node.reservations - keptIn(context, node, node.range).length
 }
 
 /** The refusal for a network that has allocations, reservations or ranges. */
@@ -180,6 +188,7 @@ export function networkInUse(
 export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network
+  endKept(context, keptIn(context, node, node.range))
   const withoutPool = {
     ...network,
     pool: null,

@@ -221,7 +221,7 @@ function claimInTheWay(target: TargetNetwork, claim: Allocation): Refused {
 }
 
 /** A CIDR reservation may include the network and broadcast addresses; a single address may not. */
-function mayReserve(target: TargetNetwork, reservation: Reservation): boolean {
+export function mayReserve(target: TargetNetwork, reservation: Reservation): boolean {
   const range = networkRange(reservation)
   return isSingleAddress(reservation)
     ? rangeContains(usableRange(target), range)

@@ -4,6 +4,7 @@
 import { isFailure } from '../../../lib/index.js'
 import { spanOf } from '../../core/access/touch.js'
 import { holderOf, reservationHolderOf } from '../../core/claims/address-holders.js'
+import { isKept } from '../../core/claims/kept.js'
 import { rangeInTheWay } from '../../core/claims/range-places.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'
@@ -34,6 +35,7 @@ import {
   checkBlocksEmpty,
   distribute,
   leavesVrf,
+  mayReserve,
   mustMove,
   type Reshaping,
   type TargetNetwork,
@@ -110,10 +112,20 @@ function planTargets(
   if (isFailure(content)) return content
   const plans: TargetPlan[] = []
   const vrfIds = new Set(sources.map(({ network }) => network.vrfId))
+  const blocks = content.stretches.filter(({ kind }) => kind === 'block')
+  // A move leaves inner networks as they are; otherwise all sources become one level.
+  const isInBlock = ({ first }: Reservation): boolean =>
+    !isMove && blocks.some(block => block.first <= first && first <= block.last)
+  const isHomeless = (one: Reservation): boolean =>
+    isKept(one) && (isInBlock(one) || !targets.some(target => mayReserve(target, one)))
+  const homeless = new Set(content.reservations.filter(isHomeless))
   for (const target of targets) {
-    const adoption = adoptionOf(context, sources, targets, target)
-    if (isFailure(adoption)) return adoption
-    const taken = vrfIds.has(target.vrfId) ? null : checkTargetFree(target, adoption)
+    const found = adoptionOf(context, sources, targets, target)
+    if (isFailure(found)) return found
+    const isArriving = !vrfIds.has(target.vrfId)
+    const inTheWay = isArriving ? found.reservations.filter(isKept) : []
+    const adoption = displacing(found, plans.length === 0 ? [...inTheWay, ...homeless] : inTheWay)
+    const taken = isArriving ? checkTargetFree(target, adoption) : null
     if (taken !== null) return taken
     plans.push({ target, adoption, stretches: [], claims: [], reservations: [], ranges: [] })
   }
@@ -121,7 +133,7 @@ function planTargets(
     distribute(
       context,
       sources,
-      content,
+      { ...content, reservations: content.reservations.filter(one => !homeless.has(one)) },
       plans,
       context.version < PROMISE_VERSION ? COMMAND_ROWS_MAX : CHANGES_PER_REVISION,
     ) ??
@@ -129,6 +141,15 @@ function planTargets(
     checkHolders(context, sources, plans) ??
     plans
   )
+}
+
+function displacing(adoption: Adoption, kept: readonly Reservation[]): Adoption {
+  if (kept.length === 0) return adoption
+  return {
+    ...adoption,
+    reservations: adoption.reservations.filter(reservation => !kept.includes(reservation)),
+    displaced: [...(adoption.displaced ?? []), ...kept],
+  }
 }
 
 /** Refuses if a name would be twice among the live claims of a network, or among its children. */
@@ -159,7 +180,7 @@ function changeCountOf(sources: readonly NetworkNode[], plans: readonly TargetPl
   for (const plan of plans) {
     const { claims, reservations, ranges, adoption } = plan
     const moved = [...claims, ...reservations, ...ranges].filter(item => mustMove(plan, item))
-    count += 1 + moved.length
+    count += 1 + moved.length + (adoption.displaced?.length ?? 0)
     count += adoption.moved.length + adoption.reservations.length + adoption.ranges.length
   }
   return count

@@ -1,6 +1,7 @@
 // Writes a resize, split, merge or move that has passed its checks.
 import { spanOf } from '../../core/access/touch.js'
 import { withNaming } from '../../core/claims/allocation-details.js'
+import { endKept } from '../../core/claims/kept.js'
 import { recordAllocationChange } from '../../core/claims/region-checks.js'
 import { replaceReservation } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -32,6 +33,7 @@ function applyPlans(
   { sources, plans, unpublishedIds }: Reshaping,
 ): readonly Network[] {
   const { rows, space } = context
+  for (const { adoption } of plans) endKept(context, adoption.displaced)
   const before = new Map(sources.map(({ network }) => [network.id, network]))
   const enclosures = sources.map(node => enclosingBlockStateOf(context, node))
   // Remove the most specific first, so each returns its range to its parent.

@@ -7,10 +7,13 @@ import { checkHoldHours, checkLine, checkRevision, readAddress } from '../../cor
 import {
   addressReservedRefusal,
   checkAddressInNetwork,
-  discoveredAt,
+  isUnheld,
   reservationAt,
+  unheldAt,
 } from '../../core/claims/address-holders.js'
 import { heldBy } from '../../core/claims/holder.js'
+import { endKept, isKept } from '../../core/claims/kept.js'
+import type { Reservation } from '../../core/claims/reservation.js'
 import { giveWayToGateway } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -181,14 +184,16 @@ function prepareEdit(
 ): Pick<Prepared, 'write'> | Refused {
   const { network } = node
   const edgesInBlocks: bigint[] = []
+  const displaced: Reservation[] = []
   for (const edge of set.allUsable === network.allUsable ? [] : edgesOf(node)) {
     const [claim] = context.rows.claimsIn(network.id, edge, edge, 1)
     const isInPoolBlock = network.pool !== null && claim?.kind === 'block'
     if (isInPoolBlock && claim.status === 'allocated') edgesInBlocks.push(edge)
     const reservation = reservationAt(context, node, edge)
+    if (reservation !== null && isKept(reservation)) displaced.push(reservation)
     const isUsed =
       (claim !== undefined && !isInPoolBlock) ||
-      (reservation !== null && isSingleAddress(reservation)) ||
+      (reservation !== null && isSingleAddress(reservation) && !isKept(reservation)) ||
       set.subnet?.gateway === edge
     const ip = formatAddress(network.family, edge)
     if (isUsed && !set.allUsable)
@@ -199,8 +204,9 @@ function prepareEdit(
       )
   }
   const write = () => {
+    endKept(context, displaced)
     const gateway = gatewayOf({ ...network, ...set })
-    const router = gateway === null ? null : discoveredAt(context, node, gateway)
+    const router = gateway === null ? null : unheldAt(context, node, gateway)
     if (router !== null) giveWayToGateway(context, router)
     return saveNetwork(context, network, set, edgesInBlocks)
   }
@@ -226,7 +232,7 @@ export function planSubnet(
     rangeContains(networkRange(candidate), { first: value, last: value }),
   )
   if (reservation === undefined) return plan
-  if (!reservation.discovered) return addressReservedRefusal(reservation, value)
+  if (!isUnheld(reservation)) return addressReservedRefusal(reservation, value)
   const reservations = plan.adoption.reservations.filter(other => other !== reservation)
   return { ...plan, adoption: { ...plan.adoption, reservations }, router: reservation }
 }
@@ -242,7 +248,7 @@ function checkGateway(
   const gatewayRefusal = checkAddressInNetwork(context, { ...node.network, allUsable }, gateway)
   if (gatewayRefusal !== null) return gatewayRefusal
   const reservation = reservationAt(context, node, gateway.value)
-  if (reservation === null || reservation.discovered) return null
+  if (reservation === null || isUnheld(reservation)) return null
   return addressReservedRefusal(reservation, gateway.value)
 }
 

@@ -29,7 +29,13 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 import { poolFigures } from '../../space/networks/usable-space.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import { checkChildrenMayRise } from '../networks/holder-clashes.js'
-import { dropNetwork, makeNetwork, networkInUse, planNetwork } from '../networks/networks.js'
+import {
+  dropNetwork,
+  heldReservationCount,
+  makeNetwork,
+  networkInUse,
+  planNetwork,
+} from '../networks/networks.js'
 
 const STRATEGIES: readonly PlacementStrategy[] = [
   'first',
@@ -108,7 +114,8 @@ export function deletePool(context: CommandContext, command: Command<'pool.delet
   if (allocations > 0) return refuse({ code: 'pool-in-use', pool: name, allocations })
   if (node.network.subnet !== null || node.network.region !== null)
     return removePoolKeepNetwork(context, node)
-  if (node.reservations > 0) return networkInUse(context, node.network.id, 0, node.reservations)
+  const reservations = heldReservationCount(context, node)
+  if (reservations > 0) return networkInUse(context, node.network.id, 0, reservations)
   const clash = checkNoClients(context, node) ?? checkChildrenMayRise(node)
   if (clash !== null) return clash
   const { rows, timeMs, revision } = context

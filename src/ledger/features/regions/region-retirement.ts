@@ -4,6 +4,7 @@ import { isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { checkReason, releasedDetails } from '../../core/claims/allocation-details.js'
 import { endAllocation } from '../../core/claims/allocations.js'
+import { isKept } from '../../core/claims/kept.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -14,7 +15,7 @@ import { COMMAND_ROWS_MAX } from '../../records/limits.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { hostsIn, nodeAndDescendants } from '../../space/networks/region-figures.js'
 import { checkChildrenMayRise } from '../networks/holder-clashes.js'
-import { dropNetwork, networkInUse } from '../networks/networks.js'
+import { dropNetwork, heldReservationCount, networkInUse } from '../networks/networks.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { findRegion } from './regions.js'
 
@@ -53,7 +54,7 @@ function checkUnused(context: CommandContext, node: NetworkNode, cascade: boolea
   const { id } = node.network
   if (cascade) return node.liveBlocks === 0 ? null : networkInUse(context, id, node.liveBlocks, 0)
   const allocations = hostsIn(node) + node.liveBlocks
-  const { reservations } = node
+  const reservations = heldReservationCount(context, node)
   const ranges = node.ranges?.count ?? 0
   return allocations + reservations + ranges === 0
     ? null
@@ -70,5 +71,7 @@ function hostsOf({ rows }: CommandContext, region: NetworkNode): Allocation[] {
 }
 
 function reservationsOf({ rows }: CommandContext, { network, range }: NetworkNode) {
-  return rows.reservationsIn(network.id, range.first, range.last, COMMAND_ROWS_MAX)
+  return rows
+    .reservationsIn(network.id, range.first, range.last, COMMAND_ROWS_MAX)
+    .filter(one => !isKept(one))
 }

@@ -1,7 +1,7 @@
 // Commands for reservations, which set an address or CIDR aside so that only their holder can allocate it.
 import type { AllocationFacts } from '../../core/allocation-facts.js'
 import { type AnyCommandOf, byValue, command, since } from '../../records/command.js'
-import { HOLDER_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import { HOLDER_VERSION, KEPT_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
 import {
   count,
   customFieldChanges,
@@ -64,6 +64,8 @@ export const reservationCommands = {
     reason: maybe(text),
     expiresMs: maybe(number),
     details,
+    /** For an undo: the address is kept again, in the name of that import. Does nothing if it is not free. */
+    keptBy: since(KEPT_VERSION, optional(text)),
   }).asStep(3),
   /** Cancels an address's reservation. Allowed for its holder and admins. */
   'reservation.drop': command(78, 7, 'release', {

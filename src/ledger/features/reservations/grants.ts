@@ -16,6 +16,7 @@ import {
   seenSite,
   using,
 } from '../../core/access/touch-targets.js'
+import { isUnheld } from '../../core/claims/address-holders.js'
 import { reservationNamedBy } from '../../core/claims/placement.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
@@ -34,7 +35,8 @@ export function ofNewReservation(
   const holder = 'holder' in command ? command.holder : undefined
   const holderId =
     holder === undefined ? undefined : (context.identities.userNamed(holder)?.id ?? null)
-  const forHolder = holderId === undefined ? {} : { holderId, creators: () => [holderId] }
+  const forOther = holderId === undefined ? {} : { holderId, creators: () => [holderId] }
+  const forHolder = 'keptBy' in command ? { holderId: null } : forOther
   const reserving = (touch: Touch) => [{ adds: ONE, ...touch, ...forHolder }, ...reference]
   if ('networkId' in command)
     return using(seenNetwork(context, command.networkId), node => reserving(inNetwork(node)))
@@ -50,7 +52,7 @@ export function ofNewReservation(
   })
 }
 
-/** @param adds what the caller gains if it is a discovered one, which has counted for nobody */
+/** @param adds what the caller gains if it is nobody's, and so has counted for nobody */
 export function ofReservation(
   context: Guarded,
   command: { readonly id: number; readonly set?: { readonly customFields?: CustomFieldChanges } },
@@ -66,7 +68,7 @@ export function ofReservation(
       places: [place],
       what: () => reservationText(found),
       creators: () => holdersOf(found),
-      ...(found.discovered && { adds }),
+      ...(isUnheld(found) && { adds }),
     },
     ...natReference(context, set?.customFields, found.details?.customFields),
   ]
@@ -93,5 +95,5 @@ export function ofReservedAddress(context: Guarded, command: Command<'reservatio
 }
 
 function holdersOf(reservation: Reservation | null): readonly (number | null)[] {
-  return reservation === null || reservation.discovered ? [] : [reservation.holderId]
+  return reservation === null || isUnheld(reservation) ? [] : [reservation.holderId]
 }

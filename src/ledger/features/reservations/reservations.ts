@@ -8,6 +8,7 @@ import {
   isOpenToCaller,
   reservationAt,
 } from '../../core/claims/address-holders.js'
+import { endKept, keep } from '../../core/claims/kept.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { changeReservationDetails, warnIfNotServed } from '../../core/claims/reservation-details.js'
 import {
@@ -24,7 +25,7 @@ import {
 } from '../../core/claims/reservation-placement.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
-import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
+import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { changesNothing } from '../../core/no-change.js'
 import { isAdmin } from '../../core/ownership.js'
@@ -64,12 +65,18 @@ export function addReservation(
   command: Command<'reservation.add'>,
 ): Decision {
   const { networkId } = command
-  const network = context.space.node(networkId)?.network
-  if (network === undefined) return refuse({ code: 'network-not-found', id: networkId })
+  const node = context.space.node(networkId)
+  if (node === null) return refuse({ code: 'network-not-found', id: networkId })
+  const { network } = node
   const address = readAddress('ip', command.ip)
   if (isFailure(address)) return address
   const refused = checkFacts(command) ?? checkAddressInNetwork(context, network, address)
-  return refused ?? reserveAt(context, siteOf(network.vrfId, address), command)
+  if (refused !== null) return refused
+  const { keptBy: holder, reason } = command
+  if (holder === undefined) return reserveAt(context, siteOf(network.vrfId, address), command)
+  const reservation = keep(context, node, address.value, { holder, reason, discovered: false })
+  if (reservation === null) return done()
+  return isFailure(reservation) ? reservation : answer({ type: 'reservation', reservation })
 }
 
 /** Cancels the reservation of a single address, found by that address instead of by id. */
@@ -158,6 +165,7 @@ function reserveAt(
   if (unsure !== null) return unsure
   const changed = changeReservationDetails(context, null, set)
   if (isFailure(changed)) return changed
+  endKept(context, found.kept)
   const facts = { uid, reason, expiresMs, ...changed }
   const reservation = reserve(context, { ...site, node: found.node }, facts)
   warnIfNotServed(context, reservation)
@@ -243,7 +251,10 @@ function checkHolderOrAdmin(context: CommandContext, reservation: Reservation): 
   return refuse({ code: 'reservation-not-yours', id, holder })
 }
 
-function checkReason(reason: string | null, charactersMax: number): Refused | null {
+export function checkReason(
+  reason: string | null,
+  charactersMax = REASON_CHARACTERS_MAX,
+): Refused | null {
   return reason === null ? null : checkText('reason', reason, charactersMax)
 }
 

@@ -3,7 +3,8 @@ import { assert, isFailure } from '../../../lib/index.js'
 import { type Guarded, refuseTouches, spanOf } from '../../core/access/touch.js'
 import { inNetwork } from '../../core/access/touch-targets.js'
 import { readAddress } from '../../core/checks.js'
-import { endReservationAsCancelled, reserve } from '../../core/claims/reservation-life.js'
+import { keep } from '../../core/claims/kept.js'
+import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -11,7 +12,6 @@ import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { HINT_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
-import { addressBits } from '../../space/address/family.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import { type Cidr, networkRange } from '../../space/address/range.js'
 import { type AddressUse, useInNode } from '../../space/networks/address-use.js'
@@ -29,7 +29,7 @@ import {
 } from './verdicts.js'
 
 /** No user holds a discovered reservation, so it counts against no grant and outlives whoever scanned. */
-const DISCOVERY = { actor: 'discovery', clientAddress: null, userAgent: null }
+const DISCOVERY = 'discovery'
 /** More would stall the log. */
 const SCANNED_NETWORKS_MAX = 65_536
 
@@ -117,7 +117,7 @@ function networksIn(
 
 /** @returns whether it reserved the address */
 function recordOne(context: CommandContext, node: NetworkNode, seen: Seen): boolean {
-  const { rows, timeMs, revision, changesMade } = context
+  const { rows, timeMs } = context
   const { vrfId, family } = node.network
   const { value: address } = seen.address
   // Each DHCP lease is a sighting, and needs no look at what has the address.
@@ -133,17 +133,8 @@ function recordOne(context: CommandContext, node: NetworkNode, seen: Seen): bool
     checkNoLostLease(context, node, { first: address, last: address }) !== null
   )
     return false
-  const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0')
-  // Every node must make the same UUID, so it is the place of the change in history.
-  const uid = `${hex(changesMade, 8)}-0000-4000-8000-${hex(revision, 12)}`
   const reason = `Seen by ${seen.source}${mac === null ? '' : ` with ${mac}`}`
-  const cidr = { family, first: address, prefixLength: addressBits(family) }
-  reserve(
-    context,
-    { node, vrfId, cidr },
-    { uid, reason, expiresMs: null, discovered: true },
-    DISCOVERY,
-  )
+  keep(context, node, address, { holder: DISCOVERY, reason, discovered: true })
   return true
 }
 

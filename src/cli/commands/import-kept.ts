@@ -1,0 +1,48 @@
+// The addresses that an import keeps from automatic choice: their list in the preview, and `ipam import --free`.
+import type { Answer, Api, Client } from '../../client/index.js'
+import { CommandError, exitCodes } from '../errors.js'
+import { type Output, show } from '../output.js'
+
+const PATH = '/api/v1/imports/{id}/kept-addresses'
+const SHOWN_MAX = 100
+
+type Import = Answer<'GET', '/api/v1/imports/{id}'>
+
+/** A server of an earlier release has neither the count nor the list. */
+export async function readKept(
+  client: Client,
+  { id, kept_addresses: count }: Import,
+  isHuman: boolean,
+): Promise<readonly Api.KeptAddress[]> {
+  if (!(count > 0)) return []
+  if (!isHuman) return client.fetchAllPages(PATH, {}, { id })
+  return client.call({ method: 'GET', path: PATH, params: { id }, query: { limit: SHOWN_MAX } })
+}
+
+export function keptText(shown: Import, kept: readonly Api.KeptAddress[]): string {
+  if (kept.length === 0) return ''
+  const nameOf = ({ ip, vrf }: Api.KeptAddress): string =>
+    vrf === 'default' ? ip : `${ip} (${vrf})`
+  const width = kept.reduce((widest, one) => Math.max(widest, nameOf(one).length), 0)
+  const lines = kept.map(one => {
+    const place = [one.sheet, `line ${one.row}`, one.column].filter(Boolean).join(', ')
+    return `  ${nameOf(one).padEnd(width)}  ${place}: ${one.text}`
+  })
+  const hiddenCount = shown.kept_addresses - kept.length
+  if (hiddenCount > 0) lines.push(`  … and ${hiddenCount} more; -o json shows all.`)
+  return [
+    'Kept from automatic choice, as the file mentions them and does not allocate them:',
+    ...lines,
+    `Whoever names one gets it. To free them after the import: ipam import --free ${shown.id}`,
+    '\n',
+  ].join('\n')
+}
+
+/** @throws CommandError if the caller may not free them all */
+export async function freeKept(client: Client, output: Output, id: string): Promise<void> {
+  const path = '/api/v1/imports/{id}/free'
+  const answer = await client.call({ method: 'POST', path, params: { id } })
+  const { freed, refused } = answer
+  await show(output, answer, () => `Freed ${freed} ${freed === 1 ? 'address' : 'addresses'}.`)
+  if (refused > 0) throw new CommandError(`you may not free ${refused} more`, exitCodes.refused)
+}

@@ -1,0 +1,9 @@
+// What a step of an import takes from others on its way, so that its undo can give that back.
+
+export type Taken =
+  /** A kept or discovered reservation that gave way, an imported lease that ended, or a run that became a range. */
+  | { readonly kind: 'reservation' | 'lease' | 'run'; readonly id: number }
+  /** The gateway of the network around a new one. */
+  | { readonly kind: 'gateway'; readonly networkId: number; readonly ip: string }
+  /** A new network adopted something. These were the last ids then; ranges share theirs with allocations. */
+  | { readonly kind: 'contents'; readonly allocationId: number; readonly reservationId: number }

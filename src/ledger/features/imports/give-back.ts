@@ -1,0 +1,158 @@
+// Gives back what a step of an import took from others, once the step itself is undone.
+
+import { isFailure } from '../../../lib/index.js'
+import { checkRevision } from '../../core/checks.js'
+import { addressTaken, isUnheld } from '../../core/claims/address-holders.js'
+import { keep } from '../../core/claims/kept.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { type Decision, done } from '../../core/decision.js'
+import { checkDhcpOff } from '../../core/dhcp/dhcp-guards.js'
+import type { Network } from '../../core/entities.js'
+import type { Taken } from '../../core/taken.js'
+import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
+import { CHANGES_PER_REVISION } from '../../records/limits.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { restoreAllocation } from '../allocations/restoring.js'
+import { written } from '../networks/network-effects.js'
+import { deleteNetwork, saveNetwork } from '../networks/networks.js'
+import { prepareReshaping } from '../networks/reshape-networks.js'
+import { updateSubnet } from '../networks/subnets.js'
+import { deleteRange } from '../ranges/ranges.js'
+import { nodeOf } from './import-kept.js'
+import type { UndoRecord } from './steps.js'
+
+type LastIds = Extract<Taken, { kind: 'contents' }>
+
+/** What cannot return, because somebody else has its place by now, stays away. */
+export function giveBack(context: CommandContext, { took = [], revision }: UndoRecord): void {
+  for (const taken of took.toReversed()) {
+    if (taken.kind === 'reservation') reserveAgain(context, taken.id)
+    else if (taken.kind === 'lease') restore(context, taken.id)
+    else if (taken.kind === 'run') closeRange(context, taken.id, revision)
+    else if (taken.kind === 'gateway') returnGateway(context, taken)
+  }
+}
+
+function reserveAgain(context: CommandContext, id: number): void {
+  const ended = context.rows.reservation(id)
+  const node = ended && nodeOf(context, ended)
+  if (ended === null || node === null) return
+  const { vrfId, family, first, discovered } = ended
+  const isForgotten =
+    discovered && context.rows.sightings.at(vrfId, { family, value: first }) === null
+  if (!isForgotten) keep(context, node, first, ended)
+}
+
+function restore(context: CommandContext, id: number): Decision {
+  return restoreAllocation(context, { type: 'allocation.restore', id, ifRevision: null })
+}
+
+/** The range becomes the run that it was, unless it is served, edited or has addresses in use. */
+function closeRange(context: CommandContext, id: number, ifRevision: number): void {
+  context.atomically(
+    () =>
+      deleteRange(context, { type: 'range.delete', id, ifRevision }).ok && restore(context, id).ok,
+  )
+}
+
+function returnGateway(
+  context: CommandContext,
+  { networkId: id, ip }: Extract<Taken, { kind: 'gateway' }>,
+): void {
+  const network = context.space.node(id)?.network
+  if (network !== undefined && (network.subnet?.gateway ?? null) === null)
+    updateSubnet(context, { type: 'subnet.update', id, ifRevision: null, set: { gateway: ip } })
+}
+
+/** Deletes a network that the import made. What it adopted returns to the network around it. */
+export function undoNetwork(
+  context: CommandContext,
+  { id, revision, took }: UndoRecord & { readonly id: number },
+  uid: string,
+): Decision | null {
+  const node = context.space.node(id)
+  if (node === null) return null
+  const ifRevision = revisionAsLeft(context, node.network, revision, uid)
+  const lastIds = took?.find(taken => taken.kind === 'contents')
+  if (lastIds !== undefined && hasOnlyOlder(context, node, lastIds)) {
+    const refused = checkRevision(ifRevision, node.network.revision) ?? checkDhcpOff(node)
+    if (refused !== null) return refused
+    if (handBack(context, node)) return done()
+  }
+  return (
+    checkNoClaim(context, node, lastIds) ??
+    deleteNetwork(context, { type: 'network.delete', id, ifRevision })
+  )
+}
+
+function claimsOf({ rows }: CommandContext, { network, range }: NetworkNode, limit: number) {
+  return rows.claimsIn(network.id, range.first, range.last, limit)
+}
+
+function hasOnlyOlder(context: CommandContext, node: NetworkNode, lastIds: LastIds): boolean {
+  const { network, range } = node
+  const limit = CHANGES_PER_REVISION / 2
+  if (node.liveClaims + node.reservations > limit) return false
+  const claims = claimsOf(context, node, limit)
+  const ranges = node.ranges?.overlapping(range) ?? []
+  const reservations = context.rows.reservationsIn(network.id, range.first, range.last, limit)
+  return (
+    claims.length + ranges.length + reservations.length < limit &&
+    [...claims, ...ranges].every(({ id }) => id <= lastIds.allocationId) &&
+    reservations.every(one => one.id <= lastIds.reservationId || isUnheld(one))
+  )
+}
+
+/** @returns whether the parent has taken it all */
+function handBack(context: CommandContext, node: NetworkNode): boolean {
+  const { parent, network } = node
+  if (parent === null) return false
+  let isDone = false
+  context.atomically(() => {
+    // The parent gets the gateway only if that was its own.
+    if (network.subnet !== null)
+      saveNetwork(context, network, { subnet: { ...network.subnet, gateway: null } })
+    isDone = !isFailure(
+      written(prepareReshaping(context, [parent, node], [parent.network], null, done)),
+    )
+    return isDone
+  })
+  return isDone
+}
+
+/** Deleting a network ends its holds, which may be older than the import. The refusal names an address in the way. */
+function checkNoClaim(
+  context: CommandContext,
+  node: NetworkNode,
+  lastIds: LastIds | undefined,
+): Decision | null {
+  if (context.version < IMPORT_EDIT_VERSION) return null
+  if (context.version < GIVE_BACK_VERSION && node.liveClaims > 0) return null
+  const claims = claimsOf(context, node, lastIds === undefined ? 1 : CHANGES_PER_REVISION)
+  const claim = claims.find(({ id }) => id > (lastIds?.allocationId ?? 0)) ?? claims[0]
+  // A block's first address may be that of a network inside it.
+  if (claim === undefined || (claim.kind === 'block' && claim.status === 'allocated')) return null
+  return addressTaken(context, node, claim.first)
+}
+
+/**
+ * The import and its undo change a network also through those inside it, as when one takes its gateway.
+ * @returns its revision if nothing else has changed it since the step, and else the step's
+ */
+export function revisionAsLeft(
+  context: CommandContext,
+  network: Network,
+  stepRevision: number,
+  uid: string,
+): number {
+  if (context.version < GIVE_BACK_VERSION) return stepRevision
+  let { revision } = network
+  while (revision > stepRevision) {
+    const change = context.networkChangesOf(revision).find(one => one.entityId === network.id)
+    const agent = change?.origin.userAgent?.replace(/^undo of /, '')
+    const before = change?.before?.revision
+    if (!agent?.startsWith(`import ${uid}`) || typeof before !== 'number') return stepRevision
+    revision = before
+  }
+  return network.revision
+}

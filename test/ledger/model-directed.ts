@@ -1,0 +1,107 @@
+// Fixed sequences of commands on which the ledger is compared with its slow reference model.
+import type { Command } from '../../src/ledger/index.js'
+import { directedKept } from './model-kept-requests.js'
+import { cancel, reserve, updateSubnet } from './office.js'
+import { range } from './range-commands.js'
+import { region, retire, updateRegion } from './regions-world.js'
+import { merge, move, resize, split, vrf } from './reshaping.js'
+import {
+  allocate,
+  block,
+  deleteNetwork,
+  network,
+  number,
+  numberPool,
+  pool,
+  release,
+  restore,
+} from './world.js'
+
+/** A fixed sequence for cases that random ones rarely reach. The first two commands create networks 1 and 2. */
+const directedRegions: readonly Command[] = [
+  network('10.0.0.0/24'),
+  pool('kept', '10.0.1.0/24'),
+  region('10.0.0.0/24', { name: 'north' }),
+  region('10.0.1.0/24', { name: 'south' }),
+  block('kept', 30),
+  { type: 'pool.delete', name: 'kept', ifRevision: null },
+  allocate(2),
+  reserve('10.0.1.9'),
+  reserve('10.0.1.10'),
+  network('10.0.1.8/31'),
+  retire(2),
+  retire(2, true, 'moved'),
+  updateRegion(1, { status: 'Reserved' }),
+  { type: 'bulk', steps: [allocate(1)] },
+  allocate(1),
+]
+
+const hosts = (networkId: number, ...ips: string[]) => ips.map(ip => allocate(networkId, { ip }))
+
+/** The same for the shapes of networks. Networks and allocations get their ids in the order of creation. */
+const directedShapes: readonly Command[] = [
+  vrf('red'),
+  network('10.0.0.0/26'),
+  // Allocations 1 to 6 and 9 are released, 8 is on hold, and 7 and block 10 stay.
+  allocate(1, { prefixLength: 30 }),
+  allocate(1, { first: '10.0.0.30', last: '10.0.0.33' }),
+  ...hosts(1, '10.0.0.40', '10.0.0.41', '10.0.0.16', '10.0.0.20', '10.0.0.42', '10.0.0.43'),
+  allocate(1, { prefixLength: 29 }),
+  allocate(1, { prefixLength: 29 }),
+  ...[1, 2, 3, 4, 5, 6, 9].map(id => release(id)),
+  { type: 'network.update', id: 1, ifRevision: null, set: { holdHours: 1 } },
+  release(8),
+  reserve('10.0.0.44'),
+  updateSubnet(1, { gateway: '10.0.0.45' }),
+  split(1, 27),
+  restore(2),
+  merge(1, 2),
+  split(1, 27),
+  move(3, 'red'),
+  restore(3),
+  resize(1, '10.0.0.0/28'),
+  restore(6),
+  network('10.0.0.16/28'),
+  restore(5),
+  move(4, 'red'),
+  merge(3, 4),
+  restore(4),
+  deleteNetwork(1),
+  network('10.0.0.0/25'),
+  restore(1),
+  // Network 6 grows over an address and a reservation of network 5, and is deleted with the address on hold.
+  network('10.0.0.64/28', { holdHours: 1 }),
+  ...hosts(5, '10.0.0.81'),
+  reserve('10.0.0.82'),
+  resize(6, '10.0.0.64/27'),
+  resize(6, '10.0.0.0/24'),
+  release(11),
+  cancel(2),
+  deleteNetwork(6),
+  restore(11),
+]
+
+/** The same for a range that lies across the middle of its network, and for a VLAN of a pool. */
+const directedRangeAndVlan: readonly Command[] = [
+  network('10.0.0.0/26'),
+  range(1, '10.0.0.30', '10.0.0.35'),
+  split(1, 27),
+  resize(1, '10.0.0.0/27'),
+  numberPool('vlans', { kind: 'vlan', format: null, administrator: null, rangeStart: 1 }),
+  number('vlans'),
+  updateSubnet(1, { vlanClaimId: 1 }),
+  // The pool passes over a number that a subnet uses without having claimed it.
+  network('10.0.0.64/26'),
+  updateSubnet(2, { vlanId: 2, gateway: '10.0.0.65' }),
+  number('vlans'),
+  reserve('10.0.0.65'),
+  range(2, '10.0.0.70', '10.0.0.75'),
+  merge(1, 2),
+]
+
+export const directed: readonly (readonly Command[])[] = [
+  directedRegions,
+  directedShapes,
+  directedRangeAndVlan,
+  ...directedKept,
+]
