@@ -124,6 +124,12 @@ t.test('an undo gives the gateway and the addresses back to the network around',
   t.equal(await next(), '10.1.0.2')
 })
 
+t.test('the preview says so also if the outer network gets the gateway in a later row', async t => {
+  const { importer } = await start(t, 'Subnet\n10.1.0.0/22')
+  const { rows } = importer.preview('Subnet,Gateway\n10.1.0.0/24,10.1.0.1\n10.1.0.0/22,10.1.0.1')
+  t.equal(rows[0]?.reason, 'it takes the gateway of 10.1.0.0/22')
+})
+
 t.test('a network that somebody has used since stays, with its gateway', async t => {
   const { importer, call } = await start(t, 'Subnet,Gateway\n10.1.0.0/22,10.1.0.1')
   await call('POST', 'allocations', { ip: '10.1.0.5' })

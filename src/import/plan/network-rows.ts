@@ -2,6 +2,8 @@
 
 import { networkEntry } from '../../export/index.js'
 import {
+  formatCidr,
+  gatewayOf,
   type HostCidr,
   holdersOf,
   isOldVlanLink,
@@ -109,12 +111,19 @@ export class NetworkRows {
       ...(item.holdHours ? { holdHours: item.holdHours } : {}),
     }
     const made = { cidr, command }
-    notes.push(...adoptionNotes(this.networks, vrf, made))
+    notes.push(...adoptionNotes(this.networks, vrf, made, one => this.#comingGateway(vrf, one)))
     const added = withRequiredFields(this.state, addVerdict(networkStep(made), ...notes))
     const parent = holder ? this.networks.enclosing(vrf, cidr)?.cidr : undefined
     const verdict = this.holders.inNetwork(added, row, item, vrf, parent)
     if (verdict.step !== null) this.networks.add(vrf, made)
     return verdict
+  }
+
+  #comingGateway(vrf: string, known: Network): bigint | null {
+    const { mode } = this.merger
+    const gateway = this.joined.get(`${vrf} ${formatCidr(known)}`)?.gateway ?? null
+    const isApplied = mode === 'overwrite' || (mode === 'fill' && gatewayOf(known) === null)
+    return gateway !== null && isApplied ? addressFrom(gateway).value : null
   }
 
   update(vrf: string, known: Network, item: NetworkItem): Verdict {
