@@ -85,7 +85,7 @@ const setDhcpScope = defineRoute({
     // Unlike null, an empty `boot` keeps the parts that older programs do not know.
     const scope = scopeToSend(call, { ...DEFAULT_DHCP_SCOPE, boot: NO_BOOT, ...kept, ...given })
     const namesRanges =
-      scope.rangeIds.length > 0 || scope.rules?.some(rule => rule.ranges.length > 0)
+      scope.rangeIds.length > 0 || scope.rules?.some(rule => (rule.ranges?.length ?? 0) > 0)
     if (body.take_over && !namesRanges) await requireOldRanges(call, findRealNetwork(call))
     const command = {
       type: 'dhcp.set',
