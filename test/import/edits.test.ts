@@ -221,6 +221,20 @@ t.test('an undo does not end a hold that its network adopted', async t => {
   t.strictSame(await importer.entries('&entries=hold'), [{ ...hold, network: '10.51.0.0/24' }])
 })
 
+t.test('the hold of a block comes back around the networks inside it', async t => {
+  const importer = await having(t, host(5))
+  const before = await importer.entries()
+  const place = { vrf, network: '10.51.0.0/24', block: '10.51.0.16/28' }
+  const hold = { entry: 'hold', ...place, expires_at: '2091-01-01T00:00:00Z' }
+  const { rows } = importer.import(
+    fileOf(hold, { entry: 'network', vrf, network: '10.51.0.16/29' }),
+  )
+  t.has(rows, [{ result: 'add' }, { result: 'add' }])
+  t.has(await importer.entries('&entries=hold'), [hold])
+  importer.undo()
+  t.strictSame(await importer.entries(), before)
+})
+
 t.test("an old export cuts short neither a holder's time nor another host's", async t => {
   const [sooner, later] = ['2091-01-01T00:00:00Z', '2092-01-01T00:00:00Z']
   const plan = (expires_at: string, hostname: string) => [

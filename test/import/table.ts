@@ -21,6 +21,7 @@ const emptyState: PlanningState = {
   hasHostVersion: true,
   hasRecordVersion: true,
   hasNameSources: true,
+  hasGiveBack: true,
   hasDomainTexts: true,
   recordsOf: () => [],
   hostsAround: () => [],

@@ -17,7 +17,7 @@ import type { Merger } from './merger.js'
 import { cidrFrom, type EnclosingNetwork, type NetworkPlanner } from './networks.js'
 import { PlannedRanges } from './ranges.js'
 import { withRequiredFields } from './required-fields.js'
-import { blockStep, reserveStep, type Where } from './steps.js'
+import { blockStep, lateHoldStep, reserveStep, type Where } from './steps.js'
 import type { PlanningState } from './types.js'
 import { addVerdict, leftOut, NEEDS_UPGRADE, refused, type Verdict } from './verdict.js'
 
@@ -139,7 +139,10 @@ export class PrefixPlanner {
       ...this.regionMark(site),
       ...(made && this.gatewayMark({ cidr: parent, made }, range)),
     }
-    return withRequiredFields(this.state, addVerdict(blockStep(vrf, item, parent, where)))
+    const isAround =
+      item.isHold && this.state.hasGiveBack && this.networks.inside(vrf, parent, range)
+    const step = isAround ? lateHoldStep(vrf, item, where) : blockStep(vrf, item, parent, where)
+    return withRequiredFields(this.state, addVerdict(step))
   }
 
   /** @returns the row of a new block in this network that overlaps the range, or null */

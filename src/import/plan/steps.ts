@@ -45,6 +45,13 @@ export function blockStep(vrf: string, item: BlockItem, parent: Cidr, where: Whe
   return { phase: 'network', rank: 2 * parent.prefixLength + 1, command }
 }
 
+/** The hold of a block comes after the networks inside it. */
+export function lateHoldStep(vrf: string, item: BlockItem, where: Where): Step {
+  const { network, cidr } = item
+  const place = { type: 'block.place', vrf, network, cidr, aroundNetworks: true } as const
+  return { phase: 'address', command: withAllocationFields({ ...place, ...where }, item) }
+}
+
 /** The step that allocates an address or a range. */
 export function claimStep(vrf: string, item: AddressItem | RangeItem, where: Where = {}): Step {
   const place = item.type === 'range' ? { first: item.first, last: item.last } : { ip: item.ip }

@@ -91,6 +91,8 @@ export interface PlanningState {
   readonly hasRecordVersion: boolean
   /** Whether a host can remember which file gave it its name. */
   readonly hasNameSources: boolean
+  /** Whether a hold can be put around networks, so that it does not stand in the way of their undo. */
+  readonly hasGiveBack: boolean
   /** Whether option 15 may be any text. */
   readonly hasDomainTexts: boolean
   /** Whether the caller may change only what a grant allows. */

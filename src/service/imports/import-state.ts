@@ -15,6 +15,7 @@ import {
   type DnsRecord,
   DOMAIN_TEXT_VERSION,
   formatNumber,
+  GIVE_BACK_VERSION,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
   isCapWorthTelling,
@@ -64,6 +65,7 @@ export class ImportState implements PlanningState {
   readonly hasRecordVersion: boolean
   readonly hasNameSources: boolean
   readonly hasDomainTexts: boolean
+  readonly hasGiveBack: boolean
   readonly needsGrants: boolean
   readonly customFields: readonly CustomField[]
 
@@ -80,6 +82,7 @@ export class ImportState implements PlanningState {
     this.hasHostVersion = version >= HOST_VERSION
     this.hasRecordVersion = version >= RECORD_VERSION
     this.hasNameSources = version >= NAME_SOURCE_VERSION
+    this.hasGiveBack = version >= GIVE_BACK_VERSION
     this.hasDomainTexts = version >= DOMAIN_TEXT_VERSION
     this.needsGrants = rights !== null && !rights.permits('update')
     this.customFields = view.reads.catalogue().customFields()

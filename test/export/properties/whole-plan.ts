@@ -48,8 +48,8 @@ async function takeOver(node: TestNode, cidr: string, fail: Fail): Promise<void>
 
 /** These show in many counts and lists, so they are made in the source, after its export, and not filtered out. */
 async function makeDocumentedChanges(node: TestNode): Promise<void> {
-  for (const { id, discovered } of await itemsOf(node, '/api/v1/reservations'))
-    if (discovered) await node.call('DELETE', `/api/v1/reservations/${id}`)
+  for (const { id, discovered, kept } of await itemsOf(node, '/api/v1/reservations'))
+    if (discovered || kept) await node.call('DELETE', `/api/v1/reservations/${id}`)
   // Setting the current MAC again forgets the former ones.
   for (const { id, mac_address, former_mac_addresses } of await itemsOf(
     node,

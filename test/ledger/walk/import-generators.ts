@@ -135,6 +135,7 @@ const stepGenerators: {
       ...claimFields(draw),
       network: formatCidr(network),
       cidr: formatCidr(draw.near(network)),
+      ...draw.some({ aroundNetworks: true } as const),
     }
   },
   'address.keep': draw => ({ vrf: draw.vrf(), ip: draw.ipIn(draw.network()), reason: 'a file' }),

@@ -14,7 +14,7 @@ import {
   rangeSize,
   rangesOverlap,
 } from '../../space/address/range.js'
-import { type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
+import { childrenIn, type NetworkNode, offeredSpace } from '../../space/networks/network-node.js'
 import {
   countOffered,
   firstFreeHostAddress,
@@ -23,7 +23,7 @@ import {
 import { checkPrefixLength, readAddress } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused, refuse } from '../decision.js'
-import { equipmentIn, openStretches, passedOver, without } from '../dhcp/passed-over.js'
+import { equipmentIn, gapsIn, openStretches, passedOver, without } from '../dhcp/passed-over.js'
 import type { Allocation } from '../entities.js'
 import {
   addressTaken,
@@ -190,13 +190,20 @@ export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAd
   return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
 }
 
-/** Picks exactly the requested block, if it is free. */
-export function chooseNamedBlock(node: NetworkNode, cidr: Cidr): ChosenAddresses | Refused {
+/** Picks exactly the requested block, if it is free. @param mayHaveNetworks those wholly inside it are no obstacle */
+export function chooseNamedBlock(
+  node: NetworkNode,
+  cidr: Cidr,
+  mayHaveNetworks = false,
+): ChosenAddresses | Refused {
   const range = networkRange(cidr)
   const { first, last } = range
   const isInside = cidr.family === node.network.family && rangeContains(node.range, range)
-  if (isInside && node.space.isFree(first, last))
-    return { first, last, kind: 'block', prefixLength: cidr.prefixLength }
+  const inner = mayHaveNetworks ? childrenIn(node, range).map(child => child.range) : []
+  const isFree = (): boolean =>
+    inner.every(one => rangeContains(range, one)) &&
+    gapsIn(range, inner).every(gap => node.space.isFree(gap.first, gap.last))
+  if (isInside && isFree()) return { first, last, kind: 'block', prefixLength: cidr.prefixLength }
   return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
 }
 

@@ -146,7 +146,9 @@ export function importBlock(context: CommandContext, step: BlockStep): Decision 
   return (
     checkNotExpired(command, step.cidr) ??
     createHeld(context, exact, { ...command, holders: step.holders ?? [] }, held =>
-      take(context, step, held, () => chooseNamedBlock(exact, cidr)),
+      take(context, step, held, () =>
+        chooseNamedBlock(exact, cidr, step.isHold && step.aroundNetworks),
+      ),
     )
   )
 }

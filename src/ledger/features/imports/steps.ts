@@ -8,6 +8,7 @@ import type { Taken } from '../../core/taken.js'
 import {
   ACCESS_VERSION,
   DHCP_VERSION,
+  GIVE_BACK_VERSION,
   HOLDER_VERSION,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
@@ -63,6 +64,8 @@ export type BlockStep = Omit<ClaimStep, 'type' | 'place'> & {
   readonly type: 'block.place'
   readonly network: string
   readonly cidr: string
+  /** It is a hold, and follows the networks inside it, which would otherwise have to adopt it. */
+  readonly aroundNetworks?: true
 }
 /** Reserves an address inside a network, or a CIDR anywhere. `uid` is the new reservation's UUID. */
 export type ReserveStep = Pick<Command<'reservation.add'>, 'type' | 'uid'> & {
@@ -132,6 +135,7 @@ export type ImportCommand =
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
   if (step.type === 'address.keep') return KEPT_VERSION
+  if ('aroundNetworks' in step) return GIVE_BACK_VERSION
   if (step.type === 'allocation.release' || factsOf(step)?.nameFrom !== undefined)
     return NAME_SOURCE_VERSION
   if (factsOf(step)?.ttlCapped !== undefined) return TTL_RIGHTS_VERSION

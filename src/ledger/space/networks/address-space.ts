@@ -252,9 +252,17 @@ export class AddressSpace {
     })
   }
 
-  /** Takes addresses for a new live claim. They must be free, or be the gateway's alone. */
+  /** Takes addresses for a new live claim. They must be free, be the gateway's alone, or lie in networks inside a block. */
   claim(node: NetworkNode, claim: LiveClaim): void {
     const { first, last } = claim
+    if (claim.kind === 'block' && childrenIn(node, claim).length > 0) {
+      const taken = takeFreeParts(node, claim)
+      this.undo.push(() => {
+        for (const part of taken) node.space.release(part.first, part.last)
+      })
+      this.resumeClaim(node, claim)
+      return
+    }
     if (gatewayOnlyIn(node, claim) !== null) withdrawGateway(node, this.undo)
     node.space.take(first, last)
     const size = usableWithin(node, claim)
