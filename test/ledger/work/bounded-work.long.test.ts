@@ -29,6 +29,8 @@ const ROUNDS = 3
 /** The states drift apart a little, as their next free addresses differ. */
 const SLACK_ROWS = 200
 const READS_PER_WRITE = 8
+/** One row more than it may take tells that there are too many, and one finds where they begin. */
+const ADOPTION_READS_MAX = COMMAND_ROWS_MAX + 2
 const GRANTS = 'grants in memory'
 
 /** What may grow, up to a limit in docs/reference/limits.md. */
@@ -101,7 +103,9 @@ function measure(state: CountedLedger, command: Command, userId: number | null):
   measured = state
   state.counter?.take()
   const outcome = state.execute(command, userId)
-  const isBlocked = !outcome.ok && outcome.refusal.code === 'claim-in-the-way'
+  const refusal = outcome.ok ? null : outcome.refusal
+  const { code } = (refusal?.code === 'step-refused' ? refusal.refusal : refusal) ?? {}
+  const isBlocked = code === 'claim-in-the-way' || code === 'too-many-rows'
   buildRights()
   measured = null
   return { reads: state.counter?.take() ?? new Map(), writes: written() - before, isBlocked }
@@ -118,7 +122,7 @@ t.test('no command reads more on a larger state, unless it changes more', async 
       const fewer = small.reads.get(source) ?? 0
       if (rows - fewer <= allowed) continue
       // A new network's place may be empty in the smaller state. In the larger, it reads what it would take in.
-      if (large.isBlocked && fewer === 0 && rows <= COMMAND_ROWS_MAX) continue
+      if (large.isBlocked && fewer === 0 && rows <= ADOPTION_READS_MAX) continue
       const cap = capped.find(([types, from]) => types.test(command.type) && from.test(source))
       if (cap !== undefined) usedCaps.add(cap)
       else grown.set(`${command.type}: ${source}`, `${fewer} to ${rows} rows, as user ${userId}`)
