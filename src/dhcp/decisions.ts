@@ -72,6 +72,11 @@ export function factsOf(
   }
 }
 
+/** A node with several wires cannot tell by which a broadcast came, and decides it for each. */
+export function ifOnWire(wire: string, decision: DhcpDecision): DhcpDecision {
+  return { ...decision, wire, sentence: `If the client is on ${wire}: ${decision.sentence}` }
+}
+
 /** Nothing if no rule matched. */
 export function ruleNamesOf(
   exchange: Exchange | null,

@@ -7,14 +7,13 @@ import { addTally } from '../observe/index.js'
 import {
   answeringIdAt,
   type DhcpDecision,
-  ifOnWire,
   NOBODY,
   ReadQueue,
   type Service,
 } from '../service/index.js'
 import { AckReports } from './ack-reports.js'
 import type { Memory } from './decide-offer.js'
-import { Decisions } from './decisions.js'
+import { Decisions, ifOnWire } from './decisions.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
 import { type Port, Ports } from './ports.js'
 import { PingProber } from './prober.js'
@@ -333,10 +332,7 @@ export class DhcpServer {
 
   /** Logs the decision. @returns it with its wire, if that is in doubt */
   #announce(decided: DhcpDecision, { ports }: Packet<Heard>, port: Port | null): DhcpDecision {
-    const decision =
-      port !== null && ports.length > 1
-        ? { ...decided, sentence: ifOnWire(port.name, decided.sentence) }
-        : decided
+    const decision = port !== null && ports.length > 1 ? ifOnWire(port.name, decided) : decided
     this.#log.debug(decision, 'a DHCP packet was decided')
     return decision
   }

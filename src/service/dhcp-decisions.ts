@@ -34,6 +34,8 @@ export type DhcpDecision = {
   /** The names of the rules that matched, and of the one that decided its ranges or denied it. */
   readonly rules?: readonly string[]
   readonly rule?: string
+  /** The interface that it supposes: a node with several cannot tell by which a broadcast came. Not sent by a node of 1.3. */
+  readonly wire?: string
 }
 
 /** What a node is asked. null means any. A node of 1.2 ignores the optional fields. */

@@ -16,12 +16,6 @@ export const PACKET_SPREAD_MS = 10_000
 /** Of one client's packets, so many are tried for a decision. It keeps a flood from costing its square. */
 const CANDIDATES_MAX = 32
 
-/** A node with several wires cannot tell by which a broadcast came, and decides it for each. */
-export const ifOnWire = (wire: string, sentence: string) =>
-  `If the client is on ${wire}: ${sentence}`
-/** From the sentence, which is the only place where nodes of 1.2 have it. */
-const wireOf = ({ sentence }: DhcpDecision) => /^If the client is on (\S+): /.exec(sentence)?.[1]
-
 /** As far as one node can tell: another may have answered. */
 export function mayHaveFailed({ message, answer, reason }: DhcpDecision): boolean {
   if (answer !== null) return answer === 'nak'
@@ -76,21 +70,21 @@ function belongsTo(group: readonly NodeDecision[], decision: NodeDecision): bool
     other =>
       timeMs - other.timeMs <= PACKET_SPREAD_MS &&
       (packetId === undefined || other.packetId === undefined || packetId === other.packetId) &&
-      (other.nodeId !== nodeId || other.relay !== relay || wireOf(other) !== wireOf(decision)),
+      (other.nodeId !== nodeId || other.relay !== relay || other.wire !== decision.wire),
   )
 }
 
 /** @param requests the same client's */
 function judge(decisions: NodeDecision[], requests: readonly NodeDecision[][]): HeardPacket {
   const telling = mostTelling(decisions) as NodeDecision
-  if (telling.answer !== 'offer' || wireOf(telling) === undefined)
+  if (telling.answer !== 'offer' || telling.wire === undefined)
     return { decisions, telling, failure: mayHaveFailed(telling) ? telling : null }
   // An offer on one wire is nothing to a client on another. Only its REQUEST shows that it got one.
   const isTaken = requests.some(
     ([first]) => Math.abs((first?.timeMs ?? 0) - telling.timeMs) <= PACKET_SPREAD_MS,
   )
   const offered = new Set(decisions.flatMap(one => (one.answer === null ? [] : [one.networkId])))
-  const silent = decisions.filter(one => wireOf(one) !== undefined && !offered.has(one.networkId))
+  const silent = decisions.filter(one => one.wire !== undefined && !offered.has(one.networkId))
   const failure = isTaken ? undefined : mostTelling(silent)
   if (failure === undefined) return { decisions, telling, failure: null }
   const sentence = `${telling.sentence} ${failure.sentence}`
@@ -118,5 +112,5 @@ function weightOf(decision: DhcpDecision): number {
   // A client that gets both an ACK and a NAK may obey the NAK.
   if (reason !== 'wrong-network') return usual + 3
   // The other wires refuse an address that is right on one.
-  return wireOf(decision) === undefined ? usual + 1 : LESSER_REASONS.indexOf(reason)
+  return decision.wire === undefined ? usual + 1 : LESSER_REASONS.indexOf(reason)
 }

@@ -98,7 +98,6 @@ export {
   type UnsentOption,
   unsentReasons,
 } from './dhcp-explanation.js'
-export { ifOnWire } from './dhcp-packets.js'
 export {
   answeringIdAt,
   isScopeServed,

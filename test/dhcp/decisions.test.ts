@@ -98,7 +98,7 @@ t.test('a packet that is sent again has a row of its own', async t => {
 t.test('a failure is a NAK, or a wanted answer that no node gave', async t => {
   const on = (wire: string, networkId: number | null) => ({
     networkId,
-    sentence: `If the client is on ${wire}: So.`,
+    wire,
   })
   const wrongWire = { ...ack, ...on('e1', 2), answer: 'nak', reason: 'wrong-network' } as const
   const twoWires = [{ ...on('e0', 1) }, { ...offer, ...on('e1', 2) }]

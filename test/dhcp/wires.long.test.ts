@@ -83,7 +83,7 @@ t.test('three nodes on wires that change', needsLab('busybox'), async t => {
     t.equal(await naks(), before + 1)
     t.match(
       decisions.find(({ node_id, network_id }) => node_id === 3 && network_id === a),
-      { answer: 'nak', sentence: /^If the client is on e0: / },
+      { answer: 'nak', interface: 'e0', sentence: /^If the client is on e0: / },
     )
     const { out } = await ipam(['dhcp', 'why', '02:00:00:00:00:01'], { IPAM_SERVER: two.url })
     t.match(

@@ -121,11 +121,11 @@ function emptyText({ mac, hostname, onlyFailures }: Question, isConfined: boolea
   return mac ? t('dhcpNeverHeard', { mac }) : t('dhcpNameNeverHeard', { name: client })
 }
 
-/** A node with several wires cannot tell on which one a broadcast came, and says so only in its sentence. */
-function reasonOf({ reason: code, sentence, option }: Decision, word: Wording): string {
-  const [, wire, english = sentence] = /^If the client is on (\S+): (.*)/.exec(sentence) ?? []
-  const reason = word(`decision.${code}`, { option }, english)
-  return wire ? t('dhcpIfOnWire', { wire, reason }) : reason
+/** A node with several wires cannot tell on which one a broadcast came. Its own sentence names the wire already. */
+function reasonOf(decision: Decision, word: Wording): string {
+  const { reason: code, sentence, option, interface: wire } = decision
+  const reason = word(`decision.${code}`, { option }, sentence)
+  return wire && reason !== sentence ? t('dhcpIfOnWire', { wire, reason }) : reason
 }
 
 const columnsFor = (word: Wording): Column<Decision>[] => [

@@ -67,6 +67,10 @@ const Decision = view<GatheredDecisions['decisions'][number], Call>('DhcpDecisio
     ({ rules }) => rules ?? [],
   ],
   rule: [text('The one of them that names ranges or denies.'), ({ rule }) => rule ?? null],
+  interface: [
+    text('The interface that it supposes, if the node cannot tell by which the packet came.'),
+    ({ wire }) => wire ?? null,
+  ],
 })
 
 const Decisions = view<GatheredDecisions, Call>('DhcpDecisions', {
