@@ -3,13 +3,22 @@
 import { syncClock } from './clock'
 import { recordFirstRevision } from './first-revision'
 import { Refusal, refusalOf } from './refusal'
+import {
+  apiBase,
+  type DryRunPath,
+  type Method,
+  type Path,
+  type Read,
+  type Request,
+  type Target,
+  urlOf,
+} from './request'
 import { makeStore } from './store'
+import type { Answer, Api } from './types'
 import { collectWarnings } from './warnings'
 
 export { Refusal } from './refusal'
 
-/** Relative, because the console may be served under any path prefix. */
-const apiBase = new URL('../', document.baseURI)
 export const apiUrl = (path: string): URL => new URL(path, apiBase)
 
 /** The download URL of an export. @param query filters; empty values are ignored */
@@ -55,34 +64,52 @@ type Options = {
   /** What to say, instead of retrying, once the node has waited in vain for a majority. */
   readonly withoutMajority?: string
 }
-type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
+/** A request, once the compiler has checked it. */
+type Checked = Target & { readonly method: Method; readonly body?: object | undefined }
 
 const RETRY_MS = [300, 700, 1500, 3000]
 /** Statuses that a node or a proxy returns when temporarily unavailable. */
 const retryableStatuses = new Set([502, 503, 504])
 /** These concern only the node that is asked, and take no read level. */
-const LOCAL_PATH = /^api\/v1\/(session|cluster)/
-/** Its warnings stand in its preview, as nothing has happened yet. */
-const DRY_RUN = /[?&]dry_run=true/
+const LOCAL_PATH = /^\/api\/v1\/(session|cluster)/
 /** How long a request waits for a leader that is known to be missing. */
 const NO_MAJORITY_TIMEOUT_SECONDS = 2
 
 /** Sends a request and returns its JSON body. Retries share an idempotency key, so a write is applied only once. */
-export async function call<T>(
-  method: Method,
-  path: string,
-  body?: object,
-  options: Options = {},
-): Promise<T> {
-  const response = await fetchWithRetry(method, path, body, options)
-  const answer = await readBody<T>(response)
-  if (method !== 'GET' && !DRY_RUN.test(path)) collectWarnings(response, answer)
+export function call<M extends Method, P extends Path<M>>(
+  request: Request<M, P>,
+  options?: Options,
+): Promise<Answer<M, P>>
+export function call<T>(method: Method, path: string, body?: object, options?: Options): Promise<T>
+export async function call(...args: unknown[]): Promise<unknown> {
+  const isOld = typeof args[0] === 'string'
+  const request = (
+    isOld ? { method: args[0], path: `/${args[1]}`, body: args[2] } : args[0]
+  ) as Checked
+  const response = await fetchWithRetry(request, (args[isOld ? 3 : 1] ?? {}) as Options)
+  const answer = await readBody(response)
+  if (request.method !== 'GET' && !/[?&]dry_run=true/.test(request.path))
+    collectWarnings(response, answer)
   return answer
 }
 
+/** Asks what a write would do. Its warnings stand in its preview, as nothing has happened yet. */
+export async function callDryRun<M extends Method, P extends DryRunPath<M>>(
+  request: Request<M, P>,
+  options: Options = {},
+): Promise<Api.DryRun> {
+  const { query, ...rest } = request as Checked
+  return readBody(await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options))
+}
+
 /** Sends a write whose answer has no body. @returns its revision, by which it can be undone */
-export async function callForRevision(method: Method, path: string): Promise<number> {
-  const response = await fetchWithRetry(method, path, undefined, {})
+export function callForRevision<M extends Method, P extends Path<M>>(
+  request: Request<M, P>,
+): Promise<number>
+export function callForRevision(method: Method, path: string): Promise<number>
+export async function callForRevision(first: unknown, path?: string): Promise<number> {
+  const request = (path === undefined ? first : { method: first, path: `/${path}` }) as Checked
+  const response = await fetchWithRetry(request, {})
   collectWarnings(response, await readBody(response))
   return Number(response.headers.get('IPAM-Revision'))
 }
@@ -92,25 +119,37 @@ export type Page<T> = {
   /** Path of the next page; null on the last page. */
   readonly next: string | null
 }
+export type PageOf<P extends Path<'GET'>> = Total & {
+  /** The whole answer, which for some paths is an object around the list. */
+  readonly rows: Answer<'GET', P>
+  /** The request for the next page; null on the last page. */
+  readonly next: Read<P> | null
+}
 /** How many rows all pages have; 0 if the list does not count them. */
 export type Total = { readonly total: number; readonly isTotalMinimum: boolean }
 
 /** Fetches one page of an /api/v1 list. */
-export async function callPage<T>(path: string, options: Options = {}): Promise<Page<T> & Total> {
-  const response = await fetchWithRetry('GET', path, undefined, options)
-  const [, next = null] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
+export function callPage<P extends Path<'GET'>>(
+  read: Read<P>,
+  options?: Options,
+): Promise<PageOf<P>>
+export function callPage<T>(path: string, options?: Options): Promise<Page<T> & Total>
+export async function callPage(read: unknown, options: Options = {}): Promise<unknown> {
+  const target = typeof read === 'string' ? { path: `/${read}` } : (read as Target)
+  const response = await fetchWithRetry({ ...target, method: 'GET' }, options)
+  const [, link] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
+  const query = link && Object.fromEntries(new URL(link, apiBase).searchParams)
+  const next = typeof read === 'string' ? link?.replace(/^\//, '') : query && { ...target, query }
   return {
-    rows: await readBody<T[]>(response),
-    next: next?.replace(/^\//, '') ?? null,
+    rows: await readBody(response),
+    next: next ?? null,
     total: Number(response.headers.get('X-Total-Count')),
     isTotalMinimum: response.headers.has('X-Total-Is-Minimum'),
   }
 }
 
 async function fetchWithRetry(
-  method: Method,
-  path: string,
-  body: object | undefined,
+  { method, body, ...target }: Checked,
   { signal, isSessionRequest = false, ifMatch, skipsRetry = false, withoutMajority }: Options,
 ): Promise<Response> {
   const headers: Record<string, string> = { Accept: 'application/json' }
@@ -128,11 +167,11 @@ async function fetchWithRetry(
   let isIndexing = false
   let outcome = 'known'
   for (let attempt = 0; ; attempt++) {
-    const url = apiUrl(path)
+    const url = urlOf(target)
     const isHopeless = hasNoMajority.get()
     if (isHopeless && method !== 'GET')
       headers['Request-Timeout'] = String(NO_MAJORITY_TIMEOUT_SECONDS)
-    else if (isHopeless && !LOCAL_PATH.test(path)) url.searchParams.set('level', 'none')
+    else if (isHopeless && !LOCAL_PATH.test(target.path)) url.searchParams.set('level', 'none')
     const response = await fetch(url, request).catch(error => {
       if (signal?.aborted) throw error
       return null

@@ -1,5 +1,5 @@
 // Finds all that would go with the sample data, and tells the user's own things from the sample's.
-import { call, callPage } from '../api/call'
+import { call, callPage, type Page } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
 import { TAG, VRF } from './SampleData'
@@ -25,7 +25,7 @@ export type Removal = {
 async function listAll<Row>(path: string): Promise<Row[]> {
   const all: Row[] = []
   for (let next: string | null = path; next !== null; ) {
-    const page: Awaited<ReturnType<typeof callPage<Row>>> = await callPage<Row>(next)
+    const page: Page<Row> = await callPage<Row>(next)
     all.push(...page.rows)
     next = page.next
   }

@@ -1,0 +1,37 @@
+// Requests that must not compile. `npm run check` fails if one does; nothing imports or runs this file.
+import { useData, useWholeList } from '../parts/useData'
+import { call, callDryRun } from './call'
+import { linkTo } from './request'
+import type { Api } from './types'
+
+export async function checkRequests(): Promise<unknown> {
+  const vrf: Api.Vrf = await call({ method: 'POST', path: '/api/v1/vrfs', body: { name: 'lab' } })
+  // @ts-expect-error: no such path
+  await call({ method: 'POST', path: '/api/v1/vrfz', body: { name: 'lab' } })
+  // @ts-expect-error: no such method
+  await call({ method: 'PUT', path: '/api/v1/vrfs', body: { name: 'lab' } })
+  // @ts-expect-error: no such field
+  await call({ method: 'POST', path: '/api/v1/vrfs', body: { nmae: 'lab' } })
+  // @ts-expect-error: the body is missing
+  await call({ method: 'POST', path: '/api/v1/vrfs' })
+  // @ts-expect-error: the id is missing
+  await call({ method: 'DELETE', path: '/api/v1/vrfs/{id}' })
+  // @ts-expect-error: it would be carried out
+  await callDryRun({ method: 'POST', path: '/api/v1/vrfs', body: { name: 'lab' } })
+  // @ts-expect-error: no such format
+  linkTo({ path: '/api/v1/export', query: { format: 'xslx' } })
+  // @ts-expect-error: another answer
+  const networks: readonly Api.Network[] = await call({ method: 'GET', path: '/api/v1/vrfs' })
+  return [vrf, networks]
+}
+
+export function useCheckedReads(): unknown {
+  const vrfs: Api.Vrf[] | undefined = useWholeList([], { path: '/api/v1/vrfs' })
+  // @ts-expect-error: no such query field
+  useData([], { path: '/api/v1/vrfs', query: { limti: 1 } })
+  // @ts-expect-error: not a list
+  useWholeList([], { path: '/api/v1/session' })
+  // @ts-expect-error: another answer
+  const users: Api.Users | undefined = useData([], { path: '/api/v1/vrfs' })
+  return [vrfs, users]
+}

@@ -1,0 +1,48 @@
+// Requests as the compiler checks them against the OpenAPI document, and their URLs.
+import type {
+  ApiRequest,
+  Method,
+  Path,
+  RequestOptions,
+  TypedRequest,
+} from '../../client/types/index.js'
+
+export type { DryRunPath, Method, Path } from '../../client/types/index.js'
+
+/** The `params`, `query` and `body` that a method and path take. The browser sends a file in a form. */
+type Fields<M extends Method, P extends Path<M>> = Omit<
+  TypedRequest<M, P>,
+  'method' | 'path' | 'file' | 'fileType' | keyof RequestOptions
+> &
+  ('file' extends keyof TypedRequest<M, P> ? { readonly body: FormData } : unknown)
+
+export type Request<M extends Method, P extends Path<M>> = {
+  readonly method: M
+  readonly path: P
+} & NoInfer<Fields<M, P>>
+
+/** A GET request, without its method. */
+export type Read<P extends Path<'GET'>> = { readonly path: P } & NoInfer<Fields<'GET', P>>
+
+export type Body<M extends Method, P extends Path<M>> = Field<Fields<M, P>, 'body'>
+export type Query<M extends Method, P extends Path<M>> = Field<Fields<M, P>, 'query'>
+type Field<Of, Name extends string> = NonNullable<Of[Name & keyof Of]>
+
+/** Where a request goes, once the compiler has checked it. */
+export type Target = Pick<ApiRequest, 'path' | 'params' | 'query'>
+
+/** Relative, because the console may be served under any path prefix. */
+export const apiBase = new URL('../', document.baseURI)
+
+export function urlOf({ path, params = {}, query = {} }: Target): URL {
+  const filled = path.replace(/\{(\w+)\}/g, (_, name: string) =>
+    encodeURIComponent(params[name] ?? ''),
+  )
+  const url = new URL(`.${filled}`, apiBase)
+  for (const [name, value] of Object.entries(query))
+    if (value !== undefined) url.searchParams.set(name, String(value))
+  return url
+}
+
+/** The URL of a link, a download or a socket. */
+export const linkTo = <P extends Path<'GET'>>(read: Read<P>): URL => urlOf(read as Target)
