@@ -1,4 +1,4 @@
-// Runs one route: authentication, rate limits, validation, then its handler.
+// Runs one route: authentication, rate limits, validation, the wait for a read, then its handler.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { authorize } from './access/authorize.js'
 import { ApiError } from './answer/api-error.js'
@@ -18,7 +18,7 @@ import {
 } from './request/query.js'
 import { applyRequestTimeout } from './request/request-headers.js'
 import type { Shown } from './request/sent-back.js'
-import type { Route } from './route.js'
+import { answerOf, type Route } from './route.js'
 import { withFieldWarnings, withWarnings } from './warnings/warnings.js'
 
 export class Endpoint {
@@ -72,7 +72,7 @@ export class Endpoint {
       if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
-      const answer = await this.route.handle(call, { query, body })
+      const answer = await answerOf(this.route, call, { query, body })
       if (answer === null) return
       const { warnings } = call.access
       const tell = call.surface.givesWarnings ? withWarnings : withFieldWarnings

@@ -82,8 +82,11 @@ type RouteMetadata = {
    * handler must read only through `call.view`, and share no cache between callers. Any other route gives them 403.
    */
   readonly scoped?: true
-  /** Accepts the read consistency parameters `level`, `freshness` and `min_revision`. */
-  readonly reads?: boolean
+  /**
+   * Accepts the read consistency parameters `level`, `freshness` and `min_revision`. With `true`, the handler is called
+   * once the node is that fresh. With `in-handler` it calls `awaitRead` itself, as when it checks its input first.
+   */
+  readonly reads?: boolean | 'in-handler'
   /** Whether the documentation lists If-None-Match and 304. Default: true for a read whose path ends with `/:id`. */
   readonly tagged?: boolean
   /** Concerns only this node: it submits no command and accepts no read consistency level. */
@@ -155,4 +158,14 @@ export function defineRoute<Query extends TProperties, Body extends TSchema>(
     bodyOptional: spec.bodyOptional ?? false,
     handle: spec.handle as Route['handle'],
   }
+}
+
+/** Calls the handler, after the read that the route asks for. */
+export function answerOf(
+  route: Route,
+  call: Call,
+  input: Parameters<Route['handle']>[1],
+): ReturnType<Route['handle']> {
+  if (route.reads !== true) return route.handle(call, input)
+  return call.awaitRead().then(() => route.handle(call, input))
 }

@@ -5,7 +5,7 @@ import type { Surface } from '../surface.js'
 
 /** True for a GET of a single entity with an ETag. */
 export function supportsIfNoneMatch(route: Route): boolean {
-  if (route.method !== 'GET' || route.reads !== true) return false
+  if (route.method !== 'GET' || !route.reads) return false
   // A route can override the default with `tagged` (as in ETag).
   return route.tagged ?? route.paths[0].endsWith('/:id')
 }

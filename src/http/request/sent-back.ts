@@ -2,7 +2,7 @@
 import type { TSchema } from '@sinclair/typebox'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
-import type { Route } from '../route.js'
+import { answerOf, type Route } from '../route.js'
 
 type Json = { readonly [field: string]: unknown }
 
@@ -22,7 +22,7 @@ export function resourceFromGetRoute(getRoute: Route | undefined): Shown | null 
   return {
     schema,
     read: async call => {
-      const answer = await getRoute.handle(call, { query: {}, body: undefined })
+      const answer = await answerOf(getRoute, call, { query: {}, body: undefined })
       return answer?.body ? JSON.parse(answer.body) : {}
     },
   }

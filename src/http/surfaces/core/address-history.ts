@@ -41,7 +41,7 @@ const addressHistory = defineRoute({
     'The allocations, blocks, reservations and gateways that used it, each with its history. With `at`: who had it then, and the changes up to then.',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: LIMIT_MAX, default: LIMIT })),
     vrf: Type.Optional(vrfName),

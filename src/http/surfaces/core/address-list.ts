@@ -72,7 +72,7 @@ const listAddresses = defineRoute({
   }),
   answers: { 200: { description: 'A page, in address order.', schema: AddressList } },
   handle: async (call, { query }) => {
-    const { reads } = await call.awaitRead()
+    const { reads } = call.view
     const network = findNetwork(call)
     const { state, limit = LIMIT } = query
     const q = query.q?.trim() ?? ''
@@ -141,7 +141,7 @@ const countAddresses = defineRoute({
   reads: true,
   answers: { 200: { description: 'The counts.', schema: AddressCounts } },
   handle: async call => {
-    const { reads } = await call.awaitRead()
+    const { reads } = call.view
     const network = findNetwork(call)
     const nowMs = call.app.nowMs()
     const sums = new Map<State, bigint>(states.map(state => [state, 0n]))

@@ -56,7 +56,7 @@ const addressRelations = defineRoute({
     "The A or AAAA records that point to it, even if it is free, and the CNAMEs of its host's name; the allocations with that name in its VRF, or with its MAC in any.",
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({ vrf: Type.Optional(vrfName) }),
   answers: { 200: { description: 'What the caller may see of them.', schema: AddressRelations } },
   handle: async (call, { query }) => {

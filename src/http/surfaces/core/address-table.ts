@@ -93,7 +93,6 @@ const listAddresses = defineRoute({
   }),
   answers: { 200: { description: 'One page.', schema: AddressPage } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { limit = LIMIT_DEFAULT, cursor, sort = 'ip' } = query
     const after = cursor === undefined ? null : readCursor(cursor, sort)
     const question = { ...listingOf(call, query), after, limit }
@@ -129,7 +128,6 @@ const exportAddresses = defineRoute({
   sends: ['Content-Disposition'],
   answers: { 200: { description: 'The file.', type: 'text/csv' } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const columns = query.columns === undefined ? plainColumns : splitCommaList(query.columns)
     const unknown = columns.find(
       name => !plainColumns.includes(name) && !name.startsWith(CUSTOM_COLUMN),

@@ -68,7 +68,7 @@ const listAlerts = defineRoute({
   summary: 'List the alerts of all VRFs, latest first, a page at a time',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({
     vrf: Type.Optional(vrfName),
     cidr: Type.Optional(

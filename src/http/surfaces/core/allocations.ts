@@ -70,8 +70,7 @@ const readAllocation = defineRoute({
   exampleId: 'alloc-1',
   reads: true,
   answers: { 200: { description: 'The allocation.', schema: views.Allocation.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const text = call.param('id')
     const id = requireId('Allocation', text)
     const allocation = call.view.reads.allocation(id) ?? notFound('Allocation', text)
@@ -259,7 +258,6 @@ const listAllocations = defineRoute({
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     if ((query.hostname ?? query.mac_address) !== undefined) return listOfHost(call, query)
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)

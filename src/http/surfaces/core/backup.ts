@@ -22,7 +22,7 @@ const backup = defineRoute({
   permission: 'admin',
   // Clients on other machines need an admin token, even if anonymous access is allowed.
   guarded: true,
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({}),
   sends: ['Content-Disposition'],
   answers: {

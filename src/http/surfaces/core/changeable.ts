@@ -41,8 +41,7 @@ const listChangeable = defineRoute({
     }),
   }),
   answers: { 200: { description: 'Their ids.', schema: listOf(Type.String()) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { rights } = call.access
     const ids = query.ids.split(',').filter(id => {
       const need = needOf(call.view, id)

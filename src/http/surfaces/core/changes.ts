@@ -19,7 +19,7 @@ export const listChanges = defineRoute({
     'Filters and entries are those of /api/audit-logs. `ip_address` and `user_agent` are always null.',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: auditLogFilters,
   answers: { 200: { description: 'A page of results.', schema: AuditLog } },
   handle: async (call, { query }) => ({

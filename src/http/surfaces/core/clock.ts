@@ -94,8 +94,7 @@ const readClock = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'The current state.', schema: Clock.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return clockAnswer(call)
   },
 })

@@ -15,8 +15,7 @@ const listFields = defineRoute({
   reads: true,
   query: Type.Object({ entity_type: Type.Optional(entityType) }),
   answers: { 200: { description: 'Oldest first.', schema: listOf(CustomField.schema) } },
-  handle: async (call, { query: { entity_type: wanted = 'ip' } }) => {
-    await call.awaitRead()
+  handle: (call, { query: { entity_type: wanted = 'ip' } }) => {
     const all = call.view.reads.catalogue().customFields()
     const fields = all.filter(field => field.entityType === wanted)
     return { status: 200, body: JSON.stringify(fields.map(CustomField.toObject)) }

@@ -100,7 +100,7 @@ export const listDhcpDecisions = defineRoute({
     'Each node keeps its last 10,000 decisions in memory. Without a majority, the read falls back to level=none.',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({
     mac: Type.Optional(Type.String({ maxLength: 64, description: 'In any notation.' })),
     network_id: Type.Optional(idSchema('net-7')),

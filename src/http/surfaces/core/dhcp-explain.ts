@@ -79,7 +79,7 @@ export const explainDhcpClient = defineRoute({
     'Nothing is offered, probed or recorded. It also works before a take-over, and for a scope that is switched off.',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   tagged: false,
   query: Query,
   answers: { 200: { description: 'The offer, or why there is none.', schema: Explanation.schema } },

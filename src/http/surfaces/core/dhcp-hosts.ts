@@ -135,8 +135,7 @@ const readDhcpHost = defineRoute({
   scoped: true,
   reads: true,
   answers,
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return hostAnswer(call, findHost(call), [])
   },
 })
@@ -167,8 +166,7 @@ const listDhcpHosts = defineRoute({
   reads: true,
   query: AddressPageQuery,
   answers: { 200: { description: 'A page, by address.', schema: listOf(DhcpHost.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     return answerAddressPage(call, query, {
       network: findRealNetwork(call),
       isWanted: hasHostTerms,

@@ -49,7 +49,7 @@ const shared = {
   tag: 'DHCP',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   tagged: false,
   answers: {
     200: { description: 'What waits, and what is not carried over.', schema: DhcpTakeOver },

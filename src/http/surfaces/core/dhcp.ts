@@ -146,8 +146,7 @@ const readDhcpScope = defineRoute({
   scoped: true,
   reads: true,
   answers: { 200: theScope },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return scopeAnswer(call, findRealNetwork(call), [])
   },
 })
@@ -179,8 +178,7 @@ const listDhcpLeases = defineRoute({
   reads: true,
   query: AddressPageQuery,
   answers: { 200: { description: 'A page, by address.', schema: listOf(views.Allocation.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const network = findRealNetwork(call)
     return answerAddressPage(call, query, {
       network: call.view.reads.plan.dhcpLeaseCount(network.id) === 0 ? null : network,
@@ -201,7 +199,7 @@ const listDhcpScopes = defineRoute({
   reads: true,
   answers: { 200: { description: 'The fullest first.', schema: listOf(DhcpScope.schema) } },
   handle: async call => {
-    const { reads } = await call.awaitRead()
+    const { reads } = call.view
     const listed: { readonly json: string; readonly freeShare: number }[] = []
     await visitInSlices(call.access, reads.plan.scopes(), network => {
       const scope = dhcpOf(network)

@@ -26,8 +26,7 @@ const readEffects = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'The current state.', schema: Effects.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const enabled = call.view.reads.cluster()?.effects !== 'off'
     return { status: 200, body: Effects.toJson(enabled) }
   },

@@ -97,7 +97,7 @@ const exportRoute = defineRoute({
   description: `Reads live data, not a snapshot. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: ExportQuery,
   answers: {
     200: {
@@ -130,7 +130,7 @@ const warningsRoute = defineRoute({
   description: 'Takes the parameters of the export, and as long as it does.',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: ExportQuery,
   answers: { 200: { description: 'The warnings.', schema: ExportWarnings } },
   handle: async (call, { query }) => {

@@ -54,8 +54,8 @@ export const listFreeBlocks = defineRoute({
   reads: true,
   query,
   answers: { 200: { description: 'A page of blocks.', schema: listOf(FreeBlock.schema) } },
-  handle: async (call, { query }) => {
-    const { plan } = (await call.awaitRead()).reads
+  handle: (call, { query }) => {
+    const { plan } = call.view.reads
     const { id } = findRealNetwork(call)
     const read = (from: bigint, limit: number) => plan.freeBlocks(id, limit, from)
     return answerFrom(call, query, read, FreeBlock.toJson)
@@ -73,8 +73,8 @@ export const listFreeAddresses = defineRoute({
   reads: true,
   query,
   answers: { 200: { description: 'A page of stretches.', schema: listOf(FreeAddresses.schema) } },
-  handle: async (call, { query }) => {
-    const { plan } = (await call.awaitRead()).reads
+  handle: (call, { query }) => {
+    const { plan } = call.view.reads
     const text = call.param('id')
     const { id, family } = plan.range(requireId('Range', text)) ?? notFound('Range', text)
     const read = (from: bigint) => plan.freeInRange(id, from)

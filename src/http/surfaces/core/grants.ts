@@ -102,8 +102,7 @@ const listGrants = defineRoute({
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Grants.', schema: listOf(GrantView.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { userId, teamId } = holderOf(call, query)
     const scope = scopeOfQuery(call, query)
     const grants = call.view.reads
@@ -160,8 +159,7 @@ const readGrant = defineRoute({
   reads: true,
   tagged: false,
   answers: { 200: { description: 'The grant.', schema: GrantView.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const text = call.param('id')
     const grant = call.view.reads.identities().grant(requireId('Grant', text))
     return { status: 200, body: GrantView.toJson(grant ?? notFound('Grant', text), call) }
@@ -196,7 +194,6 @@ const readAccess = defineRoute({
   query: Type.Object({ user: Type.Optional(nameSchema), ...scopeFields }),
   answers: { 200: { description: 'The level, and what gives it.', schema: Access } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { id, username, role } = await selfOrAsAdmin(call, query.user)
     const identities = call.view.reads.identities()
     const own = call.access.rights

@@ -68,8 +68,8 @@ const listHolders = defineRoute({
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: HOLDERS_PER_COMMAND })),
   }),
   answers: { 200: { description: 'One page.', schema: HolderList } },
-  handle: async (call, { query }) => {
-    const { reads } = await call.awaitRead()
+  handle: (call, { query }) => {
+    const { reads } = call.view
     const { prefix = null, name = null, network_id: id, pool, limit = HOLDERS_PER_COMMAND } = query
     // No network has the id 0, so a malformed one matches nothing, as an unknown one does.
     const networkId = id === undefined ? null : (parseId('Network', id) ?? 0)

@@ -58,7 +58,7 @@ const hostHistory = defineRoute({
   description: 'Of all VRFs, unless one is given, and as far back as history is kept.',
   permission: 'read',
   scoped: true,
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({
     q: Type.String({
       minLength: 1,

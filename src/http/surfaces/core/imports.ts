@@ -78,8 +78,7 @@ const listImports = defineRoute({
   scoped: true,
   reads: true,
   answers: { 200: { description: 'Your imports.', schema: listOf(Import) } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const visible = call.view.reads.imports.newest().filter(stored => isVisible(call, stored))
     const rendered = visible.map(stored =>
       writeImport(new ImportView(call.access, stored).present()),
@@ -100,8 +99,7 @@ const readImport = defineRoute({
   // `tagged` is about ETags: false leaves If-None-Match and 304 out of this route's documentation.
   tagged: false,
   answers: { 200: { description: 'The import.', schema: Import } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return importAnswer(findImport(call), 200)
   },
 })
@@ -121,8 +119,7 @@ const listImportRows = defineRoute({
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Rows in the order of the file.', schema: listOf(ImportRow) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const view = findImport(call)
     const result = (query.result as RowResult | undefined) ?? null
     const rowsAfter = (id: number) => (query.stayed ? view.stayingRows(id) : view.rows(id, result))
@@ -146,8 +143,7 @@ const listImportLeftBehind = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Empty for other files.', schema: listOf(LeftBehind) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const view = findImport(call)
     return answerList(call, query, {
       page: ({ afterId, limit }) => takeFirst(view.losses(afterId), limit),
@@ -171,8 +167,7 @@ const listKeptAddresses = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Each with its cell.', schema: listOf(KeptAddress) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const view = findImport(call)
     return answerList(call, query, {
       page: ({ afterId, limit }) => takeFirst(view.keptAddresses(afterId), limit),

@@ -109,8 +109,7 @@ const listInvitations = defineRoute({
   description: `Oldest first: at most ${INVITATIONS_MAX}, for a day after they expire. The audit log has the rest.`,
   reads: true,
   answers: { 200: { description: 'Without their tokens.', schema: listOf(InvitationView.schema) } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return { status: 200, body: JSON.stringify(present(call, () => true)) }
   },
 })

@@ -67,7 +67,6 @@ export const networkAddresses = defineRoute({
   }),
   answers: { 200: { description: 'Used addresses, in order.', schema: NetworkAddresses } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const idText = call.param('id')
     const { reads } = call.view
     const network = reads.network(requireId('Network', idText)) ?? notFound('Network', idText)

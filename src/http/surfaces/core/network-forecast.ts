@@ -49,7 +49,6 @@ export const networkForecast = defineRoute({
   }),
   answers: { 200: { description: 'In request order.', schema: listOf(NetworkForecast) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const rendered: string[] = []
     for (const id of query.ids.split(',')) rendered.push(write(await forecastFor(call, id)))
     return { status: 200, body: `[${rendered.join(',')}]` }

@@ -92,8 +92,8 @@ export const listLabels = defineRoute({
       ),
     },
   },
-  handle: async call => {
-    const { reads } = await call.awaitRead()
+  handle: call => {
+    const { reads } = call.view
     const known = (key: Exclude<LabelKey, 'status'>) =>
       Array.from(entriesOf(key, { reads }), ({ slug, name }) => ({ slug, name })).sort((a, b) =>
         a.slug < b.slug ? -1 : 1,

@@ -36,7 +36,6 @@ export const listNetworks = defineRoute({
   }),
   answers: { 200: { description: 'Networks.', schema: listOf(views.Network.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { reads, scans } = call.view
     const render = (network: Network) =>
       views.Network.toJson(network, { reads: call.view.reads, isListed: true })

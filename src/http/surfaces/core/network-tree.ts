@@ -101,7 +101,6 @@ export const networkTree = defineRoute({
   query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),
   answers: { 200: { description: 'Networks.', schema: listOf(NetworkInTree.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { reads } = call.view
     const vrfs = vrfsNamed(call, query.vrf)
     const rendered: string[] = []

@@ -44,8 +44,8 @@ const listOutside = defineRoute({
   reads: true,
   query: Type.Object({ vrf: Type.Optional(schemas.vrfName) }),
   answers: { 200: { description: 'Hidden networks.', schema: listOf(views.Network.schema) } },
-  handle: async (call, { query }) => {
-    const { plan } = (await call.awaitRead()).reads
+  handle: (call, { query }) => {
+    const { plan } = call.view.reads
     const hidden = vrfsNamed(call, query.vrf).flatMap(({ id }) => plan.outsideNetworks(id))
     return { status: 200, body: `[${hidden.map(network => networkJson(call, network)).join(',')}]` }
   },
@@ -108,8 +108,7 @@ const readNetwork = defineRoute({
   exampleId: 'net-1',
   reads: true,
   answers: { 200: { description: 'The network.', schema: views.Network.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const network = findNetwork(call)
     const etag = etagOf(call, network)
     if (isNotModified(call, etag)) return notModified(etag)
@@ -179,8 +178,7 @@ const readStatistics = defineRoute({
   scoped: true,
   reads: true,
   answers: { 200: { description: 'Exact figures.', schema: views.NetworkStats.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const network = findRealNetwork(call)
     const { reads } = call.view
     const statistics = reads.statistics(network.id)

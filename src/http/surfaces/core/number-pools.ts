@@ -34,8 +34,7 @@ const listPools = defineRoute({
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.NumberPool.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { reads, scans } = call.view
     const kinds = query.kind === undefined ? everyKind : [query.kind]
     return answerList(call, query, {
@@ -82,8 +81,7 @@ const readPool = defineRoute({
   exampleId: 'vlans',
   reads: true,
   answers: { 200: { description: 'The pool.', schema: schemas.NumberPool.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const pool = findNumberPool(call)
     const { reads } = call.view
     const figures = reads.numberFigures(pool.id)

@@ -101,8 +101,7 @@ const list = defineRoute({
   answers: {
     200: { description: 'Current allocations.', schema: listOf(schemas.NumberClaim.schema) },
   },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const pool = findNumberPool(call)
     const { reads, scans } = call.view
     return answerList(call, query, {

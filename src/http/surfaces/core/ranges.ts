@@ -75,7 +75,6 @@ const listRanges = defineRoute({
   }),
   answers: { 200: { description: 'Ranges, oldest first.', schema: listOf(Range.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const ranges = await findRanges(call, vrfsNamed(call, query.vrf), query)
     ranges.sort((a, b) => a.id - b.id)
     return answerList(call, query, {
@@ -132,8 +131,8 @@ const readRange = defineRoute({
   // Its figures change without its revision.
   tagged: false,
   answers: { 200: theRange },
-  handle: async call => {
-    const { reads } = await call.awaitRead()
+  handle: call => {
+    const { reads } = call.view
     const text = call.param('id')
     const range = reads.plan.range(requireId('Range', text)) ?? notFound('Range', text)
     const headers = ['ETag', `"${range.revision}"`]

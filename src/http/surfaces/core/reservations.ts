@@ -37,8 +37,7 @@ const listReservations = defineRoute({
   // `expiryListParameters` sort and filter by expiry time.
   query: Type.Object({ ...expiryListParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
   answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { reads } = call.view
     if (query.sort !== undefined || query.expires_before !== undefined)
       return answerByExpiry(
@@ -107,8 +106,8 @@ const readReservation = defineRoute({
   exampleId: 'reservation-2',
   reads: true,
   answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
-  handle: async call => {
-    const { reads } = await call.awaitRead()
+  handle: call => {
+    const { reads } = call.view
     const text = call.param('id')
     const row = reads.reservation(requireId('Reservation', text)) ?? notFound('Reservation', text)
     if (isNotModified(call, row.revision)) return notModified(row.revision)

@@ -78,7 +78,6 @@ const search = defineRoute({
   sends: ['X-Total-Count', 'X-Total-Is-Minimum'],
   answers: { 200: { description: 'Best match first.', schema: listOf(SearchResult) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { q, limit = LIMIT_DEFAULT } = query
     const [addressesSent = 0, othersSent = 0] = query.cursor?.split('-').map(Number) ?? []
     const networkId = query.network === undefined ? null : requireId('Network', query.network)

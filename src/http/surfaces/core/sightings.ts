@@ -121,7 +121,7 @@ const summary = defineRoute({
     },
   },
   handle: async (call, { query: { network_id: id } }) => {
-    const { reads } = await call.awaitRead()
+    const { reads } = call.view
     const only = id ? (reads.network(requireId('Network', id)) ?? notFound('Network', id)) : null
     const found = await summarizeScans(call.access, only)
     return ok({ networks: found.map(one => bodies.ScannedNetwork.toObject(one, call.view.reads)) })
@@ -148,7 +148,6 @@ const list = defineRoute({
   }),
   answers: { 200: { description: 'A page, by address.', schema: bodies.SightingPage } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const network = findRealNetwork(call)
     const given = (field: 'first' | 'last' | 'after') =>
       query[field] === undefined ? null : addressIn(network, field, query[field]).value

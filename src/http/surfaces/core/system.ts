@@ -81,7 +81,6 @@ const audit = defineRoute({
   }),
   answers: { 200: { description: 'Newest first.', schema: Type.Array(AuditEntry.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { limit = AUDIT_LIMIT, since } = query
     // `since` may be a date or a time; a date means its first millisecond.
     const sinceMs = since === undefined ? 0 : parsePeriodStartMs('since', since)

@@ -57,8 +57,7 @@ const listTeams = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Teams.', schema: listOf(TeamView.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const teams = call.view.reads.identities().teams()
     return answerList(
       call,
@@ -93,8 +92,7 @@ const readTeam = defineRoute({
   exampleId: 'team-1',
   reads: true,
   answers: { 200: { description: 'The team.', schema: TeamView.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const team = requireTeam(call, call.param('id'))
     return conditionalGetAnswer(call, team, TeamView.toObject(team, call))
   },

@@ -100,7 +100,6 @@ const listTokens = defineRoute({
   query: Type.Object({ user: Type.Optional(nameSchema) }),
   answers: { 200: { description: 'Without the tokens themselves.', schema: listOf(Token.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const owner = await selfOrAsAdmin(call, query.user)
     const { principal } = callerOf(call)
     const onlyId = principal.kind === 'api' && call.access.rights?.narrowing && principal.apiTokenId

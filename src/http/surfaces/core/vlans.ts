@@ -31,7 +31,6 @@ export const listVlans = defineRoute({
   reads: true,
   answers: { 200: { description: 'All of them.', schema: Vlans } },
   handle: async call => {
-    await call.awaitRead()
     const { reads } = call.view
     const vlans: string[] = []
     await visitInSlices(call.access, vlansOf(reads), ({ claim, pool }) => {

@@ -26,8 +26,7 @@ const listVrfs = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'VRFs.', schema: listOf(views.Vrf.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const vrfs = call.view.reads.vrfs()
     return answerList(call, query, inMemoryList(vrfs, views.Vrf.toJson))
   },
@@ -67,8 +66,7 @@ const readVrf = defineRoute({
   exampleId: 'vrf-2',
   reads: true,
   answers: { 200: { description: 'The VRF.', schema: views.Vrf.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const text = call.param('id')
     const id = requireId('VRF', text)
     const vrf = call.view.reads.vrf(id)

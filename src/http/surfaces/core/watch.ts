@@ -46,8 +46,7 @@ const watchRoute: Route = defineRoute({
       schema: ErrorBody,
     },
   },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { response, upgrade } = call
     const start = watchStart(call, query)
     if (call.request.method === 'HEAD') {

@@ -78,8 +78,7 @@ const listWebhooks = defineRoute({
   reads: true,
   query: pageQuery,
   answers: { 200: { description: 'Without secrets.', schema: listOf(schemas.Webhook.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const visible = call.view.reads.webhooks.allWebhooks().filter(each => isVisible(call, each))
     return answerPage(
       call,
@@ -104,8 +103,7 @@ const readWebhook = defineRoute({
   reads: true,
   tagged: false,
   answers: { 200: { description: 'Without its secret.', schema: schemas.Webhook.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return { status: 200, body: schemas.Webhook.toJson(requireWebhook(call), call) }
   },
 })
@@ -145,8 +143,7 @@ const listDeliveries = defineRoute({
   reads: true,
   query: pageQuery,
   answers: { 200: { description: 'Attempts.', schema: listOf(schemas.Delivery.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const webhook = requireWebhook(call)
     return answerPage(call, query, {
       page: page => call.view.reads.webhooks.attemptsAfter(webhook.id, page),

@@ -50,8 +50,8 @@ const listRecords = defineRoute({
   reads: true,
   query: paging,
   answers: { 200: { description: 'Records.', schema: listOf(DnsRecord.schema) } },
-  handle: async (call, { query }) => {
-    const { reads } = await call.awaitRead()
+  handle: (call, { query }) => {
+    const { reads } = call.view
     const { id, name } = requireZone(call.access, call.param('name'))
     const isPaged = query.limit !== undefined || query.cursor !== undefined
     const page = isPaged ? pageRequestOf(call, query) : { afterId: 0, limit: RECORDS_OF_ZONE_MAX }
@@ -94,8 +94,8 @@ const readRecord = defineRoute({
   reads: true,
   tagged: true,
   answers: { 200: { description: 'The record.', schema: DnsRecord.schema } },
-  handle: async call => {
-    const { reads } = await call.awaitRead()
+  handle: call => {
+    const { reads } = call.view
     const zone = requireZone(call.access, call.param('name'))
     const id = requireId('Record', call.param('id'))
     const [record] = reads.names.recordPage(zone.id, { afterId: id - 1, limit: 1 })
@@ -160,7 +160,6 @@ const listPublishedNames = defineRoute({
   }),
   answers: { 200: { description: 'One page.', schema: listOf(PublishedName.schema) } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const zone = requireZone(call.access, call.param('name'))
     const [page, terms] = [pageRequestOf(call, query), searchTerms(query.q ?? '')]
     if (query.sort === 'name') {

@@ -31,8 +31,7 @@ const listZones = defineRoute({
   scoped: true,
   reads: true,
   answers: { 200: { description: 'All zones.', schema: ZoneList } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const zones = zonesSeenBy(call.access).map(zone => Zone.toObject(zone, call))
     return { status: 200, body: JSON.stringify({ zones, listening: call.app.options.dnsListen }) }
   },
@@ -82,8 +81,7 @@ const readZone = defineRoute({
   reads: true,
   tagged: true,
   answers: { 200: { description: 'The zone.', schema: Zone.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const zone = requireZone(call.access, call.param('name'))
     const etag = etagOf(call, zone)
     return isNotModified(call, etag) ? notModified(etag) : zoneAnswer(call, zone, [])

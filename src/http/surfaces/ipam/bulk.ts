@@ -56,7 +56,7 @@ const readJob = defineRoute({
   description: "Your own; admins can read anyone's. Kept for 7 days after it ends.",
   permission: 'read',
   // Accepts the read consistency parameters.
-  reads: true,
+  reads: 'in-handler',
   // The response has no ETag.
   tagged: false,
   answers: { 200: { description: "The job's current state.", schema: schemas.BulkJob.schema } },

@@ -31,8 +31,7 @@ const listCountries = defineRoute({
   reads: true,
   query: schemas.ListQuery,
   answers: { 200: { description: 'All countries.', schema: schemas.Countries } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const continent = foldCase(query.continent ?? '')
     const countries = call.view.reads.regions
       .countries()
@@ -56,8 +55,7 @@ const readCountry = defineRoute({
   exampleId: 'IS',
   reads: true,
   answers: { 200: { description: 'The country.', schema: schemas.Country.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const country = findCountry(call, call.param('country'))
     return {
       status: 200,
@@ -81,8 +79,7 @@ const readUtilization = defineRoute({
       schema: schemas.CountryUtilization.schema,
     },
   },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const country = findCountry(call, call.param('country'))
     return { status: 200, body: schemas.CountryUtilization.toJson(country, regionTotals(call)) }
   },

@@ -69,7 +69,6 @@ const listHosts = defineRoute({
   query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.HostPage } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { region_id: regionId, status = 'Active' } = query
     const ranges = regionId === undefined ? [] : regionRanges(call, regionId)
     const hostQuery = {
@@ -122,8 +121,7 @@ const previewNext = defineRoute({
     200: { description: 'The address. It is not reserved.', schema: schemas.NextHost },
     409: { description: 'The region has no free address, or is Reserved.', schema: ErrorBody },
   },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { id, region } = findRegion(call, query.region_id)
     if (region.status === 'Reserved')
       throw new Refused({ code: 'region-reserved', id, name: region.name })
@@ -150,7 +148,7 @@ const readByIp = defineRoute({
   summary: 'Look up a host by address',
   permission: 'read',
   exampleId: '10.5.23.1',
-  reads: true,
+  reads: 'in-handler',
   answers: { 200: { description: 'The host.', schema: hostSchema } },
   handle: async call => {
     const text = call.param('ip_address')
@@ -175,8 +173,7 @@ const readHost = defineRoute({
   // Leaves If-None-Match and 304 out of the documentation.
   tagged: false,
   answers: { 200: { description: 'The host.', schema: hostSchema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     return hostAnswer(call, findHost(call, call.param('id')))
   },
 })
@@ -242,8 +239,7 @@ const listComments = defineRoute({
   reads: true,
   query: CommentListQuery,
   answers: { 200: { description: 'A page of results.', schema: CommentPage } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { id: resourceId } = findHost(call, call.param('id'))
     return commentsAnswer(call, { resourceType: 'host', resourceId }, query)
   },

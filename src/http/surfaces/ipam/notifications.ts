@@ -74,7 +74,6 @@ const listNotifications = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { personal } = call.view.reads
     const userId = callerIdOf(call)
     const { is_read: isRead = null, severity: wantedSeverity = null } = query
@@ -109,8 +108,7 @@ const readUnread = defineRoute({
       ),
     },
   },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const filter = { userId: callerIdOf(call), isRead: false, severity: null }
     const { rows, total } = call.view.reads.personal.notificationPage(filter, {
       skip: 0,

@@ -74,8 +74,7 @@ const readPreferences = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'Your preferences.', schema: Preferences } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const { personal, rows } = call.view.reads
     const userId = callerIdOf(call)
     const stored = JSON.parse(rows.preferences.byKey(userId)?.document ?? '{}') as JsonObject

@@ -74,8 +74,7 @@ const readQuotas = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'Current usage.', schema: Quotas } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const userId = callerIdOf(call)
     const body = {
       user_id: `user_${userId}`,

@@ -55,7 +55,6 @@ const listRegions = defineRoute({
   query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.RegionPage } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { rows, pagination } = await readPage(call, query, {
       read: window => findRegions(call, query, window),
       keyOf: ({ id }) => id,
@@ -166,8 +165,7 @@ const previewNext = defineRoute({
     200: { description: 'Its range. It is not reserved.', schema: schemas.NextRegion },
     409: { description: 'The country has no free range.', schema: ErrorBody },
   },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { name, code, xFirst, xLast } = findCountry(call, query.country)
     const cidr = call.view.reads.regions.nextRegion(code)
     if (cidr === null) {
@@ -194,8 +192,7 @@ const readRegion = defineRoute({
   // The API documentation does not list If-None-Match and 304 for this route.
   tagged: false,
   answers: { 200: { description: 'The region.', schema: regionSchema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const region = findRegion(call, call.param('id'))
     return { status: 200, body: regionJson(call, region), headers: etag(region) }
   },
@@ -210,8 +207,7 @@ const readUtilization = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'Its figures.', schema: schemas.RegionUtilization } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const network = findRegion(call, call.param('id'))
     const { hosts, allocated, available } = figuresOf(call, network.id)
     const response = {
@@ -319,8 +315,7 @@ const listComments = defineRoute({
   reads: true,
   query: schemas.CommentListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.CommentPage } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { id: resourceId } = findRegion(call, call.param('id'))
     return commentsAnswer(call, { resourceType: 'region', resourceId }, query)
   },

@@ -93,7 +93,7 @@ const listReservations = defineRoute({
   summary: 'List your reservations',
   description: 'Newest first. All filters must match.',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.ReservationPage } },
   handle: async (call, { query }) => {
@@ -127,8 +127,7 @@ const readReservation = defineRoute({
   tagged: false,
   sends: ['ETag'],
   answers: { 200: { description: 'The reservation.', schema: schemas.Reservation.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const reservation = findReservation(call, call.param('id'))
     return {
       status: 200,

@@ -50,8 +50,7 @@ const listRules = defineRoute({
   permission: 'read',
   reads: true,
   answers: { 200: { description: 'Your rules.', schema: schemas.Rules } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const rules = call.view.reads.personal.rulesOf(callerIdOf(call))
     const body = JSON.stringify({ rules: rules.map(rule => schemas.Rule.toObject(rule, call)) })
     return { status: 200, body }

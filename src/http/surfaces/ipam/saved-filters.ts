@@ -86,8 +86,7 @@ const listFilters = defineRoute({
       ),
     },
   },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const saved = call.view.reads.personal.filtersOf(callerIdOf(call))
     const filters = saved.map(filter => SavedFilter.toObject(filter, call))
     return { status: 200, body: JSON.stringify({ filters }) }

@@ -62,7 +62,6 @@ const search = defineRoute({
   query: schemas.SearchParams,
   answers: { 200: { description: 'A page of results.', schema: schemas.SearchPage } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { rows, pagination, totalIsExact, hasMore } = await readPage(call, query, {
       read: window => {
         const find = () => findResults(call, query, window)

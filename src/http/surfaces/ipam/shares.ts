@@ -69,7 +69,7 @@ const listShares = defineRoute({
   summary: 'List your shares, newest first',
   description: 'Inactive shares stay listed for a while.',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   // With `?all=true`, an admin lists every user's shares.
   query: OwnOrAllQuery,
   answers: { 200: { description: 'Your shares.', schema: schemas.Shares } },

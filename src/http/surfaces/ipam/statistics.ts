@@ -48,7 +48,6 @@ const readDashboard = defineRoute({
   reads: true,
   answers: { 200: { description: 'Overall statistics.', schema: schemas.Dashboard } },
   handle: async call => {
-    await call.awaitRead()
     const body = await dashboardCache.answer(call, 'dashboard', () => dashboardJson(call))
     return { status: 200, body }
   },
@@ -71,7 +70,6 @@ const readForecast = defineRoute({
     },
   },
   handle: async call => {
-    await call.awaitRead()
     const resource = [call.param('resource_type'), call.param('resource_id')] as const
     const body = await forecastCache.answer(call, resource, () => forecastText(call, ...resource))
     return { status: 200, body }
@@ -173,7 +171,7 @@ const readTrends = defineRoute({
   description:
     'Default: the last 30 days; at most 3,660. Both days are included. Several addresses allocated as one count once; expired ones count as released.',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: schemas.TrendParams,
   answers: {
     200: { description: 'Includes empty days, weeks and months.', schema: schemas.Trends },

@@ -66,7 +66,7 @@ const listWebhooks = defineRoute({
   tag,
   summary: 'List your webhooks, newest first',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: OwnOrAllQuery,
   answers: { 200: { description: 'Without their secrets.', schema: schemas.Webhooks } },
   handle: async (call, { query }) => {
@@ -130,7 +130,6 @@ const listDeliveries = defineRoute({
   query: Type.Object(pageQuery),
   answers: { 200: { description: 'A page of attempts.', schema: schemas.Deliveries } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { id } = requireWebhook(call)
     return { status: 200, body: JSON.stringify(await deliveryPage(call, id, query)) }
   },

@@ -52,7 +52,7 @@ function routesOf(available: AvailableEndpoint): readonly Route[] {
       id: `${id}_list`,
       summary: `List free ${numbers.nouns}`,
       permission: 'read',
-      reads: true,
+      reads: 'in-handler',
       query: Type.Object({ limit: Type.Optional(Type.Integer({ minimum: 0 })) }),
       body: null,
       answers: { 200: { description: 'A plain list.', schema: Type.Array(available.schema) } },

@@ -198,7 +198,7 @@ function routesOf(
       id: `${id}_list`,
       summary: isIps ? 'List free addresses' : 'List free blocks',
       permission: 'read',
-      reads: true,
+      reads: 'in-handler',
       query: Type.Object({ limit }),
       body: null,
       answers: {

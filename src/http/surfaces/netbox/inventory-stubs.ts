@@ -75,7 +75,7 @@ function routesOf(app: string, name: string, reason: string): readonly Route[] {
       id: `${id}_list`,
       summary: 'An empty list',
       permission: 'read',
-      reads: true,
+      reads: 'in-handler',
       query: Type.Object({ name: Type.Optional(Type.String()) }),
       body: null,
       answers: { 200: { description: 'Always empty.', schema: pageSchema } },

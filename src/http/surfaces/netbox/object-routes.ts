@@ -77,7 +77,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
         'Filters can be repeated. Text filters take `__ic`, `__isw`, `__iew`, `__ie`, `__empty` and the negations `__n`, `__nic` …; numbers and times take `__gt`, `__gte`, `__lt`, `__lte`.',
       paths: [listPath],
       permission: 'read',
-      reads: true,
+      reads: 'in-handler',
       query: listQuerySchema(schemas.filters),
       answers: { 200: { description: 'A page.', schema: schemas.list } },
       handle: async (call, { query }) => {
@@ -90,7 +90,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
       ...operation('GET', 'retrieve', `Read a ${noun}`),
       paths: [itemPath],
       permission: 'read',
-      reads: true,
+      reads: 'in-handler',
       // Responds with an ETag.
       tagged: true,
       answers: answers.one,

@@ -34,7 +34,7 @@ export const prometheusRoutes: readonly Route[] = [
     // Passes the raw query string on to the handler, where `searchParamsOf` parses it.
     reader: rawQueryReader,
     permission: 'read',
-    reads: true,
+    reads: 'in-handler',
     query: listQuerySchema({}),
     body: null,
     bodyOptional: false,

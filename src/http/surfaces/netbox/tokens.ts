@@ -93,8 +93,7 @@ const retrieve: Route = {
   reads: true,
   body: null,
   answers: { 200: { description: 'Without the token itself.', schema: tokenSchema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const token = call.view.reads.identities().apiToken(Number(call.param('id')))
     const user = call.caller?.user
     if (token === null || user?.id !== token.userId) throw notFound(NOUN)

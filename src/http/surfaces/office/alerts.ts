@@ -78,7 +78,6 @@ const listAlerts = defineRoute({
     },
   },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const { rows, pagination } = await readPage(call, query, {
       read: window => findAlerts(call, query, window),
       keyOf: ({ id }) => id,

@@ -12,7 +12,7 @@ const listAuditLogs = defineRoute({
   description:
     'Old and new values are empty for what you may not read elsewhere, such as the settings, other users and their webhooks.',
   permission: 'update',
-  reads: true,
+  reads: 'in-handler',
   query: auditLogFilters,
   answers: { 200: { description: 'A page of results.', schema: AuditLog } },
   handle: async (call, { query }) => ({ status: 200, body: await auditLogJson(call, query) }),

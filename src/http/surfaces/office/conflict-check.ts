@@ -43,7 +43,7 @@ const checkConflicts = defineRoute({
   tag: IPS_TAG,
   summary: 'Check IP addresses for use and conflicts',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   body: Type.Object(
     {
       ip_addresses: Type.Array(Type.String({ maxLength: ADDRESS_CHARS_MAX }), {

@@ -32,7 +32,7 @@ const listCustomFields = defineRoute({
   tag,
   summary: 'List the custom fields that are defined',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({ entity_type: Type.Optional(entityType) }),
   answers: {
     200: {
@@ -90,7 +90,7 @@ const readCustomField = defineRoute({
   summary: 'Read the definition of a custom field',
   permission: 'read',
   exampleId: '1',
-  reads: true,
+  reads: 'in-handler',
   answers: { 200: { description: 'The field.', schema: CustomField.schema } },
   handle: async call => {
     const id = idOf(call, notFound)

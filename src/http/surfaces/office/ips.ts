@@ -42,8 +42,7 @@ const listIps = defineRoute({
   reads: true,
   query: schemas.ListQuery,
   answers: pageAnswers,
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { subnet_id: id } = query
     return listAnswer(call, query, id === undefined ? null : findSubnet(call, id))
   },
@@ -89,7 +88,7 @@ const searchIps = defineRoute({
   description: 'Case is ignored.',
   permission: 'read',
   limit: 'search',
-  reads: true,
+  reads: 'in-handler',
   query: schemas.IpSearchQuery,
   answers: pageAnswers,
   handle: async (call, { query }) => {
@@ -140,7 +139,7 @@ const readIp = defineRoute({
   description: 'A free address has no ETag.',
   permission: 'read',
   exampleId: '192.168.1.50',
-  reads: true,
+  reads: 'in-handler',
   // Documents If-None-Match and 304.
   tagged: true,
   answers: { 200: { description: 'The address.', schema: schemas.IpAddress } },
@@ -175,7 +174,7 @@ const readIpHistory = defineRoute({
   description:
     'Actions: allocate, update, renew, move, release, expire, free (hold ended), reserve, convert (reservation to allocation), gateway (its subnet was created or changed). old_values and new_values show what changed.',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object(pageQueryParams),
   answers: { 200: { description: 'A page of results.', schema: schemas.IpHistory } },
   handle: async (call, { query }) => {

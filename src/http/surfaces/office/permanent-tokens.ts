@@ -39,7 +39,7 @@ const listTokens = defineRoute({
   tag,
   summary: 'List your permanent tokens',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: TokenOwner,
   answers: {
     200: {

@@ -33,8 +33,7 @@ const readProfile = defineRoute({
   reads: true,
   tagged: true,
   answers: { 200: { description: 'The user.', schema: Profile.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const user = currentUserRecord(call)
     return conditionalGetAnswer(call, user, Profile.toObject(user))
   },

@@ -22,7 +22,6 @@ const dashboard = defineRoute({
   reads: true,
   answers: { 200: { description: 'The dashboard.', schema: schemas.Dashboard } },
   handle: async call => {
-    await call.awaitRead()
     return { status: 200, body: await dashboardJson(call) }
   },
 })
@@ -36,7 +35,7 @@ const utilization = defineRoute({
   description:
     'Subnets in address order. CSV has all of them, PDF the first 10,000. A Chinese CSV begins with a byte order mark.',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object({ ...schemas.utilizationFilters, format: schemas.formatParam }),
   answers: {
     200: {
@@ -70,8 +69,7 @@ const inventory = defineRoute({
       files: fileTypes,
     },
   },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { format = 'json' } = query
     return sendInventory(call, inventoryParams(query), { format, isAttachment: false })
   },

@@ -28,8 +28,7 @@ export const validateSubnet = defineRoute({
   body: schemas.SubnetToValidate,
   example: { network: '192.168.2.0/24' },
   answers: { 200: { description: 'The result.', schema: schemas.SubnetValidationResult } },
-  handle: async (call, { body }) => {
-    await call.awaitRead()
+  handle: (call, { body }) => {
     const cidr = parseCidr(body.network)
     if (isFailure(cidr)) return verdictAnswer(call, false, malformedMessage, [])
     const surroundings = call.view.reads.surroundings(DEFAULT_VRF_ID, cidr, CHILD_NETWORKS_MAX)

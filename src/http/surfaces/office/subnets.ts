@@ -47,7 +47,6 @@ const listSubnets = defineRoute({
   query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.SubnetPage } },
   handle: async (call, { query }) => {
-    await call.awaitRead()
     const found = await findSubnets(call, query)
     const { rows, ...paging } = await readPage(call, query, {
       read: ({ skip, limit }) => ({ rows: found.slice(skip, skip + limit), total: found.length }),
@@ -91,7 +90,7 @@ const readSubnet = defineRoute({
   description: 'The ETag is for If-Match only: it does not cover usage figures.',
   permission: 'read',
   exampleId: '5',
-  reads: true,
+  reads: 'in-handler',
   answers: { 200: { description: 'The subnet.', schema: schemas.Subnet.schema } },
   handle: async call => {
     const id = idOf(call, noSuchSubnet)
@@ -176,7 +175,7 @@ const listSubnetIps = defineRoute({
   summary: 'List the IP addresses of a subnet',
   description: 'Same as GET /api/ips with subnet_id.',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   query: Type.Object(subnetAddressListParams),
   answers: { 200: { description: 'A page of results.', schema: IpPage } },
   handle: async (call, { query }) => {

@@ -31,8 +31,7 @@ const readConfig = defineRoute({
   // The response has an ETag.
   tagged: true,
   answers: { 200: { description: 'All settings.', schema: SystemConfig.schema } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const settings = call.view.reads.catalogue().settings()
     return conditionalGetAnswer(call, settings, SystemConfig.toObject(settings))
   },

@@ -37,8 +37,7 @@ const listTags = defineRoute({
       ),
     },
   },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const tags = call.view.reads.catalogue().tags()
     return { status: 200, body: JSON.stringify({ data: tags.map(present) }) }
   },
@@ -72,7 +71,7 @@ const readTag = defineRoute({
   summary: 'Read a tag of the catalogue',
   permission: 'read',
   exampleId: '1',
-  reads: true,
+  reads: 'in-handler',
   answers: { 200: { description: 'The tag.', schema: schemas.Tag } },
   handle: async call => {
     const id = idOf(call, notFound)

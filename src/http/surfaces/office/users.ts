@@ -40,8 +40,7 @@ const listUsers = defineRoute({
       ),
     },
   },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const users = call.view.reads.identities().users()
     return { status: 200, body: JSON.stringify({ data: users.map(User.toObject) }) }
   },
@@ -83,7 +82,7 @@ const readUser = defineRoute({
   summary: 'Read a user',
   permission: 'read',
   exampleId: '2',
-  reads: true,
+  reads: 'in-handler',
   answers: { 200: { description: 'The user.', schema: User.schema } },
   handle: async call => {
     const user = await readAsAdminOrSelf(call)
@@ -165,7 +164,7 @@ const readPermissions = defineRoute({
   tag,
   summary: 'What a user may do',
   permission: 'read',
-  reads: true,
+  reads: 'in-handler',
   answers: { 200: { description: 'The permissions of their role.', schema: schemas.Permissions } },
   handle: async call => {
     const { id, username, role } = await readAsAdminOrSelf(call)

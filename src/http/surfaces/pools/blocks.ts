@@ -55,8 +55,7 @@ const next = defineRoute({
   reads: true,
   query: Type.Object({ prefix_length: schemas.NewBlock.properties.prefix_length }),
   answers: { 200: { description: 'The block. It is not reserved.', schema: schemas.NextBlock } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const cidr = call.view.reads.nextBlock(findIpPool(call).id, query.prefix_length)
     return { status: 200, body: JSON.stringify({ cidr: cidr && formatCidr(cidr) }) }
   },
@@ -102,8 +101,7 @@ const list = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Current allocations.', schema: BlockList } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const network = findIpPool(call)
     const { name } = schemas.facetOf(network)
     // The response's JSON up to the opening bracket of its list of blocks.

@@ -46,8 +46,7 @@ const listIpPools = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.IpPool.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { reads, scans } = call.view
     return answerList(call, query, {
       page: page => reads.poolPage(page),
@@ -72,8 +71,7 @@ const readIpPool = defineRoute({
   exampleId: 'links',
   reads: true,
   answers: { 200: { description: 'The pool.', schema: schemas.IpPoolDetail } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const network = findIpPool(call)
     const usage = call.view.reads.poolFigures(network.id)
     if (usage === null) throw poolNotFound('ip', call.param('name'))

@@ -64,8 +64,7 @@ const listRtrdPools = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.RtrdPool.schema) } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const { reads, scans } = call.view
     return answerList(call, query, {
       page: page => reads.numberPoolPage(RTRD_KINDS, page),
@@ -90,8 +89,7 @@ const readRtrdPool = defineRoute({
   exampleId: 'customers',
   reads: true,
   answers: { 200: { description: 'The pool.', schema: schemas.RtrdPoolDetail } },
-  handle: async call => {
-    await call.awaitRead()
+  handle: call => {
     const pool = findRtrdPool(call)
     const usage = call.view.reads.numberFigures(pool.id)
     if (usage === null) throw poolNotFound('number', pool.name)

@@ -86,8 +86,7 @@ const list = defineRoute({
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
   answers: { 200: { description: 'Current allocations.', schema: schemas.RtrdValueList } },
-  handle: async (call, { query }) => {
-    await call.awaitRead()
+  handle: (call, { query }) => {
     const pool = findRtrdPool(call)
     // The response is an object with the list inside it. `head` is its JSON text up to the start of that list.
     const head = (total: number) => allocationsHead(pool.name, total)
