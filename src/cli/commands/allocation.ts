@@ -5,6 +5,7 @@ import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { isHostName, readAllocation } from '../host-names.js'
+import { named } from '../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
 import { type Column, show, showList } from '../output.js'
@@ -71,7 +72,9 @@ export async function warnOfDuplicateMac(
 
 export function releaseCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('release'))
-    .argument('[id-or-ip]', 'such as web-1, alloc-7, 10.0.0.5 or 10.0.0.8/30')
+    .addArgument(
+      named('[id-or-ip]', 'allocations', 'such as web-1, alloc-7, 10.0.0.5 or 10.0.0.8/30'),
+    )
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)

@@ -2,6 +2,7 @@
 import { Argument, Command } from 'commander'
 import { spellingsOf } from '../aliases.js'
 import type { ProcessIo } from '../context.js'
+import { NamedArgument, type NameKind } from '../named-argument.js'
 import { bashScript, fishScript } from './completion-scripts.js'
 
 /** Completions after a command or option: fixed words, or names that `ipam __names` looks up. */
@@ -50,7 +51,7 @@ autoload -U +X bashcompinit && bashcompinit
 `
 
 /** The kind of name (see `ipam __names`) that an option's value completes to. */
-const optionNames: { readonly [option: string]: string } = {
+const optionNames: { readonly [option: string]: NameKind } = {
   '--network': 'networks',
   '--parent': 'networks',
   '--parent-within': 'networks',
@@ -64,36 +65,16 @@ const optionNames: { readonly [option: string]: string } = {
   '--for': 'users',
 }
 
-/** The kind of name that a command's argument completes to. */
-const argumentNames: readonly (readonly [RegExp, string])[] = [
-  [/^ipam network (show|stats|edit|resize|split|merge|move|delete)$/, 'networks'],
-  [/^ipam (dhcp (set|show|enable|disable|off|leases|resume)|seen (list|forget))$/, 'networks'],
-  [/^ipam (release|edit|move|renew|range open|dhcp static)$/, 'allocations'],
-  [/^ipam (who|history)$/, 'addresses'],
-  [/^ipam reservation cancel$/, 'reservations'],
-  [/^ipam range (show|edit|delete)$/, 'ranges'],
-  [/^ipam vrf (edit|delete)$/, 'vrfs'],
-  [/^ipam (zone (set|delete)|record (add|list|delete))$/, 'zones'],
-  [/^ipam webhook (edit|test|deliveries|delete)$/, 'webhooks'],
-  [/^ipam pool (list|show|delete|allocate|release)$/, 'pool'],
-  [/^ipam rtrd (list|show|delete|allocate|release)$/, 'rtrd'],
-  [/^ipam vlan (show|edit|delete)$/, 'vlans'],
-  [/^ipam number (list|show|edit|delete|allocate|release)$/, 'number'],
-  [/^ipam user (passwd|role|link|unlink|activate|deactivate|delete)$/, 'users'],
-  [/^ipam access check$/, 'users'],
-  [/^ipam team (show|edit|delete)$/, 'teams'],
-  [/^ipam grant delete$/, 'grants'],
-  [/^ipam token revoke$/, 'tokens'],
-  [/^ipam cluster (remove|replace|keep|transfer)$/, 'nodes'],
-  [/^ipam (logout|profile use)$/, 'profiles'],
-]
+/** The kind of name that a command's arguments complete to. */
+function argumentKindOf({ registeredArguments }: Command): NameKind | null {
+  return registeredArguments.find(one => one instanceof NamedArgument)?.kind ?? null
+}
 
 function completionTableOf(program: Command): CompletionTable {
   const commands = new Map<string, Completions>()
   const options = new Map<string, { flag: string; completions: Completions; paths: string[] }>()
-  // `path` is as typed, and `ownPath` the same without aliases.
-  const visit = (command: Command, path: string, ownPath: string): void => {
-    const names = argumentNames.find(([pattern]) => pattern.test(ownPath))?.[1] ?? null
+  const visit = (command: Command, path: string): void => {
+    const names = argumentKindOf(command)
     const flags = command.options.map(option => option.long).filter(flag => flag !== undefined)
     const children = command.commands.flatMap(spellingsOf).filter(name => name[0] !== '_')
     const choices = command.registeredArguments.flatMap(({ argChoices }) => argChoices ?? [])
@@ -112,10 +93,9 @@ function completionTableOf(program: Command): CompletionTable {
       }
     }
     for (const child of command.commands)
-      for (const word of spellingsOf(child))
-        visit(child, `${path} ${word}`, `${ownPath} ${child.name()}`)
+      for (const word of spellingsOf(child)) visit(child, `${path} ${word}`)
   }
-  visit(program, program.name(), program.name())
+  visit(program, program.name())
   const all = [...options.values()]
   const isSameEverywhere = (flag: string) => all.filter(other => other.flag === flag).length === 1
   return {

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
+import { named } from '../named-argument.js'
 import { resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, formatCell, formatFields, show, showList } from '../output.js'
 import { gatheredList } from '../parse.js'
@@ -21,7 +22,7 @@ const path = '/api/v1/allocations/{id}/dhcp'
 export function hostCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('host'))
     .description("show or change a static address's own settings and further MACs")
-    .argument('<id-or-ip>', 'such as printer, alloc-7 or 10.0.0.20')
+    .addArgument(named('<id-or-ip>', 'allocations', 'such as printer, alloc-7 or 10.0.0.20'))
   withHostSettingFlags(command)
     .option('--other-macs <macs>', 'further MACs of the same device', gatheredList)
     .option('--unset <settings>', 'such as dns,boot,other-macs, or all', gatheredList)

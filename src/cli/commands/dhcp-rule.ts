@@ -11,6 +11,7 @@ import {
   withListOptions,
 } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { resolveNetworkId } from '../names.js'
 import { type Column, formatCell, formatFields, show, showList } from '../output.js'
 import { commaSeparated, gathered, gatheredList } from '../parse.js'
@@ -47,7 +48,9 @@ export function ruleCommand(io: ProcessIo): Command {
 function namedCommand(verb: string, description: string): Command {
   return withClientOptions(new Command(verb))
     .description(description)
-    .argument('<id|cidr>', `such as net-1 or 10.0.0.0/24; ${ALL} for every scope`)
+    .addArgument(
+      named('<id|cidr>', 'networks', `such as net-1 or 10.0.0.0/24; ${ALL} for every scope`),
+    )
     .argument('<name>', 'such as phones')
 }
 
@@ -114,7 +117,7 @@ function deleteCommand(io: ProcessIo): Command {
 function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
     .description("list a scope's rules, in their order")
-    .argument('<id|cidr>', 'such as net-1 or 10.0.0.0/24')
+    .addArgument(named('<id|cidr>', 'networks', 'such as net-1 or 10.0.0.0/24'))
   return command.action(async (network: string) => {
     const { client, output } = contextOf(command, io)
     const scope = await readScope(client, network)

@@ -6,6 +6,7 @@ import { isUnknownPath } from '../api.js'
 import { type ConfirmOptions, canAsk, counted, mayGoOn, type Preview } from '../confirm.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { readNetwork, resolveNetworkId, type Scope } from '../names.js'
 import { isHumanReadable, show } from '../output.js'
 import { previewRanges, scopeOf, servedRanges, wantedRanges, withRanges } from './dhcp-ranges.js'
@@ -27,7 +28,7 @@ const path = '/api/v1/networks/{id}/dhcp'
 export function setCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('set'))
     .description('switch DHCP on for a network, or change it')
-    .argument('[id|cidr]', 'such as net-1 or 10.0.0.0/24')
+    .addArgument(named('[id|cidr]', 'networks', 'such as net-1 or 10.0.0.0/24'))
     .option('--vrf <name>', 'VRF to look up the CIDR in')
     .option('--all', 'every scope; with --take-over, every network that waits for it')
   withSettings(command)

@@ -5,6 +5,7 @@ import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
+import { named } from '../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type Column, formatCell, show, showList } from '../output.js'
 import { explainCommand } from './dhcp-explain.js'
@@ -139,7 +140,7 @@ function leasesCommand(io: ProcessIo): Command {
 function staticCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('static'))
     .description('make a lease static: its client keeps the address for good')
-    .argument('<id-or-ip>', 'such as laptop-1, alloc-7 or 10.0.0.100')
+    .addArgument(named('<id-or-ip>', 'allocations', 'such as laptop-1, alloc-7 or 10.0.0.100'))
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
     const params = {
@@ -158,7 +159,9 @@ function staticCommand(io: ProcessIo): Command {
 function resumeCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('resume'))
     .description('after a restore or recovery: give new clients addresses that were not probed')
-    .argument('[id|cidr]', 'such as net-1 or 10.0.0.0/24; default: all networks')
+    .addArgument(
+      named('[id|cidr]', 'networks', 'such as net-1 or 10.0.0.0/24; default: all networks'),
+    )
   return command.action(async (name: string | undefined) => {
     const { client, output } = contextOf(command, io)
     const id = name === undefined ? null : await resolveNetworkId(client, name, 'default')

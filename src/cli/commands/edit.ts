@@ -3,6 +3,7 @@ import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { resolveHolderId, type Scope } from '../names.js'
 import { show } from '../output.js'
 import { textOrNull } from '../parse.js'
@@ -21,7 +22,9 @@ import {
 
 function newCommand(name: string): Command {
   return withClientOptions(new Command(name))
-    .argument('<id-or-ip>', 'such as web-1, alloc-7, reservation-2 or 10.0.0.5')
+    .addArgument(
+      named('<id-or-ip>', 'allocations', 'such as web-1, alloc-7, reservation-2 or 10.0.0.5'),
+    )
     .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the address in')
 }

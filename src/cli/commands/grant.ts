@@ -4,6 +4,7 @@ import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, formatCell, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
@@ -81,7 +82,7 @@ function listCommand(io: ProcessIo): Command {
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
     .description('revoke a grant')
-    .argument('<id>', 'as ipam grant list shows it')
+    .addArgument(named('<id>', 'grants', 'as ipam grant list shows it'))
   return command.action(async (id: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const target = { path: `${PATH}/{id}`, params: { id } } as const
@@ -98,7 +99,7 @@ function deleteCommand(io: ProcessIo): Command {
 export function accessCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('check'))
     .description('say what a user may do, and by which role and grants')
-    .argument('[user]', 'default: you')
+    .addArgument(named('[user]', 'users', 'default: you'))
     .argument('[scope]', `${SCOPE_HELP}; default: anywhere`, parseScope)
   command.action(async (first: string | undefined, second: Api.Scope | undefined) => {
     const { client, output } = contextOf(command, io)

@@ -4,6 +4,7 @@ import type { Api, Client } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, isHumanReadable, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { localTime, time } from '../times.js'
@@ -50,9 +51,12 @@ type Options = { readonly vrf?: string; readonly since?: Date; readonly limit: n
 
 export function historyCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('history'))
-    .argument(
-      '[ip]',
-      'only the changes of this address; for a MAC or name, the addresses that it had',
+    .addArgument(
+      named(
+        '[ip]',
+        'addresses',
+        'only the changes of this address; for a MAC or name, the addresses that it had',
+      ),
     )
     .option('--vrf <name>', 'VRF of the address (default: default; for a MAC or name, all)')
     .option('--since <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)

@@ -2,6 +2,7 @@
 import { Argument, Command } from 'commander'
 import type { Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { type NameKind, nameKinds } from '../named-argument.js'
 import { readProfiles } from '../profiles.js'
 import { readVlans } from './network-fields.js'
 import { listTokens } from './tokens-api.js'
@@ -19,7 +20,7 @@ type NameSource = {
   readonly paged?: boolean
 }
 
-const nameSources: { readonly [kind: string]: NameSource } = {
+const nameSources: { readonly [Kind in NameKind]?: NameSource } = {
   networks: { path: '/api/v1/networks', fields: ['id', 'cidr'], paged: true },
   allocations: { path: '/api/v1/allocations', fields: ['id', 'ip', 'hostname'], paged: true },
   addresses: { path: '/api/v1/allocations', fields: ['ip', 'hostname'], paged: true },
@@ -39,9 +40,9 @@ const nameSources: { readonly [kind: string]: NameSource } = {
 
 export function namesCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('__names')).addArgument(
-    new Argument('<kind>').choices([...Object.keys(nameSources), 'vlans', 'tokens', 'profiles']),
+    new Argument('<kind>').choices(nameKinds),
   )
-  return command.action(async (kind: string) => {
+  return command.action(async (kind: NameKind) => {
     const { environment, stderr, stdout } = io
     const names =
       kind === 'profiles'
@@ -51,7 +52,7 @@ export function namesCommand(io: ProcessIo): Command {
   })
 }
 
-async function namesOf(client: Client, kind: string): Promise<string[]> {
+async function namesOf(client: Client, kind: NameKind): Promise<string[]> {
   if (kind === 'tokens') return (await listTokens(client)).map(token => token.token_id)
   const source = nameSources[kind]
   // VLANs are in no single list.

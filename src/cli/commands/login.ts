@@ -14,6 +14,7 @@ import {
 } from '../context.js'
 import { UsageError } from '../errors.js'
 import { learnMembers } from '../known-members.js'
+import { named } from '../named-argument.js'
 import { type Column, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { promptLine } from '../password.js'
@@ -122,9 +123,8 @@ function revoke(client: Client, tokenId: string): Promise<boolean> {
 }
 
 export function logoutCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('logout')).argument(
-    '[profile]',
-    'default: the current one',
+  const command = withClientOptions(new Command('logout')).addArgument(
+    named('[profile]', 'profiles', 'default: the current one'),
   )
   return command.action(async (profileName: string | undefined) => {
     const { environment, stderr } = io
@@ -171,7 +171,7 @@ export function profileCommand(io: ProcessIo): Command {
   })
   const use = new Command('use')
     .description('use another profile from now on')
-    .argument('<profile>')
+    .addArgument(named('<profile>', 'profiles'))
     .action((name: string) => switchTo(name, io))
   return new Command('profile').addCommand(list).addCommand(use)
 }

@@ -4,6 +4,7 @@ import { RefusedError } from '../../client/index.js'
 import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { named } from '../named-argument.js'
 import { show } from '../output.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
 
@@ -24,14 +25,14 @@ export function memberCommands(io: ProcessIo): Command[] {
   )
   const remove = memberCommand('remove')
     .description('remove a node for good; a leader hands over first')
-    .argument('<id>', 'its node id', wholeNumber)
+    .addArgument(named('<id>', 'nodes', 'its node id').argParser(wholeNumber))
     .option('--force', 'even if a majority of the remaining voters is not reachable')
   remove.action((id: number, options: { force?: boolean }) => run(remove, removal(id, options)))
   const replace = memberCommand('replace')
     .description(
       'replace a node with one started with --join, in one step once the new node has caught up',
     )
-    .argument('<old-id>', 'the member to replace', wholeNumber)
+    .addArgument(named('<old-id>', 'nodes', 'the member to replace').argParser(wholeNumber))
     .argument('<new-id>', 'node id of the new one, never used before', wholeNumber)
     .argument('<address>', 'host:port of its peer link; may be that of the old one')
     .option('--api-address <host:port>', 'its HTTP address (default: ask the node)')
@@ -40,11 +41,11 @@ export function memberCommands(io: ProcessIo): Command[] {
   )
   const transfer = memberCommand('transfer')
     .description('hand leadership to a node, or to the voter with the most complete log')
-    .argument('[id]', 'the new leader', wholeNumber)
+    .addArgument(named('[id]', 'nodes', 'the new leader').argParser(wholeNumber))
   transfer.action((id: number | undefined) => run(transfer, transferTo(id)))
   const keep = memberCommand('keep')
     .description('cancel a removal or replacement while the node is still a member')
-    .argument('<id>', 'the node that stays', wholeNumber)
+    .addArgument(named('<id>', 'nodes', 'the node that stays').argParser(wholeNumber))
   keep.action((id: number) => run(keep, cancelRemoval(id)))
   return [add, remove, replace, keep, transfer]
 }

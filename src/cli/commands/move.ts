@@ -6,6 +6,7 @@ import { isUnknownPath } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { isHostName, readAllocation } from '../host-names.js'
+import { named } from '../named-argument.js'
 import { findRange, readNetwork, resolveAllocationId, resolveNetworkId } from '../names.js'
 import { formatCell, show } from '../output.js'
 import { type Family, familyOf, nonEmpty, refuseArgument } from '../parse.js'
@@ -31,7 +32,7 @@ type Target = {
 
 export function moveCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('move'))
-    .argument('<host...>', 'such as web-1, 10.0.0.5 or alloc-7')
+    .addArgument(named('<host...>', 'allocations', 'such as web-1, 10.0.0.5 or alloc-7'))
     .option('--ip <address>', 'to this address; it may also follow the host', once)
     .option(
       '-n, --network <id>',

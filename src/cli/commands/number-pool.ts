@@ -5,6 +5,7 @@ import type { Api, Client } from '../../client/index.js'
 import { escapeControls } from '../../lib/index.js'
 import { saysYes } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { named } from '../named-argument.js'
 import { show } from '../output.js'
 import { textOrNull, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
@@ -133,7 +134,7 @@ export function numberCommand(io: ProcessIo): Command {
 function editCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('edit'))
     .description('change the description or layer-2 domain of a pool')
-    .argument('<name>', 'name of the pool')
+    .addArgument(named('<name>', 'number', 'name of the pool'))
     .option('-d, --description <text>')
     .option('--domain <name>', DOMAIN_HELP)
   return command.action(

@@ -1,10 +1,11 @@
 // Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
 // path, the arguments and the output columns.
 
-import { Argument, Command, Option } from 'commander'
+import { type Argument, Command, Option } from 'commander'
 import type { Client } from '../../client/index.js'
 import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { type NameKind, named } from '../named-argument.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 
@@ -12,7 +13,7 @@ import { type HolderOptions, take, withHolderOption } from './holder.js'
 export type BodyBuilder = (args: readonly unknown[]) => object
 
 export type PoolFamily<Pool, Item> = {
-  readonly command: string
+  readonly command: NameKind
   readonly path: string
   /** What the pools contain, for help text, e.g. `route targets`. */
   readonly pools: string
@@ -51,7 +52,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   const { path, items } = family
 
   const create = addSubcommand('create', `make a pool of ${family.pools}`).addArgument(
-    nameArgument(),
+    nameArgument(null),
   )
   const bodyOf = family.creation(create)
   create.action(async (name: string, ...args: unknown[]) => {
@@ -64,7 +65,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
 
   addList(addSubcommand('list', `list all pools, or the ${items} of one`), family, io)
 
-  const showOne = addSubcommand('show', 'show one pool').addArgument(nameArgument())
+  const showOne = addSubcommand('show', 'show one pool').addArgument(nameArgument(family.command))
   showOne.action(async (name: string) => {
     const { client, output } = contextOf(showOne, io)
     const { answer } = await client.callWithHeaders<PoolWithItems<Pool, Item>>({
@@ -88,7 +89,7 @@ function addList<Pool extends object, Item extends object>(
   io: ProcessIo,
 ): void {
   const { path, items } = family
-  command.argument('[name]', `name of the pool whose ${items} are listed`)
+  command.addArgument(named('[name]', family.command, `name of the pool whose ${items} are listed`))
   command.action(async (name: string | undefined) => {
     const { client, output } = contextOf(command, io)
     if (name === undefined) {
@@ -118,7 +119,7 @@ function addDelete<Pool, Item>(
   family: PoolFamily<Pool, Item>,
   io: ProcessIo,
 ): void {
-  withConfirmOptions(command).addArgument(nameArgument())
+  withConfirmOptions(command).addArgument(nameArgument(family.command))
   command.action(async (name: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const path = pathOf(family, name)
@@ -148,7 +149,7 @@ function addAllocate<Pool, Item>(
   family: PoolFamily<Pool, Item>,
   io: ProcessIo,
 ): void {
-  command.addArgument(nameArgument())
+  command.addArgument(nameArgument(family.command))
   const bodyOf = family.allocation(command)
   withHolderOption(command)
     .option('-d, --description <text>')
@@ -170,7 +171,7 @@ function addRelease<Pool, Item>(
   family: PoolFamily<Pool, Item>,
   io: ProcessIo,
 ): void {
-  command.addArgument(nameArgument())
+  command.addArgument(nameArgument(family.command))
   const bodyOf = family.release(command)
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)
@@ -190,6 +191,6 @@ function pathOf({ path }: { readonly path: string }, name: string): string {
   return `${path}/${encodeURIComponent(name)}`
 }
 
-function nameArgument(): Argument {
-  return new Argument('<name>', 'name of the pool')
+function nameArgument(kind: NameKind | null): Argument {
+  return named('<name>', kind, 'name of the pool')
 }

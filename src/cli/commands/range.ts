@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { named } from '../named-argument.js'
 import {
   findRange,
   findRanges,
@@ -20,7 +21,7 @@ import { previewRangeEdit, withLeaseQuestion } from './dhcp-ranges.js'
 import { describeFields } from './network-text.js'
 
 const PATH = '/api/v1/ranges'
-const RANGE = ['<range>', 'its name, its id or its first address'] as const
+const RANGE = ['<range>', 'ranges', 'its name, its id or its first address'] as const
 
 const columnsOf = ({ network }: NetworkColumns): readonly Column<Api.Range>[] => [
   { title: 'ID', value: range => range.id },
@@ -84,7 +85,7 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function showCommand(io: ProcessIo): Command {
-  const command = newCommand('show', 'show one range').argument(...RANGE)
+  const command = newCommand('show', 'show one range').addArgument(named(...RANGE))
   return command.action(async (name: string, scope: Scope) => {
     const { client, output } = contextOf(command, io)
     await show(output, await findRange(client, name, scope), describeFields)
@@ -93,7 +94,7 @@ function showCommand(io: ProcessIo): Command {
 
 function editCommand(io: ProcessIo): Command {
   const command = newCommand('edit', "change a range's ends or details; its allocations stay")
-    .argument(...RANGE)
+    .addArgument(named(...RANGE))
     .option('--first <address>')
     .option('--last <address>')
     .option('--name <name>')
@@ -124,7 +125,7 @@ function editCommand(io: ProcessIo): Command {
 function openCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
     newCommand('open', 'turn an allocation of many addresses into a range'),
-  ).argument('<id-or-ip>', 'such as alloc-7, 10.0.0.100 or a host name')
+  ).addArgument(named('<id-or-ip>', 'allocations', 'such as alloc-7, 10.0.0.100 or a host name'))
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveAllocationId(client, name, options, 'opened') }
@@ -144,7 +145,7 @@ function openCommand(io: ProcessIo): Command {
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
     newCommand('delete', 'delete a range; its allocations stay'),
-  ).argument(...RANGE)
+  ).addArgument(named(...RANGE))
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const range = await findRange(client, name, options)

@@ -5,6 +5,7 @@ import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, formatCell, show, showList } from '../output.js'
 import { parseTtl, type Ttl, ttlOf, ZONE_HELP } from './zone.js'
 
@@ -70,7 +71,7 @@ export function recordCommand(io: ProcessIo): Command {
 function addCommand(io: ProcessIo): Command {
   const command = withTerms(new Command('add'))
     .description('add a record to a zone')
-    .argument('<zone>', ZONE_HELP)
+    .addArgument(named('<zone>', 'zones', ZONE_HELP))
     .argument('<name>', NAME_HELP)
     .argument('<type>', 'A, AAAA, CNAME, MX, SRV, TXT, PTR, NS, CAA, or any other', parseType)
     .argument('<data...>', 'such as 10.0.0.5, web-1, or 10 mail')
@@ -118,7 +119,7 @@ function editCommand(io: ProcessIo): Command {
 
 function withTarget(command: Command): Command {
   return command
-    .argument('<zone>', ZONE_HELP)
+    .addArgument(named('<zone>', 'zones', ZONE_HELP))
     .argument('<id-or-name>', `record-7, or a name ${NAME_HELP}`)
     .argument('[type]', 'if the name has several records', parseType)
 }
@@ -126,7 +127,7 @@ function withTarget(command: Command): Command {
 function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
     .description("list a zone's records")
-    .argument('<zone>', ZONE_HELP)
+    .addArgument(named('<zone>', 'zones', ZONE_HELP))
     .option('-a, --all', 'also the names that allocations publish there')
   return command.action(async (zone: string, { all }: { all?: true }) => {
     const { client, output } = contextOf(command, io)

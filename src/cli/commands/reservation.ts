@@ -3,6 +3,7 @@
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { named } from '../named-argument.js'
 import { resolveReservationId, type Scope } from '../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
 import { type Column, show, showList } from '../output.js'
@@ -75,7 +76,9 @@ function listCommand(io: ProcessIo): Command {
 function cancelCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('cancel'))
     .description('end a reservation')
-    .argument('<id-or-ip>', 'such as web-1, reservation-7, 10.0.0.5 or 10.0.0.64/26')
+    .addArgument(
+      named('<id-or-ip>', 'reservations', 'such as web-1, reservation-7, 10.0.0.5 or 10.0.0.64/26'),
+    )
     .option('--vrf <name>', 'VRF to look up the address in')
   return command.action(async (name: string, scope: Scope) => {
     const { client, output } = contextOf(command, io)

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { named } from '../named-argument.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { commaSeparated, textOrNull } from '../parse.js'
 import { requireChange } from './details.js'
@@ -29,7 +30,7 @@ export function teamCommand(io: ProcessIo): Command {
 function newCommand(name: string, description: string): Command {
   return withClientOptions(new Command(name))
     .description(description)
-    .argument('<name>', 'name of the team')
+    .addArgument(named('<name>', name === 'add' ? null : 'teams', 'name of the team'))
 }
 
 function withFields(command: Command): Command {

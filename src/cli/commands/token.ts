@@ -5,6 +5,7 @@ import { type Api, RefusedError } from '../../client/index.js'
 import { timeInDays } from '../cluster-time.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, show, showList } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
@@ -94,7 +95,7 @@ function listCommand(io: ProcessIo): Command {
 function revokeCommand(io: ProcessIo): Command {
   const command = withUserOption(new Command('revoke'))
     .description('revoke a token immediately')
-    .argument('<id>', 'as ipam token list shows it')
+    .addArgument(named('<id>', 'tokens', 'as ipam token list shows it'))
   return command.action(async (id: string) => {
     const { client, output } = await signedIn(command, io)
     await revokeToken(client, id)

@@ -6,6 +6,7 @@ import { type Client, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, show, showList } from '../output.js'
 import { readNewPassword } from '../password.js'
 
@@ -30,7 +31,8 @@ const kindColumn: Column<Api.User> = {
   text: true,
 }
 
-const nameArgument = () => new Argument('<name>', 'name of the user')
+const nameArgument = (kind: 'users' | null = 'users'): Argument =>
+  named('<name>', kind, 'name of the user')
 
 export function userCommand(io: ProcessIo): Command {
   return new Command('user')
@@ -55,7 +57,7 @@ export function userCommand(io: ProcessIo): Command {
 function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
     .description('add a user; the password is asked for, or taken from IPAM_PASSWORD')
-    .addArgument(nameArgument())
+    .addArgument(nameArgument(null))
     .option('-e, --email <address>', 'needed for a person')
     .addOption(new Option('--service', 'a service account: it has tokens only').conflicts('email'))
     .addOption(

@@ -5,6 +5,7 @@ import { escapeControls } from '../../lib/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, formatFields, show, showList } from '../output.js'
 import { textOrNull, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
@@ -77,7 +78,7 @@ function listCommand(io: ProcessIo): Command {
 function showCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('show'))
     .description('show one VLAN')
-    .argument('<vlan>', VLAN_HELP)
+    .addArgument(named('<vlan>', 'vlans', VLAN_HELP))
   return command.action(async (text: string) => {
     const { client, output } = contextOf(command, io)
     await show(output, await findVlan(client, text), vlan =>
@@ -89,7 +90,7 @@ function showCommand(io: ProcessIo): Command {
 function editCommand(io: ProcessIo): Command {
   const command = withFieldOptions(new Command('edit'))
     .description("change a VLAN; '' removes a value")
-    .argument('<vlan>', VLAN_HELP)
+    .addArgument(named('<vlan>', 'vlans', VLAN_HELP))
   return command.action(async (text: string, options: FieldOptions) => {
     const { client, output } = contextOf(command, io)
     const fields = requireChange(fieldsOf(options))
@@ -104,7 +105,7 @@ function editCommand(io: ProcessIo): Command {
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
     .description('give a VLAN back to its pool; its networks keep the number')
-    .argument('<vlan>', VLAN_HELP)
+    .addArgument(named('<vlan>', 'vlans', VLAN_HELP))
   return command.action(async (text: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const vlan = await findVlan(client, text)

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { named } from '../named-argument.js'
 import { type Column, show, showList } from '../output.js'
 import { textOrNull } from '../parse.js'
 import { requireChange } from './details.js'
@@ -26,7 +27,7 @@ export function vrfCommand(io: ProcessIo): Command {
 function newCommand(name: string, description: string): Command {
   return withClientOptions(new Command(name))
     .description(description)
-    .argument('<name>', 'name of the VRF')
+    .addArgument(named('<name>', name === 'add' ? null : 'vrfs', 'name of the VRF'))
 }
 
 function addCommand(io: ProcessIo): Command {

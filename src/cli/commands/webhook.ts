@@ -4,12 +4,13 @@ import type { Api } from '../../client/index.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
+import { named } from '../named-argument.js'
 import { type Column, formatCell, show, showList } from '../output.js'
 import { commaSeparated, textOrNull } from '../parse.js'
 import { requireChange } from './details.js'
 
 const PATH = '/api/v1/webhooks'
-const ID = ['<id>', 'from ipam webhook list'] as const
+const ID = ['<id>', 'webhooks', 'from ipam webhook list'] as const
 
 const columns: readonly Column<Api.ChangeWebhook>[] = [
   { title: 'ID', value: hook => hook.id },
@@ -100,7 +101,7 @@ function listCommand(io: ProcessIo): Command {
 function editCommand(io: ProcessIo): Command {
   const command = withFilterOptions(new Command('edit'))
     .description("change a webhook; '' removes a filter")
-    .argument(...ID)
+    .addArgument(named(...ID))
     .option('--url <url>')
     .option('--enable', 'send again')
     .addOption(new Option('--disable', 'stop sending').conflicts('enable'))
@@ -123,7 +124,7 @@ function editCommand(io: ProcessIo): Command {
 function testCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('test'))
     .description('send a test event')
-    .argument(...ID)
+    .addArgument(named(...ID))
   return command.action(async (id: string) => {
     const { client, output } = contextOf(command, io)
     const answer = await client.call({ method: 'POST', path: `${PATH}/{id}/test`, params: { id } })
@@ -143,7 +144,7 @@ function testCommand(io: ProcessIo): Command {
 function deliveriesCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('deliveries'))
     .description('list the latest attempts to send')
-    .argument(...ID)
+    .addArgument(named(...ID))
   return command.action(async (id: string) => {
     const { client, output } = contextOf(command, io)
     const rows = await client.call({
@@ -163,7 +164,7 @@ function deliveriesCommand(io: ProcessIo): Command {
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
     .description('delete a webhook')
-    .argument(...ID)
+    .addArgument(named(...ID))
   return command.action(async (id: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const target = { path: `${PATH}/{id}`, params: { id } } as const

@@ -4,6 +4,7 @@ import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { resolveAddress } from '../host-names.js'
+import { named } from '../named-argument.js'
 import { formatCell, formatFields, isHumanReadable, show } from '../output.js'
 import { localTime, time } from '../times.js'
 import { readHostLines } from './dhcp-host.js'
@@ -11,7 +12,13 @@ import { fieldsText } from './network-text.js'
 
 export function whoCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('who'))
-    .argument('<ip>', 'such as 10.1.2.3; a host name stands for the address that it has now')
+    .addArgument(
+      named(
+        '<ip>',
+        'addresses',
+        'such as 10.1.2.3; a host name stands for the address that it has now',
+      ),
+    )
     .option('--at <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
     .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
   return command.action(async (host: string, { at, ...scope }: { at?: Date; vrf?: string }) => {

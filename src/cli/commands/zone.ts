@@ -4,6 +4,7 @@ import { type Api, RefusedError } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
 import {
   type Column,
   formatCell,
@@ -50,7 +51,9 @@ export function zoneCommand(io: ProcessIo): Command {
 }
 
 function newCommand(name: string, description: string): Command {
-  return withClientOptions(new Command(name)).description(description).argument('<zone>', ZONE_HELP)
+  return withClientOptions(new Command(name))
+    .description(description)
+    .addArgument(named('<zone>', name === 'add' ? null : 'zones', ZONE_HELP))
 }
 
 function withSettings(command: Command): Command {
