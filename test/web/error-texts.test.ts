@@ -1,4 +1,4 @@
-// The console words every error of the server, in every language, without an internal id.
+// The console words every error of the server, without an internal id. A release has them in every language.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { reasons } from '../../src/dhcp/reasons.js'
@@ -15,6 +15,7 @@ import { projectRoot } from '../support/processes.js'
 import { refusalSamples } from '../support/refusal-samples.js'
 import { t } from '../support/tap.js'
 import { importWebModule } from './module.js'
+import { demandAtRelease } from './translations.js'
 
 type Failure = { code: string; fields: object; english: string }
 const { wordError } = await importWebModule<{
@@ -22,8 +23,13 @@ const { wordError } = await importWebModule<{
 }>('errors/word-error.ts')
 
 const translations = ['zh', 'de', 'fr', 'es']
-const textsOf = (language: string): object =>
-  JSON.parse(readFileSync(join(projectRoot(), 'src/web/errors', `${language}.json`), 'utf8'))
+const textsByLanguage = new Map(
+  ['en', ...translations].map((language): [string, object] => [
+    language,
+    JSON.parse(readFileSync(join(projectRoot(), 'src/web/errors', `${language}.json`), 'utf8')),
+  ]),
+)
+const textsOf = (language: string): object => textsByLanguage.get(language) ?? {}
 const worded = (failure: Failure, language: string): string =>
   wordError(failure, textsOf(language), language)
 
@@ -56,13 +62,17 @@ t.test('every code that the console can meet has a text in every language', asyn
         : { code, fields: {}, english: 'English.' },
     )
   t.ok(failures.length > 100)
+  const allKeys = [...new Set(translations.flatMap(language => Object.keys(textsOf(language))))]
   for (const language of translations) {
     const untranslated = failures.filter(one => one.english.endsWith(worded(one, language)))
-    t.same(untranslated, [], language)
-    t.same(Object.keys(textsOf(language)), Object.keys(textsOf('zh')), `the keys of ${language}`)
+    demandAtRelease(t, untranslated, language)
+    const missing = allKeys.filter(key => !(key in textsOf(language)))
+    demandAtRelease(t, missing, `the keys of ${language}`)
   }
   for (const language of ['en', ...translations]) {
-    const sentences = failures.map(failure => worded(failure, language))
+    const isWorded = (one: Failure) =>
+      language === 'en' || !one.english.endsWith(worded(one, language))
+    const sentences = failures.filter(isWorded).map(failure => worded(failure, language))
     const flawed = sentences.filter(text => /\b[a-z]+-\d+\b|undefined|null|[{[]/.test(text))
     t.same(flawed, [], `no id and no gap in ${language}`)
   }
@@ -76,11 +86,8 @@ t.test('every reason of DHCP and warning of reshaping has a text in every langua
   ]
   for (const language of translations) {
     const texts = textsOf(language)
-    t.same(
-      keys.filter(key => !(key in texts)),
-      [],
-      language,
-    )
+    const missing = keys.filter(key => !(key in texts))
+    demandAtRelease(t, missing, language)
   }
 })
 
@@ -89,11 +96,8 @@ t.test('whatever needs attention in a cluster has a text in every language', asy
   const listed = attentionCodes.filter(code => code !== 'removed' && code !== 'rule-failed')
   for (const language of translations) {
     const texts = textsOf(language)
-    t.same(
-      listed.filter(code => !(`attention.${code}` in texts)),
-      [],
-      language,
-    )
+    const missing = listed.filter(code => !(`attention.${code}` in texts))
+    demandAtRelease(t, missing, language)
   }
 })
 
@@ -124,11 +128,10 @@ t.test('every clause of an import is translated, with none but its own fields', 
     const names = template.match(/(?<=\{)\w+(?=\})/g) ?? []
     const fields = Object.fromEntries(names.map(name => [name, '7']))
     const failure = { code, fields, english: 'English' }
-    t.same(
-      translations.filter(language => worded(failure, language) === 'English'),
-      [],
-      code,
-    )
+    const inEnglish = translations.filter(language => worded(failure, language) === 'English')
+    const unfit = inEnglish.filter(language => code in textsOf(language))
+    t.same(unfit, [], code)
+    demandAtRelease(t, inEnglish, code)
   }
 })
 

@@ -1,8 +1,10 @@
-// Checks that each translation of the console has the same keys as English, known placeholders and valid plural forms.
+// Checks that each translation of the console has only keys of English, known placeholders and valid plural forms.
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
+import { importWebModule } from './module.js'
+import { demandAtRelease } from './translations.js'
 
 type Text = string | { readonly [form in Intl.LDMLPluralRule]?: string }
 type Texts = { readonly [key: string]: Text }
@@ -20,7 +22,7 @@ const placeholdersIn = (text: Text): string[] => [
   ...new Set(formsOf(text).flatMap(form => form.match(/\{\w+\}/g) ?? [])),
 ]
 
-t.test('no text is missing in any language', async t => {
+t.test('every translation fits its English text, and a release has them all', async t => {
   const languages = new Map(
     readdirSync(directory).map(file => [basename(file, '.json'), textsOf(file)]),
   )
@@ -29,7 +31,10 @@ t.test('no text is missing in any language', async t => {
   t.ok(keys.length > 100)
   t.ok(languages.size > 1)
   for (const [language, texts] of languages) {
-    t.strictSame(Object.keys(texts).sort(), keys, `${language} has the same keys`)
+    const stale = Object.keys(texts).filter(key => !(key in english))
+    t.strictSame(stale, [], `${language} has no other keys`)
+    const missing = keys.filter(key => !(key in texts))
+    demandAtRelease(t, missing, language)
     const [pluralForms] = [new Intl.PluralRules(language).resolvedOptions().pluralCategories]
     for (const [key, text] of Object.entries(texts)) {
       t.ok(
@@ -48,6 +53,14 @@ t.test('no text is missing in any language', async t => {
         )
     }
   }
+})
+
+t.test('a text that a language lacks is English, with the plural forms of English', async t => {
+  type Translate = (texts: Texts, language: string, key: string, values: object) => string
+  const { translate } = await importWebModule<{ translate: Translate }>('look/i18n.ts')
+  const format = { n: 1 }
+  t.equal(translate({}, 'zh', 'nKeptFreed', format), 'One address was freed.')
+  t.equal(translate({ freeKept: 'Freigeben' }, 'de', 'freeKept', format), 'Freigeben')
 })
 
 t.test('in English a scope is always a DHCP scope, and a member is the role', async t => {

@@ -23,11 +23,12 @@ const translations = {
   de: () => import('../texts/de.json'),
   fr: () => import('../texts/fr.json'),
   es: () => import('../texts/es.json'),
-} satisfies Record<Language, () => Promise<{ readonly default: Texts }>>
+} satisfies Record<Language, () => Promise<{ readonly default: Partial<Texts> }>>
 
 const currentLanguage = makeStore<Language>('en')
 export const useLanguage = currentLanguage.use
-let texts: Texts = en
+/** A translation may lack the newest texts until the next release. */
+let texts: Partial<Texts> = en
 
 export async function loadLanguage(language: Language): Promise<void> {
   texts = (await translations[language]()).default
@@ -54,14 +55,28 @@ export function preferredLanguage(): Language {
 export type Values = { readonly [name: string]: string | number | bigint }
 
 /** Translates a text. @param values for its {placeholders}; `n` also selects the plural form */
-export const t = (key: TextKey, values?: Values): string => fillPlaceholders(texts[key], values)
+export const t = (key: TextKey, values?: Values): string =>
+  translate(texts, currentLanguage.get(), key, values)
+
+export function translate(
+  from: Partial<Texts>,
+  language: Language,
+  key: TextKey,
+  values?: Values,
+): string {
+  const text = from[key]
+  if (text === undefined) return fillPlaceholders(en[key], 'en', values)
+  return fillPlaceholders(text, language, values)
+}
 
 /** Right-to-left values get bidi isolation, so they do not reorder the numbers beside them. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 
-function fillPlaceholders(text: Text, values: Values = {}): string {
+function fillPlaceholders(text: Text, language: Language, values: Values = {}): string {
   const form =
-    typeof text === 'string' ? text : (text[pluralFormFor(Number(values.n))] ?? text.other ?? '')
+    typeof text === 'string'
+      ? text
+      : (text[pluralFormFor(Number(values.n), language)] ?? text.other ?? '')
   return form.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name]
     if (typeof value === 'string') return RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value
@@ -70,8 +85,8 @@ function fillPlaceholders(text: Text, values: Values = {}): string {
 }
 
 /** Zero always takes the plural, even in French, because most singular texts spell out "one". */
-const pluralFormFor = (n: number): Intl.LDMLPluralRule =>
-  n === 0 ? 'other' : new Intl.PluralRules(currentLanguage.get()).select(n)
+const pluralFormFor = (n: number, language: Language): Intl.LDMLPluralRule =>
+  n === 0 ? 'other' : new Intl.PluralRules(language).select(n)
 
 /** The locale for numbers and dates: the browser's regional variant of the current language, if it has one. */
 function locale(): string {
