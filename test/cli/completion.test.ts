@@ -27,6 +27,7 @@ t.test('completes commands, options, ids and CIDRs', async t => {
   await cli('network', 'add', '2001:db8::/64')
   await cli('pool', 'create', 'x $(echo run)', '10.9.0.0/24')
   await cli('range', 'add', '10.0.0.20-49', '--name', 'printers')
+  await cli('zone', 'add', 'lab.example')
   const { out: script } = await cli('completion', 'bash')
   const cases: readonly [string, string][] = [
     ['ipam ne', 'network'],
@@ -39,6 +40,8 @@ t.test('completes commands, options, ids and CIDRs', async t => {
     ['ipam rtrd add --format ', '0 1 2'],
     ['ipam dhcp delete 10.0', '10.0.0.0/24'],
     ['ipam vrf edit ', 'default'],
+    ['ipam vrf add ', ''],
+    ['ipam record edit ', 'lab.example'],
     ['ipam list --h', '--hostname --help'],
     ['ipam list -o ', 'table wide json yaml csv'],
     ['ipam allocate --hostname ', ''],

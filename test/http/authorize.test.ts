@@ -4,6 +4,8 @@ import { networkInterfaces } from 'node:os'
 import { WebSocket } from 'ws'
 import { issueAccessToken, makeSigningKey, systemRandom } from '../../src/auth/index.js'
 import { GatewayError } from '../../src/gateway/index.js'
+import type { Call } from '../../src/http/call.js'
+import { answerOf, type Route } from '../../src/http/route.js'
 import { coreSurface } from '../../src/http/surfaces/core/surface.js'
 import { officeSurface } from '../../src/http/surfaces/office/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
@@ -275,6 +277,15 @@ t.test('every GET route that needs a token declares `reads` or `direct`', async 
       if (route.permission === 'open' || route.method !== 'GET') continue
       t.ok(route.reads || route.direct, `${route.method} ${route.paths[0]}`)
     }
+})
+
+t.test('with `reads: true`, the handler is called only after the read', async t => {
+  const order: string[] = []
+  const call = { awaitRead: async () => void order.push('read') } as unknown as Call
+  const handle = () => void order.push('handler')
+  for (const reads of [true, 'in-handler'])
+    await answerOf({ reads, handle } as unknown as Route, call, { query: {}, body: undefined })
+  t.strictSame(order, ['read', 'handler', 'handler'])
 })
 
 t.test('a token is refused once its key was dropped', async t => {
