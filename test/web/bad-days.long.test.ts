@@ -7,6 +7,7 @@ import { killOnTeardown, leaderAmong, temporaryDirectory } from '../system/clust
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const DAY_MS = 86_400_000
+const LONGEST_RETRY_MS = 3_000
 
 t.test('failures and edge cases on a single node', { skip: noBrowser }, async t => {
   const world = await BrowserFixture.start(t)
@@ -45,6 +46,44 @@ t.test('failures and edge cases on a single node', { skip: noBrowser }, async t 
     await page.getByLabel('Password').waitFor({ state: 'detached' })
     await page.getByLabel('Host name').press('Enter')
     await page.getByRole('button', { name: '10.89.0.30 used, typed-before' }).waitFor()
+  })
+
+  await t.test('a form that is closed stops retrying, and says what is in doubt', async t => {
+    const page = await world.open(t)
+    await page.clock.install()
+    await world.signIn(page.context(), 'admin')
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    const doubt = page.getByText('the change had been sent and may still be applied')
+    const refusedUnapplied = { status: 503, json: { reason: 'no-leader', outcome: 'known' } }
+    const ways = [
+      { close: () => button('Cancel').click(), isLost: true },
+      { close: () => page.getByLabel('Name', { exact: true }).press('Escape'), isLost: true },
+      { close: () => page.getByRole('link', { name: 'Pools' }).click(), isLost: false },
+    ]
+    // The write comes after a dry run, which is answered.
+    const write = `${url}/api/v1/networks`
+    for (const { close, isLost } of ways) {
+      let attempts = 0
+      await page.route(write, route => {
+        attempts++
+        return isLost ? route.abort() : route.fulfill(refusedUnapplied)
+      })
+      await page.goto(`${url}/ui/`)
+      await button('New network').click()
+      await page.getByLabel('Network', { exact: true }).fill('10.90.0.0/24')
+      await button('Create').click()
+      await page.locator('.silent').waitFor()
+      await close()
+      await page.getByRole('dialog').waitFor({ state: 'detached' })
+      // A round trip, so that an attempt that was under way is counted.
+      await page.evaluate('fetch(location.href).then(() => {})')
+      const attemptsBefore = attempts
+      await page.clock.runFor(LONGEST_RETRY_MS)
+      await page.evaluate('fetch(location.href).then(() => {})')
+      t.equal(attempts, attemptsBefore)
+      t.equal(await doubt.count(), isLost ? 1 : 0)
+      await page.unroute(write)
+    }
   })
 
   await t.test('a page reloads automatically if its script failed to load', async t => {

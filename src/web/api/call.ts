@@ -14,6 +14,7 @@ import {
   urlOf,
 } from './request'
 import { makeStore } from './store'
+import { currentSubmission, keepingSubmission } from './submission'
 import type { Answer, Api } from './types'
 import { collectWarnings } from './warnings'
 
@@ -148,7 +149,11 @@ export async function callPage(read: unknown, options: Options = {}): Promise<un
   }
 }
 
-async function fetchWithRetry(
+function fetchWithRetry(request: Checked, options: Options): Promise<Response> {
+  return keepingSubmission(() => sendUntilAnswered(request, options))
+}
+
+async function sendUntilAnswered(
   { method, body, ...target }: Checked,
   { signal, isSessionRequest = false, ifMatch, skipsRetry = false, withoutMajority }: Options,
 ): Promise<Response> {
@@ -163,10 +168,18 @@ async function fetchWithRetry(
   if (performance.now() - lastInputAt > IDLE_MS) headers['IPAM-Background'] = 'true'
   const request: RequestInit = { method, headers, credentials: 'same-origin' }
   if (body !== undefined) request.body = isForm ? body : JSON.stringify(body)
+  // A request with a signal of its own is a query's, which a form has only caused to be read again.
+  const current = currentSubmission()
+  const submission = !signal || signal === current?.signal ? current : undefined
+  const isWrite = method !== 'GET' && !isSessionRequest && !target.query?.dry_run
+  const writer = isWrite ? submission : undefined
+  signal ??= writer?.signal
   if (signal) request.signal = signal
   let isIndexing = false
   let outcome = 'known'
   for (let attempt = 0; ; attempt++) {
+    submission?.beforeAttempt(attempt > 0)
+    writer?.noteWrite('unknown')
     const url = urlOf(target)
     const isHopeless = hasNoMajority.get()
     if (isHopeless && method !== 'GET')
@@ -180,6 +193,7 @@ async function fetchWithRetry(
       const failure = await readUnavailable(response, signal)
       // One attempt that may have been applied leaves the whole write in doubt.
       if (method !== 'GET' && failure.outcome !== 'known') outcome = 'unknown'
+      if (outcome === 'known') writer?.noteWrite('not-applied')
       const isUndecided = failure.reason === 'no-leader' || failure.reason === 'timeout'
       if (response && isUndecided && withoutMajority)
         throw new Refusal(response.status, withoutMajority, undefined)
@@ -189,9 +203,11 @@ async function fetchWithRetry(
       if (isIndexing) indexing.set(true)
       else connectionProblem.set(failure.reason ? 'undecided' : 'silent')
       await new Promise(done => setTimeout(done, RETRY_MS[Math.min(attempt, RETRY_MS.length - 1)]))
-      signal?.throwIfAborted()
+      if (!submission) signal?.throwIfAborted()
       continue
     }
+    if (response.ok) writer?.noteWrite('applied')
+    else if (outcome === 'known') writer?.noteWrite('not-applied')
     connectionProblem.set(null)
     syncClock(response.headers.get('Date'))
     if (response.ok) recordFirstRevision(response.headers.get('IPAM-Revision'))
@@ -216,11 +232,11 @@ async function readUnavailable(
 }
 
 async function readBody<T>(response: Response): Promise<T> {
-  const text = await response.text()
+  const text = await keepingSubmission(() => response.text())
   const body = parse(text)
   // A proxy may send its own page with the status 200, such as one to sign in.
   if (response.ok && (body !== undefined || text === '')) return body as T
-  throw await refusalOf(response, body)
+  throw await keepingSubmission(() => refusalOf(response, body))
 }
 
 function parse(text: string): unknown {

@@ -1,36 +1,48 @@
 // Shared form logic: one submission at a time, the node's error message, and the button row.
 import { Button } from '@mantine/core'
-import { type FormEvent, type ReactNode, useState } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Refusal } from '../api/call'
+import { Submission } from '../api/submission'
 import { Icon } from './Icon'
 import { t } from './i18n'
+import { showError } from './Notice'
 import { useFocusBack } from './useFocusBack'
 
-type Submission = {
+/** @param signal aborted by `cancel` */
+type Task = (signal: AbortSignal) => Promise<void>
+
+type SubmitState = {
   /** The node's error response to the last attempt, if it failed. */
   readonly refusal: Refusal | undefined
   readonly isBusy: boolean
   /** The form's onSubmit handler. */
   readonly submit: (event: FormEvent<HTMLFormElement>) => void
   /** Runs a secondary button's action with the same busy and error handling. */
-  readonly run: (work: () => Promise<void>) => Promise<void>
+  readonly run: (work: Task) => Promise<void>
+  /** Withdraws the requests that are under way. Their retries also end when the form is unmounted. */
+  readonly cancel: () => void
 }
 
 /** @param work receives the form data; if it throws a Refusal, that is stored for display and the input is kept */
-export function useSubmit(work: (data: FormData) => Promise<void>): Submission {
+export function useSubmit(work: (data: FormData) => Promise<void>): SubmitState {
   const [refusal, setRefusal] = useState<Refusal>()
   const [isBusy, setBusy] = useState(false)
   useFocusBack(isBusy)
-  const run = async (task: () => Promise<void>): Promise<void> => {
+  const running = useRef<Submission>(null)
+  useEffect(() => () => running.current?.close(), [])
+  const run = async (task: Task): Promise<void> => {
     if (isBusy) return
     setBusy(true)
+    const submission = new Submission(() => showError(t('stoppedInDoubt')))
+    running.current = submission
     try {
-      await task()
+      await submission.run(() => task(submission.signal))
       setRefusal(undefined)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       setRefusal(error)
     } finally {
+      running.current = null
       setBusy(false)
     }
   }
@@ -39,7 +51,7 @@ export function useSubmit(work: (data: FormData) => Promise<void>): Submission {
     const data = new FormData(event.currentTarget)
     void run(() => work(data))
   }
-  return { refusal, isBusy, submit, run }
+  return { refusal, isBusy, submit, run, cancel: () => running.current?.cancel() }
 }
 
 type Props = {

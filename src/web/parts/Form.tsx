@@ -34,25 +34,18 @@ type Props = {
 
 export function Form({ send, button, onCancel, className, others, children }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null)
-  const sending = useRef<AbortController>(null)
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
-  const { refusal, isBusy, run } = useSubmit(async () => {})
+  const { refusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const element = event.currentTarget
     const data = new FormData(element)
-    void run(async () => {
-      sending.current = new AbortController()
-      const { signal } = sending.current
-      try {
-        await send(name => textOf(data, name), element, signal)
-      } catch (error) {
-        if (!signal.aborted || error !== signal.reason) throw error
-      }
+    void run(async signal => {
+      await send(name => textOf(data, name), element, signal)
     })
   }
   const cancel = (): void => {
-    sending.current?.abort()
+    withdraw()
     onCancel?.()
   }
   const fieldError = fieldErrorOf(refusal, form.current)
