@@ -37,8 +37,8 @@ type Props = {
 export const TreeRow = memo(
   function TreeRow(props: Props): ReactNode {
     const { index, row, top, height, template } = props
-    // The class `way` dims a network that is listed only because something inside it matches the filter.
-    const ancestorClass = row.kind === 'network' && row.isAncestorOnly ? ' way' : ''
+    // The class `ancestor` dims a network that is listed only because something inside it matches the filter.
+    const ancestorClass = row.kind === 'network' && row.isAncestorOnly ? ' ancestor' : ''
     // The form may need more room, for required fields or a refusal.
     const size = props.isCreating ? { minHeight: height } : { height }
     return (
