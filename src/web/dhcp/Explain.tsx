@@ -2,6 +2,7 @@
 import './explain.css'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
+import type { Query } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Field, type FieldReader, Form, openIfWrong, SelectField } from '../parts/Form'
@@ -23,6 +24,10 @@ const SENT = [
   ['requested_ip', 'dhcpRequestedAddress', ''],
   ['max_size', 'dhcpMaxSize', '576'],
 ] as const
+const OPTIONAL: readonly (keyof Query<'GET', '/api/v1/dhcp/explain'>)[] = [
+  'network_id',
+  ...SENT.map(([name]) => name),
+]
 
 export function Explain({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   const [answer, setAnswer] = useState<Api.DhcpExplanation | null>(null)
@@ -33,12 +38,15 @@ export function Explain({ scopes }: { readonly scopes: readonly Scope[] }): Reac
       .map(({ id, cidr }) => [id, cidr]),
   )
   const send = async (read: FieldReader): Promise<void> => {
-    const query = new URLSearchParams({ client: macIn(read('client')) ?? read('client') })
-    for (const name of ['network_id', ...SENT.map(([name]) => name)])
-      if (read(name) !== '') query.set(name, read(name))
+    const query: Query<'GET', '/api/v1/dhcp/explain'> = {
+      client: macIn(read('client')) ?? read('client'),
+      ...Object.fromEntries(
+        OPTIONAL.filter(name => read(name) !== '').map(name => [name, read(name)]),
+      ),
+    }
     // Another client's answer must not stay beside a refusal.
     setAnswer(null)
-    setAnswer(await call<Api.DhcpExplanation>('GET', `api/v1/dhcp/explain?${query}`))
+    setAnswer(await call({ method: 'GET', path: '/api/v1/dhcp/explain', query }))
   }
   return (
     <div className="dhcp-explain">

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Fact } from '../addresses/AddressFacts'
 import { refresh } from '../addresses/actions'
 import { call } from '../api/call'
+import type { Body } from '../api/request'
 import { useMay, useMayChange } from '../api/rights'
 import type { Allocation, Api } from '../api/types'
 import { t } from '../look/i18n'
@@ -26,14 +27,14 @@ export function HostSection({ network, allocation }: Props): ReactNode {
     useIsUnderScope(network) && Boolean(allocation.mac_address) && !isLease && !endIp && !block
   const hasAny = Boolean(allocation.has_dhcp_settings || allocation.other_macs)
   const isShown = hasAny || (mayEdit && isServed)
-  const path = `api/v1/allocations/${id}/dhcp`
-  const host = useData<Api.DhcpHost>(['addresses', network.id, 'dhcp-host', id], path, isShown)
+  const target = { path: '/api/v1/allocations/{id}/dhcp', params: { id } } as const
+  const host = useData(['addresses', network.id, 'dhcp-host', id], target, isShown)
   // As it was when the form opened, so that saving does not revert what others changed meanwhile.
   const [edited, setEdited] = useState<Api.DhcpHost | null>(null)
   if (!isShown || !host) return null
 
-  const replace = async (body: object): Promise<void> => {
-    await call('PUT', path, body, { ifMatch: (edited ?? host).revision })
+  const replace = async (body: Body<'PUT', typeof target.path>): Promise<void> => {
+    await call({ method: 'PUT', ...target, body }, { ifMatch: (edited ?? host).revision })
     showNotice(t('dhcpHostSaved', { ip }))
     await refresh(network.id)
     setEdited(null)

@@ -61,7 +61,16 @@ async function takeOverEach(
       const places = wires.find(({ network_id }) => network_id === id)?.shares_wire_with ?? []
       // As it was shown, although the networks before it are served by now.
       const body = { take_over: true, ...(places.length > 0 && { shares_wire_with: places }) }
-      await call('PUT', `api/v1/networks/${id}/dhcp?listed=true`, body, { signal })
+      await call(
+        {
+          method: 'PUT',
+          path: '/api/v1/networks/{id}/dhcp',
+          params: { id },
+          query: { listed: true },
+          body,
+        },
+        { signal },
+      )
     } catch (error) {
       // After Cancel, the user may start the old server again.
       if (signal.aborted) break

@@ -2,7 +2,7 @@
 import { refresh } from '../addresses/actions'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Api } from '../api/types'
+import type { Body } from '../api/request'
 import { type TextKey, t } from '../look/i18n'
 import { settingLines } from './SettingsFacts'
 import type { Scope } from './scopes'
@@ -72,26 +72,30 @@ export function matchedText(answer: { rules?: readonly string[]; rule?: string |
 /** @param scope as the user saw it, so that nobody else's change is overwritten */
 export async function saveRules(
   { network_id: id, revision }: Scope,
-  changes: { readonly rules: readonly object[]; readonly ranges?: readonly string[] },
+  changes: Pick<Body<'PATCH', '/api/v1/networks/{id}/dhcp'>, 'rules' | 'ranges'>,
   signal?: AbortSignal,
 ): Promise<void> {
   const options = { ifMatch: revision, ...(signal && { signal }) }
-  const saved = await call<Scope>('PATCH', `api/v1/networks/${id}/dhcp`, changes, options)
+  const saved = await call(
+    { method: 'PATCH', path: '/api/v1/networks/{id}/dhcp', params: { id }, body: changes },
+    options,
+  )
   // The next click needs the new revision, before the change feed brings it.
   queryClient.setQueriesData({ queryKey: ['addresses', id, 'dhcp'] }, saved)
 }
 
 /** Makes a range for `use`, and deletes it again if that is refused, so that the form can be sent once more. */
 export async function withNewRange(
-  fields: Api.RangePatch & { readonly network_id: string },
+  fields: Body<'POST', '/api/v1/ranges'> & { readonly network_id: string },
   use: (rangeId: string) => Promise<void>,
 ): Promise<void> {
-  const { id } = await call<Api.Range>('POST', 'api/v1/ranges', fields)
+  const { id } = await call({ method: 'POST', path: '/api/v1/ranges', body: fields })
   try {
     await use(id)
   } catch (error) {
     // After a failure of the node, the scope may serve the range.
-    if (error instanceof Refusal && error.status < 500) await call('DELETE', `api/v1/ranges/${id}`)
+    if (error instanceof Refusal && error.status < 500)
+      await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id } })
     throw error
   }
   await refresh(fields.network_id)

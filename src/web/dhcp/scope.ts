@@ -4,6 +4,7 @@ import { useEffect } from 'react'
 import { refresh } from '../addresses/actions'
 import { call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Body } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -32,7 +33,7 @@ export function useScope({ id }: Network): Scope | null | undefined {
     // Read again when a lease comes or goes, and when the network changes.
     queryKey: ['addresses', id, 'dhcp', details?.revision],
     queryFn: ({ signal }) =>
-      call<Scope>('GET', `api/v1/networks/${id}/dhcp`, undefined, { signal }),
+      call({ method: 'GET', path: '/api/v1/networks/{id}/dhcp', params: { id } }, { signal }),
     enabled: details?.dhcp === true,
     placeholderData: keepPreviousData,
     // Who serves it changes without an event.
@@ -60,28 +61,37 @@ export const takeOverKey = ['dhcp-take-over']
 
 /** Read whenever it is shown, but not after every change, as the list may be long. @param network null for all */
 export function useTakeOver(network: Network | null): Api.DhcpTakeOver | undefined {
-  const path = network ? `api/v1/networks/${network.id}/dhcp/take-over` : 'api/v1/dhcp/take-over'
   return useQuery({
-    queryKey: [...takeOverKey, path],
-    queryFn: ({ signal }) => call<Api.DhcpTakeOver>('GET', path, undefined, { signal }),
+    queryKey: [...takeOverKey, network?.id],
+    queryFn: ({ signal }) =>
+      network
+        ? call(
+            {
+              method: 'GET',
+              path: '/api/v1/networks/{id}/dhcp/take-over',
+              params: { id: network.id },
+            },
+            { signal },
+          )
+        : call({ method: 'GET', path: '/api/v1/dhcp/take-over' }, { signal }),
     staleTime: 0,
     gcTime: 0,
   }).data
 }
 
+export type ScopeBody = Body<'PUT', '/api/v1/networks/{id}/dhcp'>
+
 /** @param before null switches DHCP on */
 export async function saveScope(
   network: Network,
-  body: Readonly<Record<string, unknown>>,
+  body: ScopeBody,
   before: Scope | null,
   signal: AbortSignal,
 ): Promise<void> {
   const options = before ? { signal, ifMatch: before.revision } : { signal }
-  const path = `api/v1/networks/${network.id}/dhcp`
-  const { enabled } = await call<Scope>(
-    'PUT',
-    body.take_over ? `${path}?listed=true` : path,
-    body,
+  const query = body.take_over ? { listed: true } : {}
+  const { enabled } = await call(
+    { method: 'PUT', path: '/api/v1/networks/{id}/dhcp', params: { id: network.id }, query, body },
     options,
   )
   await announce(
@@ -91,12 +101,17 @@ export async function saveScope(
 }
 
 export async function switchScope(network: Network, enabled: boolean): Promise<void> {
-  await call('PATCH', `api/v1/networks/${network.id}/dhcp`, { enabled })
+  await call({
+    method: 'PATCH',
+    path: '/api/v1/networks/{id}/dhcp',
+    params: { id: network.id },
+    body: { enabled },
+  })
   await announce(network, t(enabled ? 'dhcpIsOn' : 'dhcpIsOff', { cidr: network.cidr }))
 }
 
 export async function deleteScope(network: Network): Promise<void> {
-  await call('DELETE', `api/v1/networks/${network.id}/dhcp`)
+  await call({ method: 'DELETE', path: '/api/v1/networks/{id}/dhcp', params: { id: network.id } })
   await announce(network, t('dhcpIsOff', { cidr: network.cidr }))
 }
 
@@ -107,7 +122,11 @@ function announce({ id }: Network, text: string): Promise<void> {
 }
 
 export async function makeStatic({ id, ip, network_id }: Allocation): Promise<void> {
-  await call('POST', `api/v1/allocations/${id}/make-static`, {})
+  await call({
+    method: 'POST',
+    path: '/api/v1/allocations/{id}/make-static',
+    params: { id },
+  })
   showNotice(t('dhcpMadeStatic', { ip }))
   await refresh(network_id)
 }

@@ -39,7 +39,7 @@ export const asShown = (scope: Scope, hasStopped: boolean): Scope => ({
 
 /** The fullest first; undefined while loading. */
 export function useScopes(): readonly Scope[] | undefined {
-  const scopes = useWholeList<Scope>(scopesKey, 'api/v1/dhcp/scopes')
+  const scopes = useWholeList(scopesKey, { path: '/api/v1/dhcp/scopes' })
   const hasStopped = hasNoMajority.use()
   return useMemo(() => scopes?.map(scope => asShown(scope, hasStopped)), [scopes, hasStopped])
 }
@@ -73,7 +73,11 @@ export const useIsUnderScope = (network: Network): boolean =>
 
 /** @param scope null for all */
 export async function resume(scope: Scope | null): Promise<void> {
-  await call('POST', 'api/v1/dhcp/resume', { network_id: scope?.network_id })
+  await call({
+    method: 'POST',
+    path: '/api/v1/dhcp/resume',
+    body: { network_id: scope?.network_id },
+  })
   showNotice(scope ? t('dhcpResumed', { cidr: scope.cidr }) : t('dhcpResumedAll'))
   await Promise.all([
     queryClient.invalidateQueries({ queryKey: scopesKey }),
@@ -83,11 +87,11 @@ export async function resume(scope: Scope | null): Promise<void> {
 
 /** Decisions are no changes of the plan, so they are polled. @param filter the API's parameters */
 export function useDecisions(filter: Readonly<Record<string, string>>): Decisions | undefined {
-  const query = new URLSearchParams({ ...filter, limit: String(DECISIONS_MAX) })
-  const path = `api/v1/dhcp/decisions?${query}`
+  const query = { ...filter, limit: DECISIONS_MAX }
   return useQuery({
-    queryKey: ['dhcp-decisions', path],
-    queryFn: ({ signal }) => call<Decisions>('GET', path, undefined, { signal }),
+    queryKey: ['dhcp-decisions', query],
+    queryFn: ({ signal }) =>
+      call({ method: 'GET', path: '/api/v1/dhcp/decisions', query }, { signal }),
     refetchInterval: DECISIONS_POLL_MS,
     staleTime: 0,
   }).data

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
-import { NO_MAJORITY, type Scope } from './scopes'
+import { NO_MAJORITY } from './scopes'
 
 const POLL_MS = 5_000
 
@@ -10,7 +10,7 @@ export function useHasStopped(isAsked: boolean): boolean {
     // Read again with the tree, so that a first scope starts the polling.
     queryKey: ['networks', 'dhcp-stopped'],
     queryFn: ({ signal }) =>
-      call<Scope[]>('GET', 'api/v1/dhcp/scopes?level=none', undefined, { signal }),
+      call({ method: 'GET', path: '/api/v1/dhcp/scopes', query: { level: 'none' } }, { signal }),
     enabled: isAsked,
     refetchInterval: ({ state }) => state.data?.length !== 0 && POLL_MS,
   })

@@ -5,7 +5,7 @@ import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
-import { createNetwork } from './actions'
+import { createNetwork, creationOf } from './actions'
 import { Effects } from './Effects'
 import { firstBlockCidr, type Gap, lengthChoices } from './gaps'
 import { adoptsAddresses, useDryRun } from './useDryRun'
@@ -28,7 +28,7 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
     const custom_fields = form.current ? changedValues(form.current) : {}
     const body = { cidr, vrf: parent.vrf, description: textOf(data, 'name') || null, custom_fields }
     // Somebody may have taken an address of the block since it was shown.
-    const effects = await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses)
+    const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
     if (!effects) return
     await createNetwork(body, effects)
     onClose()

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { deleteNetwork, deletionPath } from './actions'
+import { deleteNetwork, deletionOf } from './actions'
 import { Effects } from './Effects'
 import { shortList } from './short-list'
 import type { Network } from './tree'
@@ -25,14 +25,14 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
       ?.byId.get(id)
       ?.children.map(child => child.network.cidr) ?? []
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
-    if (!(await confirms('DELETE', deletionPath(network, toParent)))) return
+    if (!(await confirms(deletionOf(network, toParent)))) return
     await deleteNetwork(network, toParent)
     navigate('')
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: when the form opens, and when the choice changes
   useEffect(() => {
     forget()
-    void run(() => show('DELETE', deletionPath(network, toParent)))
+    void run(() => show(deletionOf(network, toParent)))
   }, [toParent])
   const offered = refusal?.fields.parent
   if (typeof offered === 'string' && offered !== parent) setParent(offered)

@@ -5,7 +5,7 @@ import { t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
-import { createNetwork } from './actions'
+import { createNetwork, creationOf } from './actions'
 import { useCreationScopes, useManagedVrfs, useVlans } from './choices'
 import { Effects } from './Effects'
 import { changesBetween, textsInForm, textsOf } from './form-values'
@@ -26,7 +26,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       ...changesBetween(textsOf(), textsInForm(data), vlans),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
-    const effects = await dryRun.confirms('POST', 'api/v1/networks', body, adoptsAddresses)
+    const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
     if (!effects) return
     await createNetwork(body, effects)
     onDone()

@@ -6,7 +6,7 @@ import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
-import { type ReshapeAction, reshapeNetwork } from './actions'
+import { type ReshapeAction, type ReshapeBody, type Reshaping, reshapeNetwork } from './actions'
 import { CarryChoices, type CarryKind, followingKinds } from './CarryChoices'
 import { useVrfs } from './choices'
 import { Effects } from './Effects'
@@ -23,17 +23,21 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
   const [action, setAction] = useState<ReshapeAction>('resize')
   const dryRun = useDryRun()
   const form = useRef<HTMLFormElement>(null)
-  const path = `api/v1/networks/${network.id}/${action}`
   const carry = dryRun.effects?.carry
-  const bodyWith = (kinds: readonly CarryKind[]): object => ({
-    ...bodyOf(action, textOf(new FormData(form.current ?? undefined), 'into')),
-    ...(kinds.length > 0 && { carry: kinds }),
+  const requestWith = (kinds: readonly CarryKind[]): Reshaping => ({
+    method: 'POST',
+    path: `/api/v1/networks/{id}/${action}`,
+    params: { id: network.id },
+    body: {
+      ...bodyOf(action, textOf(new FormData(form.current ?? undefined), 'into')),
+      ...(kinds.length > 0 && { carry: kinds }),
+    },
   })
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
-    const body = bodyWith(followingKinds(carry))
-    const effects = await dryRun.confirms('POST', path, body)
+    const request = requestWith(followingKinds(carry))
+    const effects = await dryRun.confirms(request)
     if (!effects) return
-    await reshapeNetwork(network, action, body, effects)
+    await reshapeNetwork(network, action, request, effects)
     onClose()
   })
   const choices = useChoices(network)
@@ -78,7 +82,7 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
       {carry && (
         <CarryChoices
           carry={carry}
-          onChoose={kinds => void run(() => dryRun.show('POST', path, bodyWith(kinds)))}
+          onChoose={kinds => void run(() => dryRun.show(requestWith(kinds)))}
         />
       )}
       {refusal && <p className="wrong-word">{refusal.message}</p>}
@@ -93,7 +97,7 @@ export function ReshapeForm({ network, onClose }: Props): ReactNode {
   )
 }
 
-function bodyOf(action: ReshapeAction, target: string): object {
+function bodyOf(action: ReshapeAction, target: string): ReshapeBody {
   return {
     resize: { cidr: target },
     split: { prefix_length: Number(target) },

@@ -2,6 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Body, Request } from '../api/request'
 import type { Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
 import { t } from '../look/i18n'
@@ -18,54 +19,79 @@ async function report(text: string, undo?: () => Promise<unknown>): Promise<void
   await refresh()
 }
 
+type NewNetwork = Body<'POST', '/api/v1/networks'>
+export type NetworkChanges = Body<'PATCH', '/api/v1/networks/{id}'>
+
+export const creationOf = (body: NewNetwork): Request<'POST', '/api/v1/networks'> => ({
+  method: 'POST',
+  path: '/api/v1/networks',
+  body,
+})
+
 /** @param effects of the same request's dry run @throws Refusal */
-export async function createNetwork(body: object, effects: Api.DryRun): Promise<void> {
-  const created = await call<Api.Network>('POST', 'api/v1/networks', body)
+export async function createNetwork(body: NewNetwork, effects: Api.DryRun): Promise<void> {
+  const created = await call(creationOf(body))
   const { id, cidr, description: name } = created
   const text = name ? t('namedNetworkCreated', { cidr, name }) : t('networkCreated', { cidr })
   // A network that holds something cannot be deleted.
   const isEmpty = !adoptsAddresses(effects) && !created.gateway_name
-  await report(text, isEmpty ? () => call('DELETE', `api/v1/networks/${id}`) : undefined)
+  const undo = () => call({ method: 'DELETE', path: '/api/v1/networks/{id}', params: { id } })
+  await report(text, isEmpty ? undo : undefined)
 }
 
 /** @param previous the patch that undoes `changes` */
 export async function changeNetwork(
   { id, cidr }: Api.Network,
-  changes: object,
-  previous: object,
+  changes: NetworkChanges,
+  previous: NetworkChanges,
 ): Promise<void> {
-  const patch = (body: object) => call('PATCH', `api/v1/networks/${id}`, body)
+  const patch = (body: NetworkChanges) =>
+    call({ method: 'PATCH', path: '/api/v1/networks/{id}', params: { id }, body })
   await patch(changes)
   await report(t('addressUpdated', { ip: cidr }), () => patch(previous))
 }
 
-export const deletionPath = ({ id }: Network, toParent: boolean): string =>
-  `api/v1/networks/${id}${toParent ? '?to_parent=true' : ''}`
+export const deletionOf = (
+  { id }: Network,
+  toParent: boolean,
+): Request<'DELETE', '/api/v1/networks/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/networks/{id}',
+  params: { id },
+  query: toParent ? { to_parent: true } : {},
+})
 
 /** Cannot be undone, because the network's details are deleted with it. */
 export async function deleteNetwork(network: Network, toParent: boolean): Promise<void> {
-  await call('DELETE', deletionPath(network, toParent))
+  await call(deletionOf(network, toParent))
   await report(t('networkDeleted', { cidr: network.cidr }))
 }
 
 export type ReshapeAction = 'resize' | 'split' | 'merge' | 'move'
+type ReshapePath = `/api/v1/networks/{id}/${ReshapeAction}`
+export type ReshapeBody = { [Path in ReshapePath]: Body<'POST', Path> }[ReshapePath]
+export type Reshaping = Request<'POST', ReshapePath>
 
 /** @param effects of the same request's dry run */
 export async function reshapeNetwork(
-  { id, cidr }: Network,
+  { cidr }: Network,
   action: ReshapeAction,
-  body: object,
+  request: Reshaping,
   { deleted, adopted, warnings = [] }: Api.DryRun,
 ): Promise<void> {
-  const path = `api/v1/networks/${id}/${action}`
-  const parts = [await call<Api.Network | Api.Network[]>('POST', path, body)].flat()
+  const parts = [await call(request)].flat()
   const { cidr: target, vrf, revision } = parts[0] as Api.Network
   const other = deleted[0]?.cidr ?? ''
   const isUndoable = deleted.length === 0 && !Object.values(adopted).some(Boolean)
   // Zones, grants and the user's own rights may have changed too.
   const refreshAll = (): void => void queryClient.invalidateQueries()
   const undo = async (): Promise<void> => {
-    await call('POST', `api/v1/changes/${revision}/undo`, {})
+    await call({
+      method: 'POST',
+      path: '/api/v1/changes/{revision}/undo',
+      params: { revision },
+      body: {},
+    })
     const outdated = new Set(warnings.map(({ message }) => message))
     openWarnings.set(openWarnings.get().filter(({ message }) => !outdated.has(message)))
     refreshAll()

@@ -10,7 +10,7 @@ import { networkTreeKey } from './tree-query'
 export type Vlan = Pick<Api.NumberClaim, 'id' | 'value' | 'name' | 'pool_name'>
 
 export const useVrfs = (): readonly Api.Vrf[] =>
-  useData<Api.Vrf[]>([...networkTreeKey, 'vrfs'], 'api/v1/vrfs') ?? []
+  useData([...networkTreeKey, 'vrfs'], { path: '/api/v1/vrfs' }) ?? []
 
 /** Where the user may create networks. By role, that is one scope without a VRF. */
 export function useCreationScopes(): readonly Scope[] {
@@ -26,7 +26,7 @@ export function useManagedVrfs(): readonly Api.Vrf[] {
 }
 
 export const useKnownLabels = (): Api.NetworkLabels | undefined =>
-  useData(liveQueryKey('network labels'), 'api/v1/networks/labels')
+  useData(liveQueryKey('network labels'), { path: '/api/v1/networks/labels' })
 
 /** The VLANs of all pools. */
 export function useVlans(): readonly Vlan[] {
@@ -34,11 +34,14 @@ export function useVlans(): readonly Vlan[] {
     queryKey: [...networkTreeKey, 'vlans'],
     staleTime: 0,
     queryFn: async ({ signal }) => {
-      const get = <T>(path: string) =>
-        call<T>('GET', `api/v1/number-pools${path}`, undefined, { signal })
+      const pools = await call(
+        { method: 'GET', path: '/api/v1/number-pools', query: { kind: 'vlan' } },
+        { signal },
+      )
+      const path = '/api/v1/number-pools/{name}/allocations'
       const vlans: Vlan[] = []
-      for (const { name } of await get<Api.NumberPool[]>('?kind=vlan'))
-        vlans.push(...(await get<Vlan[]>(`/${encodeURIComponent(name)}/allocations`)))
+      for (const { name } of pools)
+        vlans.push(...(await call({ method: 'GET', path, params: { name } }, { signal })))
       return vlans
     },
   })

@@ -2,7 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Api } from '../api/types'
+import type { Body } from '../api/request'
 import { TAG, VRF } from './SampleData'
 
 /** Steps per transaction. */
@@ -29,9 +29,10 @@ const subnets = [
   { name: 'Phones', host: 'phone', used: 24 },
 ]
 
+export type Step = Body<'POST', '/api/v1/transactions'>['steps'][number]
 type Host = { readonly ip: string; readonly hostname: string; readonly ttl_hours?: number }
 type SampleNetwork = {
-  readonly fields: { readonly cidr: string; readonly description: string; [name: string]: unknown }
+  readonly fields: Body<'POST', '/api/v1/networks'>
   readonly vlan?: { readonly value: string; readonly name: string }
   readonly hosts?: readonly Host[]
   readonly reserved?: readonly string[]
@@ -88,8 +89,8 @@ function ipv6Subnet({ code, name: site, x }: Site): SampleNetwork {
 
 export async function createSample(): Promise<void> {
   const description = MARK
-  await call('POST', 'api/v1/vrfs', { name: VRF, description })
-  const vlanIds = { kind: 'vlan', range_start: 100, range_end: 299 }
+  await call({ method: 'POST', path: '/api/v1/vrfs', body: { name: VRF, description } })
+  const vlanIds = { kind: 'vlan', range_start: 100, range_end: 299 } as const
   const link = { allocate_block: { pool: LINK_POOL.name, prefix_length: 31, description } }
   await applyInBatches([
     { create_number_pool: { name: VLAN_POOL, description, ...vlanIds } },
@@ -103,10 +104,16 @@ export async function createSample(): Promise<void> {
 
 async function createNetwork(sample: SampleNetwork): Promise<void> {
   const { fields, vlan, hosts = [], reserved = [], range } = sample
-  const path = `api/v1/number-pools/${VLAN_POOL}/allocate`
-  const claim = vlan && (await call<Api.NumberClaim>('POST', path, { ...vlan, description: MARK }))
+  const claim =
+    vlan &&
+    (await call({
+      method: 'POST',
+      path: '/api/v1/number-pools/{name}/allocate',
+      params: { name: VLAN_POOL },
+      body: { ...vlan, description: MARK },
+    }))
   const body = { ...fields, vlan: claim?.id, vrf: VRF, tags: [TAG] }
-  const { id: network_id } = await call<Api.Network>('POST', 'api/v1/networks', body)
+  const { id: network_id } = await call({ method: 'POST', path: '/api/v1/networks', body })
   await applyInBatches([
     ...hosts.map(host => ({ allocate: { network_id, ...host } })),
     ...reserved.map(ip => ({ reserve: { network_id, ip, reason: RESERVATION_REASON } })),
@@ -114,7 +121,11 @@ async function createNetwork(sample: SampleNetwork): Promise<void> {
   ])
 }
 
-export async function applyInBatches(steps: readonly object[]): Promise<void> {
+export async function applyInBatches(steps: readonly Step[]): Promise<void> {
   for (let index = 0; index < steps.length; index += STEPS_MAX)
-    await call('POST', 'api/v1/transactions', { steps: steps.slice(index, index + STEPS_MAX) })
+    await call({
+      method: 'POST',
+      path: '/api/v1/transactions',
+      body: { steps: steps.slice(index, index + STEPS_MAX) },
+    })
 }

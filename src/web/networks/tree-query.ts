@@ -2,7 +2,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Api, NetworkInTree } from '../api/types'
 import { buildNetworkTree, type NetworkTreeData, readNetwork } from './tree'
 
 export const networkTreeKey = ['networks']
@@ -13,8 +12,8 @@ const forestFetcher =
   async ({ signal }: { readonly signal: AbortSignal }): Promise<NetworkTreeData> => {
     const options = { signal, isSessionRequest }
     const [rows, outside] = await Promise.all([
-      call<NetworkInTree[]>('GET', 'api/v1/networks/tree', undefined, options),
-      call<Api.Network[]>('GET', 'api/v1/networks/outside', undefined, options),
+      call({ method: 'GET', path: '/api/v1/networks/tree' }, options),
+      call({ method: 'GET', path: '/api/v1/networks/outside' }, options),
     ])
     return buildNetworkTree(rows.map(readNetwork), outside)
   }

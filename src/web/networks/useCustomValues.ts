@@ -10,7 +10,7 @@ export function useNetworkDetails(id: string): Api.Network | undefined {
   return useQuery({
     queryKey: [...networkTreeKey, id],
     queryFn: ({ signal }) =>
-      call<Api.Network>('GET', `api/v1/networks/${id}`, undefined, { signal }),
+      call({ method: 'GET', path: '/api/v1/networks/{id}', params: { id } }, { signal }),
   }).data
 }
 

@@ -1,9 +1,10 @@
 // Lets a form show what its request would do, and send it only when it is submitted again.
 import { useRef, useState } from 'react'
-import { call } from '../api/call'
+import { callDryRun } from '../api/call'
+import type { DryRunPath, Request } from '../api/request'
 import type { Api } from '../api/types'
 
-type Method = 'POST' | 'DELETE'
+type Write = Request<'POST', DryRunPath<'POST'>> | Request<'DELETE', DryRunPath<'DELETE'>>
 type Preview = { readonly request: string; readonly effects: Api.DryRun }
 
 type DryRunState = {
@@ -11,13 +12,11 @@ type DryRunState = {
   readonly effects: Api.DryRun | undefined
   /** @returns the effects if they are those shown, or need no question and have no warning; otherwise it shows them @throws Refusal */
   readonly confirms: (
-    method: Method,
-    path: string,
-    body?: object,
+    request: Write,
     needsAsking?: (effects: Api.DryRun) => boolean,
   ) => Promise<Api.DryRun | undefined>
   /** Shows what another request would do, in place of what is shown. @throws Refusal */
-  readonly show: (method: Method, path: string, body?: object) => Promise<void>
+  readonly show: (request: Write) => Promise<void>
   /** Whether a submission was held back because the effects were no longer those shown. */
   readonly hasChanged: boolean
   readonly forget: () => void
@@ -27,11 +26,11 @@ export function useDryRun(): DryRunState {
   const [shown, setShown] = useState<Preview>()
   const [hasChanged, setChanged] = useState(false)
   const editCount = useRef(0)
-  const ask = async (method: Method, path: string, body?: object) => {
+  const ask = async (request: Write) => {
     const editsBefore = editCount.current
-    const url = `${path}${path.includes('?') ? '&' : '?'}dry_run=true`
-    const effects = await call<Api.DryRun>(method, url, body)
-    const preview = { request: JSON.stringify([path, body]), effects }
+    // The compiler follows one method at a time.
+    const effects = await (request.method === 'POST' ? callDryRun(request) : callDryRun(request))
+    const preview = { request: JSON.stringify(request), effects }
     const display = (): void => {
       // A late answer is about what the form no longer says.
       if (editCount.current !== editsBefore) return
@@ -48,10 +47,10 @@ export function useDryRun(): DryRunState {
       setChanged(false)
       setShown(undefined)
     },
-    show: async (method, path, body) => (await ask(method, path, body)).display(),
+    show: async request => (await ask(request)).display(),
     // It runs on the second submission too: the plan may have changed while the question was open.
-    confirms: async (method, path, body, needsAsking = () => true) => {
-      const { preview, display } = await ask(method, path, body)
+    confirms: async (request, needsAsking = () => true) => {
+      const { preview, display } = await ask(request)
       const { effects } = preview
       const isHarmless = !needsAsking(effects) && effects.warnings === undefined
       if (isHarmless || JSON.stringify(preview) === JSON.stringify(shown)) return effects
