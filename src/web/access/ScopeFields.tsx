@@ -1,6 +1,6 @@
 // The fields for a scope and a level, of a grant or a narrowed token.
 import { type ReactNode, useState } from 'react'
-import type { Api, Level, Scope } from '../api/types'
+import type { Level, Scope } from '../api/types'
 import { useZones } from '../dns/zones'
 import { t } from '../look/i18n'
 import { useVrfs } from '../networks/choices'
@@ -26,7 +26,7 @@ type Props = {
 }
 
 export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode {
-  const pools = useWholeList<Api.NumberPool>(['scope pools'], 'api/v1/number-pools', 0) ?? []
+  const pools = useWholeList(['scope pools'], { path: '/api/v1/number-pools' }, 0) ?? []
   const scopes: Scope[] = [
     ...useVrfs().map(({ name }) => ({ vrf: name })),
     ...pools.map(({ name }) => ({ pool: name })),

@@ -1,13 +1,13 @@
 // Grants: their words, and giving and revoking them with undo.
+
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Api, Grant, Scope } from '../api/types'
+import type { Grant, Scope } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { useWholeList } from '../parts/useData'
 
-const PATH = 'api/v1/grants'
 const grantsKey = ['grants']
 
 export const levelNames = {
@@ -23,7 +23,7 @@ export type Terms = Pick<
 >
 type Holder = Partial<Pick<Grant, 'user' | 'team'>>
 type NewGrant = Terms & Holder
-export type Filter = { readonly [name: string]: string }
+export type Filter = { readonly [Name in 'user' | 'team' | keyof Scope]?: string }
 
 export function scopeText({ vrf, cidr, pool, zone }: Scope): string {
   if (zone) return t('zoneNamed', { name: zone })
@@ -47,16 +47,14 @@ export function limitsText(terms: Terms): string {
 
 /** undefined while loading. Deleting a user, team, VRF, pool or zone deletes grants too, so they are never kept. */
 export const useGrants = (filter: Filter = {}): Grant[] | undefined =>
-  useWholeList([...grantsKey, filter], `${PATH}?${new URLSearchParams(filter)}`, 0)
+  useWholeList([...grantsKey, filter], { path: '/api/v1/grants', query: filter }, 0)
 
 /** The user's own grants and their teams'; undefined while loading. */
 export const useGrantsOfUser = (user: string): readonly Grant[] | undefined =>
   useQuery({
     queryKey: [...grantsKey, 'of user', user],
     queryFn: ({ signal }) =>
-      call<Api.Access>('GET', `api/v1/access?${new URLSearchParams({ user })}`, undefined, {
-        signal,
-      }),
+      call({ method: 'GET', path: '/api/v1/access', query: { user } }, { signal }),
     staleTime: 0,
   }).data?.grants
 
@@ -69,14 +67,20 @@ async function report(text: string, undo: () => Promise<unknown>): Promise<void>
 const wordsOf = (grant: NewGrant) => ({ name: holderText(grant), scope: scopeText(grant.scope) })
 
 export async function createGrant(body: NewGrant): Promise<void> {
-  const grant = await call<Grant>('POST', PATH, body)
-  await report(t('grantGiven', wordsOf(grant)), () => call('DELETE', `${PATH}/${grant.id}`))
+  const grant = await call({ method: 'POST', path: '/api/v1/grants', body })
+  await report(t('grantGiven', wordsOf(grant)), () =>
+    call({ method: 'DELETE', path: '/api/v1/grants/{id}', params: { id: grant.id } }),
+  )
 }
 
 export async function revokeGrant(grant: Grant): Promise<void> {
   const { id, user, team, scope, level, own_only, addresses_max, prefix_length_min } = grant
-  await call('DELETE', `${PATH}/${id}`)
+  await call({ method: 'DELETE', path: '/api/v1/grants/{id}', params: { id } })
   await report(t('grantRevoked', wordsOf(grant)), () =>
-    call('POST', PATH, { user, team, scope, level, own_only, addresses_max, prefix_length_min }),
+    call({
+      method: 'POST',
+      path: '/api/v1/grants',
+      body: { user, team, scope, level, own_only, addresses_max, prefix_length_min },
+    }),
   )
 }

@@ -60,9 +60,18 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
     error,
   } = useQuery({
     queryKey: ['history', ip, network.vrf],
-    queryFn: ({ signal }) => {
-      const query = new URLSearchParams({ limit: String(LINES_MAX), vrf: network.vrf })
-      return call<Change[]>('GET', `api/v1/addresses/${ip}/history?${query}`, undefined, { signal })
+    queryFn: async ({ signal }) => {
+      const answer = await call(
+        {
+          method: 'GET',
+          path: '/api/v1/addresses/{ip}/history',
+          params: { ip },
+          query: { limit: LINES_MAX, vrf: network.vrf },
+        },
+        { signal },
+      )
+      // Only a request with `at` gets a tenure.
+      return answer as readonly Change[]
     },
   })
   if (isPending && isIndexing) return <p className="quiet">{t('indexing')}</p>

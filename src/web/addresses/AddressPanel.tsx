@@ -3,7 +3,7 @@
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useMay, useMayChange } from '../api/rights'
-import type { Allocation, Api } from '../api/types'
+import type { Allocation } from '../api/types'
 import { HostSection } from '../dhcp/HostSection'
 import { makeStatic } from '../dhcp/scope'
 import { useIsUnderScope, useScopes } from '../dhcp/scopes'
@@ -52,8 +52,9 @@ export function AddressPanel(props: Props): ReactNode {
   const { allocation: allocationId, reservation: reservationId } = holder?.record ?? {}
   // Under the network's key, so that they are read again when somebody else changes it.
   const key = ['addresses', network.id, 'details', allocationId ?? reservationId]
-  const path = allocationId ? `allocations/${allocationId}` : `reservations/${reservationId}`
-  const row = useData<Allocation | Api.Reservation>(key, `api/v1/${path}`, key.at(-1) !== undefined)
+  const id = allocationId ?? reservationId
+  const path = allocationId ? '/api/v1/allocations/{id}' : '/api/v1/reservations/{id}'
+  const row = useData(key, { path, params: { id: id ?? '' } }, id !== undefined)
   const allocation = row && 'allocated_at' in row ? row : undefined
   const reservation = row && 'reserved_by' in row ? row : undefined
   const [isEditing, setEditing] = useState(false)

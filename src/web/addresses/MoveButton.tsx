@@ -63,7 +63,10 @@ function AddressOrNextFree({ allocation }: { readonly allocation: Allocation }):
 }
 
 function NextFreeOfSeveral({ firstId }: { readonly firstId: string }): ReactNode {
-  const first = useData<Allocation>(['allocation', firstId], `api/v1/allocations/${firstId}`)
+  const first = useData(['allocation', firstId], {
+    path: '/api/v1/allocations/{id}',
+    params: { id: firstId },
+  })
   return <NextFree like={first} label={t('moveToNextFree')} autoFocus />
 }
 

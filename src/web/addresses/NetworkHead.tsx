@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { WhoHasAccess } from '../access/WhoHasAccess'
-import { exportUrl } from '../api/call'
+import { type ExportQuery, exportUrl } from '../api/request'
 import { useSession } from '../api/session'
 import { DhcpLink } from '../dhcp/DhcpPanel'
 import { withRuleNames } from '../dhcp/imported-rules'
@@ -26,7 +26,7 @@ type Props = {
   /** The network's node in the network tree. */
   readonly branch: TreeNode
   /** The current view's filter as export parameters; null if the view cannot be exported. */
-  readonly exportFilter?: { readonly [name: string]: string } | null
+  readonly exportFilter?: ExportQuery | null
   readonly children?: ReactNode
 }
 

@@ -10,10 +10,11 @@ import { Fact } from './AddressFacts'
 type Props = { readonly vrf: string; readonly ip: string }
 
 const useRelations = ({ vrf, ip }: Props): Api.AddressRelations | undefined =>
-  useData(
-    liveQueryKey('related', ip, vrf),
-    `api/v1/addresses/${ip}/related?${new URLSearchParams({ vrf })}`,
-  )
+  useData(liveQueryKey('related', ip, vrf), {
+    path: '/api/v1/addresses/{ip}/related',
+    params: { ip },
+    query: { vrf },
+  })
 
 /** Lines of the panel. `duplicates` have a line of their own there. */
 export function RelationFacts(

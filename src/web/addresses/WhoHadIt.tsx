@@ -21,10 +21,18 @@ export function WhoHadIt({ vrf, ip }: { readonly vrf: string; readonly ip: strin
   const timeMs = Date.parse(time)
   const { data, error } = useQuery({
     queryKey: ['history', ip, vrf, time],
-    queryFn: ({ signal }) => {
-      const query = new URLSearchParams({ vrf, limit: '1', at: new Date(timeMs).toISOString() })
-      const path = `api/v1/addresses/${ip}/history?${query}`
-      return call<Api.AddressTenure>('GET', path, undefined, { signal })
+    queryFn: async ({ signal }) => {
+      const answer = await call(
+        {
+          method: 'GET',
+          path: '/api/v1/addresses/{ip}/history',
+          params: { ip },
+          query: { vrf, limit: 1, at: new Date(timeMs).toISOString() },
+        },
+        { signal },
+      )
+      // A request with `at` gets a tenure.
+      return answer as Api.AddressTenure
     },
     // A year that is still being typed is 0002, then 0020.
     enabled: timeMs >= 0,

@@ -6,7 +6,7 @@ import type { Allocation, Api } from '../api/types'
 import { copy } from '../look/copy'
 import { formatRelativeTime, t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { type CustomChanges, previousValues } from '../parts/customValues'
+import { previousValues } from '../parts/customValues'
 import { hoursUntil } from './durations'
 
 type Target = { readonly network_id: string; readonly ip: string }
@@ -35,7 +35,11 @@ export async function refresh(networkId: string): Promise<void> {
 
 /** @throws Refusal if, for example, someone else took the address first */
 export async function allocate(target: Target, fields: AllocationFields): Promise<void> {
-  const allocation = await call<Allocation>('POST', 'api/v1/allocations', { ...target, ...fields })
+  const allocation = await call({
+    method: 'POST',
+    path: '/api/v1/allocations',
+    body: { ...target, ...fields },
+  })
   const isCopied = await copy(allocation.ip)
   const name = fields.holder ?? allocation.hostname ?? ''
   const message = t(name ? 'belongsTo' : 'addressAllocated', { ip: allocation.ip, name })
@@ -56,8 +60,8 @@ export async function allocateBoth(
     { allocate: { ...target, ...fields, force } },
     { allocate: { network_id: otherNetworkId, ...fields } },
   ]
-  type Both = { readonly results: readonly [Allocation, Allocation] }
-  const { results } = await call<Both>('POST', 'api/v1/transactions', { steps })
+  const answer = await call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
+  const results = answer.results as readonly [Allocation, Allocation]
   const [{ ip }, { ip: other }] = results
   const isCopied = await copy(`${ip} ${other}`)
   const message = t('bothAllocated', { ip, other })
@@ -79,14 +83,24 @@ export async function undoAllocation({
   id,
   network_id,
 }: Pick<Allocation, 'id' | 'network_id'>): Promise<void> {
-  await call('POST', `api/v1/allocations/${id}/release`, { hold: false })
+  await call({
+    method: 'POST',
+    path: '/api/v1/allocations/{id}/release',
+    params: { id },
+    body: { hold: false },
+  })
   await refresh(network_id)
 }
 
 /** Sends the revision, so a click on stale data cannot release someone else's address. @param force says that the device is gone */
 export async function release(allocation: Allocation, force?: true): Promise<void> {
   const { id, revision, network_id } = allocation
-  await call('POST', `api/v1/allocations/${id}/release`, { revision, force })
+  await call({
+    method: 'POST',
+    path: '/api/v1/allocations/{id}/release',
+    params: { id },
+    body: { revision, force },
+  })
   const undo = allocation.dhcp ? undefined : () => restore(allocation)
   showNotice(t('addressReleased', { ip: rangeOf(allocation) }), undo)
   await refresh(network_id)
@@ -97,7 +111,7 @@ export async function restore({
   id,
   network_id,
 }: Pick<Allocation, 'id' | 'network_id'>): Promise<void> {
-  await call('POST', `api/v1/allocations/${id}/restore`, {})
+  await call({ method: 'POST', path: '/api/v1/allocations/{id}/restore', params: { id }, body: {} })
   await refresh(network_id)
 }
 
@@ -109,8 +123,7 @@ export async function applyBulk(
   networkId: string,
   steps: readonly Step[],
 ): Promise<Api.BulkResult> {
-  const path = 'api/v1/allocations/bulk'
-  const result = await call<Api.BulkResult>('POST', path, { steps })
+  const result = await call({ method: 'POST', path: '/api/v1/allocations/bulk', body: { steps } })
   await refresh(networkId)
   return result
 }
@@ -178,7 +191,12 @@ export async function renewSeveral(
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
   const { id, network_id, expires_at: previousExpiry } = allocation
   const setLifetime = async (ttl_hours: number | null): Promise<Allocation> => {
-    const renewed = await call<Allocation>('POST', `api/v1/allocations/${id}/renew`, { ttl_hours })
+    const renewed = await call({
+      method: 'POST',
+      path: '/api/v1/allocations/{id}/renew',
+      params: { id },
+      body: { ttl_hours },
+    })
     await refresh(network_id)
     return renewed
   }
@@ -196,7 +214,7 @@ export async function renew(allocation: Allocation, hours: number | null): Promi
   )
 }
 
-type Changes = { readonly custom_fields?: CustomChanges }
+type Changes = Api.AllocationPatch | Api.ReservationPatch
 
 /** Updates an allocation or a reservation. @param changed only the fields that changed */
 export async function updateDetails(
@@ -204,7 +222,8 @@ export async function updateDetails(
   row: Allocation | Api.Reservation,
   changed: Changes,
 ): Promise<void> {
-  const path = `api/v1/${'reserved_by' in row ? 'reservations' : 'allocations'}/${row.id}`
+  const path = 'reserved_by' in row ? '/api/v1/reservations/{id}' : '/api/v1/allocations/{id}'
+  const patch = (body: Changes) => call({ method: 'PATCH', path, params: { id: row.id }, body })
   const names = Object.keys(changed) as (keyof typeof row)[]
   const before = {
     ...Object.fromEntries(names.map(name => [name, row[name] ?? null])),
@@ -212,11 +231,14 @@ export async function updateDetails(
       custom_fields: previousValues(changed.custom_fields, row.custom_fields),
     }),
   }
-  const updated = await call<Pick<Allocation, 'duplicate_mac'>>('PATCH', path, changed)
+  const updated = await patch(changed)
   const ip = 'reserved_by' in row ? (row.cidr ?? row.ip) : rangeOf(row)
-  const sentences = [t('addressUpdated', { ip }), sameMacWarning(updated)]
+  const sentences = [
+    t('addressUpdated', { ip }),
+    'duplicate_mac' in updated && sameMacWarning(updated),
+  ]
   showNotice(sentences.filter(Boolean).join(' '), async () => {
-    await call('PATCH', path, before)
+    await patch(before)
     await refresh(networkId)
   })
   await refresh(networkId)

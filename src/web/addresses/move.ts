@@ -1,7 +1,7 @@
 // Gives hosts other addresses, and undoes that.
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Allocation, Api } from '../api/types'
+import type { Allocation } from '../api/types'
 import { openWarnings, type Warning } from '../api/warnings'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -15,7 +15,12 @@ export type Destination =
 
 /** The panel follows the host, there and back. */
 export async function move(old: Allocation, to: Destination): Promise<void> {
-  const moved = await call<Allocation>('POST', `api/v1/allocations/${old.id}/move`, to)
+  const moved = await call({
+    method: 'POST',
+    path: '/api/v1/allocations/{id}/move',
+    params: { id: old.id },
+    body: to,
+  })
   // It has that address already, and an undo would take back an earlier change.
   if (moved.id === old.id) return
   await refreshAll()
@@ -29,8 +34,12 @@ export async function move(old: Allocation, to: Destination): Promise<void> {
 /** All or none. */
 export async function moveSeveral(ids: readonly string[], to: Destination): Promise<void> {
   const steps = ids.map(id => ({ move: { id, ...to } }))
-  const { allocations, warnings } = await call<Api.BulkResult>('POST', 'api/v1/allocations/bulk', {
-    steps,
+  const { allocations, warnings } = await call({
+    method: 'POST',
+    path: '/api/v1/allocations/bulk',
+    body: {
+      steps,
+    },
   })
   const [first] = allocations
   showNotice(
@@ -42,7 +51,12 @@ export async function moveSeveral(ids: readonly string[], to: Destination): Prom
 
 /** @param warnings those of the move, which no longer hold */
 export async function undoMove(revision: number, warnings: readonly Warning[] = []): Promise<void> {
-  await call('POST', `api/v1/changes/${revision}/undo`, {})
+  await call({
+    method: 'POST',
+    path: '/api/v1/changes/{revision}/undo',
+    params: { revision },
+    body: {},
+  })
   openWarnings.set(openWarnings.get().filter(warning => !warnings.includes(warning)))
   await refreshAll()
 }

@@ -3,7 +3,7 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { call } from '../api/call'
-import type { Api, NetworkAddresses } from '../api/types'
+import type { Api } from '../api/types'
 import { formatAddress } from '../networks/cidr'
 import type { Network, TreeNode } from '../networks/tree'
 import { networkTreeKey } from '../networks/tree-query'
@@ -65,11 +65,14 @@ export const useNetworkDetails = (id: string) =>
   useQuery({
     queryKey: [...networkTreeKey, id],
     queryFn: ({ signal }) =>
-      call<Api.Network>('GET', `api/v1/networks/${id}`, undefined, { signal }),
+      call({ method: 'GET', path: '/api/v1/networks/{id}', params: { id } }, { signal }),
   })
 
 export const useCounts = ({ id }: Network): Api.AddressCounts | undefined =>
-  useData(['addresses', id, 'counts'], `api/v1/networks/${id}/address-counts`)
+  useData(['addresses', id, 'counts'], {
+    path: '/api/v1/networks/{id}/address-counts',
+    params: { id },
+  })
 
 async function readChunk(
   { id, version, start, end }: Network,
@@ -77,11 +80,17 @@ async function readChunk(
   signal: AbortSignal,
 ): Promise<readonly Occupant[]> {
   const remaining = end - first
-  const query = new URLSearchParams({
-    from: formatAddress(version, first < start ? start : first),
-    count: String(remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE),
-  })
-  const path = `api/v1/networks/${id}/addresses?${query}`
-  const { taken } = await call<NetworkAddresses>('GET', path, undefined, { signal })
+  const { taken } = await call(
+    {
+      method: 'GET',
+      path: '/api/v1/networks/{id}/addresses',
+      params: { id },
+      query: {
+        from: formatAddress(version, first < start ? start : first),
+        count: Number(remaining < CHUNK_SIZE ? remaining : CHUNK_SIZE),
+      },
+    },
+    { signal },
+  )
   return taken.map(parseOccupant)
 }

@@ -20,7 +20,10 @@ export const spanOf = ({ first, last }: Pick<Api.Range, 'first' | 'last'>): Span
 
 /** In address order. */
 export function useRanges({ id }: Network): readonly NamedRange[] {
-  const rows = useData<Api.Range[]>(['addresses', id, 'ranges'], `api/v1/ranges?network_id=${id}`)
+  const rows = useData(['addresses', id, 'ranges'], {
+    path: '/api/v1/ranges',
+    query: { network_id: id },
+  })
   return useMemo(
     () =>
       (rows ?? [])
@@ -45,27 +48,39 @@ export function formatSpan({ version }: Network, { first, last }: Span): string 
   return `${from}–${isShared && sharedLength < to.length ? to.slice(sharedLength) : to}`
 }
 
-export async function createRange(networkId: string, fields: Api.RangePatch): Promise<void> {
-  const range = await call<Api.Range>('POST', 'api/v1/ranges', { network_id: networkId, ...fields })
+export async function createRange(
+  networkId: string,
+  fields: Omit<Api.NewRange, 'network_id'>,
+): Promise<void> {
+  const range = await call({
+    method: 'POST',
+    path: '/api/v1/ranges',
+    body: { network_id: networkId, ...fields },
+  })
   showNotice(t('itemCreated', { name: nameOfRange(range) }), () => deleteRange(range))
   await refresh(networkId)
 }
 
 export async function updateRange({ id }: Api.Range, changed: Api.RangePatch): Promise<void> {
-  const range = await call<Api.Range>('PATCH', `api/v1/ranges/${id}`, changed)
+  const range = await call({
+    method: 'PATCH',
+    path: '/api/v1/ranges/{id}',
+    params: { id },
+    body: changed,
+  })
   showNotice(t('itemSaved', { name: nameOfRange(range) }))
   await refresh(range.network_id)
 }
 
 export async function deleteRange(range: Api.Range): Promise<void> {
-  await call('DELETE', `api/v1/ranges/${range.id}`)
+  await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id: range.id } })
   showNotice(t('itemDeleted', { name: nameOfRange(range) }))
   await refresh(range.network_id)
 }
 
 /** Replaces an allocation of many addresses by a range. */
 export async function openRun(run: Allocation): Promise<void> {
-  await call('POST', `api/v1/allocations/${run.id}/open`)
+  await call({ method: 'POST', path: '/api/v1/allocations/{id}/open', params: { id: run.id } })
   showNotice(t('itemCreated', { name: run.hostname ?? rangeOf(run) }))
   await refresh(run.network_id)
 }

@@ -39,7 +39,7 @@ export async function cancelReservation(
   networkId: string,
   { id, cidr, ip }: Api.Reservation,
 ): Promise<void> {
-  await call('DELETE', `api/v1/reservations/${id}`)
+  await call({ method: 'DELETE', path: '/api/v1/reservations/{id}', params: { id } })
   showNotice(t('addressReleased', { ip: cidr ?? ip }))
   await refresh(networkId)
 }
@@ -73,7 +73,7 @@ export async function renewReservations(
     const steps = reservations.map(row => ({
       update_reservation: { id: row.id, until: untilOf(row) },
     }))
-    await call('POST', 'api/v1/transactions', { steps })
+    await call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
     await refresh(networkId)
   }
   await setExpiry(() => until)

@@ -38,7 +38,6 @@ export function undoOf(change: Change): Undo | undefined {
   // A lease is its client's doing, which would go on using the address.
   if (before?.dhcp || after?.dhcp) return undefined
   const network_id = String((after ?? before)?.network_id)
-  const path = `api/v1/allocations/${id}`
   switch (action) {
     case 'ip_released':
       return { needs: 'allocate', run: () => restore({ id, network_id }) }
@@ -61,7 +60,7 @@ export function undoOf(change: Change): Undo | undefined {
       if (previous.length === 0 && custom === undefined) return undefined
       const run = async (): Promise<void> => {
         const body = { ...Object.fromEntries(previous), ...(custom && { custom_fields: custom }) }
-        await call('PATCH', path, body)
+        await call({ method: 'PATCH', path: '/api/v1/allocations/{id}', params: { id }, body })
         await refresh(network_id)
       }
       return { needs: 'update', run }
@@ -71,7 +70,12 @@ export function undoOf(change: Change): Undo | undefined {
       if (typeof previousExpiry === 'string' && hoursUntil(previousExpiry) <= 0) return undefined
       const run = async (): Promise<void> => {
         const ttl_hours = typeof previousExpiry === 'string' ? hoursUntil(previousExpiry) : null
-        await call('POST', `${path}/renew`, { ttl_hours })
+        await call({
+          method: 'POST',
+          path: '/api/v1/allocations/{id}/renew',
+          params: { id },
+          body: { ttl_hours },
+        })
         await refresh(network_id)
       }
       return { needs: 'allocate', run }
@@ -82,7 +86,12 @@ export function undoOf(change: Change): Undo | undefined {
 }
 
 async function undoRevision(revision: number, networkId: string): Promise<void> {
-  await call('POST', `api/v1/changes/${revision}/undo`, {})
+  await call({
+    method: 'POST',
+    path: '/api/v1/changes/{revision}/undo',
+    params: { revision },
+    body: {},
+  })
   await refresh(networkId)
 }
 

@@ -2,7 +2,6 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useDeferredValue, useMemo } from 'react'
 import { call } from '../api/call'
-import type { Api } from '../api/types'
 import type { TreeNode } from '../networks/tree'
 import { filterPredicate } from './filter'
 import { type NamedRange, type Span, spanOf } from './ranges'
@@ -19,7 +18,7 @@ export type Listed = {
   /** undefined at the end of the list. */
   readonly loadMore: (() => void) | undefined
 }
-type Filter = { readonly state: AddressState | undefined; readonly filter: string }
+type Filter = { readonly state: Exclude<AddressState, 'edge'> | undefined; readonly filter: string }
 
 export function useAddressList(
   { network, children }: TreeNode,
@@ -30,9 +29,15 @@ export function useAddressList(
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery({
     queryKey: ['addresses', network.id, 'list', q, state],
     queryFn: ({ signal, pageParam: from }) => {
-      const given = { q, limit: String(PAGE_ROWS), ...(state && { state }), ...(from && { from }) }
-      const path = `api/v1/networks/${network.id}/address-list?${new URLSearchParams(given)}`
-      return call<Api.AddressList>('GET', path, undefined, { signal })
+      return call(
+        {
+          method: 'GET',
+          path: '/api/v1/networks/{id}/address-list',
+          params: { id: network.id },
+          query: { q, limit: PAGE_ROWS, state, from: from || undefined },
+        },
+        { signal },
+      )
     },
     initialPageParam: '',
     getNextPageParam: ({ next }) => next,

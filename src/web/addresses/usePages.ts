@@ -63,8 +63,15 @@ async function findPages(network: Network, signal: AbortSignal): Promise<PageSca
   for (let requestCount = 0; requestCount < REQUESTS_MAX && from !== undefined; requestCount++) {
     const remaining: bigint = end - from
     const count = remaining < size ? remaining : size
-    const path: string = `api/v1/networks/${id}/addresses?from=${formatAddress(version, from)}&count=${count}`
-    const chunk: NetworkAddresses = await call<NetworkAddresses>('GET', path, undefined, { signal })
+    const chunk: NetworkAddresses = await call(
+      {
+        method: 'GET',
+        path: '/api/v1/networks/{id}/addresses',
+        params: { id },
+        query: { from: formatAddress(version, from), count: Number(count) },
+      },
+      { signal },
+    )
     if (chunk.pages) return { filled: nonEmptyPages(network, chunk.pages), free: chunk.pages }
     for (const { ip } of chunk.taken) filled.add(pageOf(network, parseAddress(ip)?.value ?? from))
     const next: bigint | undefined =

@@ -13,7 +13,9 @@ export function useViewParams(firstView: View) {
     filter,
     setFilter,
     state:
-      Object.hasOwn(stateNames, state) && state !== 'edge' ? (state as AddressState) : undefined,
+      Object.hasOwn(stateNames, state) && state !== 'edge'
+        ? (state as Exclude<AddressState, 'edge'>)
+        : undefined,
     setState: (next: AddressState | undefined) => setState(next ?? ''),
     view: view === 'list' || view === 'grid' || view === 'seen' ? view : firstView,
     setView: (next: View) => setView(next),

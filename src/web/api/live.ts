@@ -1,9 +1,9 @@
 // Subscribes to the change feed and refetches the affected queries.
 
-import { apiUrl } from './call'
 import { queryClient } from './client'
 import { CoalescedTask } from './coalesced-task'
 import { feedStartRevision } from './first-revision'
+import { linkTo } from './request'
 import type { Change } from './types'
 
 const BATCH_MS = 300
@@ -14,7 +14,7 @@ const HIGHLIGHTED_MAX = 50
 
 /** @returns a function that unsubscribes */
 export function subscribeToChanges(): () => void {
-  const url = apiUrl('api/v1/watch')
+  const url = linkTo({ path: '/api/v1/watch' })
   url.protocol = url.protocol.replace('http', 'ws')
   const networks = new Set<string>()
   const addresses = new Set<string>()

@@ -28,6 +28,9 @@ export type Body<M extends Method, P extends Path<M>> = Field<Fields<M, P>, 'bod
 export type Query<M extends Method, P extends Path<M>> = Field<Fields<M, P>, 'query'>
 type Field<Of, Name extends string> = NonNullable<Of[Name & keyof Of]>
 
+/** Fields as a form or a URL gives them: the compiler checks their names, and the node their values. */
+export type Entered<Fields> = { readonly [Name in keyof Fields]?: unknown }
+
 /** Where a request goes, once the compiler has checked it. */
 export type Target = Pick<ApiRequest, 'path' | 'params' | 'query'>
 
@@ -44,5 +47,20 @@ export function urlOf({ path, params = {}, query = {} }: Target): URL {
   return url
 }
 
+/** Adds query fields without a check, for those by which many paths are paged. */
+export const withQuery = <Given extends { readonly path: string }>(
+  request: Given,
+  more: Target['query'],
+): Given => ({ ...request, query: { ...(request as Target).query, ...more } })
+
 /** The URL of a link, a download or a socket. */
 export const linkTo = <P extends Path<'GET'>>(read: Read<P>): URL => urlOf(read as Target)
+
+export type ExportQuery = Query<'GET', '/api/v1/export'>
+
+/** The download URL of an export. @param query filters; empty values are ignored */
+export const exportUrl = (query: ExportQuery): string =>
+  linkTo({ path: '/api/v1/export', query: withoutEmpty(query) }).href
+
+export const withoutEmpty = <Fields extends object>(fields: Fields): Partial<Fields> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '')) as Partial<Fields>

@@ -57,8 +57,16 @@ export function useChangeable(ids: readonly string[]): readonly string[] {
     queryFn: async ({ signal }) => {
       const found: string[] = []
       for (let start = 0; start < ids.length; start += IDS_MAX) {
-        const path = `api/v1/access/changeable?ids=${ids.slice(start, start + IDS_MAX)}`
-        found.push(...(await call<string[]>('GET', path, undefined, { signal })))
+        found.push(
+          ...(await call(
+            {
+              method: 'GET',
+              path: '/api/v1/access/changeable',
+              query: { ids: ids.slice(start, start + IDS_MAX).join() },
+            },
+            { signal },
+          )),
+        )
       }
       return new Set(found)
     },

@@ -43,10 +43,13 @@ export function useFreshGrants(): void {
 /** If the session has expired, opens the sign-in dialog over the page, so unsaved input is kept. */
 async function readSession(signal: AbortSignal): Promise<Session> {
   const previous = knownSession()
-  const current = await call<Session>('GET', 'api/v1/session', undefined, {
-    signal,
-    isSessionRequest: true,
-  })
+  const current = await call(
+    { method: 'GET', path: '/api/v1/session' },
+    {
+      signal,
+      isSessionRequest: true,
+    },
+  )
   // `open` means that the node allows access without sign-in, so the user need not sign in again.
   const hasEnded = previous?.user && !current.user && !current.open
   if (!hasEnded || !(await askForSignIn())) return current
@@ -58,18 +61,21 @@ export async function signIn(username: string, password: string): Promise<void> 
   const body = { username, password }
   queryClient.setQueryData(
     sessionKey,
-    await call<Session>('POST', 'api/v1/session', body, {
-      isSessionRequest: true,
-      // Who is not signed in cannot read the cluster's status, so no banner says it.
-      withoutMajority: t('signInNeedsMajority'),
-    }),
+    await call(
+      { method: 'POST', path: '/api/v1/session', body },
+      {
+        isSessionRequest: true,
+        // Who is not signed in cannot read the cluster's status, so no banner says it.
+        withoutMajority: t('signInNeedsMajority'),
+      },
+    ),
   )
   // Resumes the requests that are waiting for the user to sign in, if any.
   pendingSignIn.get()?.(true)
 }
 
 export async function signOut(): Promise<void> {
-  await call('DELETE', 'api/v1/session', undefined, { isSessionRequest: true })
+  await call({ method: 'DELETE', path: '/api/v1/session' }, { isSessionRequest: true })
   // Reload, so none of the user's data stays in this tab.
   location.assign(document.baseURI)
 }

@@ -21,6 +21,3 @@ export type ClusterStatus = Api.ClusterStatus
 export type Change = Api.WatchEvent
 /** A snapshot of an object's fields before or after a change. */
 export type FieldSnapshot = NonNullable<Change['after']>
-
-/** An answer as `JSON.parse` reads it: a count above 2^53 is rounded, and never a bigint. */
-export type Rounded<Body> = { [Field in keyof Body]: Exclude<Body[Field], bigint> }

@@ -6,18 +6,16 @@ import { t } from '../look/i18n'
 import { backupFileName, download, downloadBackup } from './download'
 import type { Status } from './status'
 
-const PATH = 'api/v1/backup'
-
 export function DownloadBackup({ status }: { readonly status: Status }): ReactNode {
   const state = download.use()
   const failure = state?.type === 'failed' ? state : null
   const offersOwnState = status.leader_id === null || failure?.lacksMajority
-  const button = (label: string, path: string): ReactNode => (
+  const button = (label: string, level?: 'none'): ReactNode => (
     <Button
       variant="default"
       leftSection={<Icon name="download" />}
       disabled={state?.type === 'running'}
-      onClick={() => void downloadBackup(path)}
+      onClick={() => void downloadBackup(level)}
     >
       {label}
     </Button>
@@ -26,8 +24,8 @@ export function DownloadBackup({ status }: { readonly status: Status }): ReactNo
     <>
       {offersOwnState && <p>{t('ownStateHint')}</p>}
       <div className="backup-line">
-        {button(t('downloadBackup'), PATH)}
-        {offersOwnState && button(t('downloadOwnState'), `${PATH}?level=none`)}
+        {button(t('downloadBackup'))}
+        {offersOwnState && button(t('downloadOwnState'), 'none')}
       </div>
       {state?.type === 'running' && (
         <p className="backup-line">

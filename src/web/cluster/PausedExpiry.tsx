@@ -5,24 +5,21 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission } from '../api/session'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
 import { useData } from '../parts/useData'
 
 /** "Effects" are the leader's background tasks, such as lease expiry and webhooks. They are off after a restore. */
-const EFFECTS_PATH = 'api/v1/effects'
-const CLOCK_PATH = 'api/v1/cluster/clock'
 const effectsKey = ['effects']
 const clockKey = ['clock']
 
 export function PausedExpiry(): ReactNode {
   const isAdmin = useHasPermission('admin')
-  const effects = useData<Api.Effects>(effectsKey, EFFECTS_PATH, isAdmin)
-  const overdueCount = useData<Api.Clock>(clockKey, CLOCK_PATH, isAdmin)?.waiting ?? 0
+  const effects = useData(effectsKey, { path: '/api/v1/effects' }, isAdmin)
+  const overdueCount = useData(clockKey, { path: '/api/v1/cluster/clock' }, isAdmin)?.waiting ?? 0
   const setEffectsEnabled = async (enabled: boolean): Promise<void> => {
-    await call('POST', EFFECTS_PATH, { enabled })
+    await call({ method: 'POST', path: '/api/v1/effects', body: { enabled } })
     await queryClient.invalidateQueries({ queryKey: effectsKey })
   }
   const resumeExpiry = async (): Promise<void> => {
@@ -31,7 +28,7 @@ export function PausedExpiry(): ReactNode {
   }
   /** `keep` extends leases by the length of the outage; `count` counts the outage against them. */
   const resolveOutage = async (standstill: 'count' | 'keep'): Promise<void> => {
-    await call('POST', CLOCK_PATH, { standstill })
+    await call({ method: 'POST', path: '/api/v1/cluster/clock', body: { standstill } })
     await queryClient.invalidateQueries({ queryKey: clockKey })
     showNotice(t(standstill === 'keep' ? 'leasesExtended' : 'expiringNow'))
   }

@@ -1,7 +1,9 @@
 // Downloads a backup. A plain link would not tell the page why it failed. The download goes on while other pages are open.
-import { apiUrl, askForSignIn, hasNoMajority } from '../api/call'
+
+import { askForSignIn, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import { refusalOf } from '../api/refusal'
+import { linkTo } from '../api/request'
 import { makeStore } from '../api/store'
 import { t } from '../look/i18n'
 import { statusKey } from './status'
@@ -29,15 +31,16 @@ const NO_MAJORITY_TIMEOUT_SECONDS = 2
 /** The browser opens the file some time after the click. */
 const KEEP_URL_MS = 60_000
 
-/** @param path with `level=none` for this node's own state */
-export async function downloadBackup(path: string): Promise<void> {
+/** @param level `none` for this node's own state */
+export async function downloadBackup(level?: 'none'): Promise<void> {
   const abort = new AbortController()
   const report = (megabytes: number | null, megabytesInAll = 0): void =>
     download.set({ type: 'running', megabytes, megabytesInAll, cancel: () => abort.abort() })
   const askBeforeLeaving = (event: Event): void => event.preventDefault()
   addEventListener('beforeunload', askBeforeLeaving)
   report(null)
-  const failure = await request(path, abort.signal).then(
+  const url = linkTo({ path: '/api/v1/backup', query: { level } })
+  const failure = await request(url, abort.signal).then(
     response => (isBackup(response) ? receive(response, report) : failureOf(response)),
     brokenConnection,
   )
@@ -47,12 +50,12 @@ export async function downloadBackup(path: string): Promise<void> {
 }
 
 /** Not through `call`, which retries without end, and takes this node's own state unasked. */
-async function request(path: string, signal: AbortSignal): Promise<Response> {
+async function request(url: URL, signal: AbortSignal): Promise<Response> {
   const headers = hasNoMajority.get()
     ? { 'Request-Timeout': String(NO_MAJORITY_TIMEOUT_SECONDS) }
     : {}
-  const response = await fetch(apiUrl(path), { headers, signal, cache: 'no-store' })
-  return response.status === 401 && (await askForSignIn()) ? request(path, signal) : response
+  const response = await fetch(url, { headers, signal, cache: 'no-store' })
+  return response.status === 401 && (await askForSignIn()) ? request(url, signal) : response
 }
 
 /** A proxy may send its own page with the status 200. */

@@ -10,7 +10,6 @@ export type Invitation = Api.Invitation
 /** The token is known only to the page that made the invitation. */
 export type Invited = { readonly id: string; readonly token: string }
 
-const PATH = 'api/v1/cluster/invitations'
 const invitationsKey = ['invitations']
 const POLL_MS = 3_000
 
@@ -19,7 +18,8 @@ export function useInvitations({ can_invite: canInvite, leader_id: leaderId }: S
   const isAdmin = useSession()?.user?.permissions.includes('admin') === true
   const { data = [] } = useQuery({
     queryKey: invitationsKey,
-    queryFn: ({ signal }) => call<readonly Invitation[]>('GET', PATH, undefined, { signal }),
+    queryFn: ({ signal }) =>
+      call({ method: 'GET', path: '/api/v1/cluster/invitations' }, { signal }),
     enabled: isAdmin && canInvite && leaderId !== null,
     refetchInterval: POLL_MS,
   })
@@ -27,12 +27,16 @@ export function useInvitations({ can_invite: canInvite, leader_id: leaderId }: S
 }
 
 export async function invite(wanted: { count: number } | { replace: number }): Promise<Invited[]> {
-  const { tokens, invitations } = await call<Api.MadeInvitations>('POST', PATH, wanted)
+  const { tokens, invitations } = await call({
+    method: 'POST',
+    path: '/api/v1/cluster/invitations',
+    body: wanted,
+  })
   await queryClient.invalidateQueries({ queryKey: invitationsKey })
   return invitations.map(({ id }, position) => ({ id, token: tokens[position] ?? '' }))
 }
 
 export async function revokeInvitation(id: string): Promise<void> {
-  await call('DELETE', `${PATH}/${id}`)
+  await call({ method: 'DELETE', path: '/api/v1/cluster/invitations/{id}', params: { id } })
   await queryClient.invalidateQueries({ queryKey: invitationsKey })
 }

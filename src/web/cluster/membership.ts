@@ -1,19 +1,18 @@
 // Requests membership changes. The leader carries them out, and the cluster status shows their progress.
+
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Method, Path, Request } from '../api/request'
 import { statusKey } from './status'
 
-const NODES = 'api/v1/cluster/nodes'
 /** A slow change returns 503 but continues in the background. */
 const STATUS_STILL_RUNNING = 503
 
-async function requestChange(
-  method: 'POST' | 'DELETE',
-  path: string,
-  body?: object,
+async function requestChange<M extends Method, P extends Path<M>>(
+  request: Request<M, P>,
 ): Promise<'done' | 'under way'> {
   try {
-    await call(method, path, body, { skipsRetry: true })
+    await call<M, P>(request, { skipsRetry: true })
     return 'done'
   } catch (error) {
     // A 503 whose `outcome` is 'known' is a real failure: the server knows that the change was not applied.
@@ -34,13 +33,23 @@ export type NewNode = {
   readonly addr: string
 }
 
-export const addMember = (node: NewNode) => requestChange('POST', NODES, node)
+export const addMember = (node: NewNode) =>
+  requestChange({ method: 'POST', path: '/api/v1/cluster/nodes', body: node })
 export const replaceMember = (oldId: number, node: NewNode) =>
-  requestChange('POST', 'api/v1/cluster/replace', { ...node, old_node_id: oldId })
+  requestChange({
+    method: 'POST',
+    path: '/api/v1/cluster/replace',
+    body: { ...node, old_node_id: oldId },
+  })
 /** Cancels a pending removal. */
 export const cancelRemoval = (id: number) =>
-  requestChange('POST', 'api/v1/cluster/keep', { node_id: id })
+  requestChange({ method: 'POST', path: '/api/v1/cluster/keep', body: { node_id: id } })
 export const transferLeader = (to: number) =>
-  requestChange('POST', 'api/v1/cluster/transfer', { node_id: to })
+  requestChange({ method: 'POST', path: '/api/v1/cluster/transfer', body: { node_id: to } })
 export const removeMember = (id: number, isForced = false) =>
-  requestChange('DELETE', `${NODES}/${id}${isForced ? '?force=true' : ''}`)
+  requestChange({
+    method: 'DELETE',
+    path: '/api/v1/cluster/nodes/{id}',
+    params: { id },
+    query: { force: isForced || undefined },
+  })

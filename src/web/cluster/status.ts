@@ -16,7 +16,7 @@ const CHANGING_POLL_MS = 700
 export const statusKey = ['cluster']
 
 export const readStatus = (signal: AbortSignal): Promise<Status> =>
-  call<Status>('GET', 'api/v1/cluster/status', undefined, { signal })
+  call({ method: 'GET', path: '/api/v1/cluster/status' }, { signal })
 
 /** undefined while loading, and for a member, who may not read it. */
 export function useStatus(): Status | undefined {

@@ -27,7 +27,7 @@ import {
 } from './records'
 import { ServerNote } from './ServerNote'
 import { EditZone } from './ZonePanel'
-import { pathOf, recordsKey, type Zone, zonesKey } from './zones'
+import { recordsKey, type Zone, zonesKey } from './zones'
 
 const RECORDS_SHOWN = 50
 const DEBOUNCE_MS = 150
@@ -43,12 +43,14 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
   const endMarker = useRef<HTMLDivElement>(null)
   const [typed, setTyped] = useQueryParam('q')
   const filter = useDebounced(typed.trim().slice(0, FILTER_LENGTH_MAX), DEBOUNCE_MS)
-  const query = new URLSearchParams({ sort: 'name', ...(filter !== '' && { q: filter }) })
-  const [namesKey, path] = [[...zonesKey, zone.id, filter], pathOf(zone.name)]
-  const records = useData<DnsRecord[]>([...recordsKey, zone.id], `${path}/records`)
-  const names = useLongList<Api.PublishedName[]>(
-    namesKey,
-    `${path}/names?${query}`,
+  const params = { name: zone.name }
+  const records = useData([...recordsKey, zone.id], {
+    path: '/api/v1/zones/{name}/records',
+    params,
+  })
+  const names = useLongList(
+    [...zonesKey, zone.id, filter],
+    { path: '/api/v1/zones/{name}/names', params, query: { sort: 'name', q: filter || undefined } },
     endMarker,
   )?.flat()
   const sorted = useMemo(() => sortRecords(records ?? []), [records])

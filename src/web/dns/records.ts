@@ -1,12 +1,14 @@
 // A zone's records, and the calls that change them, with undo.
+
 import { call, callForRevision } from '../api/call'
+import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
-import { pathOf, report } from './zones'
+import { report } from './zones'
 
 export type DnsRecord = Api.DnsRecord
 /** As typed: the node checks the values. */
-export type RecordFields = { readonly [field: string]: unknown }
+export type RecordFields = Entered<Api.NewDnsRecord>
 
 const naturally = new Intl.Collator('en', { numeric: true }).compare
 
@@ -38,14 +40,19 @@ export const dataToType = ({ type, data }: DnsRecord): string =>
   /^(CNAME|MX|SRV|NS|PTR)$/.test(type) && !data.includes('.') ? `${data}.` : data
 
 export const titleOf = ({ name, type }: DnsRecord): string => `${name} ${type}`
-const pathOfRecord = ({ zone, id }: DnsRecord): string => `${pathOf(zone)}/records/${id}`
+const paramsOf = ({ zone, id }: DnsRecord) => ({ name: zone, id })
 
 /** The node's undo also gives the other records of the name and type their TTL back. */
-const undoOf = (revision: number) => (): Promise<void> =>
-  call('POST', `api/v1/changes/${revision}/undo`, {})
+const undoOf = (revision: number) => (): Promise<unknown> =>
+  call({ method: 'POST', path: '/api/v1/changes/{revision}/undo', params: { revision }, body: {} })
 
 export async function createRecord(zone: string, fields: RecordFields): Promise<void> {
-  const record = await call<DnsRecord>('POST', `${pathOf(zone)}/records`, fields)
+  const record = await call({
+    method: 'POST',
+    path: '/api/v1/zones/{name}/records',
+    params: { name: zone },
+    body: fields as Api.NewDnsRecord,
+  })
   await report(t('itemCreated', { name: titleOf(record) }), undoOf(record.revision))
 }
 
@@ -53,13 +60,25 @@ export async function createRecord(zone: string, fields: RecordFields): Promise<
 export async function changeRecord(before: DnsRecord, changes: RecordFields): Promise<void> {
   if (Object.keys(changes).length === 0) return
   const ifMatch = before.revision
-  const after = await call<DnsRecord>('PATCH', pathOfRecord(before), changes, { ifMatch })
+  const after = await call(
+    {
+      method: 'PATCH',
+      path: '/api/v1/zones/{name}/records/{id}',
+      params: paramsOf(before),
+      body: changes as Api.DnsRecordPatch,
+    },
+    { ifMatch },
+  )
   // Another spelling of the same value changes nothing, and its revision is that of an older change.
   const undo = after.revision === before.revision ? undefined : undoOf(after.revision)
   await report(t('itemSaved', { name: titleOf(after) }), undo)
 }
 
 export async function deleteRecord(record: DnsRecord): Promise<void> {
-  const revision = await callForRevision('DELETE', pathOfRecord(record))
+  const revision = await callForRevision({
+    method: 'DELETE',
+    path: '/api/v1/zones/{name}/records/{id}',
+    params: paramsOf(record),
+  })
   await report(t('itemDeleted', { name: titleOf(record) }), undoOf(revision))
 }

@@ -1,6 +1,8 @@
 // DNS zones, and the calls that change them, with undo.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -8,16 +10,14 @@ import { liveQueryKey, useData } from '../parts/useData'
 
 export type Zone = Api.Zone
 /** As typed: the node checks the values. */
-export type ZoneFields = { readonly [field: string]: unknown }
+export type ZoneFields = Entered<Api.NewZone>
 
-const PATH = 'api/v1/zones'
 export const zonesKey = liveQueryKey('zones')
 /** A long list, so live updates read it again only when a zone or a record has changed. */
 export const recordsKey = ['records']
-export const pathOf = (zone: string): string => `${PATH}/${encodeURIComponent(zone)}`
 export const pageOf = (zone: string): string => `dns/zones/${encodeURIComponent(zone)}`
 
-export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, PATH)
+export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, { path: '/api/v1/zones' })
 
 async function refresh(): Promise<void> {
   // The list first, so that a deleted zone's page does not ask for its records once more.
@@ -31,10 +31,11 @@ export async function report(text: string, undo?: () => Promise<unknown>): Promi
 }
 
 export async function createZone(fields: ZoneFields): Promise<Zone> {
-  const zone = await call<Api.MadeZone>('POST', PATH, fields)
+  const zone = await call({ method: 'POST', path: '/api/v1/zones', body: fields as Api.NewZone })
   const names = [zone.name, ...(zone.reverse_zones ?? [])]
   await report(t('itemCreated', { name: names.join(', ') }), async () => {
-    for (const name of names) await call('DELETE', pathOf(name))
+    for (const name of names)
+      await call({ method: 'DELETE', path: '/api/v1/zones/{name}', params: { name } })
   })
   return zone
 }
@@ -42,12 +43,17 @@ export async function createZone(fields: ZoneFields): Promise<Zone> {
 /** Sends only what differs from `before`, so that saving does not revert other users' changes. */
 export async function changeZone(before: Zone, fields: ZoneFields): Promise<void> {
   const old: ZoneFields = before
-  const names = Object.keys(fields).filter(
+  const names = (Object.keys(fields) as (keyof ZoneFields)[]).filter(
     name => JSON.stringify(fields[name]) !== JSON.stringify(old[name]),
   )
   if (names.length === 0) return
   const send = (values: ZoneFields) =>
-    call('PATCH', pathOf(before.name), Object.fromEntries(names.map(name => [name, values[name]])))
+    call({
+      method: 'PATCH',
+      path: '/api/v1/zones/{name}',
+      params: { name: before.name },
+      body: Object.fromEntries(names.map(name => [name, values[name]])),
+    })
   await send(fields)
   // The former key's secret cannot be read back, and secondaries would not follow a serial that goes back.
   const undo = names.includes('tsig') || names.includes('set_serial') ? undefined : () => send(old)
@@ -55,6 +61,6 @@ export async function changeZone(before: Zone, fields: ZoneFields): Promise<void
 }
 
 export async function deleteZone({ name }: Zone): Promise<void> {
-  await call('DELETE', pathOf(name))
+  await call({ method: 'DELETE', path: '/api/v1/zones/{name}', params: { name } })
   await report(t('itemDeleted', { name }))
 }

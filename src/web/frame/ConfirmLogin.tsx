@@ -16,8 +16,12 @@ export function ConfirmLogin(): ReactNode {
   const machine = /^[\w.-]{1,64}$/.exec(query.get('machine') ?? '')?.[0] ?? '?'
   const days = Number(query.get('days'))
   const confirm = async (readField: FieldReader): Promise<void> => {
-    const request = query.get('request')
-    await call('POST', 'api/v1/logins/confirm', { machine, days, request, code: readField('code') })
+    const request = query.get('request') ?? ''
+    await call({
+      method: 'POST',
+      path: '/api/v1/logins/confirm',
+      body: { machine, days, request, code: readField('code') },
+    })
     setDone(true)
   }
   const title = t('confirmLogin')

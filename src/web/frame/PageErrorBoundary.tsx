@@ -52,7 +52,7 @@ export class PageErrorBoundary extends Component<Props, State> {
 
 async function reload(): Promise<void> {
   // `call` retries until the node responds.
-  await call('GET', 'api/v1/session', undefined, { isSessionRequest: true })
+  await call({ method: 'GET', path: '/api/v1/session' }, { isSessionRequest: true })
   sessionStorage.setItem(STORAGE_KEY, String(Date.now()))
   location.reload()
 }

@@ -1,7 +1,8 @@
 import { ActionIcon, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { apiUrl, askForSignIn } from '../api/call'
+import { askForSignIn } from '../api/call'
 import { queryClient } from '../api/client'
+import { apiBase } from '../api/request'
 import { signOut, useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { chooseLanguage, type Language, languages, t, useLanguage } from '../look/i18n'
@@ -47,7 +48,7 @@ export function PersonMenu(): ReactNode {
           </Menu.RadioItem>
         ))}
         <Menu.Divider />
-        <Menu.Item component="a" href={apiUrl('docs').href} target="_blank">
+        <Menu.Item component="a" href={new URL('docs', apiBase).href} target="_blank">
           {t('apiDocs')}
         </Menu.Item>
         {session && <Menu.Label>ipam {session.version}</Menu.Label>}

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { nameOfRange } from '../addresses/ranges'
-import type { Api } from '../api/types'
 import { formatLeaseTime } from '../dhcp/scope'
 import { bootKinds } from '../dhcp/settings'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
@@ -92,7 +91,7 @@ export function Differences({ entry, fieldsMax }: Props): ReactNode {
 }
 
 function VrfLine({ field, before, after }: Difference): ReactNode {
-  const vrfs = useData<Api.Vrf[]>(['networks', 'vrfs'], 'api/v1/vrfs')
+  const vrfs = useData(['networks', 'vrfs'], { path: '/api/v1/vrfs' })
   const nameOf = (number: string): string =>
     vrfs?.find(({ id }) => id === `vrf-${number}`)?.name ?? t('historyDeletedVrf')
   return vrfs && <Line field={field} before={nameOf(before)} after={nameOf(after)} />
@@ -102,8 +101,11 @@ function VrfLine({ field, before, after }: Difference): ReactNode {
 function RangesLine(props: Difference & { readonly networkId: string }): ReactNode {
   const { networkId: id, field, before, after } = props
   const exists = useNetworkTree()?.byId.has(id) ?? false
-  const path = `api/v1/ranges?network_id=${id}`
-  const ranges = useData<Api.Range[]>(['addresses', id, 'ranges'], path, exists)
+  const ranges = useData(
+    ['addresses', id, 'ranges'],
+    { path: '/api/v1/ranges', query: { network_id: id } },
+    exists,
+  )
   const named = (numbers: string): string =>
     numbers.replace(/\d+/g, number => {
       const range = ranges?.find(each => each.id === `range-${number}`)

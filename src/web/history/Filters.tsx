@@ -4,14 +4,15 @@ import { TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useId, useState } from 'react'
 import { call } from '../api/call'
+import { withoutEmpty } from '../api/request'
 import { useHasPermission } from '../api/session'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { normalizeForSearch } from '../look/normalize'
 import { navigate } from '../look/route'
 import { useNetworkTree } from '../networks/tree-query'
 import { SelectField } from '../parts/Form'
 import { type Entry, kinds } from './entry'
+import type { AuditQuery } from './useChanges'
 
 /** Maps the page's URL parameters to API parameters. */
 const apiParams = {
@@ -21,16 +22,12 @@ const apiParams = {
   to: 'end_date',
   network: 'network',
   vrf: 'vrf',
-} as const
+} as const satisfies Record<string, keyof AuditQuery>
 
 /** @returns the query string for the audit log API */
-export function auditQueryOf(query: URLSearchParams): string {
-  const params = new URLSearchParams()
-  for (const [name, field] of Object.entries(apiParams)) {
-    const value = query.get(name)
-    if (value) params.set(field, value)
-  }
-  return params.toString()
+export function auditQueryOf(query: URLSearchParams): AuditQuery {
+  const given = Object.entries(apiParams).map(([name, field]) => [field, query.get(name) ?? ''])
+  return withoutEmpty(Object.fromEntries(given))
 }
 
 const kindsForReaders = new Set([
@@ -152,7 +149,7 @@ function usePeople(entries: readonly Entry[]): (readonly [id: string, name: stri
   const isAdmin = useHasPermission('admin')
   const { data } = useQuery({
     queryKey: ['users'],
-    queryFn: ({ signal }) => call<Api.Users>('GET', 'api/users', undefined, { signal }),
+    queryFn: ({ signal }) => call({ method: 'GET', path: '/api/users' }, { signal }),
     enabled: isAdmin,
   })
   const namesById = new Map(data?.data.map(({ id, username }) => [String(id), username]))

@@ -1,61 +1,73 @@
 // Undoes history entries. If it can, the node reverts the whole request that made an entry; otherwise the console
 // sends the inverse request. An EntryGroup holds the entries of one user action.
 // Undoing works only if the entity has not changed since.
+
 import { call } from '../api/call'
+import type { Method, Path, Request } from '../api/request'
+import type { Api } from '../api/types'
 import { type Entry, type EntryGroup, hasNetworkEntry, isReshaping, type Values } from './entry'
 
-type Request = {
-  readonly method: 'POST' | 'PUT' | 'DELETE'
-  readonly path: string
-  readonly body?: object
-}
+/** Sends a request. */
+type Send = (options: { readonly ifMatch?: number }) => Promise<unknown>
 /** @returns null if there is nothing to revert */
-type Inverse = (entry: Entry, before: Values, after: Values) => Request | null
+type Inverse = (entry: Entry, before: Values, after: Values) => Send | null
+
+const sender =
+  <M extends Method, P extends Path<M>>(request: Request<M, P>): Send =>
+  options =>
+    call<M, P>(request, options)
 
 /** Inverse requests for the changes that the node cannot undo itself, keyed by entity type and action. */
 const inverses: { readonly [typeAndAction: string]: Inverse } = {
-  'subnet CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/v1/networks/net-${id}` }),
-  'tag CREATE': ({ entity_id: id }) => ({ method: 'DELETE', path: `api/tags/${id}` }),
-  'tag UPDATE': ({ entity_id: id }, before) => ({
-    method: 'PUT',
-    path: `api/tags/${id}`,
-    body: pick(before, tagFields),
-  }),
-  'tag DELETE': (_, before) => ({
-    method: 'POST',
-    path: 'api/tags',
-    body: pick(before, tagFields),
-  }),
-  'custom_field CREATE': ({ entity_id: id }) => ({
-    method: 'DELETE',
-    path: `api/custom-fields/${id}`,
-  }),
-  'custom_field DELETE': (_, before) => ({
-    method: 'POST',
-    path: 'api/custom-fields',
-    body: pick(before, customFieldFields),
-  }),
+  'subnet CREATE': ({ entity_id: id }) =>
+    sender({ method: 'DELETE', path: '/api/v1/networks/{id}', params: { id: `net-${id}` } }),
+  'tag CREATE': ({ entity_id: id }) =>
+    sender({ method: 'DELETE', path: '/api/tags/{id}', params: { id: String(id) } }),
+  'tag UPDATE': ({ entity_id: id }, before) =>
+    sender({
+      method: 'PUT',
+      path: '/api/tags/{id}',
+      params: { id: String(id) },
+      body: pick<Api.TagChange>(before, tagFields),
+    }),
+  'tag DELETE': (_, before) =>
+    sender({ method: 'POST', path: '/api/tags', body: pick<Api.NewTag>(before, tagFields) }),
+  'custom_field CREATE': ({ entity_id: id }) =>
+    sender({ method: 'DELETE', path: '/api/custom-fields/{id}', params: { id: String(id) } }),
+  'custom_field DELETE': (_, before) =>
+    sender({
+      method: 'POST',
+      path: '/api/custom-fields',
+      body: pick<Api.NewCustomField>(before, customFieldFields),
+    }),
   'user UPDATE': ({ entity_id: id }, before, after) => {
     const changed = userFields.filter(name => before[name] !== after[name])
     if (changed.length === 0) return null
-    return { method: 'PUT', path: `api/users/${id}`, body: pick(before, changed) }
+    return sender({
+      method: 'PUT',
+      path: '/api/users/{id}',
+      params: { id: String(id) },
+      body: pick<Api.UserChange>(before, changed),
+    })
   },
 }
 
-const tagFields = ['name', 'color', 'description']
+const tagFields = ['name', 'color', 'description'] as const
 const customFieldFields = [
   'entity_type',
   'field_name',
   'field_type',
   'is_required',
   'field_options',
-]
-const userFields = ['email', 'role', 'is_active']
+] as const
+const userFields = ['email', 'role', 'is_active'] as const
 
-const pick = (values: Values, fields: readonly string[]): Values =>
-  Object.fromEntries(fields.filter(name => name in values).map(name => [name, values[name]]))
+const pick = <Body>(values: Values, fields: readonly (keyof Body & string)[]): Body =>
+  Object.fromEntries(
+    fields.filter(name => name in values).map(name => [name, values[name]]),
+  ) as Body
 
-function inverseOf(entry: Entry): Request | null {
+function inverseOf(entry: Entry): Send | null {
   const { entity_type: type, action, old_values: before, new_values: after } = entry
   return inverses[`${type} ${action}`]?.(entry, before ?? {}, after ?? {}) ?? null
 }
@@ -89,21 +101,29 @@ export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
 export async function undoGroup({ first, entries }: EntryGroup): Promise<void> {
   // The node takes the parts of a split, and all that moved, back in one command.
-  if (isReshaping(first)) return call('POST', `api/v1/changes/${first.revision}/undo`, {})
+  if (isReshaping(first)) return undoRevision(first.revision)
   const undoneRevisions = new Set<number>()
   for (const entry of [...entries].reverse()) {
     const { revision, can_undo: canUndo } = entry
-    if (canUndo && !undoneRevisions.has(revision))
-      await call('POST', `api/v1/changes/${revision}/undo`, {})
+    if (canUndo && !undoneRevisions.has(revision)) await undoRevision(revision)
     if (canUndo) undoneRevisions.add(revision)
     else await sendInverse(entry)
   }
 }
 
+async function undoRevision(revision: number): Promise<void> {
+  await call({
+    method: 'POST',
+    path: '/api/v1/changes/{revision}/undo',
+    params: { revision },
+    body: {},
+  })
+}
+
 async function sendInverse(entry: Entry): Promise<void> {
-  const request = inverseOf(entry)
-  if (request === null) return
+  const send = inverseOf(entry)
+  if (send === null) return
   const { revision } = entry.new_values ?? {}
   const options = typeof revision === 'number' ? { ifMatch: revision } : {}
-  await call(request.method, request.path, request.body, options)
+  await send(options)
 }

@@ -4,10 +4,12 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { call } from '../api/call'
+import type { Query } from '../api/request'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { type EntryGroup, groupEntries } from './entry'
 
+export type AuditQuery = Query<'GET', '/api/v1/changes'>
 type Page = Api.OfficeAuditLog
 
 const OLDER_PAGE_SIZE = 100
@@ -23,15 +25,12 @@ export type Changes = {
   readonly loadMore: (() => void) | undefined
 }
 
-/**
- * @param filter the query string for the audit log API
- * @param isReading whether the user is reading, in which case new entries are withheld
- */
-export function useChanges(filter: string, isReading: boolean): Changes {
+/** @param isReading whether the user is reading, in which case new entries are withheld */
+export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
   // Only managers and admins may read the whole log, with sign-ins, settings and where requests came from.
-  const path = useHasPermission('update') ? 'api/audit-logs' : 'api/v1/changes'
+  const path = useHasPermission('update') ? '/api/audit-logs' : '/api/v1/changes'
   const fetchPage = (page: number, size: number, signal: AbortSignal): Promise<Page> =>
-    call('GET', `${path}?${filter}&page=${page}&size=${size}`, undefined, { signal })
+    call({ method: 'GET', path, query: { ...filter, page, size } }, { signal })
   const older = useInfiniteQuery({
     queryKey: ['audit', path, filter],
     queryFn: ({ pageParam, signal }) => fetchPage(pageParam, OLDER_PAGE_SIZE, signal),

@@ -5,12 +5,12 @@ import { readWholeList } from '../parts/useData'
 import type { Entry, EntryGroup, Values } from './entry'
 
 const lists = {
-  user: 'api/users',
-  team: 'api/v1/teams',
-  vrf: 'api/v1/vrfs',
-  zone: 'api/v1/zones',
-  number_pool: 'api/v1/number-pools',
-}
+  user: '/api/users',
+  team: '/api/v1/teams',
+  vrf: '/api/v1/vrfs',
+  zone: '/api/v1/zones',
+  number_pool: '/api/v1/number-pools',
+} as const
 type Listed = keyof typeof lists
 
 /** The thing as it is now, or as the loaded entries last show it; undefined if neither has it. */
@@ -35,7 +35,8 @@ export function useNames(groups: readonly EntryGroup[]): LookUp {
   const answers = useQueries({
     queries: types.map(type => ({
       queryKey: ['names in history', type],
-      queryFn: ({ signal }: { signal: AbortSignal }) => readWholeList<Values>(lists[type], signal),
+      queryFn: ({ signal }: { signal: AbortSignal }) =>
+        readWholeList({ path: lists[type] }, signal),
       staleTime: 0,
     })),
   })

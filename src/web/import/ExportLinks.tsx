@@ -1,7 +1,6 @@
 import './export-links.css'
 import { type ReactNode, useState } from 'react'
-import { exportUrl } from '../api/call'
-import type { Api } from '../api/types'
+import { type ExportQuery, exportUrl } from '../api/request'
 import { t } from '../look/i18n'
 import { useData } from '../parts/useData'
 
@@ -17,7 +16,8 @@ const programByFormat = {
   'netbox-prefixes': 'NetBox Prefixes',
   'netbox-ip-addresses': 'NetBox IP Addresses',
   'netbox-ip-ranges': 'NetBox IP Ranges',
-}
+} satisfies { [Name in NonNullable<ExportQuery['format']>]?: string }
+type Format = keyof typeof programByFormat
 
 const textByCode = {
   'bad-name': 'exportBadName',
@@ -43,7 +43,7 @@ const textByCode = {
 
 const WARNINGS_SHOWN_MAX = 20
 
-type Download = { readonly format: string; readonly program: string; readonly atMs: number }
+type Download = { readonly format: Format; readonly program: string; readonly atMs: number }
 
 /** The download links, and the warnings about the file that was downloaded last. */
 export function ExportLinks(): ReactNode {
@@ -51,7 +51,7 @@ export function ExportLinks(): ReactNode {
   return (
     <>
       <div className="bar export-links">
-        {['xlsx', 'csv', 'json'].map(format => (
+        {(['xlsx', 'csv', 'json'] as const).map(format => (
           <a
             key={format}
             className="word-button"
@@ -64,7 +64,7 @@ export function ExportLinks(): ReactNode {
         ))}
       </div>
       <div className="bar export-links">
-        {Object.entries(programByFormat).map(([format, program]) => (
+        {(Object.entries(programByFormat) as [Format, string][]).map(([format, program]) => (
           <a
             key={format}
             className="word-button"
@@ -82,8 +82,10 @@ export function ExportLinks(): ReactNode {
 }
 
 function Warnings({ format, program, atMs }: Download): ReactNode {
-  const path = `api/v1/export/warnings?format=${format}`
-  const answer = useData<Api.ExportWarnings>(['export-warnings', format, atMs], path)
+  const answer = useData(['export-warnings', format, atMs], {
+    path: '/api/v1/export/warnings',
+    query: { format },
+  })
   if (answer === undefined || answer.total === 0) return null
   const shown = answer.warnings.slice(0, WARNINGS_SHOWN_MAX)
   return (

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect, useState } from 'react'
 import { call, Refusal } from '../api/call'
-import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -38,7 +37,8 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
   const [resultFilter, setResultFilter] = useState<Result | null>(null)
   const { data: importJob, error } = useQuery({
     queryKey: ['import', id],
-    queryFn: ({ signal }) => call<Import>('GET', `api/v1/imports/${id}`, undefined, { signal }),
+    queryFn: ({ signal }) =>
+      call({ method: 'GET', path: '/api/v1/imports/{id}', params: { id } }, { signal }),
     refetchInterval: ({ state }) => (state.data && isUnderWay(state.data) ? POLL_MS : false),
   })
   const upload = currentUpload.use()
@@ -153,8 +153,10 @@ function Losses({
 }: {
   readonly importJob: Import
 }): ReactNode {
-  const path = `api/v1/imports/${id}/left-behind`
-  const entries = useWholeList<Api.LeftBehind>(['import-left-behind', id, count], path)
+  const entries = useWholeList(['import-left-behind', id, count], {
+    path: '/api/v1/imports/{id}/left-behind',
+    params: { id },
+  })
   return entries ? <LeftBehind entries={entries} /> : <Loading />
 }
 

@@ -12,7 +12,7 @@ import { firstChoices, type Import, isUnderWay, uploadFile } from './imports'
 
 /** The import start page: a drop zone, past imports, and export links. */
 export function ImportStart(): ReactNode {
-  const imports = useData<readonly Import[]>(['imports'], 'api/v1/imports')
+  const imports = useData(['imports'], { path: '/api/v1/imports' })
   return (
     <SummaryPage title={t('importExport')} headline={t('importYourData')}>
       <DropZone />

@@ -1,7 +1,6 @@
 // The addresses that an import keeps from automatic choice, each with the cell that mentions it.
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
@@ -14,8 +13,12 @@ const OPEN_MAX = 20
 
 export function KeptAddresses({ importJob }: { readonly importJob: Import }): ReactNode {
   const { id, state, kept_addresses: count } = importJob
-  const path = `api/v1/imports/${id}/kept-addresses?limit=${SHOWN_MAX}`
-  const shown = useData<readonly Api.KeptAddress[]>(['import-kept', id], path) ?? []
+  const shown =
+    useData(['import-kept', id], {
+      path: '/api/v1/imports/{id}/kept-addresses',
+      params: { id },
+      query: { limit: SHOWN_MAX },
+    }) ?? []
   const lines = shown.map(({ ip, vrf, sheet, row, column, text }) => {
     const address = vrf === 'default' ? ip : `${ip} (${vrf})`
     const place = [sheet, `${t('line')} ${row}`, column].filter(Boolean).join(', ')
@@ -23,7 +26,11 @@ export function KeptAddresses({ importJob }: { readonly importJob: Import }): Re
   })
   if (count > SHOWN_MAX) lines.push(t('andMore', { n: count - SHOWN_MAX }))
   const free = async (): Promise<void> => {
-    const { freed } = await call<{ freed: number }>('POST', `api/v1/imports/${id}/free`)
+    const { freed } = await call({
+      method: 'POST',
+      path: '/api/v1/imports/{id}/free',
+      params: { id },
+    })
     showNotice(t('nKeptFreed', { n: freed }))
   }
   return (

@@ -58,8 +58,11 @@ type Props = {
 export function Rows({ importJob, result, mayChange }: Props): ReactNode {
   const { id, columns, state } = importJob
   const endMarker = useRef<HTMLDivElement>(null)
-  const path = `api/v1/imports/${id}/rows${result === null ? '' : `?result=${result}`}`
-  const pages = useLongList<readonly Row[]>(['import-rows', state, path], path, endMarker)
+  const pages = useLongList(
+    ['import-rows', state, id, result],
+    { path: '/api/v1/imports/{id}/rows', params: { id }, query: { result: result ?? undefined } },
+    endMarker,
+  )
   const rows = pages?.flat()
   const isTable = columns.length > 0
   const isPhone = useScreen('phone')

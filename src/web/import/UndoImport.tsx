@@ -5,7 +5,7 @@ import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
 import { Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { type Import, type Row, runImportAction } from './imports'
+import { type Import, runImportAction } from './imports'
 
 const NAMED_MAX = 8
 
@@ -44,8 +44,15 @@ export function UndoImport({ importJob }: Props): ReactNode {
 
 function Affected({ importJob, result }: Props & { readonly result: 'add' | 'change' }): ReactNode {
   const n = importJob.summary[result]
-  const path = `api/v1/imports/${importJob.id}/rows?result=${result}&limit=${NAMED_MAX}`
-  const rows = useData<readonly Row[]>(['import-rows', 'undo', path], path, n > 0)
+  const rows = useData(
+    ['import-rows', 'undo', importJob.id, result],
+    {
+      path: '/api/v1/imports/{id}/rows',
+      params: { id: importJob.id },
+      query: { result, limit: NAMED_MAX },
+    },
+    n > 0,
+  )
   if (n === 0) return null
   return (
     <p>

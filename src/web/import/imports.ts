@@ -73,7 +73,7 @@ export async function uploadFile(file: File, choices: Choices = firstChoices()):
   form.set('file', file, file.name)
   form.set('choices', JSON.stringify(choices))
   const previousUpload = currentUpload.get()
-  const planned = await call<Import>('POST', 'api/v1/imports', form)
+  const planned = await call({ method: 'POST', path: '/api/v1/imports', body: form })
   queryClient.setQueryData(['import', planned.id], planned)
   const isReplan = previousUpload?.file === file
   // Do both in the same tick, or the page would briefly show a read-only plan.
@@ -114,18 +114,29 @@ const mergeChoices = (choices: Choices, change: Partial<Choices>): Choices => ({
 })
 
 export async function runImportAction(id: string, action: 'apply' | 'undo'): Promise<void> {
-  const updated = await call<Import>('POST', `api/v1/imports/${id}/${action}`)
+  const updated = await call({
+    method: 'POST',
+    path: `/api/v1/imports/{id}/${action}`,
+    params: { id },
+  })
   queryClient.setQueryData(['import', id], updated)
   void queryClient.invalidateQueries({ queryKey: ['imports'] })
 }
 
 async function deleteImport(id: string): Promise<void> {
-  await call('DELETE', `api/v1/imports/${id}`).catch(() => undefined)
+  await call({ method: 'DELETE', path: '/api/v1/imports/{id}', params: { id } }).catch(
+    () => undefined,
+  )
 }
 
 /** Downloads the refused rows as CSV, with the reason in the last column, so they can be fixed and reimported. */
 export async function saveRefused({ id, name, columns }: Import): Promise<void> {
-  const rows = await call<Row[]>('GET', `api/v1/imports/${id}/rows?result=refused`)
+  const rows = await call({
+    method: 'GET',
+    path: '/api/v1/imports/{id}/rows',
+    params: { id },
+    query: { result: 'refused' },
+  })
   const head = columns.length > 0 ? columns.map(({ title }) => title) : ['value']
   const lines = rows.map(({ cells, value, reason }) => [...(cells ?? [value]), reason ?? ''])
   const text = [[...head, 'reason'], ...lines]

@@ -1,6 +1,8 @@
 // Applies the same change to many networks or addresses, atomically for up to STEPS_MAX rows.
+
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { clearSelection, isReservation, type Kind } from './selection'
@@ -10,12 +12,11 @@ type Row = Values & {
   readonly id: string
   readonly revision: number
   /** A reservation without details has none. */
-  readonly tags?: readonly string[]
+  readonly tags?: readonly string[] | undefined
 }
 /** Includes the revision, so concurrent edits are not overwritten. */
 type Change = { readonly id: string; readonly revision: number; readonly set: Values }
-/** One step of a transaction: `{ [operation]: arguments }`. */
-type Step = { readonly [name: string]: Values }
+type Step = Api.TransactionStep
 
 export type BulkEdit = {
   readonly set: Values
@@ -24,10 +25,10 @@ export type BulkEdit = {
 }
 
 const endpoints = {
-  network: { path: 'api/v1/networks', updateStep: 'update_network' },
-  address: { path: 'api/v1/allocations', updateStep: 'update' },
-  reservation: { path: 'api/v1/reservations', updateStep: 'update_reservation' },
-} as const
+  network: { path: '/api/v1/networks/{id}', updateStep: 'update_network' },
+  address: { path: '/api/v1/allocations/{id}', updateStep: 'update' },
+  reservation: { path: '/api/v1/reservations/{id}', updateStep: 'update_reservation' },
+} as const satisfies Record<string, { path: string; updateStep: keyof Step }>
 const endpointOf = (kind: Kind, id: string) => endpoints[isReservation(id) ? 'reservation' : kind]
 /** Maximum concurrent requests. */
 const CONCURRENCY = 6
@@ -92,7 +93,8 @@ async function runInTransactions(
   try {
     for (let index = 0; index < steps.length; index += STEPS_MAX) {
       const body = { steps: steps.slice(index, index + STEPS_MAX) }
-      results.push(...(await call<{ results: Row[] }>('POST', 'api/v1/transactions', body)).results)
+      const answer = await call({ method: 'POST', path: '/api/v1/transactions', body })
+      results.push(...(answer.results as readonly Row[]))
     }
   } finally {
     const keys = ['addresses', 'networks', 'allocation', 'history']
@@ -108,7 +110,7 @@ async function readAll(kind: Kind, ids: readonly string[]): Promise<readonly Row
   const worker = async (): Promise<void> => {
     for (let index = next++; index < ids.length; index = next++) {
       const id = ids[index] as string
-      rows[index] = await call<Row>('GET', `${endpointOf(kind, id).path}/${id}`)
+      rows[index] = await call({ method: 'GET', path: endpointOf(kind, id).path, params: { id } })
     }
   }
   await Promise.all(Array.from({ length: CONCURRENCY }, worker))

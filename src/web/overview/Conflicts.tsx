@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { Page } from '../api/call'
 import type { Allocation } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
+import type { Page } from './figures'
 import { useListed } from './useListed'
 import { VrfMark } from './VrfMark'
 

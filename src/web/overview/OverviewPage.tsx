@@ -3,7 +3,6 @@ import '../parts/parts.css'
 import './overview.css'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useReadsAll, useSession } from '../api/session'
-import type { Allocation } from '../api/types'
 import { useStatus } from '../cluster/status'
 import { useFreshScopes } from '../dhcp/scopes'
 import { isTroubled, scopeTroubles } from '../dhcp/troubles'
@@ -14,7 +13,7 @@ import { useUnreadNotifications } from '../places/notices'
 import { useSeenCounts } from '../seen/sightings'
 import { ClusterTroubles } from './ClusterTroubles'
 import { Conflicts } from './Conflicts'
-import { LeasesEnding, ReservationsEnding, type Reserved } from './EndingNext'
+import { LeasesEnding, ReservationsEnding } from './EndingNext'
 import { countOf, useConflicts, useExpiringSoon, useNearlyFullNetworks } from './figures'
 import { NearlyFull } from './NearlyFull'
 import { RecentChanges } from './RecentChanges'
@@ -27,8 +26,8 @@ export function OverviewPage(): ReactNode {
   const scopes = useFreshScopes()?.filter(isTroubled)
   const conflicts = useConflicts()
   // The leases and reservations that expire soonest.
-  const leases = useExpiringSoon<Allocation>('allocations')
-  const reservations = useExpiringSoon<Reserved>('reservations')
+  const leases = useExpiringSoon('allocations')
+  const reservations = useExpiringSoon('reservations')
   const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
   const hasNetworks = useNetworkTree()?.byId.size !== 0
   const noNetworks = useSession()?.confined ? 'noNetworkAccess' : 'noNetworks'

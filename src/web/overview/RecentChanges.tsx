@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
-import type { Api } from '../api/types'
 import { type Entry, type EntryGroup, groupEntries, pathOf } from '../history/entry'
 import { Said } from '../history/Said'
 import { type Sentence, sentenceOf } from '../history/sentence'
@@ -58,15 +57,15 @@ export function RecentChanges(): ReactNode {
 }
 
 async function readLatest(signal: AbortSignal): Promise<readonly Entry[]> {
-  const read = async (filter = ''): Promise<readonly Entry[]> => {
-    const path = `api/v1/changes?size=${CHANGES_MAX}${filter}`
-    return (await call<Api.OfficeAuditLog>('GET', path, undefined, { signal })).data
+  const read = async (type?: 'subnet'): Promise<readonly Entry[]> => {
+    const query = { size: CHANGES_MAX, entity_type: type }
+    return (await call({ method: 'GET', path: '/api/v1/changes', query }, { signal })).data
   }
   const entries = await read()
   const oldest = entries[CHANGES_MAX - 1]
   if (oldest?.action !== 'MOVE') return entries
   // The addresses that a merge or split moved have pushed its networks off the page.
-  const networks = await read('&entity_type=subnet')
+  const networks = await read('subnet')
   const causes = networks.filter(
     ({ id, revision }) => revision === oldest.revision && id < oldest.id,
   )

@@ -3,7 +3,7 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { call, callPage, type Page } from '../api/call'
+import { call, callPage } from '../api/call'
 import { now } from '../api/clock'
 import type { Allocation, Api } from '../api/types'
 import type { NetworkTreeData, TreeNode } from '../networks/tree'
@@ -18,25 +18,29 @@ const ALERTS_PER_PAGE = 1000
 const DAY_MS = 86_400_000
 const SOON_DAYS = 3
 
-type Forecast = Api.NetworkForecast
+/** The first rows of a list; `next` is null if there are no more. */
+export type Page<Row> = { readonly rows: readonly Row[]; readonly next: object | null }
+
 /** A nearly full network and the forecast days until it is full. */
 export type NearlyFullNetwork = { readonly branch: TreeNode; readonly daysLeft: number | null }
 
 /** Nearly full networks, most urgent first: by days until full, then by free addresses. */
 export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefined {
   const forest = useNetworkTree()
-  const alerts = useWholeList<Api.VrfAlert>(
-    liveQueryKey('alerts'),
-    `api/v1/alerts?limit=${ALERTS_PER_PAGE}`,
-  )
+  const alerts = useWholeList(liveQueryKey('alerts'), {
+    path: '/api/v1/alerts',
+    query: { limit: ALERTS_PER_PAGE },
+  })
   const full = useMemo(() => forest && alerts && nearlyFull(forest, alerts), [forest, alerts])
   const ids = (full ?? []).slice(0, FORECASTS_MAX).map(({ network }) => network.id)
   const { data: forecasts } = useQuery({
     // Keys that start with 'history' are refetched after every change.
     queryKey: ['history', 'forecast', ids],
     queryFn: ({ signal }) => {
-      const path = `api/v1/networks/forecast?ids=${ids.join(',')}`
-      return call<Forecast[]>('GET', path, undefined, { signal })
+      return call(
+        { method: 'GET', path: '/api/v1/networks/forecast', query: { ids: ids.join(',') } },
+        { signal },
+      )
     },
     enabled: ids.length > 0,
     placeholderData: before => before,
@@ -67,7 +71,7 @@ function nearlyFull({ byId }: NetworkTreeData, alerts: readonly Api.VrfAlert[]):
 }
 
 /** The overview is about networks, so what lies outside all of them counts nowhere. */
-function insideNetworks<T extends Pick<Allocation, 'outside'>>({ rows, next }: Page<T>): Page<T> {
+function insideNetworks<T extends ExpiringItem>({ rows, next }: Page<T>): Page<T> {
   return { rows: rows.filter(({ outside }) => !outside), next }
 }
 
@@ -81,8 +85,11 @@ export function useConflicts(): Page<Allocation> | undefined {
     // Shares the 'ending' prefix with the expiry lists, so that it is refetched with them.
     queryKey: ['ending', 'conflicts'],
     queryFn: ({ signal }) =>
-      callPage<Allocation>(`api/v1/allocations?conflict=true&limit=${ROWS_MAX}`, { signal }),
-    select: insideNetworks,
+      callPage(
+        { path: '/api/v1/allocations', query: { conflict: true, limit: ROWS_MAX } },
+        { signal },
+      ),
+    select: insideNetworks<Allocation>,
   }).data
 }
 
@@ -90,20 +97,29 @@ export function useConflicts(): Page<Allocation> | undefined {
 export type ExpiringItem = Pick<Api.Reservation, 'id' | 'ip' | 'network_id' | 'expires_at'> &
   Pick<Allocation, 'outside'>
 
+type Expiring = { readonly allocations: Allocation; readonly reservations: Api.Reservation }
+
+const soonest = () =>
+  ({
+    sort: 'expires_at',
+    expires_before: new Date(now() + SOON_DAYS * DAY_MS).toISOString(),
+    limit: ROWS_MAX,
+  }) as const
+
+const readExpiring: {
+  [Resource in keyof Expiring]: (signal: AbortSignal) => Promise<Page<Expiring[Resource]>>
+} = {
+  allocations: signal => callPage({ path: '/api/v1/allocations', query: soonest() }, { signal }),
+  reservations: signal => callPage({ path: '/api/v1/reservations', query: soonest() }, { signal }),
+}
+
 /** The leases or reservations that expire soonest; undefined while loading. */
-export function useExpiringSoon<T extends ExpiringItem>(
-  resource: 'allocations' | 'reservations',
-): Page<T> | undefined {
+export function useExpiringSoon<Resource extends keyof Expiring>(
+  resource: Resource,
+): Page<Expiring[Resource]> | undefined {
   return useQuery({
     queryKey: ['ending', resource],
-    queryFn: ({ signal }) => {
-      const query = new URLSearchParams({
-        sort: 'expires_at',
-        expires_before: new Date(now() + SOON_DAYS * DAY_MS).toISOString(),
-        limit: String(ROWS_MAX),
-      })
-      return callPage<T>(`api/v1/${resource}?${query}`, { signal })
-    },
-    select: insideNetworks,
+    queryFn: ({ signal }) => readExpiring[resource](signal),
+    select: insideNetworks<Expiring[Resource]>,
   }).data
 }

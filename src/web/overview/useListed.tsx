@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import type { Page } from '../api/call'
 import { t } from '../look/i18n'
 import { useTruncated } from '../parts/useTruncated'
+import type { Page } from './figures'
 
 /** As `useTruncated`, for the first page of a list: once all of it is shown, says so if the node has more. */
 export function useListed<T>(

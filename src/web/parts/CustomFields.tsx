@@ -23,8 +23,11 @@ type Props = {
 /** Inputs for the defined custom fields, and for any existing values that have no definition. */
 export function CustomFields({ of, values = {}, onlyRequired = false }: Props): ReactNode {
   const isSignedIn = useSession()?.user != null
-  const path = `api/v1/custom-fields?entity_type=${of}`
-  const definitions = useData<Api.CustomField[]>(['api/custom-fields', of], path, isSignedIn)
+  const definitions = useData(
+    ['api/custom-fields', of],
+    { path: '/api/v1/custom-fields', query: { entity_type: of } },
+    isSignedIn,
+  )
   if (isSignedIn && !definitions) return null
   const names = new Set(definitions?.map(({ field_name }) => field_name))
   const withoutDefinition = Object.entries(values).filter(([name]) => !names.has(name))

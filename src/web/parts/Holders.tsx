@@ -3,7 +3,6 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useChangeable } from '../api/rights'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { Confirm } from './Confirm'
@@ -55,21 +54,27 @@ export function Holders({ names = [], id, value, mayChange }: Props): ReactNode 
 async function letGo(name: string, id: string, value: string): Promise<void> {
   const held = await findHeld(name, id)
   if (held) {
-    const { kind, network_id, pool } = held
+    const { kind } = held
+    const network_id = held.network_id ?? undefined
+    const pool = held.pool ?? undefined
     const ip = held.value.split(/[/-]/)[0]
     const places = { allocation: { network_id, ip }, network: { network_id: id }, number: { pool } }
-    await call('POST', 'api/v1/holders/release', { name, ...places[kind] })
+    await call({ method: 'POST', path: '/api/v1/holders/release', body: { name, ...places[kind] } })
   }
   showNotice(t('holderGone', { name, value }))
   void queryClient.invalidateQueries()
 }
 
 async function findHeld(name: string, id: string) {
-  const query = new URLSearchParams({ name })
+  let after: string | undefined
   for (;;) {
-    const { holders, next } = await call<Api.HolderList>('GET', `api/v1/holders?${query}`)
+    const { holders, next } = await call({
+      method: 'GET',
+      path: '/api/v1/holders',
+      query: { name, after },
+    })
     const held = holders.find(one => one.id === id)
     if (held || next === null) return held
-    query.set('after', next)
+    after = next
   }
 }

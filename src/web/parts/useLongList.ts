@@ -1,24 +1,31 @@
 // Infinite scrolling for a paginated list from /api/v1.
+
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect } from 'react'
 import { callPage } from '../api/call'
+import { type Path, type Query, type Read, withQuery } from '../api/request'
+import type { Answer } from '../api/types'
 import { useIsInView } from './useIsInView'
 
 const PAGE_SIZE = 200
+
+type LimitedPath = {
+  [P in Path<'GET'>]: 'limit' extends keyof Query<'GET', P> ? P : never
+}[Path<'GET'>]
 
 /**
  * @param end a sentinel below the list; the next page loads when it comes into view
  * @returns one response per page; undefined while loading
  */
-export function useLongList<PageBody>(
+export function useLongList<P extends LimitedPath>(
   key: readonly unknown[],
-  path: string,
+  read: Read<P>,
   end: RefObject<Element | null>,
-): readonly PageBody[] | undefined {
+): readonly Answer<'GET', P>[] | undefined {
   const list = useInfiniteQuery({
     queryKey: key,
-    queryFn: ({ pageParam: page, signal }) => callPage<unknown>(page, { signal }),
-    initialPageParam: `${path}${path.includes('?') ? '&' : '?'}limit=${PAGE_SIZE}`,
+    queryFn: ({ pageParam: page, signal }) => callPage<P>(page as Read<P>, { signal }),
+    initialPageParam: withQuery(read, { limit: PAGE_SIZE }),
     getNextPageParam: ({ next }) => next,
     // Keep the previous filter's rows while loading, so the layout does not jump.
     placeholderData: before => before,
@@ -28,6 +35,6 @@ export function useLongList<PageBody>(
   useEffect(() => {
     if (isAtEnd && hasNextPage && !isFetching) void fetchNextPage()
   }, [isAtEnd, hasNextPage, isFetching, fetchNextPage])
-  // Despite its name, `rows` is the whole response body, which for some endpoints is an object around the list.
-  return list.data?.pages.map(({ rows }) => rows as PageBody)
+
+  return list.data?.pages.map(({ rows }) => rows)
 }

@@ -2,19 +2,18 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission } from '../api/session'
-import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { useAllPages } from '../parts/useAllPages'
 import { liveQueryKey } from '../parts/useData'
 
-/** @param path the endpoint that lists and adds comments */
-export function Comments({ path }: { readonly path: string }): ReactNode {
-  const key = liveQueryKey('comments', path)
+export function Comments({ regionId }: { readonly regionId: string }): ReactNode {
+  const thread = { path: '/ipam/regions/{id}/comments', params: { id: regionId } } as const
+  const key = liveQueryKey('comments', regionId)
   const mayWrite = useHasPermission('update')
-  const comments = useAllPages<Api.IpamComment>(key, `${path}?`, 'results') ?? []
+  const comments = useAllPages(key, { ...thread, query: {} }, page => page.results) ?? []
   const send = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
-    await call('POST', path, { text: readField('text') })
+    await call({ method: 'POST', ...thread, body: { text: readField('text') } })
     form.reset()
     await queryClient.invalidateQueries({ queryKey: key })
   }

@@ -1,7 +1,6 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { useHasPermission } from '../api/session'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { ActionButton } from '../parts/ActionButton'
@@ -11,18 +10,10 @@ import { useData } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
 import { CountryForm } from './CountryForm'
 import { ReservedRegions } from './ReservedRegions'
-import {
-  type Country,
-  countriesKey,
-  createRegion,
-  type NextFreeRegion,
-  type Regions,
-  reserveRegion,
-} from './regions'
+import { type Country, countriesKey, createRegion, reserveRegion } from './regions'
 import { UsageAlert } from './UsageAlert'
 
 type Props = { readonly country: Country; readonly onClose: () => void }
-type Trends = Api.IpamTrends
 
 /** A country's regions (its /24 networks), its reservations and its next free region. */
 export function CountryPanel({ country, onClose }: Props): ReactNode {
@@ -30,10 +21,13 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
   const [mayCreate, isAdmin] = [useHasPermission('update'), useHasPermission('admin')]
   const [isEditing, setEditing] = useState(false)
   const queryKey = [...countriesKey, code]
-  const regions = useData<Regions>(queryKey, `ipam/regions?country_code=${code}&page_size=100`)
-  const lastMonth = useData<Trends>(
+  const regions = useData(queryKey, {
+    path: '/ipam/regions',
+    query: { country_code: code, page_size: 100 },
+  })
+  const lastMonth = useData(
     [...queryKey, 'month'],
-    `ipam/statistics/trends?country_code=${code}&resource_type=host`,
+    { path: '/ipam/statistics/trends', query: { country_code: code, resource_type: 'host' } },
     regionCount > 0,
   )?.summary
   const total = regions?.pagination.total_count ?? 0
@@ -84,10 +78,10 @@ export function CountryPanel({ country, onClose }: Props): ReactNode {
 /** Creates or reserves the next free region. */
 function NextRegion({ code }: { readonly code: string }): ReactNode {
   const nameInput = useRef<HTMLInputElement>(null)
-  const nextRegion = useData<NextFreeRegion>(
-    [...countriesKey, code, 'next'],
-    `ipam/regions/preview-next?country=${code}`,
-  )
+  const nextRegion = useData([...countriesKey, code, 'next'], {
+    path: '/ipam/regions/preview-next',
+    query: { country: code },
+  })
   if (!nextRegion) return null
   const reserve = async (): Promise<void> => {
     await reserveRegion(nextRegion, nameInput.current?.value.trim() ?? '')

@@ -33,7 +33,7 @@ export function PlacesPage({ subpath }: PageProps): ReactNode {
 function Countries({ picked }: { readonly picked: string }): ReactNode {
   const [code, region] = picked.split('/')
   const mayCreate = useHasPermission('admin')
-  const countries = useData<Country[]>([...countriesKey, 'all'], 'ipam/countries')
+  const countries = useData([...countriesKey, 'all'], { path: '/ipam/countries' })
   if (!countries) return <Loading />
   const regionCount = countries.reduce((sum, { allocated_regions: n }) => sum + n, 0)
   const countriesInUse = countries.filter(({ allocated_regions: n }) => n > 0).length

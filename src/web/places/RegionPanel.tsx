@@ -10,14 +10,17 @@ import { useItem } from '../parts/useData'
 import { LinkMaker } from '../sharing/LinkMaker'
 import { Comments } from './Comments'
 import { EditRegion } from './EditRegion'
-import { countriesKey, type Region } from './regions'
+import { countriesKey } from './regions'
 import { UsageAlert } from './UsageAlert'
 
 type Props = { readonly id: string; readonly onClose: () => void }
 
 /** The details and comments of a region (a country's /24). Its addresses are on its network's page. */
 export function RegionPanel({ id, onClose }: Props): ReactNode {
-  const region = useItem<Region>([...countriesKey, 'region', id], `ipam/regions/${id}`)
+  const region = useItem([...countriesKey, 'region', id], {
+    path: '/ipam/regions/{id}',
+    params: { id },
+  })
   // The network trees of all VRFs.
   const forest = useNetworkTree()
   const mayEdit = useHasPermission('update')
@@ -54,7 +57,7 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
           <Link to={`networks/${treeNode.network.id}`}>{t('viewAddresses')}</Link>
         </p>
       )}
-      <Comments path={`ipam/regions/${id}/comments`} />
+      <Comments regionId={id} />
       <section className="more-deeds">
         {mayEdit && (
           <Button variant="default" onClick={() => setEditing(true)}>

@@ -16,11 +16,14 @@ import {
 /** The /24 regions that the user has reserved in this country; admins see everyone's. */
 export function ReservedRegions({ country }: { readonly country: Country }): ReactNode {
   const isAdmin = useHasPermission('admin')
-  const query = `status=active&resource_type=region${isAdmin ? '&all=true' : ''}`
-  const reservations = useAllPages<RegionReservation>(
+
+  const reservations = useAllPages(
     [...countriesKey, 'reserved', isAdmin],
-    `ipam/reservations?${query}`,
-    'results',
+    {
+      path: '/ipam/reservations',
+      query: { status: 'active', resource_type: 'region', all: isAdmin || undefined },
+    },
+    page => page.results,
   )
   // A country owns a range of second octets, the X in 10.X.Y.0/24.
   const inCountry = reservations?.filter(

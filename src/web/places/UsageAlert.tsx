@@ -1,17 +1,10 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, Form } from '../parts/Form'
 import { useData } from '../parts/useData'
-import {
-  createNotificationRule,
-  deleteNotificationRule,
-  RULES,
-  rulesKey,
-  type Watched,
-} from './notices'
+import { createNotificationRule, deleteNotificationRule, rulesKey, type Watched } from './notices'
 
 /** The country or region whose utilization is watched. */
 type Props = { readonly type: Watched; readonly id: string; readonly name: string }
@@ -22,7 +15,7 @@ const DEFAULT_PERCENT = '80'
 export function UsageAlert(props: Props): ReactNode {
   const { type, id } = props
   const [isEditing, setEditing] = useState(false)
-  const rules = useData<Api.Rules>(rulesKey, RULES)?.rules
+  const rules = useData(rulesKey, { path: '/ipam/notifications/rules' })?.rules
   const rule = rules?.find(
     ({ conditions: { resource_type: resourceType, resource_ids: ids } }) =>
       resourceType === type && ids?.includes(id),

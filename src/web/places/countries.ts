@@ -10,7 +10,6 @@ export type CountryFields = Pick<
   'country_code' | 'country' | 'continent' | 'x_start' | 'x_end'
 >
 
-const PATH = 'ipam/countries'
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: countriesKey })
 /** Wraps the action behind a notice's Undo button so that it also reloads the countries. */
 const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> => {
@@ -20,10 +19,16 @@ const withRefresh = (undo: () => Promise<unknown>) => async (): Promise<void> =>
 
 /** @throws Refusal */
 export async function createCountry(fields: CountryFields): Promise<void> {
-  const { country_code: code, country: name } = await call<Country>('POST', PATH, fields)
+  const { country_code: code, country: name } = await call({
+    method: 'POST',
+    path: '/ipam/countries',
+    body: fields,
+  })
   showNotice(
     t('itemCreated', { name }),
-    withRefresh(() => call('DELETE', `${PATH}/${code}`)),
+    withRefresh(() =>
+      call({ method: 'DELETE', path: '/ipam/countries/{country}', params: { country: code } }),
+    ),
   )
   await refresh()
 }
@@ -32,20 +37,36 @@ export async function createCountry(fields: CountryFields): Promise<void> {
 export async function changeCountry(before: CountryFields, fields: CountryFields): Promise<void> {
   const { country_code: code, ...after } = fields
   const { country_code: _, ...previous } = before
-  await call('PATCH', `${PATH}/${code}`, after)
+  await call({
+    method: 'PATCH',
+    path: '/ipam/countries/{country}',
+    params: { country: code },
+    body: after,
+  })
   showNotice(
     t('itemSaved', { name: fields.country }),
-    withRefresh(() => call('PATCH', `${PATH}/${code}`, previous)),
+    withRefresh(() =>
+      call({
+        method: 'PATCH',
+        path: '/ipam/countries/{country}',
+        params: { country: code },
+        body: previous,
+      }),
+    ),
   )
   await refresh()
 }
 
 /** Its regions are kept, and belong to it again if it is recreated. */
 export async function deleteCountry(fields: CountryFields): Promise<void> {
-  await call('DELETE', `${PATH}/${fields.country_code}`)
+  await call({
+    method: 'DELETE',
+    path: '/ipam/countries/{country}',
+    params: { country: fields.country_code },
+  })
   showNotice(
     t('itemDeleted', { name: fields.country }),
-    withRefresh(() => call('POST', PATH, fields)),
+    withRefresh(() => call({ method: 'POST', path: '/ipam/countries', body: fields })),
   )
   await refresh()
 }

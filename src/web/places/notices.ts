@@ -10,7 +10,6 @@ export type Watched = 'country' | 'region'
 export type Rule = Api.Rule
 export type UserNotification = Api.UnreadNotifications['recent'][number]
 
-export const RULES = 'ipam/notifications/rules'
 export const rulesKey = ['rules']
 const refreshRules = (): Promise<void> => queryClient.invalidateQueries({ queryKey: rulesKey })
 
@@ -22,12 +21,16 @@ export async function createNotificationRule(
   percent: number,
 ): Promise<void> {
   const conditions = { utilization_threshold: percent, resource_type: type, resource_ids: [id] }
-  await call('POST', RULES, { rule_name: name, conditions })
+  await call({
+    method: 'POST',
+    path: '/ipam/notifications/rules',
+    body: { rule_name: name, conditions },
+  })
   await refreshRules()
 }
 
 export async function deleteNotificationRule({ rule_id: id }: Rule): Promise<void> {
-  await call('DELETE', `${RULES}/${id}`)
+  await call({ method: 'DELETE', path: '/ipam/notifications/rules/{id}', params: { id } })
   await refreshRules()
 }
 
@@ -40,9 +43,7 @@ export function useUnreadNotifications(isEnabled = true): Api.UnreadNotification
   const { data } = useQuery({
     queryKey: notificationsKey,
     queryFn: ({ signal }) =>
-      call<Api.UnreadNotifications>('GET', 'ipam/notifications/unread', undefined, {
-        signal,
-      }),
+      call({ method: 'GET', path: '/ipam/notifications/unread' }, { signal }),
     refetchInterval: POLL_MS,
     enabled: isEnabled,
   })
@@ -50,6 +51,11 @@ export function useUnreadNotifications(isEnabled = true): Api.UnreadNotification
 }
 
 export async function markRead({ notification_id: id }: UserNotification): Promise<void> {
-  await call('PATCH', `ipam/notifications/${id}`, { is_read: true })
+  await call({
+    method: 'PATCH',
+    path: '/ipam/notifications/{id}',
+    params: { id },
+    body: { is_read: true },
+  })
   await queryClient.invalidateQueries({ queryKey: notificationsKey })
 }

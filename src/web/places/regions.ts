@@ -10,7 +10,7 @@ import { liveQueryKey } from '../parts/useData'
 
 export type Country = Api.IpamCountry
 export type Region = Api.IpamRegion
-export type Regions = Api.IpamRegionPage
+
 /** A region's range, reserved until it is converted or cancelled. */
 export type RegionReservation = Api.IpamReservation
 /** A country's next free region. */
@@ -22,13 +22,18 @@ const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: c
 /** Creates the country's next free region. @throws Refusal */
 export async function createRegion(country: string, name: string): Promise<void> {
   const body = { country_code: country, region_name: name }
-  const { region_id: id, cidr } = await call<Region>('POST', 'ipam/regions', body)
+  const { region_id: id, cidr } = await call({ method: 'POST', path: '/ipam/regions', body })
   await announceCreated(id, cidr, name)
 }
 
 async function announceCreated(id: string, cidr: string, name: string): Promise<void> {
   showNotice(t('namedNetworkCreated', { cidr, name }), async () => {
-    await call('DELETE', `ipam/regions/${id}?${new URLSearchParams({ reason: t('undo') })}`)
+    await call({
+      method: 'DELETE',
+      path: '/ipam/regions/{id}',
+      params: { id },
+      query: { reason: t('undo') },
+    })
     await refresh()
   })
   await refresh()
@@ -45,11 +50,20 @@ export type RegionFields = {
  * @throws Refusal
  */
 export async function changeRegion(region: Region, changed: Partial<RegionFields>): Promise<void> {
-  const path = `ipam/regions/${region.region_id}`
   const names = Object.keys(changed) as (keyof RegionFields)[]
-  await call('PATCH', path, changed)
+  await call({
+    method: 'PATCH',
+    path: '/ipam/regions/{id}',
+    params: { id: region.region_id },
+    body: changed,
+  })
   showNotice(t('addressUpdated', { ip: region.cidr }), async () => {
-    await call('PATCH', path, Object.fromEntries(names.map(name => [name, region[name]])))
+    await call({
+      method: 'PATCH',
+      path: '/ipam/regions/{id}',
+      params: { id: region.region_id },
+      body: Object.fromEntries(names.map(name => [name, region[name]])),
+    })
     await refresh()
   })
   await refresh()
@@ -57,23 +71,29 @@ export async function changeRegion(region: Region, changed: Partial<RegionFields
 
 /** Releases every address in the region and cannot be undone. @param reason recorded in history */
 export async function retireRegion({ region_id: id, cidr }: Region, reason: string): Promise<void> {
-  const query = new URLSearchParams({ cascade: 'true', reason })
-  await call('DELETE', `ipam/regions/${id}?${query}`)
+  await call({
+    method: 'DELETE',
+    path: '/ipam/regions/{id}',
+    params: { id },
+    query: { cascade: true, reason },
+  })
   showNotice(t('networkDeleted', { cidr }))
   await refresh()
 }
-
-const RESERVATIONS_PATH = 'ipam/reservations'
 
 /** @throws Refusal */
 export async function reserveRegion(
   { x_octet, y_octet }: NextFreeRegion,
   reason: string,
 ): Promise<void> {
-  const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null }
-  const reservation = await call<RegionReservation>('POST', RESERVATIONS_PATH, body)
+  const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null } as const
+  const reservation = await call({ method: 'POST', path: '/ipam/reservations', body })
   showNotice(t('addressReserved', { ip: reservation.reserved_address }), async () => {
-    await call('DELETE', `${RESERVATIONS_PATH}/${reservation.reservation_id}`)
+    await call({
+      method: 'DELETE',
+      path: '/ipam/reservations/{id}',
+      params: { id: reservation.reservation_id },
+    })
     await refresh()
   })
   await refresh()
@@ -84,14 +104,18 @@ export async function convertReservation(
   { reservation_id: id, reserved_address: cidr }: RegionReservation,
   name: string,
 ): Promise<void> {
-  const path = `${RESERVATIONS_PATH}/${id}/convert`
-  const { resource_id } = await call<Api.IpamConversion>('POST', path, { region_name: name })
+  const { resource_id } = await call({
+    method: 'POST',
+    path: '/ipam/reservations/{id}/convert',
+    params: { id },
+    body: { region_name: name },
+  })
   await announceCreated(resource_id, cidr, name)
 }
 
 export async function cancelReservation(reserved: RegionReservation): Promise<void> {
   const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
-  await call('DELETE', `${RESERVATIONS_PATH}/${id}`)
+  await call({ method: 'DELETE', path: '/ipam/reservations/{id}', params: { id } })
   showNotice(t('addressReleased', { ip: cidr }), () =>
     reserveRegion({ cidr, x_octet, y_octet: Number(cidr.split('.')[2]) }, reason ?? ''),
   )

@@ -1,7 +1,7 @@
 // One pool: a form that allocates the next free value (type a name and press Enter), above the list of allocations.
 
 import { type ReactNode, useRef, useState } from 'react'
-import { exportUrl } from '../api/call'
+import { exportUrl } from '../api/request'
 import { useMay, useMayManageAll } from '../api/rights'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
@@ -27,12 +27,9 @@ import {
 } from './pools'
 import { TakeNext } from './TakeNext'
 
-/** A "claim" is one allocation from a pool: a number or, as here, a block of addresses. */
-type Blocks = Api.BlockList
-
 export function PoolPage({ family, name }: PoolRef): ReactNode {
   // Fetching a single IP pool would return all its blocks, so look it up in the pool list.
-  const pools = useData<(IpPool | NumberPool)[]>([...poolsKey, family], `api/v1/${family}-pools`)
+  const pools = useData([...poolsKey, family], { path: `/api/v1/${family}-pools` })
   const pool = pools?.find(each => each.name === name)
   if (!pools) return <Loading />
   if (pool) return <Pool family={family} pool={pool} />
@@ -54,19 +51,19 @@ function Pool({ family, pool }: Props): ReactNode {
   /** A specific number to allocate; empty for the next free one. */
   const [requestedValue, setRequestedValue] = useState('')
   const ownerInput = useRef<HTMLInputElement>(null)
-  const path = `api/v1/${family}-pools/${encodeURIComponent(name)}`
+
   const key = [...poolsKey, family, name]
   const mayAllocate = useMay('allocate', placeOf(pool))
-  const pages = useLongList<readonly Claim[] | Blocks>(
+  const pages = useLongList(
     [...key, 'claims'],
-    `${path}/allocations`,
+    { path: `/api/v1/${family}-pools/{name}/allocations`, params: { name } },
     endMarker,
   )
-  const claims = pages?.flatMap(page =>
+  const claims = pages?.flatMap<Claim>(page =>
     'allocations' in page ? page.allocations.map(asClaim) : page,
   )
   const isVlanPool = 'kind' in pool && pool.kind === 'vlan'
-  const vlans = useData<Api.Vlans>(vlansKey, 'api/v1/vlans', isVlanPool)
+  const vlans = useData(vlansKey, { path: '/api/v1/vlans' }, isVlanPool)
   const usedBare = isVlanPool ? vlans?.bare_numbers.map(({ value }) => value) : []
   // A number pool also lists its free ranges, between the allocations.
   const rows = claims && usedBare && 'kind' in pool ? withFree(claims, pool, usedBare) : claims

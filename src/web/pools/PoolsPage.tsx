@@ -2,7 +2,7 @@
 import './pools.css'
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { exportUrl } from '../api/call'
+import { exportUrl } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
@@ -13,7 +13,7 @@ import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
-import { countriesKey, type Regions } from '../places/regions'
+import { countriesKey } from '../places/regions'
 import { NewPool } from './NewPool'
 import { PoolPage } from './PoolPage'
 import { type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
@@ -34,10 +34,14 @@ const NEARLY_FULL_RATIO = 0.85
 
 export function PoolsPage({ subpath }: PageProps): ReactNode {
   const mayCreate = useHasPermission('update')
-  const ipPools = useData<IpPool[]>([...poolsKey, 'ip'], 'api/v1/ip-pools')
-  const numberPools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools')
+  const ipPools = useData([...poolsKey, 'ip'], { path: '/api/v1/ip-pools' })
+  const numberPools = useData([...poolsKey, 'number'], { path: '/api/v1/number-pools' })
   const readsAll = useReadsAll()
-  const regions = useData<Regions>([...countriesKey, 'any'], 'ipam/regions?page_size=1', readsAll)
+  const regions = useData(
+    [...countriesKey, 'any'],
+    { path: '/ipam/regions', query: { page_size: 1 } },
+    readsAll,
+  )
   const [family, name] = subpath.split('/')
   if (name && (family === 'ip' || family === 'number'))
     return <PoolPage key={subpath} family={family} name={decodeURIComponent(name)} />
@@ -96,9 +100,17 @@ function ipRow({
   description,
   available_count: free,
   usable_addresses: total,
-}: IpPool) {
+}: IpPool): Row {
   const to = `pools/ip/${encodeURIComponent(name)}`
-  return { to, name, kind: t('ipBlocks'), range: cidr, description, free, total }
+  return {
+    to,
+    name,
+    kind: t('ipBlocks'),
+    range: cidr,
+    description,
+    free: Number(free),
+    total: Number(total),
+  }
 }
 
 function numberRow(pool: NumberPool): Row {

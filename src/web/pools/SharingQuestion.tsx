@@ -3,13 +3,13 @@ import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
-import { type NumberPool, poolsKey } from './pools'
+import { poolsKey } from './pools'
 
 type Props = { readonly first: number; readonly last: number }
 
 /** For a pool without a domain. The answer is the field `sharing`: `own` or `shared`. */
 export function SharingQuestion({ first, last }: Props): ReactNode {
-  const pools = useData<NumberPool[]>([...poolsKey, 'number'], 'api/v1/number-pools') ?? []
+  const pools = useData([...poolsKey, 'number'], { path: '/api/v1/number-pools' }) ?? []
   const names = pools
     .filter(pool => pool.kind === 'vlan' && pool.admin_value === null)
     .filter(pool => pool.range_start <= last && pool.range_end >= first)

@@ -1,6 +1,5 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
@@ -38,9 +37,13 @@ export function TakeNext({
     chosenLength ??
     last?.split('/')[1] ??
     String(defaultLengths.find(prefixLength => lengths.includes(prefixLength)) ?? lengths.at(-1))
-  const nextBlock = useData<Api.NextBlock>(
+  const nextBlock = useData(
     [...poolsKey, 'next', name, length],
-    `api/v1/ip-pools/${encodeURIComponent(name)}/next?prefix_length=${length}`,
+    {
+      path: '/api/v1/ip-pools/{name}/next',
+      params: { name },
+      query: { prefix_length: Number(length) },
+    },
     family === 'ip',
   )
   const next = 'cidr' in pool ? nextBlock?.cidr : requestedValue || pool.next_free

@@ -3,14 +3,15 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Allocation, Api, Rounded } from '../api/types'
+import type { Entered } from '../api/request'
+import type { Allocation, Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
 import { copy } from '../look/copy'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { liveQueryKey } from '../parts/useData'
 
-export type IpPool = Rounded<Api.IpPool>
+export type IpPool = Api.IpPool
 export type Strategy = keyof typeof strategyNames
 export type NumberKind = NumberPool['kind']
 export type NumberPool = Api.NumberPool
@@ -48,10 +49,6 @@ export const kindNames = {
 
 export const poolsKey = liveQueryKey('pools')
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: poolsKey })
-const urlOf = (family: 'ip' | 'number', name: string): string =>
-  `api/v1/${family}-pools/${encodeURIComponent(name)}`
-
-type Allocated = Partial<Pick<Api.NumberClaim, 'value'> & Pick<Api.Block, 'allocated_cidr'>>
 
 export type PoolRef = { readonly family: 'ip' | 'number'; readonly name: string }
 type AllocateRequest = {
@@ -68,8 +65,7 @@ type AllocateRequest = {
 /** Allocates a value and copies it to the clipboard. @throws Refusal */
 export async function allocate({ family, name }: PoolRef, body: AllocateRequest): Promise<void> {
   const owner = body.holder ?? body.allocated_to
-  const allocated = await call<Allocated>('POST', `${urlOf(family, name)}/allocate`, body)
-  const value = allocated.value ?? allocated.allocated_cidr ?? ''
+  const value = await takeValue({ family, name }, body)
   const isCopied = await copy(value)
   const message = owner
     ? t('belongsTo', { ip: value, name: owner })
@@ -83,12 +79,40 @@ export async function allocate({ family, name }: PoolRef, body: AllocateRequest)
   await refresh()
 }
 
-const releaseValue = (family: 'ip' | 'number', name: string, value: string): Promise<void> =>
-  call(
-    'POST',
-    `${urlOf(family, name)}/release`,
-    family === 'ip' ? { allocated_cidr: value } : { value },
-  )
+async function takeValue({ family, name }: PoolRef, body: AllocateRequest): Promise<string> {
+  const params = { name }
+  if (family === 'number') {
+    const claim = await call({
+      method: 'POST',
+      path: '/api/v1/number-pools/{name}/allocate',
+      params,
+      body,
+    })
+    return claim.value
+  }
+  const block = await call({
+    method: 'POST',
+    path: '/api/v1/ip-pools/{name}/allocate',
+    params,
+    body: body as Api.NewBlock,
+  })
+  return block.allocated_cidr
+}
+
+const releaseValue = (family: 'ip' | 'number', name: string, value: string): Promise<unknown> =>
+  family === 'ip'
+    ? call({
+        method: 'POST',
+        path: '/api/v1/ip-pools/{name}/release',
+        params: { name },
+        body: { allocated_cidr: value },
+      })
+    : call({
+        method: 'POST',
+        path: '/api/v1/number-pools/{name}/release',
+        params: { name },
+        body: { value },
+      })
 
 /** Undo takes a number again, but brings back neither its networks nor its tags and fields. */
 export const isReleaseFinal = ({ networks, tags, custom_fields: fields }: Claim): boolean =>
@@ -99,10 +123,21 @@ export async function release(family: 'ip' | 'number', name: string, claim: Clai
   const block = family === 'ip' ? await allocationOf(value) : undefined
   await releaseValue(family, name, value)
   const undo = async (): Promise<void> => {
-    if (block) await call('POST', `api/v1/allocations/${block.id}/restore`, {})
+    if (block)
+      await call({
+        method: 'POST',
+        path: '/api/v1/allocations/{id}/restore',
+        params: { id: block.id },
+        body: {},
+      })
     else {
       const body = { value, name: claimName, allocated_to, description, holder: claim.holders?.[0] }
-      await call('POST', `${urlOf(family, name)}/allocate`, body)
+      await call({
+        method: 'POST',
+        path: `/api/v1/${family}-pools/{name}/allocate`,
+        params: { name },
+        body,
+      })
     }
     await refresh()
   }
@@ -112,10 +147,11 @@ export async function release(family: 'ip' | 'number', name: string, claim: Clai
 
 /** Finds the block's allocation record, which is needed to undo its release. */
 async function allocationOf(cidr: string): Promise<Allocation | undefined> {
-  const found = await call<Allocation[]>(
-    'GET',
-    `api/v1/allocations?vrf=default&ip=${cidr.split('/')[0]}`,
-  )
+  const found = await call({
+    method: 'GET',
+    path: '/api/v1/allocations',
+    query: { vrf: 'default', ip: cidr.split('/')[0] },
+  })
   return found.find(({ allocated_cidr }) => allocated_cidr === cidr)
 }
 
@@ -130,7 +166,8 @@ export async function changePool(
   before: PoolFields,
   changed: Partial<PoolFields>,
 ): Promise<void> {
-  const path = urlOf(family, name)
+  const patch = (body: Partial<PoolFields>) =>
+    call({ method: 'PATCH', path: `/api/v1/${family}-pools/{name}`, params: { name }, body })
   const names = Object.keys(changed) as (keyof PoolFields)[]
   const outdated = openWarnings
     .get()
@@ -138,22 +175,30 @@ export async function changePool(
       ({ code, details }) =>
         code === 'vlan-ids-shared' && [details?.pool, details?.other].includes(name),
     )
-  await call('PATCH', path, changed)
+  await patch(changed)
   if ('admin_value' in changed)
     openWarnings.set(openWarnings.get().filter(one => !outdated.includes(one)))
   showNotice(t('itemSaved', { name }), async () => {
-    await call('PATCH', path, Object.fromEntries(names.map(field => [field, before[field]])))
+    await patch(Object.fromEntries(names.map(field => [field, before[field]])))
     await refresh()
   })
   await refresh()
 }
 
-type NewPool = { readonly name: string; readonly [field: string]: unknown }
+type NewPool = { readonly name: string } & (Entered<Api.NewIpPool> | Entered<Api.NewNumberPool>)
 
 export async function createPool(family: 'ip' | 'number', body: NewPool): Promise<void> {
-  await call('POST', `api/v1/${family}-pools`, body)
+  await call({
+    method: 'POST',
+    path: `/api/v1/${family}-pools`,
+    body: body as Api.NewIpPool | Api.NewNumberPool,
+  })
   showNotice(t('itemCreated', { name: body.name }), async () => {
-    await call('DELETE', urlOf(family, body.name))
+    await call({
+      method: 'DELETE',
+      path: `/api/v1/${family}-pools/{name}`,
+      params: { name: body.name },
+    })
     await refresh()
   })
   await refresh()
@@ -161,7 +206,7 @@ export async function createPool(family: 'ip' | 'number', body: NewPool): Promis
 
 /** Releases all the pool's allocations and cannot be undone. */
 export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
-  await call('DELETE', urlOf(family, name))
+  await call({ method: 'DELETE', path: `/api/v1/${family}-pools/{name}`, params: { name } })
   showNotice(t('itemDeleted', { name }))
   await refresh()
 }

@@ -53,14 +53,14 @@ export function searchQuery(text: string, showsAll = false) {
     queryKey: ['search', text, showsAll],
     queryFn: async ({ signal }: { signal: AbortSignal }): Promise<Found> => {
       if (text === '') return nothingFound
-      const limit = String(showsAll ? PAGE_LIMIT : FIRST_LIMIT)
+      const limit = showsAll ? PAGE_LIMIT : FIRST_LIMIT
       let [page, held] = await Promise.all([
         firstPage({ q: text, limit }, signal),
         holdersStarting(text, showsAll ? SHOWN_MAX : HOLDERS_MAX, signal),
       ])
       const hits = [...page.rows]
       while (showsAll && page.next !== null && hits.length < SHOWN_MAX) {
-        page = await callPage<SearchHit>(page.next, { signal })
+        page = await callPage(page.next, { signal })
         hits.push(...page.rows)
       }
       const holders = held.holders.map(holderResult)
@@ -78,9 +78,9 @@ export function searchQuery(text: string, showsAll = false) {
 }
 
 /** A node of an earlier version refuses the kinds that it does not know. */
-function firstPage(query: { q: string; limit: string }, signal: AbortSignal) {
+function firstPage(query: { q: string; limit: number }, signal: AbortSignal) {
   const ask = (kinds: string) =>
-    callPage<SearchHit>(`api/v1/search?${new URLSearchParams({ ...query, kinds })}`, { signal })
+    callPage({ path: '/api/v1/search', query: { ...query, kinds } }, { signal })
   return ask(`${PLAN_KINDS},zone,record,former`).catch((error: unknown) => {
     if (error instanceof Refusal && error.status === 400) return ask(PLAN_KINDS)
     throw error
@@ -89,8 +89,10 @@ function firstPage(query: { q: string; limit: string }, signal: AbortSignal) {
 
 /** A text that cannot be a name is refused, as is the request by a node of an earlier version. */
 async function holdersStarting(prefix: string, limit: number, signal: AbortSignal) {
-  const path = `api/v1/holders?${new URLSearchParams({ prefix, limit: String(limit) })}`
-  return call<Api.HolderList>('GET', path, undefined, { signal }).catch((error: unknown) => {
+  return call(
+    { method: 'GET', path: '/api/v1/holders', query: { prefix, limit } },
+    { signal },
+  ).catch((error: unknown) => {
     if (error instanceof Refusal && error.status < 500) return { holders: [], next: null }
     throw error
   })

@@ -16,17 +16,10 @@ import type { Network } from '../networks/tree'
 import { type Column, List } from '../parts/List'
 import { Snippet } from '../parts/Snippet'
 import { SightingActions, useSettleable } from './SightingActions'
-import {
-  type Counts,
-  forget,
-  POLL_MS,
-  type Sighting,
-  type SightingPage,
-  type Verdict,
-} from './sightings'
+import { type Counts, forget, POLL_MS, type Sighting, type Verdict } from './sightings'
 import { VerdictName, verdicts } from './Verdicts'
 
-const PAGE_SIZE = '100'
+const PAGE_SIZE = 100
 
 type Props = { readonly network: Network; readonly counts: Counts | undefined }
 
@@ -98,15 +91,17 @@ function Rows({ network, verdict }: RowsProps): ReactNode {
   const list = useInfiniteQuery({
     queryKey: ['addresses', network.id, 'seen', 'list', verdict],
     queryFn: ({ pageParam: after, signal }) => {
-      const query = new URLSearchParams({
-        limit: PAGE_SIZE,
-        ...(verdict && { verdict }),
-        ...(after && { after }),
-      })
-      return call<SightingPage>(
-        'GET',
-        `api/v1/networks/${network.id}/sightings?${query}`,
-        undefined,
+      return call(
+        {
+          method: 'GET',
+          path: '/api/v1/networks/{id}/sightings',
+          params: { id: network.id },
+          query: {
+            limit: PAGE_SIZE,
+            ...(verdict && { verdict }),
+            ...(after && { after }),
+          },
+        },
         { signal },
       )
     },

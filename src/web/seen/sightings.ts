@@ -22,10 +22,11 @@ export function useSeenCounts(
   networkId?: string,
   isAwaited = false,
 ): readonly Counts[] | undefined {
-  const path = `api/v1/sightings/summary${networkId ? `?network_id=${networkId}` : ''}`
+  const query = { network_id: networkId || undefined }
   return useQuery({
     queryKey: networkId ? ['addresses', networkId, 'seen'] : liveQueryKey('seen'),
-    queryFn: ({ signal }) => call<{ networks: Counts[] }>('GET', path, undefined, { signal }),
+    queryFn: ({ signal }) =>
+      call({ method: 'GET', path: '/api/v1/sightings/summary', query }, { signal }),
     refetchInterval: ({ state }) => (isAwaited || state.data?.networks.length ? POLL_MS : false),
   }).data?.networks
 }
@@ -41,16 +42,22 @@ export function useSightings(network: Network | undefined, address: bigint) {
     queryFn: async ({ signal }) => {
       const { id, version, end } = network as Network
       const first = pageOf(network as Network, address)
-      const query = new URLSearchParams({
-        first: formatAddress(version, first),
-        last: formatAddress(
-          version,
-          (end - first < ADDRESSES_PER_PAGE ? end : first + ADDRESSES_PER_PAGE) - 1n,
-        ),
-        limit: String(ADDRESSES_PER_PAGE),
-      })
-      const path = `api/v1/networks/${id}/sightings?${query}`
-      const { sightings } = await call<SightingPage>('GET', path, undefined, { signal })
+      const { sightings } = await call(
+        {
+          method: 'GET',
+          path: '/api/v1/networks/{id}/sightings',
+          params: { id },
+          query: {
+            first: formatAddress(version, first),
+            last: formatAddress(
+              version,
+              (end - first < ADDRESSES_PER_PAGE ? end : first + ADDRESSES_PER_PAGE) - 1n,
+            ),
+            limit: Number(ADDRESSES_PER_PAGE),
+          },
+        },
+        { signal },
+      )
       return new Map(sightings.map(row => [parseAddress(row.ip)?.value, row]))
     },
     refetchInterval: POLL_MS,
@@ -71,9 +78,12 @@ export async function settle(
   action: keyof typeof notices,
 ): Promise<void> {
   const { ip, revision, mac_address: mac, allocation_id: id } = sighting
-  const path = `api/v1/networks/${networkId}/sightings/${ip}/${action}`
+  const path = `/api/v1/networks/{id}/sightings/{ip}/${action}` as const
   try {
-    await call('POST', path, undefined, revision === null ? {} : { ifMatch: revision })
+    await call(
+      { method: 'POST', path, params: { id: networkId, ip } },
+      revision === null ? {} : { ifMatch: revision },
+    )
     const undo =
       action === 'release' && id ? () => restore({ id, network_id: networkId }) : undefined
     showNotice(t(notices[action], { ip, mac: mac ?? '' }), undo)
@@ -84,7 +94,7 @@ export async function settle(
 }
 
 export async function forget({ id, cidr }: Network): Promise<void> {
-  await call('DELETE', `api/v1/networks/${id}/sightings`)
+  await call({ method: 'DELETE', path: '/api/v1/networks/{id}/sightings', params: { id } })
   showNotice(t('seenForgotten', { cidr }))
   await refresh(id)
 }

@@ -5,7 +5,6 @@ import { GrantLines } from '../access/GrantLines'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import { signIn, useSession } from '../api/session'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { Field, type FieldReader, Form } from '../parts/Form'
@@ -14,16 +13,14 @@ import { useData } from '../parts/useData'
 import { roleMeanings } from './people'
 import type { SectionProps } from './SettingsPage'
 
-type Profile = Api.Profile
-const PATH = 'api/auth/profile'
 const key = ['profile']
 
 export function AccountSettings({ sections }: SectionProps): ReactNode {
-  const profile = useData<Profile>(key, PATH)
+  const profile = useData(key, { path: '/api/auth/profile' })
   const session = useSession()
   const grants = session?.grants ?? []
   const setEmail = async (email: string): Promise<void> => {
-    await call('PUT', PATH, { email })
+    await call({ method: 'PUT', path: '/api/auth/profile', body: { email } })
     await queryClient.invalidateQueries({ queryKey: key })
   }
   const save = async (readField: FieldReader): Promise<void> => {
@@ -40,9 +37,13 @@ export function AccountSettings({ sections }: SectionProps): ReactNode {
     const newPassword = readField('new_password')
     if (newPassword !== readField('again'))
       throw new Refusal(400, t('passwordsDoNotMatch'), 'again')
-    await call('PUT', 'api/auth/password', {
-      old_password: readField('old_password'),
-      new_password: newPassword,
+    await call({
+      method: 'PUT',
+      path: '/api/auth/password',
+      body: {
+        old_password: readField('old_password'),
+        new_password: newPassword,
+      },
     })
     form.reset()
     // Changing the password ends all the user's sessions, including this one.

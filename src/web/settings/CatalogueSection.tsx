@@ -1,5 +1,7 @@
 import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
+import type { Entered } from '../api/request'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { type TextKey, t } from '../look/i18n'
@@ -10,15 +12,14 @@ import { type FieldReader, Form } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
-import { useWholeList } from '../parts/useData'
-import type { Catalogue } from './catalogue'
+import type { Catalogue, Entry } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
-type Props<Row extends { readonly id: number | string }> = SectionProps & {
+type Props<Row extends Entry, Body> = SectionProps & {
   /** The section's URL path under settings/. */
   readonly to: string
   /** The create, update and delete actions for this list. */
-  readonly catalogue: Catalogue<Row>
+  readonly catalogue: Catalogue<Row, Body>
   readonly labels: {
     readonly title: string
     readonly add: string
@@ -34,11 +35,11 @@ type Props<Row extends { readonly id: number | string }> = SectionProps & {
   /** Shown below the form of an existing entry. */
   readonly details?: (row: Row) => ReactNode
   /** Builds the request body from the form. */
-  readonly read: (readField: FieldReader) => Readonly<Record<string, unknown>>
+  readonly read: (readField: FieldReader) => Entered<NoInfer<Body>>
 }
 
 /** A list with a side panel for creating, editing and deleting entries. `sections` links to all settings pages. */
-export function CatalogueSection<Row extends { readonly id: number | string }>({
+export function CatalogueSection<Row extends Entry, Body>({
   selectedId,
   sections,
   to,
@@ -49,9 +50,12 @@ export function CatalogueSection<Row extends { readonly id: number | string }>({
   fields,
   details,
   read,
-}: Props<Row>): ReactNode {
+}: Props<Row, Body>): ReactNode {
   const mayChange = useHasPermission('update')
-  const rows = useWholeList<Row>(catalogue.key, catalogue.path)
+  const { data: rows } = useQuery({
+    queryKey: catalogue.key,
+    queryFn: ({ signal }) => catalogue.list(signal),
+  })
   const row = rows?.find(({ id }) => String(id) === selectedId)
   const isGone = rows && !row && selectedId !== '' && selectedId !== 'new'
   const close = (): void => navigate(`settings/${to}`)

@@ -1,11 +1,13 @@
 // The settings section that defines custom fields.
 
 import { type ReactNode, useState } from 'react'
+import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { splitList } from '../look/Form'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { CheckboxField, Field, SelectField } from '../parts/Form'
+import { readWholeList } from '../parts/useData'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
@@ -21,18 +23,21 @@ const typeLabels = {
 } as const
 const entityLabels = { ip: 'onAddresses', subnet: 'onNetworks' } as const
 
-/** The API client for the list. It takes the path, a row's name, and the request body that would recreate a row. */
-const customFields = new Catalogue<CustomField>(
-  'api/custom-fields',
-  ({ field_name }) => field_name,
-  ({ entity_type, field_name, field_type, is_required, field_options }) => ({
+const customFields = new Catalogue<CustomField, Api.NewCustomField>({
+  key: ['api/custom-fields'],
+  nameOf: ({ field_name }) => field_name,
+  bodyOf: ({ entity_type, field_name, field_type, is_required, field_options }) => ({
     entity_type,
     field_name,
     field_type,
     is_required,
     field_options,
   }),
-)
+  list: signal => readWholeList({ path: '/api/custom-fields' }, signal),
+  create: body => call({ method: 'POST', path: '/api/custom-fields', body }),
+  change: (params, body) => call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }),
+  remove: params => call({ method: 'DELETE', path: '/api/custom-fields/{id}', params }),
+})
 
 /** The field type selector. Only `select` takes a list of options. */
 function TypeSelector({ field }: { readonly field: CustomField | undefined }): ReactNode {

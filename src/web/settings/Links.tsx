@@ -16,8 +16,11 @@ import type { SectionProps } from './SettingsPage'
 
 export function Links({ selectedId, sections }: SectionProps): ReactNode {
   const isAdmin = useHasPermission('admin')
-  const path = `ipam/shares${isAdmin ? '?all=true' : ''}`
-  const links = useAllPages<PublicLink>(linksKey, path, 'shares')
+  const links = useAllPages(
+    linksKey,
+    { path: '/ipam/shares', ...(isAdmin && { query: { all: true } }) },
+    page => page.shares,
+  )
   const activeCount = links?.filter(({ is_active }) => is_active).length
   const link = links?.find(({ share_id }) => share_id === selectedId)
   const close = (): void => navigate('settings/links')

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { createGrant, holderText } from '../access/grants'
 import { readScope, ScopeFields } from '../access/ScopeFields'
-import type { Api, Level, Scope } from '../api/types'
+import type { Level, Scope } from '../api/types'
 import { t } from '../look/i18n'
 import { useLocation } from '../look/route'
 import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
@@ -12,8 +12,8 @@ import { teams } from './Teams'
 /** The URL may name the `user` or `team`, and the `vrf` and `cidr`. */
 export function NewGrant({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { query } = useLocation()
-  const users = useData<Api.Users>(['users'], 'api/users')?.data
-  const allTeams = useWholeList<Api.Team>(teams.key, teams.path)
+  const users = useData(['users'], { path: '/api/users' })?.data
+  const allTeams = useWholeList(teams.key, { path: '/api/v1/teams' })
   if (!users || !allTeams) return null
   const holders = [
     ...allTeams.map(({ name }) => ({ team: name })),

@@ -4,14 +4,12 @@ import { readScope, ScopeFields } from '../access/ScopeFields'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { now } from '../api/clock'
-import type { Api } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
 
-export const TOKENS_PATH = 'api/v1/tokens'
 export const tokensKey = ['tokens']
 const DAY_MS = 86_400_000
 const lifetimes: readonly (readonly [days: string, name: TextKey])[] = [
@@ -36,12 +34,16 @@ export function NewToken({ user, onClose }: Props): ReactNode {
       .split(/[,，\s]+/)
       .filter(Boolean)
     const narrowing = readScope(readField)
-    const created = await call<Api.MadeToken>('POST', TOKENS_PATH, {
-      ...(user && { user }),
-      ...(narrowing && { scopes: [narrowing.scope], level: narrowing.level }),
-      description: readField('description') || null,
-      ip_restrictions: allowedSources,
-      expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
+    const created = await call({
+      method: 'POST',
+      path: '/api/v1/tokens',
+      body: {
+        ...(user && { user }),
+        ...(narrowing && { scopes: [narrowing.scope], level: narrowing.level }),
+        description: readField('description') || null,
+        ip_restrictions: allowedSources,
+        expires_at: days > 0 ? new Date(now() + days * DAY_MS).toISOString() : null,
+      },
     })
     setToken(created.token)
     await queryClient.invalidateQueries({ queryKey: tokensKey })

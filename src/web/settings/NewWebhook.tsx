@@ -18,8 +18,8 @@ export function NewWebhook({ kind, onClose }: Props): ReactNode {
   const [created, setCreated] = useState<CreatedWebhook>()
   const title = t(kind === 'changes' ? 'newWebhook' : 'hookForRegions')
   const create = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
-    const body = settingsOf(kind, readField, form)
-    setCreated(await call<CreatedWebhook>('POST', webhookPaths[kind], body))
+    const body = settingsOf(kind, readField, form) as Api.NewChangeWebhook | Api.NewWebhook
+    setCreated(await call({ method: 'POST', path: webhookPaths[kind], body }))
     await refreshWebhooks()
   }
   if (created)

@@ -1,20 +1,25 @@
 import type { ReactNode } from 'react'
+import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Field } from '../parts/Form'
+import { readWholeList } from '../parts/useData'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
 type Tag = Api.Tag
 
-/** Creates, updates and deletes tags, with undo. The functions give a tag's name, and the body that recreates it. */
-const tags = new Catalogue<Tag>(
-  'api/tags',
-  ({ name }) => name,
-  ({ name, color, description }) => ({ name, color, description }),
-)
+const tags = new Catalogue<Tag, Api.NewTag>({
+  key: ['api/tags'],
+  nameOf: ({ name }) => name,
+  bodyOf: ({ name, color, description }) => ({ name, color, description }),
+  list: signal => readWholeList({ path: '/api/tags' }, signal),
+  create: body => call({ method: 'POST', path: '/api/tags', body }),
+  change: (params, body) => call({ method: 'PUT', path: '/api/tags/{id}', params, body }),
+  remove: params => call({ method: 'DELETE', path: '/api/tags/{id}', params }),
+})
 
 /** Stands for "no colour", because a colour input cannot be empty. */
 const NO_COLOUR = '#7d8a84'

@@ -1,20 +1,26 @@
 import type { ReactNode } from 'react'
 import { GrantsOf } from '../access/GrantLines'
+import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Field } from '../parts/Form'
+import { readWholeList } from '../parts/useData'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
-export const teams = new Catalogue<Api.Team>(
-  'api/v1/teams',
-  ({ name }) => name,
-  ({ name, description, users, groups }) => ({ name, description, users, groups }),
+export const teams = new Catalogue<Api.Team, Api.NewTeam>({
+  key: ['api/v1/teams'],
+  nameOf: ({ name }) => name,
+  bodyOf: ({ name, description, users, groups }) => ({ name, description, users, groups }),
+  list: signal => readWholeList({ path: '/api/v1/teams' }, signal),
+  create: body => call({ method: 'POST', path: '/api/v1/teams', body }),
+  change: (params, body) => call({ method: 'PATCH', path: '/api/v1/teams/{id}', params, body }),
+  remove: params => call({ method: 'DELETE', path: '/api/v1/teams/{id}', params }),
   // Its grants would not come back.
-  { method: 'PATCH', isRemovalFinal: true },
-)
+  isRemovalFinal: true,
+})
 
 const split = (text: string, separator: RegExp): string[] =>
   text

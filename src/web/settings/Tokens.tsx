@@ -17,7 +17,7 @@ import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { Panel, SummaryPage } from '../parts/Page'
 import { useWholeList } from '../parts/useData'
-import { NewToken, TOKENS_PATH, tokensKey } from './NewToken'
+import { NewToken, tokensKey } from './NewToken'
 import type { SectionProps } from './SettingsPage'
 
 export type Token = Api.Token
@@ -25,7 +25,10 @@ export type Token = Api.Token
 export function Tokens({ selectedId, sections }: SectionProps): ReactNode {
   const user = useLocation().query.get('user')
   const query = user ? `?${new URLSearchParams({ user })}` : ''
-  const tokens = useWholeList<Token>([...tokensKey, user], `${TOKENS_PATH}${query}`)
+  const tokens = useWholeList([...tokensKey, user], {
+    path: '/api/v1/tokens',
+    query: { user: user || undefined },
+  })
   const close = (): void => navigate(`settings/tokens${query}`)
   const token = tokens?.find(({ id }) => id === selectedId)
   const panel =
@@ -109,7 +112,7 @@ function TokenPanel({ token, onClose }: Props): ReactNode {
   const { id, description, hint, created_at: createdAt } = token
   const name = description || hint
   const revoke = async (): Promise<void> => {
-    await call('DELETE', `${TOKENS_PATH}/${encodeURIComponent(id)}`)
+    await call({ method: 'DELETE', path: '/api/v1/tokens/{id}', params: { id } })
     showNotice(t('tokenRevoked', { name }))
     await queryClient.invalidateQueries({ queryKey: tokensKey })
     onClose()

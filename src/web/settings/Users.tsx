@@ -1,7 +1,6 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
-import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
@@ -17,7 +16,7 @@ import { Invitation, NewServiceAccount, UserPanel } from './UserPanel'
 
 /** The settings page that lists the users. `sections` is the row of links to all settings pages. */
 export function Users({ selectedId, sections }: SectionProps): ReactNode {
-  const users = useData<Api.Users>(['users'], 'api/users')?.data
+  const users = useData(['users'], { path: '/api/users' })?.data
   const myUsername = useSession()?.user?.username
   const close = (): void => navigate('settings/users')
   const user = users?.find(({ id }) => String(id) === selectedId)

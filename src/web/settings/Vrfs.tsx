@@ -1,22 +1,26 @@
 import type { ReactNode } from 'react'
+import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Field } from '../parts/Form'
+import { readWholeList } from '../parts/useData'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
 
 type Vrf = Api.Vrf
 
-/** The API client for the list. It takes the path, a row's name, and the request body that would recreate a row. */
-const vrfs = new Catalogue<Vrf>(
-  'api/v1/vrfs',
-  ({ name }) => name,
-  ({ name, description }) => ({ name, description }),
-  // Shares its cache key with the VRF selector in the new network form.
-  { key: ['networks', 'vrfs'], method: 'PATCH' },
-)
+const vrfs = new Catalogue<Vrf, Api.NewVrf>({
+  // Shared with the VRF selector in the new network form.
+  key: ['networks', 'vrfs'],
+  nameOf: ({ name }) => name,
+  bodyOf: ({ name, description }) => ({ name, description }),
+  list: signal => readWholeList({ path: '/api/v1/vrfs' }, signal),
+  create: body => call({ method: 'POST', path: '/api/v1/vrfs', body }),
+  change: (params, body) => call({ method: 'PATCH', path: '/api/v1/vrfs/{id}', params, body }),
+  remove: params => call({ method: 'DELETE', path: '/api/v1/vrfs/{id}', params }),
+})
 
 export function Vrfs(props: SectionProps): ReactNode {
   return (

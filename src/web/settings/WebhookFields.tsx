@@ -1,6 +1,5 @@
 // The form fields of both kinds of webhook, and the request bodies that they make.
 import type { ReactNode } from 'react'
-import type { Api } from '../api/types'
 import { splitList } from '../look/Form'
 import { t } from '../look/i18n'
 import { CheckboxField, Field, type FieldReader, SelectField } from '../parts/Form'
@@ -77,7 +76,7 @@ export function settingsOf(
 
 function ChangeFilters({ webhook }: { readonly webhook: Webhook | undefined }): ReactNode {
   const { events = [], vrf = null, cidr = null } = webhook ?? {}
-  const vrfs = useData<Api.Vrf[]>(['networks', 'vrfs'], 'api/v1/vrfs') ?? []
+  const vrfs = useData(['networks', 'vrfs'], { path: '/api/v1/vrfs' }) ?? []
   // Its own VRF is an option even while the list loads, so that saving never widens the filter.
   const names = new Set([...(vrf === null ? [] : [vrf]), ...vrfs.map(({ name }) => name)])
   return (

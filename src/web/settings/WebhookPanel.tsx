@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { useMay } from '../api/rights'
-import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
 import { navigate } from '../look/route'
@@ -14,7 +13,6 @@ import { settingsOf, WebhookFields } from './WebhookFields'
 import { changeWebhook, deleteWebhook, pathOf, type Webhook, webhooksKey } from './webhook-api'
 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
-type TestResult = Api.TriedWebhook
 
 /** A webhook's panel: its settings, a test button and its deliveries. */
 export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
@@ -24,7 +22,11 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
   const save = (readField: FieldReader, form: HTMLFormElement): Promise<void> =>
     changeWebhook(webhook, settingsOf(kind, readField, form))
   const sendTest = async (): Promise<void> => {
-    const result = await call<TestResult>('POST', `${pathOf(webhook)}/test`)
+    const result = await call({
+      method: 'POST',
+      path: `${pathOf(webhook)}/test`,
+      params: { id: webhook.id },
+    })
     if (result.error_message) showError(result.error_message)
     else
       showNotice(
@@ -65,11 +67,12 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
 const DELIVERIES_MAX = 50
 
 function Deliveries({ webhook }: { readonly webhook: Webhook }): ReactNode {
-  const sizeName = webhook.kind === 'changes' ? 'limit' : 'page_size'
-  const response = useData<Api.Deliveries | Api.ChangeDelivery[]>(
-    [...webhooksKey, webhook.id],
-    `${pathOf(webhook)}/deliveries?${sizeName}=${DELIVERIES_MAX}`,
-  )
+  const isForChanges = webhook.kind === 'changes'
+  const response = useData([...webhooksKey, webhook.id], {
+    path: `${pathOf(webhook)}/deliveries`,
+    params: { id: webhook.id },
+    query: isForChanges ? { limit: DELIVERIES_MAX } : { page_size: DELIVERIES_MAX },
+  })
   const deliveries = response && 'deliveries' in response ? response.deliveries : response
   return (
     <section className="deliveries">

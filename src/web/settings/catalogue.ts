@@ -1,69 +1,61 @@
 // Shared create, update and delete actions, each with undo, for tags, custom fields, VRFs and teams.
-import { call } from '../api/call'
+
 import { queryClient } from '../api/client'
+import type { Entered } from '../api/request'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 
-type Body = Readonly<Record<string, unknown>>
+export type Entry = { readonly id: number | string }
 
-type Options = {
-  /** The cache key, if other components query the same list. */
-  readonly key?: readonly string[]
-  /** The HTTP method for updates. */
-  readonly method?: 'PUT' | 'PATCH'
+type Definition<Row extends Entry, Body> = {
+  /** The cache key, which other components that query the same list share. */
+  readonly key: readonly string[]
+  readonly nameOf: (row: Row) => string
+  /** Builds the request body that would recreate the row. */
+  readonly bodyOf: (row: Row) => NoInfer<Body>
+  readonly list: (signal: AbortSignal) => Promise<Row[]>
+  readonly create: (body: Body) => Promise<Row>
+  readonly change: (params: Entry, body: Body) => Promise<Row>
+  readonly remove: (params: Entry) => Promise<unknown>
   /** Whether a deletion takes more with it than creating the row again would bring back. */
   readonly isRemovalFinal?: boolean
 }
 
-export class Catalogue<Row extends { readonly id: number | string }> {
-  readonly path: string
+export class Catalogue<Row extends Entry, Body> {
   readonly key: readonly string[]
-  readonly #method: 'PUT' | 'PATCH'
-  readonly #isRemovalFinal: boolean
-  readonly #nameOf: (row: Row) => string
-  /** Builds the request body that would recreate the row. */
-  readonly #bodyOf: (row: Row) => Body
+  readonly #rows: Definition<Row, Body>
 
-  constructor(
-    path: string,
-    nameOf: (row: Row) => string,
-    bodyOf: (row: Row) => Body,
-    { key = [path], method = 'PUT', isRemovalFinal = false }: Options = {},
-  ) {
-    this.path = path
-    this.key = key
-    this.#method = method
-    this.#isRemovalFinal = isRemovalFinal
-    this.#nameOf = nameOf
-    this.#bodyOf = bodyOf
+  constructor(definition: Definition<Row, Body>) {
+    this.key = definition.key
+    this.#rows = definition
   }
 
-  async create(body: Body): Promise<void> {
-    const created = await call<Row>('POST', this.path, body)
-    await this.#announce(t('itemCreated', { name: this.#nameOf(created) }), () =>
-      this.#delete(created),
+  list(signal: AbortSignal): Promise<Row[]> {
+    return this.#rows.list(signal)
+  }
+
+  async create(body: Entered<Body>): Promise<void> {
+    const { create, remove, nameOf } = this.#rows
+    const created = await create(body as Body)
+    await this.#announce(t('itemCreated', { name: nameOf(created) }), () =>
+      remove({ id: created.id }),
     )
   }
 
-  async change(row: Row, changes: Body): Promise<void> {
-    const path = `${this.path}/${row.id}`
-    const changed = await call<Row>(this.#method, path, changes)
-    await this.#announce(t('itemSaved', { name: this.#nameOf(changed) }), () =>
-      call(this.#method, path, this.#bodyOf(row)),
+  async change(row: Row, changes: Entered<Body>): Promise<void> {
+    const { change, nameOf, bodyOf } = this.#rows
+    const params = { id: row.id }
+    const changed = await change(params, changes as Body)
+    await this.#announce(t('itemSaved', { name: nameOf(changed) }), () =>
+      change(params, bodyOf(row)),
     )
   }
 
   async remove(row: Row): Promise<void> {
-    await this.#delete(row)
-    const undo = () => call('POST', this.path, this.#bodyOf(row))
-    await this.#announce(
-      t('itemDeleted', { name: this.#nameOf(row) }),
-      this.#isRemovalFinal ? undefined : undo,
-    )
-  }
-
-  #delete({ id }: Row): Promise<void> {
-    return call('DELETE', `${this.path}/${id}`)
+    const { create, remove, nameOf, bodyOf, isRemovalFinal } = this.#rows
+    await remove({ id: row.id })
+    const undo = () => create(bodyOf(row))
+    await this.#announce(t('itemDeleted', { name: nameOf(row) }), isRemovalFinal ? undefined : undo)
   }
 
   async #announce(text: string, undo?: () => Promise<unknown>): Promise<void> {

@@ -29,13 +29,17 @@ const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: [
 export type NewUser = Pick<User, 'username' | 'email' | 'role'> & { readonly password: string }
 
 export async function createUser(user: NewUser): Promise<void> {
-  await call('POST', 'api/users', user)
+  await call({ method: 'POST', path: '/api/users', body: user })
   await refresh()
 }
 
 /** @returns its id */
 export async function createServiceAccount(name: string, role: Role): Promise<number> {
-  const { id } = await call<{ id: number }>('POST', 'api/v1/service-accounts', { name, role })
+  const { id } = await call({
+    method: 'POST',
+    path: '/api/v1/service-accounts',
+    body: { name, role },
+  })
   await refresh()
   return id
 }
@@ -44,12 +48,11 @@ type Changes = Partial<Pick<User, 'email' | 'role' | 'is_active'>> & { readonly 
 
 /** A password change cannot be undone, because the old password is unknown. */
 export async function changeUser(user: User, changes: Changes): Promise<void> {
-  const path = `api/users/${user.id}`
-  await call('PUT', path, changes)
+  await call({ method: 'PUT', path: '/api/users/{id}', params: { id: user.id }, body: changes })
   const names = Object.keys(changes) as (keyof User)[]
   const before = Object.fromEntries(names.map(name => [name, user[name]]))
   const undo = async (): Promise<void> => {
-    await call('PUT', path, before)
+    await call({ method: 'PUT', path: '/api/users/{id}', params: { id: user.id }, body: before })
     await refresh()
   }
   showNotice(t('userUpdated', { name: user.username }), changes.password ? undefined : undo)
@@ -57,7 +60,7 @@ export async function changeUser(user: User, changes: Changes): Promise<void> {
 }
 
 export async function deleteUser({ id, username }: User): Promise<void> {
-  await call('DELETE', `api/users/${id}`)
+  await call({ method: 'DELETE', path: '/api/users/{id}', params: { id } })
   showNotice(t('userDeleted', { name: username }))
   await refresh()
 }

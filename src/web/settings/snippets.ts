@@ -1,11 +1,11 @@
 // Usage examples for a new token. They run as pasted and need only curl or Python's standard library.
-import { apiUrl } from '../api/call'
+import { apiBase, linkTo } from '../api/request'
 
 /** Single-quotes text for the shell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
 
 export function curlSnippet(token: string): string {
-  const url = apiUrl('api/v1/networks').href
+  const url = linkTo({ path: '/api/v1/networks' }).href
   return `curl -sS -H ${quoted(`Authorization: Bearer ${token}`)} ${quoted(url)}`
 }
 
@@ -14,7 +14,7 @@ export function pythonSnippet(token: string): string {
   return `import json
 import urllib.request
 
-API = ${JSON.stringify(apiUrl('api/v1/').href)}
+API = ${JSON.stringify(new URL('api/v1/', apiBase).href)}
 TOKEN = ${JSON.stringify(token)}
 
 
@@ -33,7 +33,7 @@ for network in ipam("networks"):
 # print(ipam("allocations", {"network_id": "net-1", "hostname": "web-1"})["ip"])`
 }
 
-const serverUrl = (): string => apiUrl('').href.replace(/\/$/, '')
+const serverUrl = (): string => apiBase.href.replace(/\/$/, '')
 
 export function ansibleSnippet(token: string): string {
   return `netbox_url: ${serverUrl()}\nnetbox_token: ${token}`

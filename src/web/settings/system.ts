@@ -2,6 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
@@ -9,21 +10,20 @@ import { useData } from '../parts/useData'
 
 export type SystemSettings = Api.SystemConfig
 
-const PATH = 'api/system/config'
 const settingsKey = ['settings']
 
 /** @param isEnabled pass false for non-admins, who may not read the settings */
 export const useSystemSettings = (isEnabled = true): SystemSettings | undefined =>
-  useData<SystemSettings>(settingsKey, PATH, isEnabled)
+  useData(settingsKey, { path: '/api/system/config' }, isEnabled)
 
-type Changes = { readonly [Name in keyof SystemSettings]?: string | number | null }
+type Changes = Entered<Api.SystemConfigChange>
 
 /** @throws Refusal */
 export async function changeSettings(before: SystemSettings, changed: Changes): Promise<void> {
   const names = Object.keys(changed) as (keyof SystemSettings)[]
   if (names.length === 0) return
   const put = async (body: Changes): Promise<void> => {
-    await call('PUT', PATH, body)
+    await call({ method: 'PUT', path: '/api/system/config', body: body as Api.SystemConfigChange })
     await queryClient.invalidateQueries({ queryKey: settingsKey })
   }
   await put(changed)
@@ -34,6 +34,6 @@ export async function changeSettings(before: SystemSettings, changed: Changes): 
 
 /** @returns the error message, or null if the mail was sent */
 export async function sendTestMail(): Promise<string | null> {
-  const result = await call<Api.TriedMail>('POST', `${PATH}/test`)
+  const result = await call({ method: 'POST', path: '/api/system/config/test' })
   return result.error_message
 }

@@ -2,6 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Entered } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
@@ -9,11 +10,11 @@ import { showNotice } from '../look/Notice'
 import { useAllPages } from '../parts/useAllPages'
 import { useWholeList } from '../parts/useData'
 
-export const webhookPaths = { changes: 'api/v1/webhooks', regions: 'ipam/webhooks' } as const
+export const webhookPaths = { changes: '/api/v1/webhooks', regions: '/ipam/webhooks' } as const
 export type WebhookKind = keyof typeof webhookPaths
 
 /** Fields as the webhook's own API names them. */
-export type Settings = Readonly<Record<string, unknown>>
+export type Settings = Entered<Api.ChangeWebhookPatch & Api.WebhookChange>
 
 export type Webhook = Omit<Api.ChangeWebhook, 'actions'> & {
   readonly kind: WebhookKind
@@ -25,18 +26,20 @@ export const webhooksKey = ['webhooks']
 export const refreshWebhooks = (): Promise<void> =>
   queryClient.invalidateQueries({ queryKey: webhooksKey })
 
-export const pathOf = ({ kind, id }: Webhook): string => `${webhookPaths[kind]}/${id}`
+export const pathOf = ({ kind }: Webhook) => `${webhookPaths[kind]}/{id}` as const
 
 /** The user's own, or for an admin everybody's; undefined while loading. */
 export function useWebhooks(): readonly Webhook[] | undefined {
-  const path = `${webhookPaths.regions}${useHasPermission('admin') ? '?all=true' : ''}`
+  const isAdmin = useHasPermission('admin')
   const readsAll = useReadsAll()
-  const loaded = useAllPages<Api.Webhook>([...webhooksKey, 'regions'], path, 'webhooks', readsAll)
-  const forRegions = readsAll ? loaded : []
-  const forChanges = useWholeList<Api.ChangeWebhook>(
-    [...webhooksKey, 'changes'],
-    webhookPaths.changes,
+  const loaded = useAllPages(
+    [...webhooksKey, 'regions'],
+    { path: webhookPaths.regions, ...(isAdmin && { query: { all: true } }) },
+    page => page.webhooks,
+    readsAll,
   )
+  const forRegions = readsAll ? loaded : []
+  const forChanges = useWholeList([...webhooksKey, 'changes'], { path: webhookPaths.changes })
   return forChanges && forRegions && [...forChanges.map(ofChanges), ...forRegions.map(ofRegions)]
 }
 
@@ -60,12 +63,13 @@ const ofRegions = (settings: Api.Webhook): Webhook => ({
 /** Saves the fields that differ, and shows a notice that offers to undo them. */
 export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise<void> {
   const { settings, url } = webhook
-  const names = Object.keys(wanted).filter(
+  const names = (Object.keys(wanted) as (keyof Settings)[]).filter(
     name => JSON.stringify(wanted[name]) !== JSON.stringify(settings[name]),
   )
   const patch = async (values: Settings): Promise<void> => {
     if (names.length === 0) return
-    await call('PATCH', pathOf(webhook), Object.fromEntries(names.map(n => [n, values[n]])))
+    const body = Object.fromEntries(names.map(n => [n, values[n]]))
+    await call({ method: 'PATCH', path: pathOf(webhook), params: { id: webhook.id }, body })
     await refreshWebhooks()
   }
   await patch(wanted)
@@ -73,7 +77,7 @@ export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise
 }
 
 export async function deleteWebhook(webhook: Webhook): Promise<void> {
-  await call('DELETE', pathOf(webhook))
+  await call({ method: 'DELETE', path: pathOf(webhook), params: { id: webhook.id } })
   showNotice(t('itemDeleted', { name: webhook.url }))
   await refreshWebhooks()
 }

@@ -1,5 +1,3 @@
-// The page that a public link opens. It needs no account.
-import type { Api } from '../api/types'
 import '../parts/parts.css'
 import './shared.css'
 import { useQuery } from '@tanstack/react-query'
@@ -10,15 +8,11 @@ import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { isMissing } from '../parts/useData'
 
-type SharedResource = Api.SharedResource
-
 export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const { data, error } = useQuery({
     queryKey: ['shared', token],
     queryFn: ({ signal }) =>
-      call<SharedResource>('GET', `ipam/shares/${encodeURIComponent(token)}`, undefined, {
-        signal,
-      }),
+      call({ method: 'GET', path: '/ipam/shares/{share}', params: { share: token } }, { signal }),
   })
   if (isMissing(error)) return <Card title={t('linkExpiredOrRevoked')} />
   // `ConnectionBanner` is a banner for connection problems.

@@ -10,7 +10,6 @@ import { showNotice } from '../look/Notice'
 export type Shared = 'country' | 'region' | 'host'
 export type PublicLink = Api.Share
 
-const PATH = 'ipam/shares'
 export const linksKey = ['links']
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: linksKey })
 
@@ -21,13 +20,13 @@ export const pageOf = ({ share_url: url }: PublicLink): string =>
 /** @param name shown in the list of links */
 export async function createLink(type: Shared, id: string, name: string): Promise<PublicLink> {
   const body = { resource_type: type, resource_id: id, description: name }
-  const link = await call<PublicLink>('POST', PATH, body)
+  const link = await call({ method: 'POST', path: '/ipam/shares', body })
   await refresh()
   return link
 }
 
 export async function revokeLink({ share_id: id, description }: PublicLink): Promise<void> {
-  await call('DELETE', `${PATH}/${id}`)
+  await call({ method: 'DELETE', path: '/ipam/shares/{share}', params: { share: id } })
   showNotice(t('itemDeleted', { name: description ?? t('link') }))
   await refresh()
 }

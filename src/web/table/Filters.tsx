@@ -2,7 +2,6 @@
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
 import { stateNames } from '../addresses/States'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
 import { SelectField } from '../parts/Form'
@@ -15,7 +14,7 @@ const states = ['used', 'lease', 'block', 'conflict', 'reserved', 'held'] as con
 type Props = { readonly view: View; readonly fieldNames: readonly string[] }
 
 export function Filters({ view, fieldNames }: Props): ReactNode {
-  const vrfs = useData<Api.Vrf[]>(liveQueryKey('vrfs'), 'api/v1/vrfs') ?? []
+  const vrfs = useData(liveQueryKey('vrfs'), { path: '/api/v1/vrfs' }) ?? []
   const usedNames = filterNames.filter(name => view[name] !== '')
   const [isOpen, setOpen] = useState(usedNames.some(name => name !== 'q'))
   const isFolded = useScreen('phone') && !isOpen

@@ -4,9 +4,9 @@ import './table.css'
 import { Button, Menu } from '@mantine/core'
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect, useMemo } from 'react'
-import { apiUrl, callPage } from '../api/call'
+import { callPage } from '../api/call'
+import { linkTo, type Query, type Read, withoutEmpty } from '../api/request'
 import { useSession } from '../api/session'
-import type { Api } from '../api/types'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
@@ -18,21 +18,29 @@ import { useSeenCounts } from '../seen/sightings'
 import { allColumns, type Column, type Row, shownNames } from './columns'
 import { Filters } from './Filters'
 import { Rows } from './Rows'
-import { changeView, filterNames, useView, type View, withoutEmpty } from './view'
+import { changeView, filterNames, useView, type View } from './view'
 
-const PAGE_SIZE = '200'
+const PAGE_SIZE = 200
+
+type Question = Query<'GET', '/api/v1/addresses'>
 
 export function TablePage(): ReactNode {
   const view = useView()
-  const { columns: chosen, ...question } = view
-  const path = `api/v1/addresses?${withoutEmpty({ ...question, limit: PAGE_SIZE })}`
+  const { columns: chosen, sort, ...filters } = view
+  // The node refuses a sort that it does not know.
+  const question = withoutEmpty({ ...filters, sort: sort as Question['sort'] })
+  const first: Read<'/api/v1/addresses'> = {
+    path: '/api/v1/addresses',
+    query: { ...question, limit: PAGE_SIZE },
+  }
+  const questionKey = JSON.stringify(question)
   const list = useInfiniteQuery({
-    queryKey: liveQueryKey('table', path),
+    queryKey: liveQueryKey('table', questionKey),
     queryFn: async ({ pageParam, signal }) => {
-      const { rows: body, next } = await callPage<unknown>(pageParam, { signal })
-      return { ...(body as unknown as Api.AddressPage), next }
+      const { rows: body, next } = await callPage(pageParam, { signal })
+      return { ...body, next }
     },
-    initialPageParam: path,
+    initialPageParam: first,
     getNextPageParam: ({ next }) => next,
     placeholderData: keepPreviousData,
   })
@@ -42,7 +50,7 @@ export function TablePage(): ReactNode {
     return [...new Map(all.map(row => [row.id, row])).values()]
   }, [list.data])
   // biome-ignore lint/correctness/useExhaustiveDependencies: rows that another view hides must not stay selected
-  useEffect(clearSelection, [path])
+  useEffect(clearSelection, [questionKey])
   const total = list.data?.pages[0]?.total
   const fieldNames = useFieldNames(rows, view)
   const columns = allColumns(rows, fieldNames, useSeenCounts() ?? [])
@@ -52,7 +60,10 @@ export function TablePage(): ReactNode {
     .filter(({ name }) => name !== 'verdict')
     .map(({ name }) => (name === 'ip' ? 'ip,end_ip' : name))
     .join()
-  const exportPath = `api/v1/addresses/export?${withoutEmpty({ ...question, columns: exported })}`
+  const exportLink = linkTo({
+    path: '/api/v1/addresses/export',
+    query: { ...question, columns: exported || undefined },
+  })
   const canLoadMore = list.hasNextPage && !list.isFetching && !list.isError
   const isFiltered = filterNames.some(name => view[name] !== '')
   return (
@@ -64,7 +75,7 @@ export function TablePage(): ReactNode {
         </h1>
         <ColumnsMenu columns={columns} shown={shown} />
         {rows.length > 0 && (
-          <Button variant="default" component="a" href={apiUrl(exportPath).href} download>
+          <Button variant="default" component="a" href={exportLink.href} download>
             {t('tableExport')}
           </Button>
         )}
@@ -100,8 +111,11 @@ export function TablePage(): ReactNode {
 /** The custom fields that are defined, that a loaded row has, or that the view names. */
 function useFieldNames(rows: readonly Row[], { field, columns }: View): readonly string[] {
   const isSignedIn = useSession()?.user != null
-  const path = 'api/v1/custom-fields?entity_type=ip'
-  const defined = useData<Api.CustomField[]>(['api/custom-fields', 'ip'], path, isSignedIn)
+  const defined = useData(
+    ['api/custom-fields', 'ip'],
+    { path: '/api/v1/custom-fields', query: { entity_type: 'ip' } },
+    isSignedIn,
+  )
   const chosen = columns.split(',').filter(name => name.startsWith(PREFIX))
   const names = [
     ...(defined ?? []).map(({ field_name }) => field_name),

@@ -1,4 +1,5 @@
 // What the table shows: filter, sort and columns. It lives in the URL, under the names of the API's parameters.
+import { withoutEmpty } from '../api/request'
 import { currentLocation, navigate, useLocation } from '../look/route'
 
 export const filterNames = [
@@ -23,10 +24,7 @@ export function useView(): View {
 }
 
 export function changeView(changes: Partial<View>): void {
-  const query = withoutEmpty({ ...Object.fromEntries(currentLocation().query), ...changes })
+  const view = withoutEmpty({ ...Object.fromEntries(currentLocation().query), ...changes })
+  const query = String(new URLSearchParams(view))
   navigate(query === '' ? 'addresses' : `addresses?${query}`, { replace: true })
-}
-
-export function withoutEmpty(parameters: Readonly<Record<string, string>>): string {
-  return String(new URLSearchParams(Object.entries(parameters).filter(([, text]) => text !== '')))
 }

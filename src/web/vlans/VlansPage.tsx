@@ -15,7 +15,6 @@ import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
 import { useData } from '../parts/useData'
 import { useTruncated } from '../parts/useTruncated'
-import type { NumberPool } from '../pools/pools'
 import { NetworkLinks } from './NetworkLinks'
 import { NewVlan, VlanPanel } from './VlanPanel'
 import { matches, rowsOf, type VlanRow, vlansKey } from './vlans'
@@ -26,8 +25,11 @@ const SHOWN_MAX = 300
 export function VlansPage({ subpath }: PageProps): ReactNode {
   const [session, mayAddPool] = [useSession(), useHasPermission('update')]
   const [filter, setFilter] = useQueryParam('q')
-  const answer = useData<Api.Vlans>(vlansKey, 'api/v1/vlans')
-  const pools = useData<NumberPool[]>([...vlansKey, 'pools'], 'api/v1/number-pools?kind=vlan')
+  const answer = useData(vlansKey, { path: '/api/v1/vlans' })
+  const pools = useData([...vlansKey, 'pools'], {
+    path: '/api/v1/number-pools',
+    query: { kind: 'vlan' },
+  })
   const rows = useMemo(() => (answer ? rowsOf(answer) : []), [answer])
   const found = useMemo(() => rows.filter(row => matches(row, filter)), [rows, filter])
   const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)

@@ -45,12 +45,14 @@ export const titleOf = ({ value, name }: Vlan): string =>
 
 type Fields = Pick<Vlan, 'name' | 'description'>
 
-const pathOf = (pool: string, verb: string): string =>
-  `api/v1/number-pools/${encodeURIComponent(pool)}/${verb}`
-
 /** @param value null for the next free number @throws Refusal */
 export async function takeVlan(pool: string, value: string | null, fields: Fields): Promise<void> {
-  const vlan = await call<Vlan>('POST', pathOf(pool, 'allocate'), { value, ...fields })
+  const vlan = await call({
+    method: 'POST',
+    path: '/api/v1/number-pools/{name}/allocate',
+    params: { name: pool },
+    body: { value, ...fields },
+  })
   showNotice(t('itemCreated', { name: titleOf(vlan) }))
   await refresh()
 }
@@ -59,7 +61,12 @@ export async function takeVlan(pool: string, value: string | null, fields: Field
 export async function changeVlan(before: Vlan, fields: Fields): Promise<void> {
   const update = async ({ value, revision }: Vlan, { name, description }: Fields) => {
     const body = { value, revision, name, description }
-    const changed = await call<Vlan>('POST', pathOf(before.pool_name, 'update'), body)
+    const changed = await call({
+      method: 'POST',
+      path: '/api/v1/number-pools/{name}/update',
+      params: { name: before.pool_name },
+      body,
+    })
     await refresh()
     return changed
   }
@@ -71,7 +78,12 @@ export async function changeVlan(before: Vlan, fields: Fields): Promise<void> {
 
 export async function releaseVlan(vlan: Vlan): Promise<void> {
   const { pool_name: pool, value, revision } = vlan
-  await call('POST', pathOf(pool, 'release'), { value, revision })
+  await call({
+    method: 'POST',
+    path: '/api/v1/number-pools/{name}/release',
+    params: { name: pool },
+    body: { value, revision },
+  })
   showNotice(t('addressReleased', { ip: titleOf(vlan) }))
   await refresh()
 }
