@@ -84,6 +84,19 @@ t.test('the settings in the web console', { skip: noBrowser }, async t => {
     await page.getByRole('link', { name: 'production' }).waitFor()
   })
 
+  await t.test('an edit of a custom field is taken back by Undo', async t => {
+    const field = { entity_type: 'ip', field_name: 'rack', field_type: 'text' }
+    await world.post('api/custom-fields', field)
+    const page = await open(t, 'settings/fields')
+    await page.getByRole('link', { name: 'rack' }).click()
+    await page.getByLabel('Name', { exact: true }).fill('shelf')
+    await page.keyboard.press('Enter')
+    await page.getByRole('link', { name: 'shelf' }).waitFor()
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await page.getByRole('link', { name: 'rack' }).waitFor()
+    t.match(await world.get('api/custom-fields'), { data: [field] })
+  })
+
   await t.test('a webhook is created and receives a test event', async t => {
     const receiver = await new WebhookReceiver().open()
     t.teardown(() => receiver.close())

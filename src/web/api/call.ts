@@ -7,11 +7,13 @@ import {
   apiBase,
   type DryRunPath,
   type Method,
+  type OnlyKnown,
   type Path,
   type Read,
   type Request,
   type Target,
   urlOf,
+  withQuery,
 } from './request'
 import { makeStore } from './store'
 import { currentSubmission, keepingSubmission } from './submission'
@@ -19,14 +21,6 @@ import type { Answer, Api } from './types'
 import { collectWarnings } from './warnings'
 
 export { Refusal } from './refusal'
-
-export const apiUrl = (path: string): URL => new URL(path, apiBase)
-
-/** The download URL of an export. @param query filters; empty values are ignored */
-export function exportUrl(query: { readonly [name: string]: string }): string {
-  const conditions = Object.entries(query).filter(([, value]) => value !== '')
-  return apiUrl(`api/v1/export?${new URLSearchParams(conditions)}`).href
-}
 
 /** Why requests are stalled: the node is unreachable (`silent`), or it responds but cannot serve them (`undecided`). */
 export const connectionProblem = makeStore<'silent' | 'undecided' | null>(null)
@@ -77,26 +71,29 @@ const LOCAL_PATH = /^\/api\/v1\/(session|cluster)/
 const NO_MAJORITY_TIMEOUT_SECONDS = 2
 
 /** Sends a request and returns its JSON body. Retries share an idempotency key, so a write is applied only once. */
-export function call<M extends Method, P extends Path<M>>(
-  request: Request<M, P>,
-  options?: Options,
-): Promise<Answer<M, P>>
-export function call<T>(method: Method, path: string, body?: object, options?: Options): Promise<T>
-export async function call(...args: unknown[]): Promise<unknown> {
-  const isOld = typeof args[0] === 'string'
-  const request = (
-    isOld ? { method: args[0], path: `/${args[1]}`, body: args[2] } : args[0]
-  ) as Checked
-  const response = await fetchWithRetry(request, (args[isOld ? 3 : 1] ?? {}) as Options)
-  const answer = await readBody(response)
-  if (request.method !== 'GET' && !/[?&]dry_run=true/.test(request.path))
-    collectWarnings(response, answer)
+export async function call<
+  M extends Method,
+  P extends Path<M>,
+  InBody extends string = never,
+  InQuery extends string = never,
+>(
+  request: Request<M, P> & OnlyKnown<M, P, InBody, InQuery>,
+  options: Options = {},
+): Promise<Answer<M, P>> {
+  const response = await fetchWithRetry(request as Checked, options)
+  const answer = await readBody<Answer<M, P>>(response)
+  if (request.method !== 'GET') collectWarnings(response, answer)
   return answer
 }
 
 /** Asks what a write would do. Its warnings stand in its preview, as nothing has happened yet. */
-export async function callDryRun<M extends Method, P extends DryRunPath<M>>(
-  request: Request<M, P>,
+export async function callDryRun<
+  M extends Method,
+  P extends DryRunPath<M>,
+  InBody extends string = never,
+  InQuery extends string = never,
+>(
+  request: Request<M, P> & OnlyKnown<M, P, InBody, InQuery>,
   options: Options = {},
 ): Promise<Api.DryRun> {
   const { query, ...rest } = request as Checked
@@ -104,22 +101,14 @@ export async function callDryRun<M extends Method, P extends DryRunPath<M>>(
 }
 
 /** Sends a write whose answer has no body. @returns its revision, by which it can be undone */
-export function callForRevision<M extends Method, P extends Path<M>>(
+export async function callForRevision<M extends Method, P extends Path<M>>(
   request: Request<M, P>,
-): Promise<number>
-export function callForRevision(method: Method, path: string): Promise<number>
-export async function callForRevision(first: unknown, path?: string): Promise<number> {
-  const request = (path === undefined ? first : { method: first, path: `/${path}` }) as Checked
-  const response = await fetchWithRetry(request, {})
+): Promise<number> {
+  const response = await fetchWithRetry(request as Checked, {})
   collectWarnings(response, await readBody(response))
   return Number(response.headers.get('IPAM-Revision'))
 }
 
-export type Page<T> = {
-  readonly rows: readonly T[]
-  /** Path of the next page; null on the last page. */
-  readonly next: string | null
-}
 export type PageOf<P extends Path<'GET'>> = Total & {
   /** The whole answer, which for some paths is an object around the list. */
   readonly rows: Answer<'GET', P>
@@ -129,21 +118,16 @@ export type PageOf<P extends Path<'GET'>> = Total & {
 /** How many rows all pages have; 0 if the list does not count them. */
 export type Total = { readonly total: number; readonly isTotalMinimum: boolean }
 
-/** Fetches one page of an /api/v1 list. */
-export function callPage<P extends Path<'GET'>>(
+/** GETs an answer, with what the headers of an /api/v1 list say about its other pages. */
+export async function callPage<P extends Path<'GET'>>(
   read: Read<P>,
-  options?: Options,
-): Promise<PageOf<P>>
-export function callPage<T>(path: string, options?: Options): Promise<Page<T> & Total>
-export async function callPage(read: unknown, options: Options = {}): Promise<unknown> {
-  const target = typeof read === 'string' ? { path: `/${read}` } : (read as Target)
-  const response = await fetchWithRetry({ ...target, method: 'GET' }, options)
+  options: Options = {},
+): Promise<PageOf<P>> {
+  const response = await fetchWithRetry({ ...(read as Target), method: 'GET' }, options)
   const [, link] = /<([^>]+)>; *rel="?next/.exec(response.headers.get('Link') ?? '') ?? []
-  const query = link && Object.fromEntries(new URL(link, apiBase).searchParams)
-  const next = typeof read === 'string' ? link?.replace(/^\//, '') : query && { ...target, query }
   return {
     rows: await readBody(response),
-    next: next ?? null,
+    next: link ? withQuery(read, Object.fromEntries(new URL(link, apiBase).searchParams)) : null,
     total: Number(response.headers.get('X-Total-Count')),
     isTotalMinimum: response.headers.has('X-Total-Is-Minimum'),
   }

@@ -12,6 +12,23 @@ export async function checkRequests(): Promise<unknown> {
   await call({ method: 'PUT', path: '/api/v1/vrfs', body: { name: 'lab' } })
   // @ts-expect-error: no such field
   await call({ method: 'POST', path: '/api/v1/vrfs', body: { nmae: 'lab' } })
+  const body = { name: 'lab', descriptoin: 'Tests' }
+  // @ts-expect-error: no such field, in a variable
+  await call({ method: 'POST', path: '/api/v1/vrfs', body })
+  // @ts-expect-error: no such field, in a spread
+  await call({ method: 'POST', path: '/api/v1/vrfs', body: { ...body } })
+  await call({
+    method: 'POST',
+    path: '/api/v1/transactions',
+    // @ts-expect-error: no such field, in a step
+    body: { steps: [{ release: { id: 'alloc-1', hlod: false } }] },
+  })
+  // @ts-expect-error: not a text
+  await call({ method: 'POST', path: '/api/v1/vrfs', body: { name: 1 } })
+  // @ts-expect-error: it takes no body
+  await call({ method: 'DELETE', path: '/api/v1/session', body })
+  // @ts-expect-error: an answer's type cannot be named
+  await call<Api.Network>({ method: 'GET', path: '/api/v1/vrfs' })
   // @ts-expect-error: the body is missing
   await call({ method: 'POST', path: '/api/v1/vrfs' })
   // @ts-expect-error: the id is missing
@@ -29,6 +46,9 @@ export function useCheckedReads(): unknown {
   const vrfs: Api.Vrf[] | undefined = useWholeList([], { path: '/api/v1/vrfs' })
   // @ts-expect-error: no such query field
   useData([], { path: '/api/v1/vrfs', query: { limti: 1 } })
+  const query = { limit: 1, cusror: '' }
+  // @ts-expect-error: no such query field, in a variable
+  useData([], { path: '/api/v1/vrfs', query })
   // @ts-expect-error: not a list
   useWholeList([], { path: '/api/v1/session' })
   // @ts-expect-error: another answer

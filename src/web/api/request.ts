@@ -28,6 +28,25 @@ export type Body<M extends Method, P extends Path<M>> = Field<Fields<M, P>, 'bod
 export type Query<M extends Method, P extends Path<M>> = Field<Fields<M, P>, 'query'>
 type Field<Of, Name extends string> = NonNullable<Of[Name & keyof Of]>
 
+/**
+ * Refuses a field that the request does not take. The compiler does so by itself only where an object is written in
+ * place, and not for a variable or a spread.
+ */
+export type OnlyKnown<
+  M extends Method,
+  P extends Path<M>,
+  InBody extends string,
+  InQuery extends string,
+> = {
+  readonly body?:
+    | { readonly [Name in InBody]?: NoInfer<IfKnown<Name, Body<M, P>>> }
+    | FormData
+    | undefined
+  readonly query?: { readonly [Name in InQuery]?: NoInfer<IfKnown<Name, Query<M, P>>> } | undefined
+}
+type IfKnown<Name, Of> = string extends Name ? unknown : Name extends NamesOf<Of> ? unknown : never
+type NamesOf<Of> = Of extends unknown ? keyof Of : never
+
 /** Fields as a form or a URL gives them: the compiler checks their names, and the node their values. */
 export type Entered<Fields> = { readonly [Name in keyof Fields]?: unknown }
 

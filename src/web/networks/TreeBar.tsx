@@ -1,6 +1,6 @@
 import { Button, Checkbox, Menu, TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { exportUrl } from '../api/call'
+import { exportUrl } from '../api/request'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { callPage, type Page, Refusal } from '../api/call'
-import type { Path, Read } from '../api/request'
+import { callPage, type PageOf, Refusal } from '../api/call'
+import type { OnlyKnown, Path, Read } from '../api/request'
 import type { Answer } from '../api/types'
 
 /** Builds a query key that is refetched after every change: live updates invalidate all keys under 'history'. */
@@ -9,36 +9,32 @@ export const liveQueryKey = (...key: readonly unknown[]): readonly unknown[] => 
 export const isMissing = (error: Error | null): boolean =>
   error instanceof Refusal && error.status === 404
 
-const useRead = (key: readonly unknown[], read: unknown, isEnabled: boolean) =>
+const useRead = <P extends Path<'GET'>>(
+  key: readonly unknown[],
+  read: Read<P>,
+  isEnabled: boolean,
+) =>
   useQuery({
     queryKey: key,
-    queryFn: async ({ signal }) => (await callPage(read as string, { signal })).rows as unknown,
+    queryFn: async ({ signal }) => (await callPage<P>(read, { signal })).rows,
     enabled: isEnabled,
   })
 
 /** GETs `read` and returns the response; undefined while loading. @param key cache key, used to refetch it */
-export function useData<P extends Path<'GET'>>(
+export function useData<P extends Path<'GET'>, InQuery extends string = never>(
   key: readonly unknown[],
-  read: Read<P>,
-  isEnabled?: boolean,
-): Answer<'GET', P> | undefined
-export function useData<T>(
-  key: readonly unknown[],
-  path: string,
-  isEnabled?: boolean,
-): T | undefined
-export function useData(key: readonly unknown[], read: unknown, isEnabled = true): unknown {
-  return useRead(key, read, isEnabled).data
+  read: Read<P> & OnlyKnown<'GET', P, never, InQuery>,
+  isEnabled = true,
+): Answer<'GET', P> | undefined {
+  return useRead<P>(key, read, isEnabled).data
 }
 
 /** As `useData`, for something that a URL names: null if it does not exist, or no longer. */
 export function useItem<P extends Path<'GET'>>(
   key: readonly unknown[],
   read: Read<P>,
-): Answer<'GET', P> | null | undefined
-export function useItem<T>(key: readonly unknown[], path: string): T | null | undefined
-export function useItem(key: readonly unknown[], read: unknown): unknown {
-  const { data, error } = useRead(key, read, true)
+): Answer<'GET', P> | null | undefined {
+  const { data, error } = useRead<P>(key, read, true)
   return isMissing(error) ? null : data
 }
 
@@ -58,31 +54,23 @@ export function useWholeList<P extends ListPath>(
   key: readonly unknown[],
   read: Read<P>,
   staleTime?: number,
-): RowOf<P>[] | undefined
-export function useWholeList<T>(
-  key: readonly unknown[],
-  path: string,
-  staleTime?: number,
-): T[] | undefined
-export function useWholeList(key: readonly unknown[], read: unknown, staleTime?: number): unknown {
+): RowOf<P>[] | undefined {
   return useQuery({
     queryKey: key,
     ...(staleTime !== undefined && { staleTime }),
-    queryFn: ({ signal }) => readWholeList(read as string, signal),
+    queryFn: ({ signal }) => readWholeList<P>(read, signal),
   }).data
 }
 
-export function readWholeList<P extends ListPath>(
+export async function readWholeList<P extends ListPath>(
   read: Read<P>,
   signal?: AbortSignal,
-): Promise<RowOf<P>[]>
-export function readWholeList<T>(path: string, signal: AbortSignal): Promise<T[]>
-export async function readWholeList(read: unknown, signal?: AbortSignal): Promise<unknown[]> {
-  const all: unknown[] = []
-  for (let next = read as string | null; next !== null; ) {
-    const page: Page<unknown> = await callPage<unknown>(next, signal && { signal })
-    const { data, zones } = page.rows as { data?: unknown[]; zones?: unknown[] }
-    all.push(...(data ?? zones ?? page.rows))
+): Promise<RowOf<P>[]> {
+  const all: RowOf<P>[] = []
+  for (let next: Read<P> | null = read; next !== null; ) {
+    const page: PageOf<P> = await callPage<P>(next, signal && { signal })
+    const list = page.rows as List<RowOf<P>>
+    all.push(...('data' in list ? list.data : 'zones' in list ? list.zones : list))
     next = page.next
   }
   return all

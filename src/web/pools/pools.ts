@@ -86,7 +86,7 @@ async function takeValue({ family, name }: PoolRef, body: AllocateRequest): Prom
       method: 'POST',
       path: '/api/v1/number-pools/{name}/allocate',
       params,
-      body,
+      body: body as Api.NewNumber,
     })
     return claim.value
   }

@@ -35,7 +35,8 @@ const customFields = new Catalogue<CustomField, Api.NewCustomField>({
   }),
   list: signal => readWholeList({ path: '/api/custom-fields' }, signal),
   create: body => call({ method: 'POST', path: '/api/custom-fields', body }),
-  change: (params, body) => call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }),
+  change: (params, { entity_type: _, ...body }) =>
+    call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }),
   remove: params => call({ method: 'DELETE', path: '/api/custom-fields/{id}', params }),
 })
 
