@@ -148,4 +148,46 @@ export async function testRules(t: Test, { world, page, failures }: Given): Prom
     await visit('dhcp')
     await page.getByText('Full for the rule phones').waitFor()
   })
+
+  await t.test('both forms offer every range, and ask before the last open one goes', async t => {
+    const office = await world.post('api/v1/networks', { cidr: '10.0.6.0/24' })
+    const printers = { network_id: office.id, first: '10.0.6.20', last: '10.0.6.29' }
+    await world.post('api/v1/ranges', { ...printers, name: 'printers' })
+    const officeScope = async () =>
+      (await world.get(`api/v1/networks/${office.id}/dhcp`)) as Api.DhcpScope
+    const question = page.getByText('This takes the last range that is open to everybody.')
+    const leftOut = page.getByText('Nothing is left for other clients')
+    await visit(`networks/${office.id}?dhcp`)
+    await field('first').fill('10.0.6.100')
+    await field('last').fill('10.0.6.199')
+    await button('Switch on').click()
+    await button('Add a rule').click()
+    await field('name').fill('printers')
+    await button('Add a condition').click()
+    await page.getByRole('menuitem', { name: 'Circuit ID is', exact: true }).click()
+    await field('circuit_id').fill('port9')
+    await page.getByLabel('10.0.6.20–29 printers').check()
+    // The ends of a range that exists stand for it.
+    await field('first').fill(printers.first)
+    await field('last').fill(printers.last)
+    await save()
+    t.match(await officeScope(), { size: 110, rules: [{ ranges: { length: 1 } }] })
+    t.equal(await leftOut.count(), 0)
+
+    await page.locator('.panel > .buttons').getByRole('button', { name: 'Edit' }).click()
+    await page.getByLabel('10.0.6.100–199').uncheck()
+    await button('Save').click()
+    await question.waitFor()
+    await button('Cancel').click()
+
+    await press('printers', 'Edit')
+    await page.getByLabel('10.0.6.100–199').check()
+    await button('Save').click()
+    await question.and(page.locator(':focus')).waitFor()
+    t.match(await officeScope(), { size: 110, rules: [{ ranges: { length: 1 } }] })
+    await button('Save anyway').click()
+    await leftOut.waitFor()
+    await page.getByText('110 left · none for other clients').waitFor()
+    await world.delete(`api/v1/networks/${office.id}/dhcp`)
+  })
 }

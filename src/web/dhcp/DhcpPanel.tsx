@@ -10,6 +10,7 @@ import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Network } from '../networks/tree'
+import { leavesOthersOut } from './open-ranges'
 import { RuleForm } from './RuleForm'
 import { RuleList } from './RuleList'
 import { ScopeForm } from './ScopeForm'
@@ -114,6 +115,7 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
         <Serving scope={scope} />
       </p>
       <Unsure scope={scope} />
+      {leavesOthersOut(scope) && <p className="dhcp-warning">{t('dhcpOthersLeftOut')}</p>}
       <dl>
         <Fact name={t('dhcpLeases')}>{usageOf(scope)}</Fact>
         <Fact name={t('free')}>{scope.size > 0 && <Room scope={scope} />}</Fact>

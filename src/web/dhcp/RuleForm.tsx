@@ -7,10 +7,12 @@ import type { Network } from '../networks/tree'
 import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
 import { FieldErrorContext } from '../parts/field-error'
 import { MatchFields } from './MatchFields'
+import { NewRangeFields, typedRange, withNewRange } from './NewRange'
 import { atOwnField, ruleOfForm } from './rule-of-form'
-import { type Rule, saveRules, withNewRange } from './rules'
+import { type Rule, saveRules } from './rules'
 import { HostSettingsFields } from './SettingsFields'
 import type { Scope } from './scopes'
+import { useLastRangeQuestion } from './useLastRangeQuestion'
 
 const NEW_RULE: Rule = { name: '', match: {}, settings: {}, ranges: [], deny: false }
 
@@ -27,17 +29,19 @@ type Props = {
 export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactNode {
   const before = scope.rules[at] ?? NEW_RULE
   const [denies, setDenies] = useState(before.deny)
+  const question = useLastRangeQuestion(scope)
   const save = async (read: FieldReader, form: HTMLFormElement, signal: AbortSignal) => {
     const rule = ruleOfForm(read, new FormData(form), before)
-    const send = (...added: string[]): Promise<void> => {
-      const edited = { ...rule, ranges: [...rule.ranges, ...added] }
+    const { existing, ends } = typedRange(read, ranges)
+    const changesWith = (added: readonly string[]) => {
+      const edited = { ...rule, ranges: [...new Set([...rule.ranges, ...existing, ...added])] }
       const rules = [...scope.rules.slice(0, at), edited, ...scope.rules.slice(at + 1)]
-      return saveRules(scope, { rules, ranges: [...scope.ranges, ...added] }, signal)
+      return { rules, ranges: [...new Set([...scope.ranges, ...edited.ranges])] }
     }
-    const [first, last] = [read('first') || read('last'), read('last') || read('first')]
+    // A new range has no id yet, and any name will do for the question.
+    if (!question.confirms(changesWith(ends ? ['new'] : []))) return
     try {
-      if (first === '') await send()
-      else await withNewRange({ network_id: network.id, first, last }, send)
+      await withNewRange(network, ends, added => saveRules(scope, changesWith(added), signal))
     } catch (error) {
       throw atOwnField(error, at)
     }
@@ -45,7 +49,7 @@ export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactN
     onClose()
   }
   return (
-    <Form button={t('save')} onCancel={onClose} send={save}>
+    <Form button={t(question.text ? 'saveAnyway' : 'save')} onCancel={onClose} send={save}>
       <h3>{t(before === NEW_RULE ? 'dhcpAddRule' : 'dhcpEditRule', { name: before.name })}</h3>
       <Field name="name" label={t('name')} defaultValue={before.name} required autoFocus />
       <MatchFields match={before.match} />
@@ -56,30 +60,25 @@ export function RuleForm({ network, ranges, scope, at, onClose }: Props): ReactN
         checked={denies}
         onChange={event => setDenies(event.currentTarget.checked)}
       />
-      <fieldset disabled={denies} hidden={denies}>
+      <fieldset disabled={denies} hidden={denies} onChange={question.forget}>
         <legend>{t('dhcpLeaseFrom')}</legend>
-        {ranges
-          .filter(({ record }) => scope.ranges.includes(record.id))
-          .map(({ record, ...span }) => (
-            <CheckboxField
-              key={record.id}
-              name="ranges"
-              value={record.id}
-              label={`${formatSpan(network, span)} ${record.name ?? ''}`}
-              isOn={before.ranges.includes(record.id)}
-            />
-          ))}
+        {ranges.map(({ record, ...span }) => (
+          <CheckboxField
+            key={record.id}
+            name="ranges"
+            value={record.id}
+            label={`${formatSpan(network, span)} ${record.name ?? ''}`}
+            isOn={before.ranges.includes(record.id)}
+          />
+        ))}
         <RangesError />
         <p className="quiet small">{t('dhcpRuleRangesHint')}</p>
-        <fieldset className="dhcp-new-range">
-          <legend>{t('newAddressRange')}</legend>
-          <Field name="first" label={t('rangeFirst')} />
-          <Field name="last" label={t('rangeLast')} />
-        </fieldset>
+        <NewRangeFields />
       </fieldset>
       <div className="edit" hidden={denies}>
         <HostSettingsFields settings={before.settings} />
       </div>
+      {question.text}
     </Form>
   )
 }

@@ -9,11 +9,13 @@ import type { Network } from '../networks/tree'
 import { useCustomValues } from '../networks/useCustomValues'
 import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { importedRules } from './imported-rules'
+import { NewRangeFields, typedRange, withNewRange } from './NewRange'
 import { leaseTimeChoices, RareFields, UsualFields } from './SettingsFields'
 import { saveScope, useTakeOver } from './scope'
 import type { Scope } from './scopes'
 import { settingsOfForm } from './settings'
 import { TakenWires } from './TakenWires'
+import { useLastRangeQuestion } from './useLastRangeQuestion'
 import { wordsIn } from './words'
 
 const USUAL_LEASE_SECONDS = 43_200
@@ -43,24 +45,33 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
     : importedRuleRanges((mayInherit && takesOver && customValues) || {}, ranges)
   const leaseTime = scope?.lease_time ?? USUAL_LEASE_SECONDS
   const choices = leaseTimeChoices(leaseTime)
+  const question = useLastRangeQuestion(scope)
+  const button = question.text ? 'saveAnyway' : scope ? 'save' : 'dhcpSwitchOn'
   const save = async (
     read: FieldReader,
     form: HTMLFormElement,
     signal: AbortSignal,
   ): Promise<void> => {
-    const body = bodyOf(read, form, ruled)
-    await saveScope(
-      network,
-      { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
-      scope,
-      signal,
-    )
+    const { existing, ends } = typedRange(read, ranges)
+    const ticked = new FormData(form).getAll('range').map(String)
+    const chosen = [...new Set([...ticked, ...existing, ...ruled])]
+    // A new range is open to everybody.
+    if (!ends && !question.confirms({ ...scope, ranges: chosen })) return
+    await withNewRange(network, ends, added => {
+      const body = bodyOf(read, [...chosen, ...added])
+      return saveScope(
+        network,
+        { ...(scope ? body : withoutEmpty(body)), ping_check: read('ping_check') !== '' },
+        scope,
+        signal,
+      )
+    })
     onDone()
   }
   return (
-    <Form button={t(scope ? 'save' : 'dhcpSwitchOn')} onCancel={onCancel} send={save}>
+    <Form button={t(button)} onCancel={onCancel} send={save}>
       {!scope && <p className="dhcp-warning">{t('dhcpOtherServer')}</p>}
-      <fieldset>
+      <fieldset onChange={question.forget}>
         <legend>{t('dhcpLeaseFrom')}</legend>
         {ranges.map(({ record: { id, name }, ...span }) => {
           const label = `${formatSpan(network, span)} ${name ?? ''}`
@@ -80,6 +91,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
           />
         )}
         <p className="quiet small">{t(mayInherit ? 'dhcpTakeOverHint' : 'dhcpRangesHint')}</p>
+        <NewRangeFields />
       </fieldset>
       {offersTakeOver && <LeftBehind entries={takeOver.left_behind} />}
       {takesImportedWire && <TakenWires wires={takeOver.shared_wires} />}
@@ -115,6 +127,7 @@ export function ScopeForm({ network, ranges, scope: current, onDone, onCancel }:
           isOn={scope?.ignore_client_id}
         />
       </RareFields>
+      {question.text}
     </Form>
   )
 }
@@ -136,10 +149,10 @@ function importedRuleRanges(values: CustomValues, ranges: readonly NamedRange[])
     .map(({ record }) => record.id)
 }
 
-/** Without the rules, which then stay. @param ruled the ranges that rules name */
-function bodyOf(read: FieldReader, form: HTMLFormElement, ruled: readonly string[]): object {
+/** Without the rules, which then stay. */
+function bodyOf(read: FieldReader, ranges: readonly string[]): object {
   return {
-    ranges: [...new Set([...new FormData(form).getAll('range'), ...ruled])],
+    ranges,
     shares_wire_with: wordsIn(read('shares_wire_with')),
     ...settingsOfForm(read),
     ignore_client_id: read('ignore_client_id') !== '',

@@ -5,6 +5,7 @@ import { AskFirst } from '../addresses/AskFirst'
 import { useMayManageAll } from '../api/rights'
 import { useSentences } from '../errors/useSentences'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
+import { leavesOthersOut } from './open-ranges'
 import { resume, type Scope } from './scopes'
 import type { Outage } from './troubles'
 
@@ -30,6 +31,9 @@ export function Room({ scope }: Props): ReactNode {
     <span className={`num ${enabled ? fillClasses[fill] : ''}`}>
       {fill === 'full' ? t('dhcpFull') : t('nLeft', { n: fill === 'ok' ? free : left })}
       {fill !== 'ok' && whose && <span className="dhcp-room-rule"> {whose}</span>}
+      {leavesOthersOut(scope) && (
+        <span className="dhcp-room-rule soon-word"> · {t('dhcpNoneForOthers')}</span>
+      )}
     </span>
   )
 }

@@ -1,6 +1,5 @@
 // The rules of a DHCP scope: their words, and saving them.
-import { refresh } from '../addresses/actions'
-import { call, Refusal } from '../api/call'
+import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Body } from '../api/request'
 import { type TextKey, t } from '../look/i18n'
@@ -82,21 +81,4 @@ export async function saveRules(
   )
   // The next click needs the new revision, before the change feed brings it.
   queryClient.setQueriesData({ queryKey: ['addresses', id, 'dhcp'] }, saved)
-}
-
-/** Makes a range for `use`, and deletes it again if that is refused, so that the form can be sent once more. */
-export async function withNewRange(
-  fields: Body<'POST', '/api/v1/ranges'> & { readonly network_id: string },
-  use: (rangeId: string) => Promise<void>,
-): Promise<void> {
-  const { id } = await call({ method: 'POST', path: '/api/v1/ranges', body: fields })
-  try {
-    await use(id)
-  } catch (error) {
-    // After a failure of the node, the scope may serve the range.
-    if (error instanceof Refusal && error.status < 500)
-      await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id } })
-    throw error
-  }
-  await refresh(fields.network_id)
 }
