@@ -55,6 +55,29 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.match(await page.locator('.tree-row', { hasText: '192.168.0.0/27' }).textContent(), '53 %')
   })
 
+  await t.test('a gap is quiet, and Take asks for the address, VLAN and gateway', async t => {
+    const take = button(page, 'Take /16 10.0.0.0/16')
+    const colours = await page.evaluate(
+      `['.take', '.tree-row.free .quiet'].map(at => getComputedStyle(document.querySelector(at)).color)`,
+    )
+    t.equal(new Set(colours as string[]).size, 1)
+    await take.click()
+    const field = (name: string) => page.locator('.take-form').getByLabel(name, { exact: true })
+    await field('Size').selectOption('/24')
+    for (const address of ['11.0.0.0', '10.9.40.7']) {
+      await field('Address').fill(address)
+      await button(page, 'Take /24').click()
+      await page.getByText(`${address}/24 is not a network within this free block.`).waitFor()
+    }
+    const typed = { Address: '10.9.40.0', Name: 'Lab', VLAN: '40', Gateway: '10.9.41.1' }
+    for (const [name, text] of Object.entries(typed)) await field(name).fill(text)
+    await button(page, 'Take /24').click()
+    await page.locator('[name="gateway"][aria-invalid="true"]').fill('10.9.40.1')
+    await button(page, 'Take /24').click()
+    await page.getByRole('link', { name: '10.9.40.0/24' }).waitFor()
+    t.match(await find('10.9.40.0/24'), { description: 'Lab', vlan_id: 40, gateway: '10.9.40.1' })
+  })
+
   await t.test('merge preselects only the other half, and asks', async t => {
     await create('10.1.10.0/24', { description: 'Distant' })
     const id = await create('10.1.32.0/23')
@@ -116,6 +139,9 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
       rack: 'A1',
     }
     await page.locator('option[value="10 Voice (campus)"]').waitFor({ state: 'attached' })
+    const labels = page.getByRole('dialog').locator('label:visible')
+    t.same(await labels.allTextContents(), ['Network', 'Name', 'VLAN', 'Gateway', 'Site', 'rack'])
+    await page.getByRole('dialog').getByText('More').click()
     for (const [name, text] of Object.entries(typed)) await field(name).fill(text)
     await field('Status').selectOption('Reserved')
     await page.getByLabel('first and last address').check()
@@ -133,6 +159,9 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
 
     await page.getByLabel('Filter').fill('site=berlin')
     await page.getByText('1 found').waitFor()
+    const usages = await page.locator('.tree-row .fill').all()
+    const lefts = await Promise.all(usages.map(async cell => (await cell.boundingBox())?.x))
+    t.same(lefts, [lefts[1], lefts[1]], 'the parent of a match keeps its columns')
     await open(`networks/${created?.id}`)
     await button(page, 'Edit 10.3.0.0/24').click()
     for (const [name, text] of Object.entries({ Tags: 'blue', VLAN: '77', Gateway: '10.3.0.254' }))

@@ -1,63 +1,106 @@
-import { TextInput } from '@mantine/core'
-import { type ReactNode, useRef, useState } from 'react'
-import { FormButtons, textOf, useSubmit } from '../look/Form'
-import { t } from '../look/i18n'
+import { TextInput, type TextInputProps } from '@mantine/core'
+import { type ReactNode, useId, useRef, useState } from 'react'
+import { Refusal } from '../api/call'
+import { FormButtons, useSubmit } from '../look/Form'
+import { type TextKey, t } from '../look/i18n'
 import { useScreen } from '../look/screen'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
+import { fieldErrorOf } from '../parts/field-error'
 import { createNetwork, creationOf } from './actions'
+import { useVlans } from './choices'
 import { Effects } from './Effects'
-import { firstBlockCidr, type Gap, lengthChoices } from './gaps'
+import { changesBetween, textsInForm, textsOf } from './form-values'
+import { firstBlockAddress, type Gap, isBlockOf, lengthChoices } from './gaps'
 import { adoptsAddresses, useDryRun } from './useDryRun'
+import { VlanOffer, VlanSuggestions } from './VlanOffer'
 
 type Props = { readonly gap: Gap; readonly onClose: () => void }
 
-/** An inline form that creates a network in a free range (`gap`), from a prefix length and a name. */
+/** An inline form that creates a network in a free range (`gap`). */
 export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
-  const { parent } = gap
   const isPhone = useScreen('phone')
   const [prefixLength, setPrefixLength] = useState(gap.length)
+  // Until one is typed, the address follows the size.
+  const [typedAddress, setTypedAddress] = useState<string>()
+  const [typedVlan, setTypedVlan] = useState('')
   const form = useRef<HTMLFormElement>(null)
+  const vlansId = useId()
+  const vlans = useVlans()
   const dryRun = useDryRun()
-  const cidr = firstBlockCidr(gap, prefixLength)
+  const address = typedAddress ?? firstBlockAddress(gap, prefixLength)
   const {
     refusal: error,
     isBusy,
     submit,
   } = useSubmit(async data => {
-    const custom_fields = form.current ? changedValues(form.current) : {}
-    const body = { cidr, vrf: parent.vrf, description: textOf(data, 'name') || null, custom_fields }
+    const cidr = `${address.trim()}/${prefixLength}`
+    if (!isBlockOf(gap, cidr)) throw new Refusal(400, t('notInFreeBlock', { cidr }), 'cidr')
+    const body = {
+      cidr,
+      vrf: gap.parent.vrf,
+      ...changesBetween(textsOf(), textsInForm(data), vlans),
+      custom_fields: form.current ? changedValues(form.current) : {},
+    }
     // Somebody may have taken an address of the block since it was shown.
     const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
     if (!effects) return
     await createNetwork(body, effects)
     onClose()
   })
+  const wrongField = fieldErrorOf(error, form.current)?.field
+  // The row has no room for labels, nor for a sentence below each field.
+  const input = (name: string, label: TextKey): TextInputProps & { 'data-shows-error': true } => ({
+    name,
+    'aria-label': t(label),
+    placeholder: t(label),
+    error: name === wrongField,
+    'data-shows-error': true,
+    autoComplete: 'off',
+    spellCheck: false,
+  })
   return (
     <form
       ref={form}
       className="take-form"
       onSubmit={submit}
+      onChange={dryRun.forget}
       onKeyDown={event => {
         if (event.key !== 'Escape') return
         event.stopPropagation()
         onClose()
       }}
     >
-      <b className="mono">{cidr.split('/')[0]}</b>
-      <select
-        aria-label={t('size')}
-        value={prefixLength}
-        onChange={event => setPrefixLength(Number(event.currentTarget.value))}
-      >
-        {lengthChoices(gap).map(choice => (
-          <option key={choice} value={choice}>
-            /{choice}
-          </option>
-        ))}
-      </select>
-      <TextInput name="name" aria-label={t('name')} placeholder={t('name')} autoFocus />
+      <span className="take-block">
+        <TextInput
+          {...input('cidr', 'address')}
+          value={address}
+          onChange={event => setTypedAddress(event.currentTarget.value)}
+          classNames={{ input: 'mono' }}
+          required
+        />
+        <select
+          aria-label={t('size')}
+          value={prefixLength}
+          onChange={event => setPrefixLength(Number(event.currentTarget.value))}
+        >
+          {lengthChoices(gap).map(choice => (
+            <option key={choice} value={choice}>
+              /{choice}
+            </option>
+          ))}
+        </select>
+      </span>
+      <TextInput {...input('description', 'name')} autoFocus />
+      <TextInput
+        {...input('vlan_id', 'vlan')}
+        list={vlansId}
+        onChange={event => setTypedVlan(event.currentTarget.value.trim())}
+      />
+      <TextInput {...input('gateway', 'gateway')} />
+      <VlanSuggestions id={vlansId} vlans={vlans} />
       <CustomFields of="subnet" values={undefined} onlyRequired />
+      <VlanOffer vlans={vlans} typed={typedVlan} stored="" />
       {dryRun.effects && <Effects effects={dryRun.effects} />}
       <FormButtons
         action={t('takeLength', { length: String(prefixLength) })}
@@ -66,9 +109,9 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
         isCompact={isPhone}
       />
       {error && (
-        <span className="wrong-word" role="alert">
+        <p className="wrong-word" role="alert">
           {error.message}
-        </span>
+        </p>
       )}
     </form>
   )

@@ -7,7 +7,6 @@ import type { Api } from '../api/types'
 import { FormButtons, useSubmit } from '../look/Form'
 import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
-import { CustomFields } from '../parts/CustomFields'
 import { changedValues, previousValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { changeNetwork } from './actions'
@@ -102,8 +101,7 @@ function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
   return (
     <form ref={form} className="new-network" onSubmit={submit}>
       <FieldErrorContext value={fieldError}>
-        <NetworkFields texts={textsOf(before)} hasFocus />
-        <CustomFields of="subnet" values={before.custom_fields} />
+        <NetworkFields texts={textsOf(before)} customValues={before.custom_fields} hasFocus />
       </FieldErrorContext>
       {refusal && !fieldError && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons action={t('save')} isBusy={isBusy} onCancel={onClose}>

@@ -1,21 +1,19 @@
-// The fields shared by the create and edit forms.
+// The fields shared by the create and edit forms: the usual ones, and the rest under "More".
 
-import { Fragment, type ReactNode, useId, useState } from 'react'
+import { type ReactNode, useId, useState } from 'react'
+import type { CustomValues } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
-import { CheckboxField, Field, SelectField } from '../parts/Form'
+import { CustomFields } from '../parts/CustomFields'
+import { CheckboxField, Field, openIfWrong, SelectField } from '../parts/Form'
 import { useKnownLabels, useVlans } from './choices'
-import { type Texts, vlanText } from './form-values'
+import type { Texts } from './form-values'
 import { statuses, statusText } from './labels'
-import { VlanOffer } from './VlanOffer'
+import { VlanOffer, VlanSuggestions } from './VlanOffer'
 
-const fields = [
-  { name: 'description', label: 'name' },
-  { name: 'gateway', label: 'gateway' },
+const rareFields = [
   { name: 'gateway_name', label: 'gatewayName' },
-  { name: 'vlan_id', label: 'vlan' },
   { name: 'location', label: 'place' },
   { name: 'tenant', label: 'tenant' },
-  { name: 'site', label: 'site' },
   { name: 'role', label: 'role' },
   { name: 'hold_hours', label: 'holdHours' },
   { name: 'tags', label: 'tags' },
@@ -23,47 +21,66 @@ const fields = [
 
 type Props = {
   readonly texts: Texts
+  readonly customValues?: CustomValues | undefined
   readonly hasFocus?: boolean
 }
 
-export function NetworkFields({ texts, hasFocus = false }: Props): ReactNode {
+export function NetworkFields({ texts, customValues, hasFocus = false }: Props): ReactNode {
   const id = useId()
   const { tenant = [], site = [], role = [] } = useKnownLabels() ?? {}
   const vlans = useVlans()
   const [typedVlan, setTypedVlan] = useState(texts.vlan_id)
-  const vlanChoices = vlans.map(vlan => ({ slug: vlanText(vlan), name: undefined }))
-  const suggestions = { tenant, site, role, vlan_id: vlanChoices }
+  const suggestions = { tenant, site, role }
   const statusChoices = [...new Set([...statuses, texts.status || 'active'])]
+  const input = (name: keyof Texts) => ({
+    name,
+    defaultValue: texts[name],
+    list: name in suggestions ? `${id}${name}` : undefined,
+  })
   return (
-    <div className="pairs">
-      {fields.map(({ name, label }) => (
-        <Fragment key={name}>
-          <Field
-            name={name}
-            label={t(label)}
-            className={name === 'description' ? 'wide' : ''}
-            defaultValue={texts[name]}
-            placeholder={name === 'vlan_id' ? t('numberOrName') : undefined}
-            list={name in suggestions ? `${id}${name}` : undefined}
-            inputMode={name === 'hold_hours' ? 'numeric' : undefined}
-            autoFocus={hasFocus && name === 'description'}
-            onChange={event => name === 'vlan_id' && setTypedVlan(event.currentTarget.value.trim())}
-          />
-          {/* The place ends the VLAN's row. */}
-          {name === 'location' && (
-            <VlanOffer vlans={vlans} typed={typedVlan} stored={texts.vlan_id} />
-          )}
-        </Fragment>
-      ))}
-      <SelectField
-        name="status"
-        label={t('networkStatus')}
-        defaultValue={texts.status}
-        options={statusChoices.map(name => [name === 'active' ? '' : name, statusText(name)])}
-      />
-      <div className="wide">
-        <CheckboxField name="all_usable" label={t('allUsable')} isOn={texts.all_usable !== ''} />
+    <>
+      <div className="pairs">
+        <Field {...input('description')} label={t('name')} className="wide" autoFocus={hasFocus} />
+        <Field
+          {...input('vlan_id')}
+          label={t('vlan')}
+          placeholder={t('numberOrName')}
+          list={`${id}vlans`}
+          onChange={event => setTypedVlan(event.currentTarget.value.trim())}
+        />
+        <Field {...input('gateway')} label={t('gateway')} />
+        <VlanOffer vlans={vlans} typed={typedVlan} stored={texts.vlan_id} />
+        <Field {...input('site')} label={t('site')} className="wide" />
       </div>
+      <CustomFields of="subnet" values={customValues} onlyRequired />
+      <details ref={openIfWrong} className="rare-fields" open={hasRareValues(texts, customValues)}>
+        <summary>{t('more')}</summary>
+        <div className="pairs">
+          {rareFields.map(({ name, label }) => (
+            <Field
+              key={name}
+              {...input(name)}
+              label={t(label)}
+              inputMode={name === 'hold_hours' ? 'numeric' : undefined}
+            />
+          ))}
+          <SelectField
+            name="status"
+            label={t('networkStatus')}
+            defaultValue={texts.status}
+            options={statusChoices.map(name => [name === 'active' ? '' : name, statusText(name)])}
+          />
+          <div className="wide">
+            <CheckboxField
+              name="all_usable"
+              label={t('allUsable')}
+              isOn={texts.all_usable !== ''}
+            />
+          </div>
+          <CustomFields of="subnet" values={customValues} onlyOptional />
+        </div>
+      </details>
+      <VlanSuggestions id={`${id}vlans`} vlans={vlans} />
       {Object.entries(suggestions).map(([field, options]) => (
         <datalist key={field} id={`${id}${field}`}>
           {options.map(({ slug, name }) => (
@@ -71,6 +88,12 @@ export function NetworkFields({ texts, hasFocus = false }: Props): ReactNode {
           ))}
         </datalist>
       ))}
-    </div>
+    </>
   )
+}
+
+/** What a network has already is not folded away. */
+function hasRareValues(texts: Texts, customValues: CustomValues = {}): boolean {
+  const rare = [...rareFields.map(({ name }) => texts[name]), texts.status, texts.all_usable]
+  return rare.some(Boolean) || Object.keys(customValues).length > 0
 }

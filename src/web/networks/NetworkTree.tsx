@@ -32,7 +32,8 @@ import { collapsibleIds, type NetworkTreeData, type Row, rowsOf } from './tree'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
 const REFOCUS_MS = 1_000
-const ROW_HEIGHTS = { vrf: 36, network: 30, free: 30, outside: 30, phone: 48 }
+const ROW_HEIGHTS = { vrf: 36, network: 30, free: 24, outside: 30 }
+const PHONE_ROW_HEIGHTS = { vrf: 48, network: 48, free: 28, outside: 48 }
 
 type Props = {
   /** The network trees of all VRFs. */
@@ -66,7 +67,8 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     count: rows.length,
     getScrollElement: () => scroller.current,
     getItemKey: rowIndex => rows[rowIndex]?.key ?? rowIndex,
-    estimateSize: rowIndex => ROW_HEIGHTS[isPhone ? 'phone' : (rows[rowIndex]?.kind ?? 'network')],
+    estimateSize: rowIndex =>
+      (isPhone ? PHONE_ROW_HEIGHTS : ROW_HEIGHTS)[rows[rowIndex]?.kind ?? 'network'],
     overscan: 8,
   })
   const toggle = (key: string): void => {

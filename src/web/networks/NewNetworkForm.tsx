@@ -2,7 +2,6 @@ import { TextInput } from '@mantine/core'
 import { type ReactNode, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
-import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { createNetwork, creationOf } from './actions'
@@ -48,7 +47,6 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       />
       <FieldErrorContext value={fieldError}>
         <NetworkFields texts={textsOf()} />
-        <CustomFields of="subnet" values={undefined} />
       </FieldErrorContext>
       {vrfs.length > 1 && (
         <label>

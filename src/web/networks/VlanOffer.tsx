@@ -1,4 +1,4 @@
-// Offers to link a network to the only VLAN that has the number in its form.
+// Suggests VLANs, and offers to link a network to the only VLAN that has the number in its form.
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { CheckboxField } from '../parts/Form'
@@ -21,5 +21,17 @@ export function VlanOffer({ vlans, typed, stored }: Props): ReactNode {
         isOn={typed !== stored}
       />
     </div>
+  )
+}
+
+type SuggestionsProps = { readonly id: string; readonly vlans: readonly Vlan[] }
+
+export function VlanSuggestions({ id, vlans }: SuggestionsProps): ReactNode {
+  return (
+    <datalist id={id}>
+      {vlans.map(vlan => (
+        <option key={vlan.id} value={vlanText(vlan)} />
+      ))}
+    </datalist>
   )
 }

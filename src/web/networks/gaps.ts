@@ -1,5 +1,13 @@
 // The free ranges of a network, and the blocks to suggest from them. `length` is a prefix length.
-import { type Block, firstBlock, formatAddress, parseBlock, sizeOf, widthOf } from './cidr'
+import {
+  type Block,
+  firstBlock,
+  formatAddress,
+  parseAddress,
+  parseBlock,
+  sizeOf,
+  widthOf,
+} from './cidr'
 import type { Network, TreeNode } from './tree'
 
 /** Less than this between two hosts is not worth a row. */
@@ -90,7 +98,18 @@ export function lengthChoices({ parent, start, end, length: suggested }: Gap): n
   return lengths
 }
 
-/** The CIDR of the gap's first aligned block of that length. */
-export function firstBlockCidr({ parent: { version }, start, end }: Gap, length: number): string {
-  return `${formatAddress(version, firstBlock(version, start, end, length) ?? start)}/${length}`
+/** Where the gap's first aligned block of that length begins. */
+export function firstBlockAddress(
+  { parent: { version }, start, end }: Gap,
+  length: number,
+): string {
+  return formatAddress(version, firstBlock(version, start, end, length) ?? start)
+}
+
+/** Whether the text is a CIDR without host bits that lies in the gap. */
+export function isBlockOf({ parent, start, end }: Gap, cidr: string): boolean {
+  const block = parseBlock(cidr)
+  const address = parseAddress(cidr.slice(0, cidr.lastIndexOf('/')))
+  if (block?.version !== parent.version || block.start !== address?.value) return false
+  return start <= block.start && block.end <= end
 }

@@ -18,10 +18,13 @@ type Props = {
   readonly values: CustomValues | undefined
   /** For short forms. */
   readonly onlyRequired?: boolean
+  /** For the folded part of a form. */
+  readonly onlyOptional?: boolean
 }
 
 /** Inputs for the defined custom fields, and for any existing values that have no definition. */
-export function CustomFields({ of, values = {}, onlyRequired = false }: Props): ReactNode {
+export function CustomFields(props: Props): ReactNode {
+  const { of, values = {}, onlyRequired = false, onlyOptional = false } = props
   const isSignedIn = useSession()?.user != null
   const definitions = useData(
     ['api/custom-fields', of],
@@ -36,7 +39,7 @@ export function CustomFields({ of, values = {}, onlyRequired = false }: Props): 
   const hasRules = importedRules(values) !== null
   return all
     .filter(({ field_name: name }) => !(hasRules && isRulePiece(name)))
-    .filter(({ is_required }) => is_required || !onlyRequired)
+    .filter(({ is_required }) => (is_required ? !onlyOptional : !onlyRequired))
     .map(
       ({ field_name: name, field_type: kind, field_options: options, is_required: required }) => {
         const value = String(values[name] ?? '')
