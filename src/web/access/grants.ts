@@ -1,5 +1,4 @@
 // Grants: their words, and giving and revoking them with undo.
-
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'

@@ -50,9 +50,9 @@ export function AddressPanel(props: Props): ReactNode {
   const { network, address, isScanned, holder, range, onAllocate, onClose } = props
   const ip = formatAddress(network.version, address)
   const { allocation: allocationId, reservation: reservationId } = holder?.record ?? {}
-  // Under the network's key, so that they are read again when somebody else changes it.
-  const key = ['addresses', network.id, 'details', allocationId ?? reservationId]
   const id = allocationId ?? reservationId
+  // Under the network's key, so that they are read again when somebody else changes it.
+  const key = ['addresses', network.id, 'details', id]
   const path = allocationId ? '/api/v1/allocations/{id}' : '/api/v1/reservations/{id}'
   const row = useData(key, { path, params: { id: id ?? '' } }, id !== undefined)
   const allocation = row && 'allocated_at' in row ? row : undefined

@@ -37,9 +37,7 @@ export async function moveSeveral(ids: readonly string[], to: Destination): Prom
   const { allocations, warnings } = await call({
     method: 'POST',
     path: '/api/v1/allocations/bulk',
-    body: {
-      steps,
-    },
+    body: { steps },
   })
   const [first] = allocations
   showNotice(

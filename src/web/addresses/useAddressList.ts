@@ -28,8 +28,8 @@ export function useAddressList(
   const q = useDeferredValue(filter.trim())
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery({
     queryKey: ['addresses', network.id, 'list', q, state],
-    queryFn: ({ signal, pageParam: from }) => {
-      return call(
+    queryFn: ({ signal, pageParam: from }) =>
+      call(
         {
           method: 'GET',
           path: '/api/v1/networks/{id}/address-list',
@@ -37,8 +37,7 @@ export function useAddressList(
           query: { q, limit: PAGE_ROWS, state, from: from || undefined },
         },
         { signal },
-      )
-    },
+      ),
     initialPageParam: '',
     getNextPageParam: ({ next }) => next,
     placeholderData: before => before,

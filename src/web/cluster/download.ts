@@ -1,5 +1,4 @@
 // Downloads a backup. A plain link would not tell the page why it failed. The download goes on while other pages are open.
-
 import { askForSignIn, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import { refusalOf } from '../api/refusal'

@@ -1,5 +1,4 @@
 // Requests membership changes. The leader carries them out, and the cluster status shows their progress.
-
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Method, Path, Request } from '../api/request'

@@ -1,5 +1,4 @@
 // A zone's records, and the calls that change them, with undo.
-
 import { call, callForRevision } from '../api/call'
 import type { Entered } from '../api/request'
 import type { Api } from '../api/types'

@@ -1,5 +1,4 @@
 // DNS zones, and the calls that change them, with undo.
-
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Entered } from '../api/request'

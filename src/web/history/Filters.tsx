@@ -24,7 +24,7 @@ const apiParams = {
   vrf: 'vrf',
 } as const satisfies Record<string, keyof AuditQuery>
 
-/** @returns the query string for the audit log API */
+/** @returns the query for the audit log API */
 export function auditQueryOf(query: URLSearchParams): AuditQuery {
   const given = Object.entries(apiParams).map(([name, field]) => [field, query.get(name) ?? ''])
   return withoutEmpty(Object.fromEntries(given))

@@ -1,7 +1,6 @@
 // Undoes history entries. If it can, the node reverts the whole request that made an entry; otherwise the console
 // sends the inverse request. An EntryGroup holds the entries of one user action.
 // Undoing works only if the entity has not changed since.
-
 import { call } from '../api/call'
 import type { Method, Path, Request } from '../api/request'
 import type { Api } from '../api/types'

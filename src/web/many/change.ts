@@ -1,5 +1,4 @@
 // Applies the same change to many networks or addresses, atomically for up to STEPS_MAX rows.
-
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'

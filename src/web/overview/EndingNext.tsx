@@ -16,7 +16,7 @@ import { VrfMark } from './VrfMark'
 const SHOWN_MAX = 9
 
 /** A reservation that expires soon. `cidr` is null if it is for a single address. */
-export type Reserved = Api.Reservation
+type Reserved = Api.Reservation
 
 export function LeasesEnding({ found }: { readonly found: Page<Allocation> }): ReactNode {
   const [shown, showAllButton] = useListed(found, SHOWN_MAX)

@@ -36,12 +36,11 @@ export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefine
   const { data: forecasts } = useQuery({
     // Keys that start with 'history' are refetched after every change.
     queryKey: ['history', 'forecast', ids],
-    queryFn: ({ signal }) => {
-      return call(
+    queryFn: ({ signal }) =>
+      call(
         { method: 'GET', path: '/api/v1/networks/forecast', query: { ids: ids.join(',') } },
         { signal },
-      )
-    },
+      ),
     enabled: ids.length > 0,
     placeholderData: before => before,
   })

@@ -1,5 +1,4 @@
 // Infinite scrolling for a paginated list from /api/v1.
-
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect } from 'react'
 import { callPage } from '../api/call'

@@ -90,8 +90,8 @@ function Rows({ network, verdict }: RowsProps): ReactNode {
   const selected = useLocation().query.get('a')
   const list = useInfiniteQuery({
     queryKey: ['addresses', network.id, 'seen', 'list', verdict],
-    queryFn: ({ pageParam: after, signal }) => {
-      return call(
+    queryFn: ({ pageParam: after, signal }) =>
+      call(
         {
           method: 'GET',
           path: '/api/v1/networks/{id}/sightings',
@@ -103,8 +103,7 @@ function Rows({ network, verdict }: RowsProps): ReactNode {
           },
         },
         { signal },
-      )
-    },
+      ),
     initialPageParam: '',
     getNextPageParam: ({ next }) => next,
     refetchInterval: POLL_MS,

@@ -1,5 +1,4 @@
 // Shared create, update and delete actions, each with undo, for tags, custom fields, VRFs and teams.
-
 import { queryClient } from '../api/client'
 import type { Entered } from '../api/request'
 import { t } from '../look/i18n'

@@ -1,3 +1,4 @@
+// The page that a public link opens. It needs no account.
 import '../parts/parts.css'
 import './shared.css'
 import { useQuery } from '@tanstack/react-query'
