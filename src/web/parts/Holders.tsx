@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useChangeable } from '../api/rights'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { Confirm } from './Confirm'
@@ -54,12 +55,12 @@ export function Holders({ names = [], id, value, mayChange }: Props): ReactNode 
 async function letGo(name: string, id: string, value: string): Promise<void> {
   const held = await findHeld(name, id)
   if (held) {
-    const { kind } = held
-    const network_id = held.network_id ?? undefined
-    const pool = held.pool ?? undefined
+    const { kind, network_id, pool } = held
     const ip = held.value.split(/[/-]/)[0]
     const places = { allocation: { network_id, ip }, network: { network_id: id }, number: { pool } }
-    await call({ method: 'POST', path: '/api/v1/holders/release', body: { name, ...places[kind] } })
+    // The node refuses a place that is null. Leaving it out would let go of more than this one.
+    const body = { name, ...places[kind] } as Api.HolderRelease
+    await call({ method: 'POST', path: '/api/v1/holders/release', body })
   }
   showNotice(t('holderGone', { name, value }))
   void queryClient.invalidateQueries()
