@@ -82,6 +82,7 @@ t.test('failures and edge cases on a single node', { skip: noBrowser }, async t 
       await page.evaluate('fetch(location.href).then(() => {})')
       t.equal(attempts, attemptsBefore)
       t.equal(await doubt.count(), isLost ? 1 : 0)
+      await page.locator('.silent').waitFor({ state: 'detached' })
       await page.unroute(write)
     }
   })

@@ -23,7 +23,7 @@ t.test('a network is resized, split, merged and moved', { skip: noBrowser }, asy
     if (action !== 'Resize to')
       await form.getByRole('button', { name: /^(Split|Merge|Move)$/ }).click()
   }
-  const waitForFormToClose = () => page.locator('details').waitFor({ state: 'detached' })
+  const waitForFormToClose = () => page.locator('details.refit').waitFor({ state: 'detached' })
 
   await changeNetwork('Resize to', '10.92.0.0/25')
   await page

@@ -69,6 +69,9 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
       await button(page, 'Take /24').click()
       await page.getByText(`${address}/24 is not a network within this free block.`).waitFor()
     }
+    const form = await page.locator('.take-form').boundingBox()
+    const next = await page.locator('.tree-row:has(.take-form) + .tree-row').boundingBox()
+    t.ok(form && next && form.y + form.height <= next.y, 'the form covers no row')
     const typed = { Address: '10.9.40.0', Name: 'Lab', VLAN: '40', Gateway: '10.9.41.1' }
     for (const [name, text] of Object.entries(typed)) await field(name).fill(text)
     await button(page, 'Take /24').click()

@@ -44,6 +44,11 @@ export class Submission {
     return this.#cancelling.signal
   }
 
+  /** Whether it was stopped before its work was done. */
+  get isCutShort(): boolean {
+    return this.#isCutShort
+  }
+
   /** Being stopped is no error. */
   async run(work: () => Promise<void>): Promise<void> {
     resume(this)

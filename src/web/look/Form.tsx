@@ -1,9 +1,9 @@
 // Shared form logic: one submission at a time, the node's error message, and the button row.
 import { Button } from '@mantine/core'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
-import { Refusal } from '../api/call'
+import { connectionProblem, Refusal } from '../api/call'
+import { queryClient } from '../api/client'
 import { Submission } from '../api/submission'
-import { Icon } from './Icon'
 import { t } from './i18n'
 import { showError } from './Notice'
 import { useFocusBack } from './useFocusBack'
@@ -42,6 +42,8 @@ export function useSubmit(work: (data: FormData) => Promise<void>): SubmitState 
       if (!(error instanceof Refusal)) throw error
       setRefusal(error)
     } finally {
+      // The banner says that the node is being tried again, and only an answer takes it away.
+      if (submission.isCutShort && connectionProblem.get()) void queryClient.invalidateQueries()
       running.current = null
       setBusy(false)
     }
@@ -60,14 +62,12 @@ type Props = {
   readonly isBusy: boolean
   readonly onCancel?: (() => void) | undefined
   readonly icon?: ReactNode
-  /** For inline forms: shows a cross instead of "Cancel". */
-  readonly isCompact?: boolean
   /** Extra buttons. */
   readonly children?: ReactNode
 }
 
 export function FormButtons(props: Props): ReactNode {
-  const { action, isBusy, onCancel, icon, isCompact, children } = props
+  const { action, isBusy, onCancel, icon, children } = props
   return (
     <div className="buttons">
       <Button type="submit" disabled={isBusy} rightSection={icon}>
@@ -75,8 +75,8 @@ export function FormButtons(props: Props): ReactNode {
       </Button>
       {children}
       {onCancel && (
-        <Button variant="subtle" aria-label={t('cancel')} onClick={onCancel}>
-          {isCompact ? <Icon name="cross" /> : t('cancel')}
+        <Button variant="subtle" onClick={onCancel}>
+          {t('cancel')}
         </Button>
       )}
     </div>

@@ -3,7 +3,6 @@ import { type ReactNode, useId, useRef, useState } from 'react'
 import { Refusal } from '../api/call'
 import { FormButtons, useSubmit } from '../look/Form'
 import { type TextKey, t } from '../look/i18n'
-import { useScreen } from '../look/screen'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { fieldErrorOf } from '../parts/field-error'
@@ -19,7 +18,6 @@ type Props = { readonly gap: Gap; readonly onClose: () => void }
 
 /** An inline form that creates a network in a free range (`gap`). */
 export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
-  const isPhone = useScreen('phone')
   const [prefixLength, setPrefixLength] = useState(gap.length)
   // Until one is typed, the address follows the size.
   const [typedAddress, setTypedAddress] = useState<string>()
@@ -106,7 +104,6 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
         action={t('takeLength', { length: String(prefixLength) })}
         isBusy={isBusy}
         onCancel={onClose}
-        isCompact={isPhone}
       />
       {error && (
         <p className="wrong-word" role="alert">

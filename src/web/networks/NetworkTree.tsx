@@ -5,6 +5,7 @@ import {
   type ReactNode,
   useDeferredValue,
   useEffect,
+  useLayoutEffect,
   useMemo,
   useRef,
   useState,
@@ -102,6 +103,20 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     if (creatingKey === undefined && isFocusLost && performance.now() - atMs < REFOCUS_MS)
       focusRow(row)
   }, [creatingKey, rows])
+  // The form needs more room than its row has, and must not cover the rows below.
+  const creatingIndex = virtualizer.getVirtualItems().find(({ key }) => key === creatingKey)?.index
+  useLayoutEffect(() => {
+    const row = scroller.current?.querySelector<HTMLElement>(`[data-row="${creatingIndex}"]`)
+    if (!row || creatingIndex === undefined) return
+    const observer = new ResizeObserver(() =>
+      virtualizer.resizeItem(creatingIndex, row.offsetHeight),
+    )
+    observer.observe(row)
+    return () => {
+      observer.disconnect()
+      virtualizer.measure()
+    }
+  }, [creatingIndex, virtualizer])
   const onKeyDown = (event: KeyboardEvent): void => {
     const target = event.target as HTMLElement
     const rowIndex = Number(target.closest<HTMLElement>('[data-row]')?.dataset.row)

@@ -39,8 +39,8 @@ export const TreeRow = memo(
     const { index, row, top, height, template } = props
     // The class `ancestor` dims a network that is listed only because something inside it matches the filter.
     const ancestorClass = row.kind === 'network' && row.isAncestorOnly ? ' ancestor' : ''
-    // The form may need more room, for required fields or a refusal.
-    const size = props.isCreating ? { minHeight: height } : { height }
+    // The form takes the room that it needs, and the tree measures it.
+    const size = props.isCreating ? {} : { height }
     return (
       <div
         data-row={index}

@@ -7,7 +7,7 @@ import { makeCluster, projectRoot } from '../../support/processes.js'
 import { open } from './pages.js'
 
 /** Low, so that the picture fits on the README's first screen, and just wide enough to show every tab. */
-const viewport = { width: 1280, height: 464 }
+const viewport = { width: 1280, height: 476 }
 
 type PlannedNetwork = {
   readonly cidr: string
