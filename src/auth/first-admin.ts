@@ -64,7 +64,7 @@ function validatePassword(supplied: SuppliedPassword, source: string): FirstAdmi
   if (reason === null) return { ...supplied, generated: false }
   throw new FirstAdminError(
     'password-refused',
-    `The first admin's password from ${source} is refused: ${passwordProblemMessages[reason]}.`,
+    `The first admin's password from ${source} is refused: ${passwordProblemMessages[reason].text}.`,
   )
 }
 

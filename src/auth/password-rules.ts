@@ -1,4 +1,5 @@
 // Rules for new passwords, following NIST SP 800-63B, 5.1.1.2: length limits, but no composition rules.
+import { because, type Reason } from '../lib/index.js'
 
 /** Both limits count code points after normalization. */
 export const PASSWORD_CHARS_MIN = 8
@@ -14,13 +15,13 @@ export type PasswordProblem =
   /** Contains a lone surrogate, which UTF-8 cannot encode. */
   | 'not-text'
 
-/** The text for each reason, to be embedded in an error message. */
-export const passwordProblemMessages: { readonly [R in PasswordProblem]: string } = {
-  'too-short': `a password has at least ${PASSWORD_CHARS_MIN} characters`,
-  'too-long': `a password has at most ${PASSWORD_CHARS_MAX} characters`,
-  'is-user-name': 'a password is not the user name',
-  'one-character': 'a password is not one character repeated',
-  'not-text': 'a password is well-formed Unicode',
+/** The reason for each problem, to be embedded in an error message. */
+export const passwordProblemMessages: { readonly [R in PasswordProblem]: Reason } = {
+  'too-short': because('password-min', { min: PASSWORD_CHARS_MIN }),
+  'too-long': because('password-max', { max: PASSWORD_CHARS_MAX }),
+  'is-user-name': because('password-is-name'),
+  'one-character': because('password-repeats'),
+  'not-text': because('password-unicode'),
 }
 
 /** Returns why a new password is unacceptable, or null if it is fine. */

@@ -37,6 +37,7 @@ export const answerHeaders = {
   'IPAM-Warnings': text('`warnings` as JSON, if the body has no place for them.'),
   'IPAM-Original-Revision': whole('For a repeated Idempotency-Key: the revision of its first use.'),
   'IPAM-Reason': text('The error code.'),
+  'IPAM-Why': text('`why` and the refused `value` as JSON, as the body has no place for them.'),
   'Retry-After': whole('Seconds to wait, if trying again may help.'),
   'WWW-Authenticate': text('What is wrong with the token.'),
   'X-RateLimit-Limit': whole('Requests allowed in the window of the strictest limit.'),

@@ -31,6 +31,8 @@ export type Surface = {
   readonly takesTokenScheme?: true
   /** Its answers to writes carry `warnings`. */
   readonly givesWarnings?: true
+  /** Its error bodies have no place for `why`. */
+  readonly givesWhyInHeader?: true
   /** Whether messages follow Accept-Language. If not, they are in English. */
   readonly localizesMessages: boolean
   /** HTTP statuses that this surface uses instead of the defaults in refusals/refusals.ts. */

@@ -3,13 +3,12 @@
 import {
   addressBits,
   addressFaultOf,
-  addressFaults,
   formatAddress,
   formatCidr,
   parseAddress,
   parseCidr,
 } from '../ledger/index.js'
-import { fillTemplate, isFailure } from '../lib/index.js'
+import { addressFaults, fillTemplate, isFailure } from '../lib/index.js'
 import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js'
 import { excerptOf } from './fitting.js'
 import { type Cell, textOf } from './sheet.js'

@@ -132,7 +132,7 @@ function readWithIncludes(
     return { ...metadata, notes: [...metadata.notes, ...files.notes] }
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
-    throw new FileRefused(error.reason, joined.reword(error.message))
+    throw new FileRefused(error.reason, joined.reword(error.message), error.field)
   }
 }
 
@@ -189,13 +189,14 @@ function buildMetadata(kind: string, encoding: Encoding | null, rows: RowEmitter
 }
 
 /** @throws FileRefused if the file yielded no rows */
-function requireRows({ count, notes, accounts }: RowEmitter): void {
+function requireRows({ count, notes, accounts, mayNeedOrigin }: RowEmitter): void {
   if (count > 0) return
   const [first] = accounts.unread.lines
   const unread = first === undefined ? [] : [`The first line that was not read: ${first.text}`]
   const why =
     [...notes.slice(-1).map(english), ...unread].join(' ') || 'There are only headers in it.'
-  throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`)
+  const field = mayNeedOrigin ? 'origin' : undefined
+  throw new FileRefused('file-unknown', `Nothing in the file can be imported. ${why}`, field)
 }
 
 /** @returns the name of the detected format */

@@ -54,7 +54,8 @@ export async function readInProcess(
     const mentioned: Mentioned[] = []
     for (;;) {
       const answer = await reader.ask('next')
-      if (answer.type === 'refused') throw new FileRefused(answer.reason, answer.message)
+      if (answer.type === 'refused')
+        throw new FileRefused(answer.reason, answer.message, answer.field)
       if (answer.type === 'done') {
         const rows = new PackedRows(batches)
         return { ...answer.metadata, rows, mentioned, ...(answer.isDhcp && { dhcp }) }

@@ -35,7 +35,12 @@ export type ReadAnswer =
       readonly metadata: Omit<FileMetadata, 'dhcp' | 'mentioned'>
       readonly isDhcp: boolean
     }
-  | { readonly type: 'refused'; readonly reason: FileFault; readonly message: string }
+  | {
+      readonly type: 'refused'
+      readonly reason: FileFault
+      readonly message: string
+      readonly field: FileRefused['field']
+    }
 
 /** A refusal may quote the file. */
 const MESSAGE_CHARACTERS_MAX = 2000
@@ -90,7 +95,7 @@ function* read(): Generator<ReadAnswer> {
   } catch (error) {
     if (!(error instanceof FileRefused)) throw error
     const message = error.message.slice(0, MESSAGE_CHARACTERS_MAX)
-    yield { type: 'refused', reason: error.reason, message }
+    yield { type: 'refused', reason: error.reason, message, field: error.field }
   }
 }
 

@@ -15,6 +15,8 @@ export class FileRefused extends Error {
   constructor(
     readonly reason: FileFault,
     message: string,
+    /** The choice that may make the file readable. */
+    readonly field?: 'origin',
   ) {
     super(message)
   }

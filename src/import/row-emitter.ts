@@ -34,6 +34,8 @@ export class RowEmitter {
   #otherCount = 0
   /** Notes about the file as a whole. */
   readonly notes: Sentence[] = []
+  /** Whether a zone's name is unknown or guessed. */
+  mayNeedOrigin = false
   /** null unless the file configures a DHCP server. `networks` are the IPv4 subnets that it declares. */
   dhcp: { readonly networks: readonly string[]; readonly losses: readonly Loss[] } | null = null
   /** The IPv4 addresses that the ledger has for a name. */

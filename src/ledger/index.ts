@@ -26,6 +26,7 @@ export * from './core/claims/range.js'
 export * from './core/claims/reservation.js'
 export { reservationText } from './core/claims/reservation-text.js'
 export * from './core/commands.js'
+export { invalid, reasonOfRefusal } from './core/decision.js'
 export * from './core/dhcp/dhcp-fields.js'
 export {
   checkRouter,
@@ -216,7 +217,6 @@ export { allowList } from './space/address/allow-list.js'
 export * from './space/address/cidr-text.js'
 export {
   addressFaultOf,
-  addressFaults,
   explainInvalidAddress,
 } from './space/address/explain-address.js'
 export * from './space/address/family.js'

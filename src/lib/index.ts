@@ -124,6 +124,18 @@ export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
 export { escapeControls } from './plain-text.js'
+export {
+  asReason,
+  because,
+  becauseIt,
+  type Reason,
+  type ReasonCode,
+  reasonWith,
+  type Why,
+  withSubject,
+} from './reasons/reason.js'
+export { storedReason } from './reasons/stored-reason.js'
+export { addressFaults } from './reasons/templates.js'
 export { releaseBytes } from './release-bytes.js'
 export type { Release } from './releases.js'
 export { oldestWayBack, RELEASES } from './releases.js'

@@ -25,7 +25,7 @@ const ATTACHED_PREFIX = 23
 export function parseTargets(texts: readonly string[], hasRouters: boolean): Target[] {
   const targets = texts.map(text => {
     const cidr = parseCidr(text)
-    if ('reason' in cidr) throw new Error(`${text} is not a CIDR: ${cidr.reason}`)
+    if ('reason' in cidr) throw new Error(`${text} is not a CIDR: ${cidr.reason.text}`)
     if (cidr.family === 4 && cidr.prefixLength < PINGED_PREFIX_MIN)
       throw new Error(`${text} is too large to ping: name its parts, each a /16 at most`)
     if (cidr.family === 6 && !hasRouters && !isAttached(cidr))

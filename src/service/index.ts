@@ -123,7 +123,7 @@ export { type ImportMetadata, planImport, type StoredPlan } from './imports/stor
 export { itemsOfList, lengthOfList } from './imports/stored-list.js'
 export { StoredLosses } from './imports/stored-losses.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
-export { memberChangeBlockedReason } from './members/blockers.js'
+export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
 export { examineCluster, tryLeaderView } from './members/examine.js'
 export {

@@ -40,6 +40,6 @@ t.test(
 
 t.test('every reason has a sentence, and none quotes the password', async t => {
   for (const [password, reason] of rows) {
-    if (reason !== null) t.notMatch(passwordProblemMessages[reason], password.slice(0, 100))
+    if (reason !== null) t.notMatch(passwordProblemMessages[reason].text, password.slice(0, 100))
   }
 })

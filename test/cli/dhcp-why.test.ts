@@ -20,7 +20,7 @@ async function serve(t: Test, known: readonly string[], answer: object) {
     queries.push([...searchParams.keys()].join())
     const unknown = [...searchParams.keys()].find(name => !known.includes(name))
     const message = `Unknown query parameter "${unknown}"; known here: ${known.join(', ')}.`
-    const refusal = { code: 400, message, reason: 'invalid' }
+    const refusal = { code: 400, message, reason: 'invalid', field: unknown, known }
     response.writeHead(unknown ? 400 : 200, { 'content-type': 'application/json' })
     response.end(JSON.stringify(unknown ? refusal : { unreachable_nodes: [], ...answer }))
   }).listen(0, '127.0.0.1')

@@ -39,6 +39,7 @@ export function errorsPage(statuses: Statuses): string[] {
     'Every error code of the HTTP API. This is what `/api/v1` answers if you ask for an address that is not free:',
     bodyOf(coreSurface, example),
     'Programs should test `reason`, which is the code in the tables below; the message is for people. The endpoints for pools of addresses, route targets and distinguishers put the message in `detail`, and have no `code`. [`/api`](#codes-under-api), [`/ipam`](#codes-under-ipam) and [the NetBox API](#the-netbox-api) have formats of their own. Text in quotation marks is an example of the message.',
+    'Most errors `invalid`, `address-not-usable` and `not-undoable` also have `why`, from which a client can word the reason itself: `{"code": "minimum", "fields": {"min": "1"}, "text": "it must be >= 1"}`. A rare reason has the code `null`, and only its text. Under `/api` and `/ipam`, the header `IPAM-Why` has `why` and the refused `value` as JSON, unless that exceeds 1,500 bytes.',
     ...topics.flatMap(topic => topicSection(topic, statuses)),
     ...officeSection(statuses),
     ...ipamSection(statuses),

@@ -98,7 +98,7 @@ export const topics: readonly Topic[] = [
       'revision-mismatch': '',
       'idempotency-key-reused': '',
       'step-refused':
-        "The status is that of the step's own error, whose code is in `step_reason`. `step` counts from 0.",
+        "The status is that of the step's own error, whose code is in `step_reason` and whose message is in `step_error`. `step` counts from 0.",
       'too-many-rows':
         'With 413: an export has too many rows for a workbook; ask for CSV, or for a part.',
       'change-not-found': 'The revision to undo has no change.',

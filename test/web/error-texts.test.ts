@@ -1,13 +1,16 @@
 // The console words every error of the server, without an internal id. A release has them in every language.
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { reasons } from '../../src/dhcp/reasons.js'
 import { describeRefusal } from '../../src/http/refusals/describe-refusal.js'
 import { formatId } from '../../src/http/request/ids.js'
+import { chineseReasons } from '../../src/http/surfaces/office/chinese-field-errors.js'
 import { moveWarnings } from '../../src/http/warnings/move-warnings.js'
 import { reshapeWarnings } from '../../src/http/warnings/reshape-warnings.js'
 import { templates } from '../../src/import/clauses/templates.js'
 import type { Refusal } from '../../src/ledger/index.js'
+import { reasonTemplates } from '../../src/lib/reasons/templates.js'
 import { notServedCodes } from '../../src/service/dhcp-serving.js'
 import { attentionCodes, type Reads } from '../../src/service/index.js'
 import { statusesByCode, textsIn } from '../shape/error-codes-in-source.js'
@@ -44,8 +47,8 @@ const reads = {
 } as unknown as Reads
 
 function failureOf(refusal: Refusal): Failure {
-  const { message, fields } = describeRefusal(refusal, formatId, reads)
-  return { code: refusal.code, fields, english: message }
+  const { message, fields, why } = describeRefusal(refusal, formatId, reads)
+  return { code: refusal.code, fields: { ...fields, why }, english: message }
 }
 
 /** The console sends no such request. `rate-limited` is worded by its status, with the time to wait. */
@@ -121,6 +124,20 @@ t.test('the reason for an invalid value is translated, or else kept', async t =>
   const invalid = (reason: string) => failureOf({ ...refusalSamples.invalid, reason })
   t.equal(worded(invalid('it must be >= 1'), 'de'), '0 ist ungültig: mindestens 1.')
   t.equal(worded(invalid('it is odd'), 'de'), '0 ist ungültig: it is odd.')
+})
+
+t.test('the translation of a reason has a code of the catalogue, and only its fields', async t => {
+  const namesIn = (text: string): string[] => text.match(/\{\w+\}/g) ?? []
+  const english: { readonly [code: string]: string } = reasonTemplates
+  const ofConsole = translations
+    .flatMap(language => Object.entries(textsOf(language)))
+    .filter(([key]) => key.startsWith('why.'))
+    .map(([key, text]): [string, string] => [key.slice('why.'.length), text])
+  const flawed = [...ofConsole, ...Object.entries(chineseReasons)].filter(
+    ([code, text]) =>
+      !(code in english && namesIn(text).every(name => english[code]?.includes(name))),
+  )
+  t.same(flawed, [])
 })
 
 t.test('every clause of an import is translated, with none but its own fields', async t => {

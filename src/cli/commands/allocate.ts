@@ -1,9 +1,11 @@
 // ipam allocate: one allocation, or one of each family in a transaction.
+
 import { Command } from 'commander'
-import { type Api, type Client, RefusedError } from '../../client/index.js'
+import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { show } from '../output.js'
+import { refusedStepMessage } from '../refused-step.js'
 import { warnOfRepeats } from '../repeated-options.js'
 import { type PlaceOptions, placesOf, withPlaceOptions } from './allocate-places.js'
 import { addressesOf, fqdnText, untilText, warnOfDuplicateMac } from './allocation.js'
@@ -81,8 +83,7 @@ async function takeBoth(
     if (status === 200) stderr(`${bodies[0]?.holder} had them already.\n`)
     return answer.results
   } catch (error) {
-    if (!(error instanceof RefusedError) || !/^Step \d/.test(error.message)) throw error
-    const family = Object(error.body).step === 0 ? 'IPv4' : 'IPv6'
-    throw new CommandError(error.message.replace(/^Step \d/, family), exitCodes.refused)
+    const message = refusedStepMessage(error, ['IPv4', 'IPv6'])
+    throw message === null ? error : new CommandError(message, exitCodes.refused)
   }
 }

@@ -1,6 +1,7 @@
 // The flag --option, which changes one DHCP option and keeps the others.
 import { Option } from 'commander'
 import {
+  asReason,
   codeOfOption,
   OPTION_TYPES,
   type RawOption,
@@ -34,7 +35,7 @@ function parseChange(text: string): OptionChange {
   return readOption(given, (part, reason) => {
     const example =
       part === 'value' || (code !== null && whyNotCode(code)) ? '' : ' For example: 224:text=hello'
-    return refuseArgument(`Its ${part} is refused: ${reason}.${example}`)
+    return refuseArgument(`Its ${part} is refused: ${asReason(reason).text}.${example}`)
   })
 }
 

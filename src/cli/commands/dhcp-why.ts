@@ -58,8 +58,7 @@ async function ask(client: Client, query: Query): Promise<Api.DhcpDecisions> {
   try {
     return await client.call({ method: 'GET', path: PATH, query })
   } catch (error) {
-    if (!(error instanceof RefusedError && /^Unknown query parameter/.test(error.message)))
-      throw error
+    if (!(error instanceof RefusedError && Object(error.body).known !== undefined)) throw error
     const { per: _per, ...known } = query
     if (known.hostname !== undefined || known.failures)
       throw new UsageError(

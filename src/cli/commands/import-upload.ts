@@ -1,7 +1,7 @@
 // Reads the file of `ipam import`, and uploads it with the options.
 import { type FileHandle, open } from 'node:fs/promises'
 import { basename } from 'node:path'
-import type { Answer, Client } from '../../client/index.js'
+import { type Answer, type Client, RefusedError } from '../../client/index.js'
 import { escapeControls, IMPORT_BYTES_MAX, type UploadedInclude } from '../../lib/index.js'
 import type { ProcessIo } from '../context.js'
 import { UsageError } from '../errors.js'
@@ -53,7 +53,7 @@ export async function upload(
   try {
     return await postForm(client, source, options)
   } catch (error) {
-    if (!(error as Error).message.includes('a form has file and choices;')) throw error
+    if (!(error instanceof RefusedError && Object(error.body).field === 'included')) throw error
     io.stderr('warning: no files are included, as the server is too old for that; upgrade it\n')
     return postForm(client, { ...source, included: [] }, options)
   }
@@ -62,10 +62,12 @@ export async function upload(
 /** The preview's note has room for a hundred short names, CSV has no notes, and an older server makes none. */
 export function unlistedFilesText(
   { included = [] }: Source,
-  shownNotes: readonly string[],
+  shownNotes: Import['note_parts'] = [],
 ): string {
   const names = [...new Set(included.flatMap(({ name }) => name ?? []))]
-  const isListed = shownNotes.some(note => note.endsWith(`: ${names.join(', ')}.`))
+  const isListed = shownNotes
+    .flat()
+    .some(({ code, fields }) => code === 'row-files-read' && fields.names === names.join(', '))
   return isListed ? '' : names.map(name => `included: ${escapeControls(name)}\n`).join('')
 }
 

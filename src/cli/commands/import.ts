@@ -130,7 +130,7 @@ export function importCommand(io: ProcessIo): Command {
             showStatus(io, text),
           )
     const planned = await upload(client, source, options, io)
-    io.stderr(unlistedFilesText(source, output.format === 'csv' ? [] : planned.notes))
+    io.stderr(unlistedFilesText(source, output.format === 'csv' ? [] : planned.note_parts))
     const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0
     if (showsPlan) await showRows(client, io, output, planned)

@@ -1,7 +1,8 @@
 // ipam move: gives hosts other addresses, all of them or none.
+
 import { BlockList } from 'node:net'
 import { Command, Option } from 'commander'
-import { type Api, type Client, RefusedError } from '../../client/index.js'
+import type { Api, Client } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
@@ -10,6 +11,7 @@ import { named } from '../named-argument.js'
 import { findRange, readNetwork, resolveAllocationId, resolveNetworkId } from '../names.js'
 import { formatCell, show } from '../output.js'
 import { type Family, familyOf, nonEmpty, refuseArgument } from '../parse.js'
+import { refusedStepMessage } from '../refused-step.js'
 import { fqdnText } from './allocation.js'
 
 type Options = {
@@ -154,9 +156,7 @@ async function move(
 function explained(error: unknown, names: readonly string[]): unknown {
   if (isUnknownPath(error))
     return new CommandError('the server is too old to move a host', exitCodes.refused)
-  if (!(error instanceof RefusedError)) return error
-  const name = names[Object(error.body).step]
-  if (name === undefined) return error
-  const reason = error.message.replace(/^Step \d+/, () => name)
+  const reason = refusedStepMessage(error, names)
+  if (reason === null) return error
   return new CommandError(`${reason}\nNo host was moved.`, exitCodes.refused)
 }

@@ -102,6 +102,6 @@ function containsCidr(outer: Cidr, inner: Cidr): boolean {
 function parseRange(text: string): Cidr {
   const hostPrefixLength = text.includes(':') ? '128' : '32'
   const cidr = parseCidr(text.includes('/') ? text : `${text}/${hostPrefixLength}`)
-  if (isFailure(cidr)) throw new Error(`${text} is not an address range: ${cidr.reason}`)
+  if (isFailure(cidr)) throw new Error(`${text} is not an address range: ${cidr.reason.text}`)
   return cidr
 }

@@ -1,4 +1,5 @@
 // An error to report to the client. Each of the server's APIs renders it in its own format.
+import { asReason, type Reason, type Why } from '../../lib/index.js'
 
 export type ErrorFields = {
   readonly [name: string]: string | number | boolean | null | object
@@ -9,13 +10,16 @@ export type Clauses = { readonly [field: string]: string }
 
 export class ApiError extends Error {
   override readonly name = 'ApiError'
+  /** What is wrong with the request field named in `fields.field`. */
+  readonly clause: Reason | null
+  #why: Reason | null = null
   #clauses: () => Clauses = () => ({})
   /**
    * @param reason the machine-readable error type, in kebab case: 'network-not-found'
    * @param message a full sentence for people, naming the value that was wrong
    * @param fields extra JSON fields of the error body; must not be called error, code or reason
    * @param headers a flat name/value list
-   * @param clause what is wrong with the request field named in `fields.field`: 'it must be a whole number'
+   * @param clause such as 'it must be a whole number'
    */
   constructor(
     readonly status: number,
@@ -23,9 +27,20 @@ export class ApiError extends Error {
     message: string,
     readonly fields: ErrorFields = {},
     readonly headers: readonly string[] = [],
-    readonly clause: string | null = null,
+    clause: Why | null = null,
   ) {
     super(message)
+    this.clause = clause === null ? null : asReason(clause)
+  }
+
+  /** Names the reason within the message, for an error that has no `clause`. */
+  withWhy(why: Why | null): this {
+    this.#why = why === null ? null : asReason(why)
+    return this
+  }
+
+  get why(): Reason | null {
+    return this.#why ?? this.clause
   }
 
   /** @param clauses lists all invalid fields, for APIs that report more than the first */
@@ -37,21 +52,28 @@ export class ApiError extends Error {
   get clauses(): Clauses {
     return this.clause === null
       ? {}
-      : { [String(this.fields.field)]: this.clause, ...this.#clauses() }
+      : { [String(this.fields.field)]: this.clause.text, ...this.#clauses() }
   }
 }
 
 export const HISTORY_DAMAGED_MESSAGE = 'The history on this node is damaged; ask another node.'
 
 /** 400 about one named field and the value it had. */
-export function invalidValueError(field: string, value: unknown, why: string): ApiError {
-  const message = `Invalid value ${quoted(value)} for ${field}: ${why}.`
+export function invalidValueError(field: string, value: unknown, why: Why): ApiError {
+  const message = `Invalid value ${quoted(value)} for ${field}: ${asReason(why).text}.`
   return new ApiError(400, 'invalid', message, { field, value: valueField(value) }, [], why)
 }
 
 /** Like `invalid`, but does not echo the value. */
-export function invalidSecret(field: string, why: string): ApiError {
-  return new ApiError(400, 'invalid', `Invalid value for ${field}: ${why}.`, { field }, [], why)
+export function invalidSecret(field: string, why: Why): ApiError {
+  return new ApiError(
+    400,
+    'invalid',
+    `Invalid value for ${field}: ${asReason(why).text}.`,
+    { field },
+    [],
+    why,
+  )
 }
 
 const QUOTED_CHARS_MAX = 100

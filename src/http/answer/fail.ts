@@ -22,6 +22,7 @@ import type { Surface } from '../surface.js'
 import { ApiError, HISTORY_DAMAGED_MESSAGE } from './api-error.js'
 import { gatewayErrors } from './gateway-errors.js'
 import { replayHeaders, send } from './send.js'
+import { whyHeader } from './why.js'
 
 /** Sends the error as the response. Never throws, as nobody is left to catch it. */
 export function sendFailure(call: Call, error: unknown): void {
@@ -57,6 +58,7 @@ function answerError(call: Call, error: unknown): void {
     headers: [
       'IPAM-Reason',
       apiError.reason,
+      ...(call.surface.givesWhyInHeader ? whyHeader(apiError) : []),
       ...apiError.headers,
       ...wwwAuthenticateHeader(apiError),
     ],
@@ -77,8 +79,8 @@ function loggedUrl({ endpoint, request }: Call): string | undefined {
 function withApiSpecificStatus(error: ApiError, surface: Surface): ApiError {
   const status = apiSpecificStatus(error, surface)
   if (error.status === status) return error
-  const { reason, message, fields, headers, clause } = error
-  return new ApiError(status, reason, message, fields, headers, clause)
+  const { reason, message, fields, headers, clause, why } = error
+  return new ApiError(status, reason, message, fields, headers, clause).withWhy(why)
 }
 
 function apiSpecificStatus(
@@ -170,7 +172,7 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
   const idFormat =
     typeof surface.idFormat === 'function' ? surface.idFormat(call) : surface.idFormat
   const revision = replayedFrom ?? call.access.revision
-  const { message, fields } = describeRefusal(refusal, idFormat, call.view.reads, revision)
+  const { message, fields, why } = describeRefusal(refusal, idFormat, call.view.reads, revision)
   const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
     refusalStatus(refusal, surface.statusOverrides),
@@ -178,8 +180,8 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
     refusal.code === 'not-permitted' ? missingText(call, refusal.permission, message) : message,
     fields,
     [...replayHeaders(replayedFrom), ...retry],
-    refusal.code === 'invalid' ? refusal.reason : null,
-  )
+    refusal.code === 'invalid' ? why : null,
+  ).withWhy(why)
 }
 
 /** It is not the role that a confined caller lacks. */

@@ -1,7 +1,9 @@
 // JSON Schema fragments shared by all APIs: strings, times, revisions, names.
 // `ERROR_CLAUSE` is our own schema keyword: the explanation that the client gets when a value does not match.
+
 import { type TSchema, Type } from '@sinclair/typebox'
 import type { NameCodes } from '../../ledger/index.js'
+import { becauseIt } from '../../lib/index.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
 
 /** Rejects unknown fields. */
@@ -29,7 +31,7 @@ export const singleLineOptions = (minLength: number, maxLength: number) => ({
   minLength,
   maxLength,
   pattern: '^[^\\p{Cc}\\p{Cs}]*$',
-  [ERROR_CLAUSE]: 'it must be text without control characters',
+  [ERROR_CLAUSE]: becauseIt('no-controls'),
 })
 
 export const timestampOptions = { pattern: '^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$' }
@@ -39,15 +41,14 @@ export const stringOrNull = Type.String({ nullable: true })
 export const description = Type.String({
   maxLength: DESCRIPTION_CHARS_MAX,
   pattern: '^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\n\\r])*$',
-  [ERROR_CLAUSE]: 'it must be text without control characters',
+  [ERROR_CLAUSE]: becauseIt('no-controls'),
   nullable: true,
 })
 
 export const hostname = Type.String({
   maxLength: HOSTNAME_CHARS_MAX,
   pattern: `^(?:${LABEL}(?:\\.${LABEL})*\\.?)?$`,
-  [ERROR_CLAUSE]:
-    'it must be a host name: labels of letters, digits, - and _, with dots between them',
+  [ERROR_CLAUSE]: becauseIt('host-name'),
   nullable: true,
 })
 
@@ -113,6 +114,16 @@ export const errorFieldSchemas = {
   reason: Type.Optional(Type.String({ description: 'Machine-readable error type.' })),
   field: Type.Optional(Type.String({ description: 'Which field or parameter was wrong.' })),
   value: Type.Optional(Type.String({ description: 'Its value as JSON, at most 100 characters.' })),
+  why: Type.Optional(
+    Type.Object(
+      {
+        code: Type.String({ nullable: true, description: 'null for a rare reason.' }),
+        fields: Type.Record(Type.String(), Type.String()),
+        text: Type.String({ description: 'As in the message.' }),
+      },
+      { description: 'Why a value is invalid, an address unusable or a change not undone.' },
+    ),
+  ),
   outcome: Type.Optional(
     Type.String({
       enum: ['known', 'unknown'],

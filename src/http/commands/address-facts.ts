@@ -8,6 +8,7 @@ import type {
   CustomFieldChanges,
   CustomFields,
 } from '../../ledger/index.js'
+import { becauseIt } from '../../lib/index.js'
 import { factNames } from '../../service/index.js'
 import { singleLineOptions, stringOrNull } from '../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../request/validation.js'
@@ -33,7 +34,7 @@ export const customFields = Type.Unsafe<CustomFieldChanges>(
       maxProperties: CUSTOM_FIELDS_PER_OBJECT_MAX,
       additionalProperties: Type.Union(
         [Type.String(), Type.Number(), Type.Boolean(), Type.Null()],
-        { [ERROR_CLAUSE]: 'it must be a string, a number, true or false' },
+        { [ERROR_CLAUSE]: becauseIt('scalar') },
       ),
       description:
         'Values by field name; fields need not be defined. An update keeps omitted fields; null deletes one.',

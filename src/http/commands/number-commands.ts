@@ -1,7 +1,7 @@
 // Builds state machine commands from requests for number pools (VLAN ids, AS numbers, route targets, distinguishers).
 
 import type { Command, NumberKind, RouteFormat } from '../../ledger/index.js'
-import { parseAsdot } from '../../lib/index.js'
+import { becauseIt, parseAsdot } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import { holderOf } from './holder-fields.js'
 
@@ -43,7 +43,7 @@ function rangeLimit(kind: string, body: NewNumberPool, field: 'range_start' | 'r
   if (typeof value === 'number') return value
   const asn = kind === 'asn' ? parseAsdot(value) : null
   if (asn !== null) return asn
-  const why = kind === 'asn' ? 'it must be from 1.0 to 65535.65535' : 'it must be integer'
+  const why = kind === 'asn' ? 'it must be from 1.0 to 65535.65535' : becauseIt('type-integer')
   throw invalidValueError(field, value, why)
 }
 

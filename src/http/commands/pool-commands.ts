@@ -34,9 +34,9 @@ export function checkedCidr(cidr: string, poolType: string | undefined, prefix: 
     throw new ApiError(
       400,
       'invalid',
-      `Invalid CIDR notation ${quoted(cidr)} for ${prefix}cidr: ${parsed.reason}.`,
+      `Invalid CIDR notation ${quoted(cidr)} for ${prefix}cidr: ${parsed.reason.text}.`,
       { field: `${prefix}cidr`, value: cidr },
-    )
+    ).withWhy(parsed.reason)
   if (poolType !== undefined && poolType !== poolTypeOf(parsed.family))
     throw invalidValueError(
       `${prefix}pool_type`,

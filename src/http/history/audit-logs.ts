@@ -1,7 +1,7 @@
 // Filters and reads a page of the audit log, for /api and /api/v1.
 import { type Static, Type } from '@sinclair/typebox'
 import { type ChangeAction, type Cidr, parseCidr } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { becauseIt, isFailure } from '../../lib/index.js'
 import { type ChangeQuery, changeSeenBy } from '../../service/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import { noExtraFields } from '../answer/schema-parts.js'
@@ -122,7 +122,7 @@ function resolveNames<Name>(
 ): readonly Name[] {
   const found = lookUp(name)
   if (found.length === 0)
-    throw invalidValueError(field, name, `it must be one of ${validNames.join(', ')}`)
+    throw invalidValueError(field, name, becauseIt('one-of', { choices: validNames.join(', ') }))
   return found
 }
 

@@ -46,6 +46,7 @@ export function answerHeadersOf(route: Route, surface: Surface, status: number):
 export function errorHeadersOf(surface: Surface): AnswerHeader[] {
   return [
     'IPAM-Reason',
+    ...when(surface.givesWhyInHeader === true, 'IPAM-Why'),
     'Retry-After',
     'WWW-Authenticate',
     'IPAM-Original-Revision',

@@ -1,11 +1,19 @@
 // Words a refusal for its reader. A stored refusal has ids; the CIDRs, addresses and names are looked up here.
-import { formatAddress, formatCidr, type Refusal, reservationText } from '../../ledger/index.js'
+
+import {
+  formatAddress,
+  formatCidr,
+  type Refusal,
+  reasonOfRefusal,
+  reservationText,
+} from '../../ledger/index.js'
+import type { Reason } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { timestamp } from '../answer/timestamps.js'
 import { withStanding } from './claim-obstacle.js'
 import type { ExtraEntityKind, IdFormat } from './refusal-table.js'
-import { refusalFields, refusalMessage } from './refusals.js'
+import { refusalFields, refusalMessage, stepMessage } from './refusals.js'
 
 type NameReads = Pick<
   Reads,
@@ -26,6 +34,8 @@ const PLAIN_FIELDS = new Set([
   ...['country', 'hostname', 'username', 'fieldName', 'nodeId', 'maxMib'],
 ])
 
+type Wording = { readonly message: string; readonly fields: ErrorFields }
+
 /**
  * Each id in the message is followed by its name, unless the message has that already: `net-26 (10.0.0.0/24)`.
  * @param revision at which it was refused. A refused transaction gives its new ids back, so what is newer than that
@@ -36,14 +46,33 @@ export function describeRefusal(
   spell: IdFormat,
   reads: NameReads,
   revision = Number.POSITIVE_INFINITY,
-): { readonly message: string; readonly fields: ErrorFields } {
+): Wording & { readonly why: Reason | null } {
   const refusal = completed(stored, reads)
   const cause = refusal.code === 'step-refused' ? refusal.refusal : refusal
+  const hasReason = cause.code === 'invalid' || cause.code === 'address-not-usable'
+  const why = hasReason ? reasonOfRefusal(cause) : null
+  const { message, fields } = wordCause(refusal, cause, spell, reads, revision)
+  if (refusal.code !== 'step-refused') return { message, fields, why }
+  return {
+    message: stepMessage(refusal.step, message),
+    fields: { ...fields, step_error: message },
+    why,
+  }
+}
+
+/** @param cause the refusal itself, or that of its step */
+function wordCause(
+  refusal: Refusal,
+  cause: Refusal,
+  spell: IdFormat,
+  reads: NameReads,
+  revision: number,
+): Wording {
   const isHidden = cause.code === 'network-not-found' && reads.network(cause.id)?.isOutside === true
   // What was not found has no name, even if something of another kind has its id.
   if (cause.code.endsWith('not-found') && !isHidden)
     return {
-      message: refusalMessage(refusal, spell),
+      message: refusalMessage(cause, spell),
       fields: { ...plainFields(cause), ...refusalFields(refusal, spell) },
     }
   const words = new Set(refusalMessage(refusal, spell).split(/[\s(),;]+|[.:](?=\s|$)/))
@@ -55,7 +84,7 @@ export function describeRefusal(
     names[known.field] ??= known.name
     return words.has(known.name) ? id : `${id} (${known.name})`
   }
-  const message = refusalMessage(refusal, {
+  const message = refusalMessage(cause, {
     ...spell,
     vrf: id => named(spell.vrf(id), knownVrf(reads, id)),
     network: id => named(spell.network(id), knownNetwork(reads, id)),

@@ -51,7 +51,7 @@ export const refusals: RefusalTable = {
   'step-refused': {
     status: 409,
     english: (refusal, idFormat) =>
-      `Step ${refusal.step} was refused, so nothing was done. ${refusalMessage(refusal.refusal, idFormat)}`,
+      stepMessage(refusal.step, refusalMessage(refusal.refusal, idFormat)),
     chinese: '某一步骤被拒绝，未做任何更改',
     fields: (refusal, idFormat) => ({
       ...refusalFields(refusal.refusal, idFormat),
@@ -107,4 +107,8 @@ export function refusalMessage(refusal: Refusal, idFormat: IdFormat): string {
 
 export function refusalFields(refusal: Refusal, idFormat: IdFormat): ErrorFields {
   return refusals[refusal.code].fields?.(refusal as never, idFormat) ?? {}
+}
+
+export function stepMessage(step: number, ownMessage: string): string {
+  return `Step ${step} was refused, so nothing was done. ${ownMessage}`
 }

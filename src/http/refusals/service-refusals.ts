@@ -1,5 +1,5 @@
 // HTTP status and message for each of the service's own refusals. A new code does not compile until it is listed.
-import { roughDuration } from '../../lib/index.js'
+import { asReason, roughDuration } from '../../lib/index.js'
 import type { ServiceRefusal } from '../../service/index.js'
 import { tokenError } from '../access/token-errors.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
@@ -89,7 +89,8 @@ const serviceErrors: ServiceErrors = {
       `A part of revision ${revision} is no longer kept, so nothing was undone.`,
       { oldest_revision: oldestRevision },
     ),
-  'not-undoable': ({ why }) => new ApiError(409, 'not-undoable', `This cannot be undone: ${why}.`),
+  'not-undoable': ({ why }) =>
+    new ApiError(409, 'not-undoable', `This cannot be undone: ${asReason(why).text}.`).withWhy(why),
   'changed-since': ({ revision }) =>
     new ApiError(
       409,

@@ -1,5 +1,7 @@
 // Dates and times in filters: YYYY-MM-DD, or a full ISO 8601 timestamp for history queries.
+
 import { Type } from '@sinclair/typebox'
+import { becauseIt, type Reason } from '../../lib/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import { ERROR_CLAUSE } from './validation.js'
 
@@ -9,9 +11,12 @@ const TIME_OF_DAY = 'T\\d{2}:\\d{2}:\\d{2}(?:\\.\\d{1,9})?(?:Z|[+-]\\d{2}:\\d{2}
 /** An unencoded `+` in a query string is decoded as a space. */
 const QUERY_TIME_OF_DAY = TIME_OF_DAY.replace('[+-]', '[+ -]')
 const SECOND_MS = 1000
-const INVALID_DAY = 'it must be a day like 2024-01-31'
-const INVALID_EXPIRY = 'it must be a time like 2026-12-31T23:59:59Z'
-const INVALID_DAY_OR_TIME = 'it must be a day like 2024-01-31 or a time like 2024-01-31T23:59:59Z'
+const INVALID_DAY = becauseIt('day', { example: '2024-01-31' })
+const INVALID_EXPIRY = becauseIt('time', { example: '2026-12-31T23:59:59Z' })
+const INVALID_DAY_OR_TIME = becauseIt('day-or-time', {
+  day: '2024-01-31',
+  time: '2024-01-31T23:59:59Z',
+})
 
 /** Schema of a filter that takes a date. ERROR_CLAUSE sets the message for text that does not match the pattern. */
 export const dateSchema = Type.String({
@@ -48,7 +53,7 @@ export function parseFutureTime(field: string, text: string, nowMs: number): num
   const timeMs = Date.parse(text)
   if (Number.isNaN(timeMs) || timeMs > TIME_MS_MAX)
     throw invalidValueError(field, text, INVALID_EXPIRY)
-  if (timeMs <= nowMs) throw invalidValueError(field, text, 'it must be in the future')
+  if (timeMs <= nowMs) throw invalidValueError(field, text, becauseIt('future'))
   return timeMs
 }
 
@@ -80,7 +85,7 @@ export function parsePeriodEndMs(field: string, text: string): number {
 }
 
 /** Validates by round trip, as Date.parse accepts 2024-02-30 as a day in March. */
-function midnightOf(field: string, text: string, reason: string): number {
+function midnightOf(field: string, text: string, reason: Reason): number {
   const timeMs = Date.parse(`${text}T00:00:00Z`)
   if (Number.isNaN(timeMs) || new Date(timeMs).toISOString().slice(0, 10) !== text)
     throw invalidValueError(field, text, reason)

@@ -2,6 +2,7 @@
 // silently ignored.
 
 import { type TObject, type TSchema, Type } from '@sinclair/typebox'
+import { because, becauseIt } from '../../lib/index.js'
 import type { Consistency } from '../../service/index.js'
 import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 import { type Check, compileCheck, ERROR_CLAUSE } from './validation.js'
@@ -24,7 +25,7 @@ export function compileQuery(schema: TObject | null): QueryParser {
       // Forms also submit empty fields; treat them as absent.
       if (text.trim() === '') continue
       if (Object.hasOwn(query, name))
-        throw invalidValueError(name, text, 'the parameter may be given only once')
+        throw invalidValueError(name, text, because('repeated-parameter'))
       query[name] = parseValue(name, text, property)
     }
     check?.(query)
@@ -38,18 +39,18 @@ function unknownParameter(name: string, known: string[]): ApiError {
     'invalid',
     `Unknown query parameter ${quoted(name)}; ${known.length === 0 ? 'none are known here' : `known here: ${known.join(', ')}`}.`,
     { field: name, known },
-  )
+  ).withWhy(becauseIt('unknown-field'))
 }
 
 function parseValue(name: string, text: string, schema: TSchema): string | number | boolean {
   if (schema.type === 'integer') {
-    if (!/^-?\d{1,16}$/.test(text)) throw invalidValueError(name, text, 'it must be a whole number')
+    if (!/^-?\d{1,16}$/.test(text)) throw invalidValueError(name, text, becauseIt('whole-number'))
     return Number(text)
   }
   if (schema.type === 'boolean') {
     if (text === 'true' || text === '1') return true
     if (text === 'false' || text === '0') return false
-    throw invalidValueError(name, text, 'it must be true or false')
+    throw invalidValueError(name, text, becauseIt('true-or-false'))
   }
   // Enum values are case-insensitive.
   const enumValues: readonly string[] = schema.enum ?? []

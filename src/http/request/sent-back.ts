@@ -1,5 +1,7 @@
 // Lets clients send back what GET returned: an update may include read-only fields if they are unchanged.
+
 import type { TSchema } from '@sinclair/typebox'
+import { becauseIt } from '../../lib/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { answerOf, type Route } from '../route.js'
@@ -29,7 +31,7 @@ export function resourceFromGetRoute(getRoute: Route | undefined): Shown | null 
 }
 
 /** The part of an error message that says why a field is invalid. */
-const READ_ONLY_CLAUSE = 'it cannot be changed: leave it out, or send it as it is'
+const READ_ONLY_CLAUSE = becauseIt('read-only')
 
 /**
  * Drops read-only fields that were sent back unchanged.
@@ -85,7 +87,7 @@ function readOnlyError(body: Json, fields: readonly string[]): ApiError {
     fields.length === 1
       ? error.message
       : `Invalid values for ${fields.join(', ')}: they cannot be changed; leave them out, or send them as they are.`
-  const clauses = Object.fromEntries(fields.map(field => [field, READ_ONLY_CLAUSE]))
+  const clauses = Object.fromEntries(fields.map(field => [field, READ_ONLY_CLAUSE.text]))
   return new ApiError(400, 'invalid', message, error.fields, [], READ_ONLY_CLAUSE).withClauses(
     () => clauses,
   )

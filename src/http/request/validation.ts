@@ -1,6 +1,8 @@
 // Validates values against TypeBox schemas with Ajv, producing messages that name the field and value.
+
 import type { TSchema } from '@sinclair/typebox'
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
+import { asReason, because, becauseIt, type Reason, type Why } from '../../lib/index.js'
 import {
   ApiError,
   type Clauses,
@@ -9,13 +11,13 @@ import {
   quoted,
 } from '../answer/api-error.js'
 
-/** Custom schema keyword: what to report if a pattern or range fails, as a clause like 'it must be a host name'. */
+/** Custom schema keyword: what to report if a pattern or range fails, as a `Why` like 'it must be a host name'. */
 export const ERROR_CLAUSE = 'says'
 /** Custom schema keyword: the fields are filters, so an empty string counts as absent. */
 export const FILTERS_KEYWORD = 'filters'
 
-const MISSING = 'it is missing'
-const UNKNOWN = 'it is not known here'
+const MISSING = becauseIt('missing')
+const UNKNOWN = becauseIt('unknown-field')
 
 // TypeBox produces valid schemas, and checking them against the meta-schema would delay a node's first request.
 const ajv = new Ajv({
@@ -49,15 +51,17 @@ function clausesOf(schema: TSchema, value: unknown): Clauses {
   const { properties = {}, required = [], additionalProperties } = schema
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return {}
   const clauses: { [field: string]: string } = {}
-  for (const field of required) if (!Object.hasOwn(value, field)) clauses[field] = MISSING
+  for (const field of required) if (!Object.hasOwn(value, field)) clauses[field] = MISSING.text
   for (const [field, fieldValue] of Object.entries(value)) {
     if (!Object.hasOwn(properties, field)) {
-      if (additionalProperties === false) clauses[field] = UNKNOWN
+      if (additionalProperties === false) clauses[field] = UNKNOWN.text
       continue
     }
     const [error] = errorsOf(properties[field], fieldValue)
     if (error !== undefined)
-      clauses[fieldPathOf(error, pointerTo(field) + error.instancePath)] = clauseOf(error)
+      clauses[fieldPathOf(error, pointerTo(field) + error.instancePath)] = asReason(
+        clauseOf(error),
+      ).text
   }
   return clauses
 }
@@ -112,15 +116,16 @@ function toApiError(error: ErrorObject, rootName: string): ApiError {
   }
 }
 
-const units = {
-  minProperties: 'fields',
-  minItems: 'items',
-  maxItems: 'items',
-  minLength: 'characters',
-  maxLength: 'characters',
+const typeReasons: { readonly [type: string]: Reason } = {
+  string: becauseIt('type-string'),
+  integer: becauseIt('type-integer'),
+  number: becauseIt('type-number'),
+  boolean: becauseIt('type-boolean'),
+  object: becauseIt('type-object'),
+  array: becauseIt('type-array'),
 }
 
-function clauseOf({ keyword, parentSchema, params, message }: ErrorObject): string {
+function clauseOf({ keyword, parentSchema, params, message }: ErrorObject): Why {
   switch (keyword) {
     case 'required':
       return MISSING
@@ -129,27 +134,34 @@ function clauseOf({ keyword, parentSchema, params, message }: ErrorObject): stri
     case 'minProperties':
     case 'minItems':
     case 'minLength':
-      if (params.limit === 1) return 'it must not be empty'
-      return `it must have at least ${params.limit} ${units[keyword]}`
+      if (params.limit === 1) return becauseIt('not-empty')
+      if (keyword === 'minProperties') return `it must have at least ${params.limit} fields`
+      return becauseIt(keyword === 'minItems' ? 'items-min' : 'characters-min', {
+        min: params.limit,
+      })
     case 'maxItems':
     case 'maxLength':
-      return `it must have at most ${params.limit} ${units[keyword]}`
+      return becauseIt(keyword === 'maxItems' ? 'items-max' : 'characters-max', {
+        max: params.limit,
+      })
     case 'uniqueItems':
-      return 'no two of its items may be the same'
+      return because('unique-items')
     case 'anyOf':
     case 'not':
     case 'pattern':
       return (parentSchema as TSchema)[ERROR_CLAUSE] ?? message ?? 'it is not valid'
     case 'minimum':
+      return (parentSchema as TSchema)[ERROR_CLAUSE] ?? becauseIt('minimum', { min: params.limit })
     case 'maximum':
-      return (parentSchema as TSchema)[ERROR_CLAUSE] ?? `it ${message ?? 'is not valid'}`
+      return (parentSchema as TSchema)[ERROR_CLAUSE] ?? becauseIt('maximum', { max: params.limit })
     case 'type': {
       const { type, [ERROR_CLAUSE]: clause } = parentSchema as TSchema
       // The clause of a text or number is about its value.
-      return (['array', 'object'].includes(type) && clause) || `it ${message ?? 'is not valid'}`
+      if (['array', 'object'].includes(type) && clause) return clause
+      return typeReasons[params.type] ?? `it ${message ?? 'is not valid'}`
     }
     case 'enum':
-      return `it must be one of ${(params.allowedValues as unknown[]).join(', ')}`
+      return becauseIt('one-of', { choices: (params.allowedValues as unknown[]).join(', ') })
     default:
       return `it ${message ?? 'is not valid'}`
   }

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import { type ApiToken, type Command, parseAddress, parseCidr } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { becauseIt, isFailure } from '../../lib/index.js'
 import { expectResult, permits, Refused } from '../../service/index.js'
 import { callerOf, requirePermission } from '../access/authorize.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
@@ -119,7 +119,7 @@ function requireCidr(text: string): string {
   const cidrText = address === null ? text : `${text}/${address.family === 4 ? 32 : 128}`
   const cidr = parseCidr(cidrText)
   if (!isFailure(cidr)) return cidrText
-  throw invalidValueError('ip_restrictions', text, 'it must be an address or a CIDR')
+  throw invalidValueError('ip_restrictions', text, becauseIt('address-or-cidr'))
 }
 
 /** @throws ApiError 422 */

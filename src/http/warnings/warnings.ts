@@ -2,6 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { snakeCase, type Warning } from '../../ledger/index.js'
+import { headerJson } from '../answer/header-json.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import type { Answer } from '../route.js'
@@ -75,10 +76,7 @@ export function withFieldWarnings(answer: Answer, warnings: readonly Warning[]):
 
 /** Its name and value; nothing if there is no warning. */
 export function warningsHeader(warnings: readonly Warning[]): string[] {
-  const escaped = (text: string) => `\\u${text.charCodeAt(0).toString(16).padStart(4, '0')}`
-  return warnings.length === 0
-    ? []
-    : [WARNINGS_HEADER, jsonOf(warnings).replace(/[^ -~]/g, escaped)]
+  return warnings.length === 0 ? [] : [WARNINGS_HEADER, headerJson(warnings.map(shownWarning))]
 }
 
 function jsonOf(warnings: readonly Warning[]): string {

@@ -1,5 +1,5 @@
 // What a reader says about a row, from the file alone.
-import { addressFaults } from '../../ledger/index.js'
+import { addressFaults } from '../../lib/index.js'
 
 export const readerTemplates = {
   'row-no-address': 'the row has no address',

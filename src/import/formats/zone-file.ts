@@ -51,6 +51,7 @@ function read(text: string, rows: RowEmitter): void {
   const { zones, zonesHere } = rows.choices
   const { zone, origin, note } = zoneNameIn(text, rows.choices)
   if (note !== undefined) rows.note(note)
+  rows.mayNeedOrigin = note !== undefined
   if (zone !== null && (zones || zonesHere.includes(zone)))
     readZone(new ZoneTop(zone, statementsOf(text, origin)), statementsOf(text, origin), rows)
   else addNames(namesIn(statementsOf(text, origin), rows), rows)
@@ -87,4 +88,5 @@ function* namesIn(statements: Iterable<Statement>, rows: RowEmitter): Generator<
   }
   if (otherCount > 0) rows.notes.push([clause('row-records-left-out', { n: otherCount })])
   if (lacksOrigin) rows.notes.push([NO_ORIGIN])
+  rows.mayNeedOrigin ||= lacksOrigin
 }

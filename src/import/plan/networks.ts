@@ -210,6 +210,6 @@ export function mayBeGateway({ family, value }: Address, cidr: HostCidr): boolea
 /** Parses a CIDR that has already been validated. */
 export function cidrFrom(text: string): Cidr {
   const cidr = parseCidr(text)
-  if (isFailure(cidr)) throw new Error(`'${text}' was expected to be a CIDR: ${cidr.reason}`)
+  if (isFailure(cidr)) throw new Error(`'${text}' was expected to be a CIDR: ${cidr.reason.text}`)
   return cidr
 }

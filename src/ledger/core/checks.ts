@@ -1,5 +1,6 @@
 // Checks shared by several rules. Each returns a refusal, or null if it passes.
 
+import { because } from '../../lib/index.js'
 import { TIME_MS_MAX } from '../records/iso-time.js'
 import { utf8Bytes } from '../records/utf8-bytes.js'
 import { type Address, parseAddress } from '../space/address/address-text.js'
@@ -33,13 +34,19 @@ export function checkHoldHours(holdHours: number): Refused | null {
   const ok = Number.isInteger(holdHours) && holdHours >= 0 && holdHours <= HOLD_HOURS_MAX
   return ok
     ? null
-    : invalid('holdHours', holdHours, `must be a whole number from 0 to ${HOLD_HOURS_MAX}`)
+    : invalid(
+        'holdHours',
+        holdHours,
+        because('whole-number-between', { min: 0, max: HOLD_HOURS_MAX }),
+      )
 }
 
 /** @param rowsMax the requested batch size @param limit the most rows that a command may write */
 export function checkRowsMax(rowsMax: number, limit: number): Refused | null {
   const ok = Number.isInteger(rowsMax) && rowsMax >= 1 && rowsMax <= limit
-  return ok ? null : invalid('rowsMax', rowsMax, `must be a whole number from 1 to ${limit}`)
+  return ok
+    ? null
+    : invalid('rowsMax', rowsMax, because('whole-number-between', { min: 1, max: limit }))
 }
 
 /** @param retainedMax rows to retain; null = unlimited */
@@ -53,12 +60,12 @@ export function checkPrefixLength(prefixLength: number, bits: number): Refused |
   const ok = Number.isInteger(prefixLength) && prefixLength >= 0 && prefixLength <= bits
   return ok
     ? null
-    : invalid('prefixLength', prefixLength, `must be a whole number from 0 to ${bits}`)
+    : invalid('prefixLength', prefixLength, because('whole-number-between', { min: 0, max: bits }))
 }
 
 /** Requires one non-empty line. @param field named in the refusal @param charactersMax in code points */
 export function checkLine(field: string, text: string, charactersMax: number): Refused | null {
-  if (text === '') return invalid(field, text, 'must not be empty')
+  if (text === '') return invalid(field, text, because('not-empty'))
   const refused = checkText(field, text, charactersMax)
   if (refused !== null) return refused
   return /\p{Control}/u.test(text) ? invalid(field, text, 'must not hold control characters') : null
@@ -69,7 +76,7 @@ export function checkText(field: string, text: string, charactersMax: number): R
   // A code point is one or two code units, so neither short nor very long text is counted.
   const { length } = text
   if (length > charactersMax && (length > 2 * charactersMax || [...text].length > charactersMax))
-    return invalid(field, text, `must have at most ${charactersMax} characters`)
+    return invalid(field, text, because('characters-max', { max: charactersMax }))
   return /\p{Surrogate}/u.test(text) ? invalid(field, text, 'must be well-formed Unicode') : null
 }
 
@@ -91,7 +98,7 @@ export function checkName(field: string, name: string): Refused | null {
 const EMAIL = /^[^\s@]{1,64}@[^\s@]{1,189}$/
 
 export function checkEmail(field: string, email: string): Refused | null {
-  return EMAIL.test(email) ? null : invalid(field, email, 'must be an address like name@host')
+  return EMAIL.test(email) ? null : invalid(field, email, because('email'))
 }
 
 export function readAddress(field: string, text: string): Address | Refused {

@@ -1,4 +1,5 @@
 // The return value of a rule (the function that applies a command): a result or a refusal.
+import { asReason, type Reason, storedReason, type Why } from '../../lib/index.js'
 import type { Refusal, Result } from './outcomes.js'
 
 /** A rule's helper returns its value or this; `isFailure` tells them apart. */
@@ -21,6 +22,26 @@ export function refuse(refusal: Refusal): Refused {
   return { ok: false, refusal }
 }
 
-export function invalid(field: string, value: unknown, reason: string): Refused {
-  return refuse({ code: 'invalid', field, value: String(value), reason })
+type Reasoned = Extract<Refusal, { readonly code: 'invalid' | 'address-not-usable' }>
+
+/** Beside the refusals and not in them, as those are hashed and stored, and must keep their bytes. */
+const reasons = new WeakMap<Reasoned, Reason>()
+
+export function invalid(field: string, value: unknown, why: Why): Refused {
+  const reason = asReason(why)
+  return refuseFor(reason, { code: 'invalid', field, value: String(value), reason: reason.text })
+}
+
+export function unusable(ip: string, networkId: number, reason: Reason): Refused {
+  return refuseFor(reason, { code: 'address-not-usable', ip, networkId, reason: reason.text })
+}
+
+function refuseFor(reason: Reason, refusal: Reasoned): Refused {
+  reasons.set(refusal, reason)
+  return refuse(refusal)
+}
+
+/** The code and fields of a refusal's reason. */
+export function reasonOfRefusal(refusal: Reasoned): Reason {
+  return reasons.get(refusal) ?? storedReason(refusal.reason)
 }

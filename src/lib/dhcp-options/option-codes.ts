@@ -1,4 +1,5 @@
 // Which DHCP options a user may set.
+import { because, type Why } from '../reasons/reason.js'
 import { usualOption } from './option-table.js'
 
 /** The options that have a setting of their own: its name in the API, and its flag. */
@@ -27,12 +28,12 @@ export const OWN_OPTIONS = [
 ]
 /** When a client renews, and when it asks all servers. */
 export const TIMER_OPTIONS = [58, 59]
-export const NO_CODE = 'must be a code from 1 to 254'
+export const NO_CODE = because('option-code')
 
 export const isCode = (code: number): boolean => Number.isInteger(code) && code >= 1 && code <= 254
 
 /** @returns null if an option with this code may be set */
-export function whyNotCode(code: number): string | null {
+export function whyNotCode(code: number): Why | null {
   if (!isCode(code)) return NO_CODE
   if (code in settingOfOption) return `has a setting of its own: use ${settingOfOption[code]}`
   return OWN_OPTIONS.includes(code) ? 'is set by the server or the client itself' : null

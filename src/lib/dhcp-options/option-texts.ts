@@ -1,5 +1,7 @@
 // A DHCP option as people give and read it: by its usual name, or by code and type. Only code and bytes are stored.
+
 import { isIPv4 } from 'node:net'
+import { becauseIt, type Why, withSubject } from '../reasons/reason.js'
 import {
   addressesIn,
   compressedNameBytesOf,
@@ -25,7 +27,7 @@ export type GivenOption = {
   readonly type?: string
   readonly value?: string | number | boolean | null
 }
-type Refuse = (part: keyof GivenOption, reason: string) => never
+type Refuse = (part: keyof GivenOption, reason: Why) => never
 
 const types = new Map(
   Object.entries({
@@ -79,10 +81,10 @@ export function readOption(given: GivenOption, refuse: Refuse): RawOption {
   const type =
     given.type === undefined
       ? named?.type
-      : (types.get(given.type) ?? refuse('type', `it must be one of ${OPTION_TYPES}`))
+      : (types.get(given.type) ?? refuse('type', becauseIt('one-of', { choices: OPTION_TYPES })))
   if (value === null && hex !== undefined) return { code, hex }
   const why = whyNotCode(code)
-  if (why !== null) refuse(named ? 'name' : 'code', `it ${why}`)
+  if (why !== null) refuse(named ? 'name' : 'code', withSubject(why))
   if (type === undefined)
     return refuse('code', `a code needs a value and its type, one of ${OPTION_TYPES}`)
   const bytes =

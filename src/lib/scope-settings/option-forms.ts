@@ -1,4 +1,5 @@
 // The forms of the settings that name DHCP options by their codes.
+
 import { commaSeparated } from '../comma-separated.js'
 import {
   codeOfOption,
@@ -9,6 +10,7 @@ import {
   whyNotCode,
 } from '../dhcp-options/option-codes.js'
 import { optionText, type RawOption } from '../dhcp-options/option-texts.js'
+import { because, type Why } from '../reasons/reason.js'
 import {
   bounded,
   type Form,
@@ -48,14 +50,16 @@ function whyNotOption(
   all: readonly RawOption[],
   { code, hex }: RawOption,
   version: number,
-): string | null {
+): Why | null {
   if (version < SETTINGS_VERSION && [...OWN_OPTIONS, ...TIMER_OPTIONS].includes(code))
-    return "is set by the server, from the network's gateway or the scope's other settings"
+    return because('option-of-server')
   const reason = whyNotCode(code)
   if (reason !== null) return reason
   if (all.filter(other => other.code === code).length > 1) return 'is given twice'
-  if (!OPTION_HEX.test(hex))
-    return `must have up to 1,024 bytes, as pairs of hexadecimal digits${version < SETTINGS_VERSION ? '' : ', such as 05dc'}`
+  if (!OPTION_HEX.test(hex)) {
+    const reason = because('option-bytes')
+    return version < SETTINGS_VERSION ? reason : `${reason.text}, such as 05dc`
+  }
   const isTime = hex.length === 8 && Number.parseInt(hex, 16) > 0
   return TIMER_OPTIONS.includes(code) && !isTime
     ? 'must be 1 second or more, in 4 bytes, such as 00000e10 for an hour'

@@ -1,4 +1,5 @@
 // The rules of a DHCP scope. They have one form in the log, the stored scope, history, exports and the API.
+import { because } from '../reasons/reason.js'
 import type { Form } from './forms.js'
 import { checkedHost, type HostSettings, hostFrom, hostSettings } from './host-settings.js'
 import { checkedMatch, matchShape, type RuleMatch } from './rule-match.js'
@@ -90,7 +91,8 @@ export function checkedRules<Range>(
   field: string,
   checks: SettingChecks,
 ): DhcpRule<Range>[] {
-  if (all.length > RULES_MAX) checks.refuse(field, all.length, `must be at most ${RULES_MAX}`)
+  if (all.length > RULES_MAX)
+    checks.refuse(field, all.length, because('count-max', { max: RULES_MAX }))
   const checked = all.slice(0, RULES_MAX).map((rule, at) => {
     const { name, match = {}, ranges = [], deny = false } = rule
     const path = `${field}[${at}]`

@@ -1,4 +1,5 @@
 // What is declared of one setting of a DHCP scope. The ledger, the API and the command line each derive their part.
+import type { Why } from '../reasons/reason.js'
 
 /** Gives the field in the log and the schema in the API. A `range` is a number in the first, and `range-7` in the other. */
 export type SettingShape =
@@ -40,7 +41,7 @@ export type SettingChecks = {
   cidr(field: string, text: string): string
   /** A CIDR; an address becomes one. */
   place(field: string, text: string): string
-  refuse(field: string, value: unknown, reason: string): string
+  refuse(field: string, value: unknown, reason: Why): string
 }
 
 export type SettingFlag = {

@@ -9,6 +9,9 @@ import {
 } from '../../gateway/index.js'
 import { awaitsPartner, type Member } from '../../ledger/index.js'
 
+const VOTES_ONCE = 'two voters are weaker than one, so it votes once'
+export const NO_THIRD_NODE = `${VOTES_ONCE} a third node is ready: ipam cluster invite`
+
 /** Whether the node has answered the leader recently. */
 export function isHeard({ progress }: LeaderView, nodeId: number): boolean {
   return progress.find(peer => peer.nodeId === nodeId)?.active === true
@@ -54,9 +57,5 @@ function missingPartner(
   if (partners.some(({ nodeId, dataUuid }) => dataUuid !== null && isHeard(view, nodeId)))
     return null
   const [absent] = partners
-  const once =
-    absent === undefined
-      ? 'a third node is ready: ipam cluster invite'
-      : `node ${absent.nodeId} runs`
-  return `two voters are weaker than one, so it votes once ${once}`
+  return absent === undefined ? NO_THIRD_NODE : `${VOTES_ONCE} node ${absent.nodeId} runs`
 }

@@ -8,7 +8,7 @@ import {
   rangeContains,
   type TransactionStep,
 } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
+import { because, isFailure, type Reason, type Why } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { ServiceRefused } from '../refusals.js'
 import { aroundShrinking } from './dhcp.js'
@@ -69,11 +69,11 @@ export function undoReshaping(
   return { steps: [...grants, ...steps], rest: changes.filter(change => !isUndone(change)) }
 }
 
-function whyNotRestored({ before }: NetChange, networks: readonly NetChange[]): string {
+function whyNotRestored({ before }: NetChange, networks: readonly NetChange[]): Reason {
   const merged = networks.find(other => other.before !== null && contains(other.after, before))
   return merged === undefined
-    ? `${before?.cidr} was deleted, and a deleted network does not come back; create it again`
-    : `${before?.cidr} was merged into ${merged.after?.cidr}, and a split would not give the networks their own ids and fields back`
+    ? because('undo-deleted', { cidr: String(before?.cidr) })
+    : because('undo-merged', { cidr: String(before?.cidr), merged: String(merged.after?.cidr) })
 }
 
 function undoSplit(
@@ -173,5 +173,5 @@ function rangeOf(network: Image | null) {
   return isFailure(cidr) ? null : { family: cidr.family, ...networkRange(cidr) }
 }
 
-const notUndoable = (why: string) => new ServiceRefused({ code: 'not-undoable', why })
+const notUndoable = (why: Why) => new ServiceRefused({ code: 'not-undoable', why })
 const changedSince = (revision: number) => new ServiceRefused({ code: 'changed-since', revision })

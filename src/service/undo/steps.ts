@@ -1,7 +1,9 @@
 // Builds the steps that undo a change. Most apply only if the entity still has that change's revision, so later changes
 // are not overwritten. An `Image` is an entity's fields as the history stores them.
+
 import { randomUUID } from 'node:crypto'
 import type { Change, Command, DetailChanges, Image, TransactionStep } from '../../ledger/index.js'
+import { because, becauseIt, type Why } from '../../lib/index.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
 import { reservationChanges, reservedHostChanges, undoNumberEdit, undoRangeEdit } from './edits.js'
 import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
@@ -44,7 +46,7 @@ export const SCANS_DECIDE =
   'only a scan reserves what it has seen: scan again, or forget its sightings'
 
 /** @returns the undo steps, or a phrase explaining why the change cannot be undone */
-export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
+export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   switch (change.entity) {
     case 'allocation':
       return undoAllocation(change, context)
@@ -63,7 +65,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'record':
       return undoRecord(change, context.nameOf)
     default:
-      return `a change of this kind (${change.entity}) is not undone`
+      return because('undo-kind', { entity: change.entity })
   }
 }
 
@@ -87,12 +89,12 @@ function isAddressInNetwork(reservation: Image | null): boolean {
   return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
 }
 
-function undoAllocation(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
+function undoAllocation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   const { id, revision, before, after } = change
   const obstacle = leaseObstacleOf(before, after)
   if (obstacle !== null) return obstacle
   if (isAllocated(before) && isAllocated(after)) {
-    if (before?.network_id !== after?.network_id) return 'it moved to another network'
+    if (before?.network_id !== after?.network_id) return becauseIt('undo-moved')
     return asUpdateSteps(undoHoldersAndEdit(change, context))
   }
   if (isAllocated(after)) {
@@ -116,13 +118,13 @@ function hasMoved({ before, after }: Pick<NetChange, 'before' | 'after'>): boole
 }
 
 /** A run that was opened returns by its own change, once its range is deleted. */
-function undoRange(change: NetChange): readonly UndoStep[] | string {
+function undoRange(change: NetChange): readonly UndoStep[] | Why {
   const { id, revision, before, after } = change
   if (before === null)
     return after === null
       ? []
       : [{ command: { type: 'range.delete', id, ifRevision: revision }, frees: true }]
-  if (hasMoved(change)) return 'it moved to another network'
+  if (hasMoved(change)) return becauseIt('undo-moved')
   if (after !== null) return asUpdateSteps([undoRangeEdit(change)])
   const { name, description, tags, custom_fields: customFields } = before
   const command = {
@@ -134,7 +136,7 @@ function undoRange(change: NetChange): readonly UndoStep[] | string {
   return [{ command, frees: false }]
 }
 
-function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | string {
+function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
   const { id, revision, before, after } = change
   if (before?.status === 'active' && after?.status === 'active') {
     const set = reservationChanges(before, after)
@@ -167,7 +169,7 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
   }
   const isCallersReservation =
     holderId === null ? context.userId === null : holderId === context.userId
-  if (!isCallersReservation) return `only ${holder} can reserve it again`
+  if (!isCallersReservation) return because('undo-not-yours', { holder: String(holder) })
   const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
   if (expiresMs !== null && expiresMs <= context.nowMs) return 'it has expired'
   const details = reservedHostChanges(image, null)
@@ -181,7 +183,7 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
   return [{ command, frees: false }]
 }
 
-function undoNumber(change: NetChange): readonly UndoStep[] | string {
+function undoNumber(change: NetChange): readonly UndoStep[] | Why {
   const { revision, before, after } = change
   if (isAllocated(before) && isAllocated(after)) return asUpdateSteps([undoNumberEdit(change)])
   if (isAllocated(before) === isAllocated(after))
@@ -197,7 +199,7 @@ function undoNumber(change: NetChange): readonly UndoStep[] | string {
   const { title, tags, custom_fields: customFields } = after ?? {}
   const [holder] = holdersIn(before)
   const optionalFields = {
-    ...(holder !== undefined && { holder }),
+    ...(holder !== undefined && { holder: String(holder) }),
     ...(name !== null && { name }),
     ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
   }
@@ -205,9 +207,7 @@ function undoNumber(change: NetChange): readonly UndoStep[] | string {
   return [{ command, frees: false }]
 }
 
-function asUpdateSteps(
-  commands: readonly TransactionStep[] | string,
-): readonly UndoStep[] | string {
+function asUpdateSteps(commands: readonly TransactionStep[] | string): readonly UndoStep[] | Why {
   if (typeof commands === 'string') return commands
   return commands.map(command => ({ command, frees: false }))
 }

@@ -1,4 +1,5 @@
 // Undoes everything that one request did, all or nothing, by one transaction planned from its history.
+
 import {
   type Change,
   imageOf,
@@ -11,6 +12,7 @@ import {
   type TransactionStep,
   TTL_RIGHTS_VERSION,
 } from '../../ledger/index.js'
+import type { Why } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import type { View } from '../view.js'
@@ -43,7 +45,7 @@ export type UndoRefusal =
   | { readonly code: 'change-not-found'; readonly revision: number }
   | { readonly code: 'changed-since'; readonly revision: number }
   | { readonly code: 'partly-pruned'; readonly revision: number; readonly oldestRevision: number }
-  | { readonly code: 'not-undoable'; readonly why: string }
+  | { readonly code: 'not-undoable'; readonly why: Why }
 
 /**
  * @param submit submits the transaction with the request's idempotency key, and throws Refused if it is refused
@@ -143,7 +145,7 @@ function stepsFor(
     if (isReservationGoneOrReplaced(view, change) || isEditedRecord(view, change))
       throw new ServiceRefused({ code: 'changed-since', revision })
     const stepsOrReason = undoStepsOf(change, context)
-    if (typeof stepsOrReason !== 'string') return stepsOrReason
+    if (typeof stepsOrReason !== 'string' && !('text' in stepsOrReason)) return stepsOrReason
     throw new ServiceRefused({ code: 'not-undoable', why: stepsOrReason })
   })
   if (steps.length + opposites.length === 0 && rest.some(({ after }) => after?.discovered))

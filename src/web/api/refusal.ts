@@ -40,7 +40,11 @@ type ErrorBody = Fields & {
 export async function refusalOf({ status, headers }: Response, body: unknown): Promise<Refusal> {
   const { error, message, detail, details, ...others } = (body ?? {}) as ErrorBody
   const nested = typeof error === 'object' ? error : { message: error, details }
-  const fields = { ...nested?.details, ...others }
+  const fields: Fields = {
+    ...nested?.details,
+    ...others,
+    ...JSON.parse(headers.get('IPAM-Why') ?? '{}'),
+  }
   const english = message ?? detail ?? nested?.message
   const code = headers.get('IPAM-Reason') ?? String(others.reason)
   const field = fields.field ?? (code === 'invalid' ? Object.keys(details ?? {})[0] : undefined)
@@ -51,10 +55,7 @@ export async function refusalOf({ status, headers }: Response, body: unknown): P
         ? await inUsersLanguage({ code, fields: { ...fields, field }, english })
         : t('strangeAnswer', { status: String(status) })
   const shownAt =
-    field ??
-    (String(fields.step_reason ?? code).includes('holder') ? 'holder' : undefined) ??
-    // Only its sentence tells a zone file without a name from a file of no known kind.
-    (code === 'file-unknown' && String(english).includes('--origin') ? 'origin' : undefined)
+    field ?? (String(fields.step_reason ?? code).includes('holder') ? 'holder' : undefined)
   const holder = fields.holder as Fields | null | undefined
   const isHeldForClient = holder?.kind === 'hold' && holder.mac_address !== undefined
   return new Refusal(

@@ -60,7 +60,7 @@ function Joining({ member, status }: Props): ReactNode {
             : !onlyWaits && t('votersCanFail', { voters, n: toleratedFailures(voters) })}
         </Step>
       </ol>
-      {waitReason && isReachable && <p className="soon-word">{waitText(waitReason)}</p>}
+      {waitReason && isReachable && <p className="soon-word">{waitText(member)}</p>}
       {isAdmin && (
         <ActionButton work={() => removeMember(node)}>{t('stopAdding', { node })}</ActionButton>
       )}

@@ -1,14 +1,14 @@
 import { t } from '../look/i18n'
 import { useInvitations } from './invitations'
-import type { Status } from './status'
+import type { Member, Status } from './status'
 
 /** Words why a member cannot join or leave yet. The node advises an invitation even if one is open. */
-export function useWaitText(status: Status): (reason: string) => string {
+export function useWaitText(status: Status): (member: Member) => string {
   const isInvited = useInvitations(status).some(
     ({ state, replace }) => state === 'open' && replace === null,
   )
-  return reason =>
-    isInvited && reason.endsWith('ipam cluster invite')
+  return member =>
+    isInvited && member.awaits_third_node
       ? t('waitsForInvitee')
-      : t('waitingReason', { why: reason })
+      : t('waitingReason', { why: member.held ?? '' })
 }

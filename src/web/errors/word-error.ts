@@ -2,7 +2,7 @@
 
 /**
  * Texts by code. Of a list, the first text whose {placeholders} all have a value is used. A key that starts with `why.`
- * translates a clause of the server's sentence. English has only the texts that are better than the server's.
+ * has the code of a reason. English has only the texts that are better than the server's.
  */
 export type ErrorTexts = { readonly [key: string]: string | readonly string[] }
 export type Fields = { readonly [name: string]: unknown }
@@ -12,6 +12,9 @@ export type Failure = {
   /** The server's own sentence. */
   readonly english: string
 }
+
+/** The reason within the server's sentence. */
+type Why = { readonly code: string | null; readonly fields: Fields; readonly text: string }
 
 /** Codes without a text of their own, by the text that they share. */
 const sharedTexts: { readonly [key: string]: RegExp } = {
@@ -35,17 +38,17 @@ const sharedTexts: { readonly [key: string]: RegExp } = {
 export function wordError(failure: Failure, texts: ErrorTexts, locale: string): string {
   const { fields, english } = failure
   const code = String(fields.step_reason ?? failure.code)
-  const sentence = english.replace(/^Step \d+ was refused, so nothing was done\. /, '')
+  const sentence = String(fields.step_error ?? english)
   const key =
     code in texts ? code : Object.keys(sharedTexts).find(key => sharedTexts[key]?.test(code))
   const values = {
     ...fields,
-    // Some APIs have the refused value only in their sentence.
-    ...(code === 'invalid' && { value: /^Invalid value (.+?) for \S+: /.exec(sentence)?.[1] }),
+    // An empty value cannot begin a sentence.
+    ...(fields.value === '' && { value: undefined }),
     network: fields.network ?? (fields.place && `VRF ${fields.vrf}`),
     holder: holderText(fields.holder, texts, locale),
     contents: contentsText(fields, texts, locale),
-    why: whyText(sentence, texts),
+    why: whyText(fields.why as Why | undefined, texts) ?? sentence.replace(/\.$/, ''),
   }
   const variant = fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind
   return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
@@ -92,16 +95,7 @@ function contentsText(fields: Fields, texts: ErrorTexts, locale: string): string
   return new Intl.ListFormat(locale).format(parts) || undefined
 }
 
-/** The clause after the sentence's colon. It has no code, so a rare one stays English rather than getting lost. */
-function whyText(sentence: string, texts: ErrorTexts): string {
-  const clause = sentence.startsWith('Missing ')
-    ? 'it is missing'
-    : sentence.replace(/^Invalid value .*?for \S+: |^.*?: /, '').replace(/\.$/, '')
-  for (const [key, text] of Object.entries(texts)) {
-    if (!key.startsWith('why.')) continue
-    const pattern = key.slice('why.'.length).replace(PLACEHOLDER, '(?<$1>.*)')
-    const match = new RegExp(`^(?:it )?${pattern}$`).exec(clause)
-    if (match) return fill(text, match.groups ?? {}) ?? clause
-  }
-  return clause
+/** A rare reason stays English rather than getting lost. */
+function whyText(why: Why | undefined, texts: ErrorTexts): string | undefined {
+  return why && (fill(texts[`why.${why.code}`], why.fields) ?? why.text)
 }

@@ -6,6 +6,9 @@ import { useManagedVrfs } from '../networks/choices'
 import { Field, SelectField } from '../parts/Form'
 import { type Choices, changeChoices, type Import, usePendingChoices } from './imports'
 
+/** The notes that suggest importing addresses without a network. */
+const OUTSIDE_CODES: readonly unknown[] = ['row-networks-guessed', 'row-no-known-network']
+
 const encodings = ['utf-8', 'windows-1252', 'windows-1250', 'windows-1251', 'gb18030', 'big5']
 const leaseFileKinds = new Set([
   'netsh',
@@ -86,7 +89,7 @@ export function ImportOptions({ importJob, choices: savedChoices }: Props): Reac
         />
       )}
       {(choices.outside !== undefined ||
-        importJob.notes.some(note => note.includes('--outside'))) && (
+        importJob.note_parts.flat().some(({ code }) => OUTSIDE_CODES.includes(code))) && (
         <SelectField
           label={t('addressesInNoNetwork')}
           value={String(choices.outside ?? false)}

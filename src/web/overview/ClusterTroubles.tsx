@@ -29,7 +29,7 @@ export function ClusterTroubles({ status }: { readonly status: Status }): ReactN
               </Link>
               <p>
                 {code === 'change-held' && member?.held
-                  ? waitText(member.held)
+                  ? waitText(member)
                   : word(`attention.${code}`, { node }, message)}
               </p>
             </li>

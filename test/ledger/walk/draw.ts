@@ -334,6 +334,6 @@ export function cidrAt({ family, first }: Cidr, length: number): Cidr {
 
 function cidrOf(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw new Error(`${text} ${cidr.reason}`)
+  if ('reason' in cidr) throw new Error(`${text} ${cidr.reason.text}`)
   return cidr
 }

@@ -212,7 +212,7 @@ function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command
   const { steps: opposites, rest } = oppositesOf(draw, [...changes.values()])
   const steps = rest
     .map(change => undoStepsOf(change, context))
-    .flatMap(planned => (typeof planned === 'string' ? [] : planned))
+    .flatMap(planned => (typeof planned === 'string' || 'text' in planned ? [] : planned))
     .sort((a, b) => Number(b.frees) - Number(a.frees))
   if (steps.length + opposites.length === 0) draw.miss()
   return { type: 'transaction', steps: [...steps.map(({ command }) => command), ...opposites] }

@@ -221,7 +221,7 @@ for (const where of ['on disk', 'in memory']) {
 
 function cidrOf(text: string): Cidr {
   const cidr = parseCidr(text)
-  if ('reason' in cidr) throw new Error(cidr.reason)
+  if ('reason' in cidr) throw new Error(cidr.reason.text)
   return cidr
 }
 

@@ -97,7 +97,7 @@ const nameOf = ({ revision, n, action }: ChangeRow) => `${revision}.${n} ${actio
 async function answersOf(store: Store): Promise<Record<string, unknown>> {
   const answers: Record<string, unknown> = {}
   const within = parseCidr('10.0.0.0/24')
-  if ('reason' in within) throw new Error(within.reason)
+  if ('reason' in within) throw new Error(within.reason.text)
   for (const vrfId of VRF_IDS) {
     const inNetwork: string[] = (await changes(store, { vrfId, within })).map(nameOf)
     assert.deepEqual(inNetwork, [...new Set(inNetwork)], 'no change is listed twice')

@@ -11,7 +11,13 @@ import {
   WITH_MAC_MAX,
   wirePlaceOf,
 } from '../../../ledger/index.js'
-import { bytesOfText, codeOfOption, commaSeparated } from '../../../lib/index.js'
+import {
+  becauseIt,
+  bytesOfText,
+  codeOfOption,
+  commaSeparated,
+  type Why,
+} from '../../../lib/index.js'
 import {
   answeringAt,
   answeringNetwork,
@@ -112,7 +118,7 @@ function sentBy(query: Query): Omit<SupposedClient, 'mac'> {
     if (query[field] === undefined) return undefined
     const parsed = parseAddress(query[field])
     if (parsed?.family === 4) return Number(parsed.value)
-    throw invalidValueError(field, query[field], 'it must be an IPv4 address')
+    throw invalidValueError(field, query[field], becauseIt('ipv4'))
   }
   return {
     clientId: query.client_id === undefined ? undefined : clientIdOf(query.client_id),
@@ -147,18 +153,14 @@ function clientIdOf(given: string): string | null {
   throw invalidValueError(
     'client_id',
     given,
-    'it must be 2 to 255 bytes in hex, such as 01:52:54:00:12:34:56, or none',
+    becauseIt('client-id', { example: '01:52:54:00:12:34:56' }),
   )
 }
 
 function codeOf(word: string): number {
   const code = codeOfOption(word)
   if (code !== null && code >= 1 && code <= CODE_MAX) return code
-  throw invalidValueError(
-    'request',
-    word,
-    'it must be a code from 1 to 254, or a name such as routers',
-  )
+  throw invalidValueError('request', word, becauseIt('option-code-or-name'))
 }
 
 type Found = { readonly mac: string; readonly network: Network }
@@ -181,17 +183,13 @@ async function findClient(call: Call, { client }: Query, asked: Network | null):
   const there = [...found].filter(([, { network }]) => network.id === asked?.id)
   const matches = there.length > 0 ? there : [...found]
   const [first] = matches.map(([, one]) => one)
-  const refuse = (why: string) => invalidValueError('client', client, why)
+  const refuse = (why: Why) => invalidValueError('client', client, why)
   if (first === undefined)
-    throw refuse(
-      mac === null
-        ? 'it is neither a MAC address nor the name of a DHCP client'
-        : 'it has no address where DHCP serves, so name the network',
-    )
+    throw refuse(mac === null ? becauseIt('client-unknown') : becauseIt('client-unserved'))
   if (matches.length === 1 || (asked && matches.every(([, one]) => one.mac === first.mac)))
     return { mac: first.mac, network: asked ?? first.network }
   const names = matches.slice(0, NAMED_MAX).map(([name]) => name)
-  throw refuse(`it fits several, so name the MAC and the network: ${names.join(', ')}`)
+  throw refuse(becauseIt('client-ambiguous', { clients: names.join(', ') }))
 }
 
 /** The scope of the network, or else of the relay. @returns null if the query names neither */

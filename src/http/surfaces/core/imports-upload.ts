@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import type { Static } from '@sinclair/typebox'
 import { type Choices, noChoices, type PlanOptions, readOldServer } from '../../../import/index.js'
 import { DEFAULT_VRF_NAME, type IdempotencyKey, zoneNameOf } from '../../../ledger/index.js'
-import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
+import { becauseIt, IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import { visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
@@ -143,7 +143,7 @@ function parseOrigin(text: string | undefined): string | null {
   throw invalidValueError(
     'origin',
     text,
-    'it must be the name of a zone, such as example.com or 2.0.192.in-addr.arpa',
+    becauseIt('zone-name', { forward: 'example.com', reverse: '2.0.192.in-addr.arpa' }),
   )
 }
 

@@ -196,7 +196,7 @@ export function wordRefusal(
     id: number,
   ) => things.find(thing => thing.id === id)
   const seen = access.refusalAsSeen(refusal)
-  const { message, fields } = describeRefusal(seen, formatId, {
+  const { message, fields, why } = describeRefusal(seen, formatId, {
     vrf: id => among(planned?.vrfs, id) ?? reads.vrf(id),
     network: id => among(planned?.networks, id) ?? reads.network(id),
     allocation: id => among(planned?.allocations, id) ?? reads.allocation(id),
@@ -204,5 +204,9 @@ export function wordRefusal(
     identities: () => reads.identities(),
     plan: reads.plan,
   })
-  return { code: seen.code, fields, text: message.replace(/\.$/, '') }
+  return {
+    code: seen.code,
+    fields: why ? { ...fields, why } : fields,
+    text: message.replace(/\.$/, ''),
+  }
 }

@@ -265,7 +265,8 @@ async function withParseSlot(app: App, work: () => Promise<StoredPlan>): Promise
   try {
     return await work()
   } catch (error) {
-    if (error instanceof FileRefused) throw new ApiError(422, error.reason, error.message)
+    if (error instanceof FileRefused)
+      throw new ApiError(422, error.reason, error.message, error.field && { field: error.field })
     throw error
   } finally {
     app.importsBeingParsed--

@@ -2,8 +2,14 @@
 
 import { Type } from '@sinclair/typebox'
 import { memberUrl } from '../../../lib/index.js'
-import type { Health, LeaderView, MemberReport, RaftStatusView } from '../../../service/index.js'
-import { memberChangeBlockedReason } from '../../../service/index.js'
+import {
+  type Health,
+  type LeaderView,
+  type MemberReport,
+  memberChangeBlockedReason,
+  NO_THIRD_NODE,
+  type RaftStatusView,
+} from '../../../service/index.js'
 import { timestampOrNull } from '../../answer/timestamps.js'
 import { view } from '../../answer/view.js'
 import type { App } from '../../app.js'
@@ -111,6 +117,13 @@ const Member = view<NodeInfo>('Member', {
       member === undefined || leader === null
         ? null
         : memberChangeBlockedReason(member, members, leader),
+  ],
+  awaits_third_node: [
+    Type.Boolean({ description: 'Whether it is `held` until a third node joins.' }),
+    ({ member, members, leader }) =>
+      member !== undefined &&
+      leader !== null &&
+      memberChangeBlockedReason(member, members, leader) === NO_THIRD_NODE,
   ],
   name: [
     Type.String({

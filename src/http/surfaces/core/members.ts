@@ -4,6 +4,7 @@
 
 import { Type } from '@sinclair/typebox'
 import type { AddMemberCommand } from '../../../ledger/index.js'
+import { becauseIt } from '../../../lib/index.js'
 import {
   awaitRemoval,
   GatewayError,
@@ -177,7 +178,7 @@ function addMemberCommand(body: { node_id: number; addr: string; api_addr?: stri
 /** @throws ApiError 400 */
 function nodeIdOf(text: string): number {
   if (!/^[1-9]\d{0,14}$/.test(text))
-    throw invalidValueError('node id', text, 'it must be a whole number')
+    throw invalidValueError('node id', text, becauseIt('whole-number'))
   return Number(text)
 }
 

@@ -1,7 +1,14 @@
 // A network's tenant, site, role and status on /api/v1: shown, set and listed.
 
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_STATUS, networkStatuses, slugOf, tagsAfter, tagValue } from '../../../lib/index.js'
+import {
+  becauseIt,
+  DEFAULT_STATUS,
+  networkStatuses,
+  slugOf,
+  tagsAfter,
+  tagValue,
+} from '../../../lib/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
@@ -66,7 +73,7 @@ export function checkedStatus(text: string, prefix = ''): string {
   throw invalidValueError(
     `${prefix}status`,
     text,
-    `it must be one of ${networkStatuses.join(', ')}`,
+    becauseIt('one-of', { choices: networkStatuses.join(', ') }),
   )
 }
 

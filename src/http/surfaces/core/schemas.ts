@@ -41,6 +41,7 @@ export const ErrorBody = Type.Object(
     error: Type.String({ description: 'A readable message.' }),
     code: Type.Integer({ description: 'The HTTP status.' }),
     ...errorFieldSchemas,
+    step_error: Type.Optional(Type.String({ description: "A refused step's own message." })),
     existing_id: Type.Optional(Type.String({ description: 'Id of the existing object.' })),
   },
   { title: 'Error', additionalProperties: true },

@@ -119,5 +119,6 @@ export const coreSurface: Surface = {
       code: error.status,
       reason: error.reason,
       ...error.fields,
+      why: error.why ?? undefined,
     }),
 }

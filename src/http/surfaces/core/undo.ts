@@ -1,5 +1,7 @@
 // POST /api/v1/changes/{revision}/undo: atomically undoes everything that one request did.
+
 import { Type } from '@sinclair/typebox'
+import { becauseIt } from '../../../lib/index.js'
 import { expectResult, undoRevision } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
@@ -48,7 +50,7 @@ const undo = defineRoute({
 /** @throws ApiError 400 */
 function revisionOf(text: string): number {
   if (/^[1-9]\d{0,14}$/.test(text)) return Number(text)
-  throw invalidValueError('revision', text, 'it must be a whole number')
+  throw invalidValueError('revision', text, becauseIt('whole-number'))
 }
 
 export const undoRoutes: readonly Route[] = [undo]

@@ -7,7 +7,7 @@ import {
   recordTypeOf,
   stringsOfTexts,
 } from '../../../ledger/index.js'
-import { omitUndefined } from '../../../lib/index.js'
+import { because, omitUndefined } from '../../../lib/index.js'
 import {
   expectResult,
   Refused,
@@ -199,7 +199,7 @@ function termsOf({ name, type, data, strings, ttl }: Static<typeof DnsRecordPatc
     throw invalidValueError(
       'type',
       type,
-      'must be a type of record, such as A, MX, CAA or TYPE65280',
+      because('record-type', { examples: 'A, MX, CAA', example: 'TYPE65280' }),
     )
   const text = strings == null ? undefined : stringsOfTexts(strings)
   // A client may send back both as it has read them.

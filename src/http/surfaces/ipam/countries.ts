@@ -1,7 +1,12 @@
 // /ipam/countries: the table of countries, which admins may edit. A country owns a range of values of X in 10.X.Y.0/24;
 // each such /24 is a "region".
 
-import type { Command, RegionCommand } from '../../../ledger/index.js'
+import {
+  type Command,
+  invalid,
+  type RegionCommand,
+  reasonOfRefusal,
+} from '../../../ledger/index.js'
 import { foldCase, omitUndefined } from '../../../lib/index.js'
 import { expectResult, Refused } from '../../../service/index.js'
 import { jsonWriter } from '../../answer/json-writer.js'
@@ -187,10 +192,8 @@ async function submitCountry(
   } catch (error) {
     if (!(error instanceof Refused) || error.refusal.code !== 'invalid') throw error
     const { refusal, replayedFrom } = error
-    throw new Refused(
-      { ...refusal, field: fieldNames[refusal.field] ?? refusal.field },
-      replayedFrom,
-    )
+    const field = fieldNames[refusal.field] ?? refusal.field
+    throw new Refused(invalid(field, refusal.value, reasonOfRefusal(refusal)).refusal, replayedFrom)
   }
 }
 

@@ -1,5 +1,7 @@
 // Request and response schemas for hosts: addresses in use in a region, which is a network 10.X.Y.0/24.
+
 import { Type } from '@sinclair/typebox'
+import { becauseIt } from '../../../lib/index.js'
 import { noExtraFields, singleLineOptions } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { pageOf } from './answers.js'
@@ -67,7 +69,7 @@ export const hostInputFields = {
   device_type: Type.Optional(
     Type.String({
       pattern: `^(?:${deviceTypes.map(inAnyCase).join('|')})?$`,
-      [ERROR_CLAUSE]: `it must be one of ${deviceTypes.join(', ')}`,
+      [ERROR_CLAUSE]: becauseIt('one-of', { choices: deviceTypes.join(', ') }),
       nullable: true,
       description: 'VM, Container, Physical, Network, Storage or Other; case is ignored.',
       examples: ['VM'],

@@ -5,7 +5,9 @@ import {
   type Allocation,
   type Command,
   formatAddress,
+  invalid,
   type ReleaseAllocationCommand,
+  reasonOfRefusal,
 } from '../../../ledger/index.js'
 import { expectResult, Refused } from '../../../service/index.js'
 import { requirePermission } from '../../access/authorize.js'
@@ -88,7 +90,8 @@ function rethrowAsPrefixError(error: unknown): never {
   if (!(error instanceof Refused)) throw error
   const { refusal, replayedFrom } = error
   if (refusal.code !== 'invalid' || refusal.field !== 'hostname') throw error
-  throw new Refused({ ...refusal, field: 'hostname_prefix' }, replayedFrom)
+  const renamed = invalid('hostname_prefix', refusal.value, reasonOfRefusal(refusal))
+  throw new Refused(renamed.refusal, replayedFrom)
 }
 
 function submitHosts(

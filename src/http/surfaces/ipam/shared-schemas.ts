@@ -1,5 +1,7 @@
 // Schema fragments shared by the /ipam routes for countries, regions (10.X.Y.0/24 networks), hosts and reservations.
+
 import { Type } from '@sinclair/typebox'
+import { becauseIt } from '../../../lib/index.js'
 import { singleLineOptions } from '../../answer/schema-parts.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 
@@ -39,7 +41,7 @@ const text = (minLength: number, maxLength: number, nullable: boolean) =>
     minLength,
     maxLength,
     pattern: '^(?:[^\\p{Cc}\\p{Cs}]|[\\t\\n\\r])*$',
-    [ERROR_CLAUSE]: 'it must be text without control characters',
+    [ERROR_CLAUSE]: becauseIt('no-controls'),
     nullable,
   })
 

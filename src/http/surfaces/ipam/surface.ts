@@ -50,5 +50,6 @@ export const ipamSurface: Surface = {
   // In this API the error arises only when a reservation is turned into an allocation, so it is 409 rather than 404.
   statusOverrides: { 'address-in-no-network': 409 },
   errorSchema: ErrorBody,
+  givesWhyInHeader: true,
   envelope,
 }

@@ -56,7 +56,7 @@ export function presentFamily(family: Family): { value: Family; label: string } 
 export function cidrOf(text: string): Cidr {
   const cidr = parseCidr(text.trim())
   if (isFailure(cidr))
-    throw new WrongValue(`${text.slice(0, 100)} is not a valid network: ${cidr.reason}.`)
+    throw new WrongValue(`${text.slice(0, 100)} is not a valid network: ${cidr.reason.text}.`)
   return cidr
 }
 
@@ -67,7 +67,7 @@ export function parseAddressWithMask(input: string): AddressWithMask {
   const address = parseAddress(ip)
   if (address === null)
     throw new WrongValue(
-      `${text.slice(0, 100)} is not a valid address: ${explainInvalidAddress(ip) ?? 'not one'}.`,
+      `${text.slice(0, 100)} is not a valid address: ${explainInvalidAddress(ip)?.text ?? 'not one'}.`,
     )
   const prefixLength =
     length === undefined ? addressBits(address.family) : cidrOf(text).prefixLength

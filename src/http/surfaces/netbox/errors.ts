@@ -38,7 +38,7 @@ export function envelope({ message, fields, clause }: ApiError): string {
   const { errors, field } = fields
   if (errors !== undefined) return JSON.stringify(errors)
   if (clause !== null && typeof field === 'string' && field !== '')
-    return JSON.stringify({ [field]: [toSentence(clause)] })
+    return JSON.stringify({ [field]: [toSentence(clause.text)] })
   return JSON.stringify({ detail: message })
 }
 

@@ -1,10 +1,12 @@
 // Parses the IP addresses in requests to /api. Invalid ones get the error code INVALID_IP_FORMAT.
+
 import {
   type Address,
   explainInvalidAddress,
   formatAddress,
   parseAddress,
 } from '../../../ledger/index.js'
+import { asReason } from '../../../lib/index.js'
 import { ApiError, quoted } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 
@@ -15,11 +17,11 @@ export const ADDRESS_CHARS_MAX = 64
 export function readAddress(field: string, text: string): Address {
   const address = parseAddress(text)
   if (address !== null) return address
-  const why = explainInvalidAddress(text) ?? 'it is not an address'
+  const why = explainInvalidAddress(text) ?? asReason('it is not an address')
   throw new ApiError(
     422,
     'invalid-ip-format',
-    `Invalid address ${quoted(text)} for ${field}: ${why}.`,
+    `Invalid address ${quoted(text)} for ${field}: ${why.text}.`,
     { field, value: text.slice(0, ADDRESS_CHARS_MAX) },
     [],
     why,

@@ -1,8 +1,10 @@
 // Request and response schemas for tags, custom fields and settings. `singleLineOptions(min, max)` constrains a string to one line
 // of that length, `enumSchemaOf` makes an enum, and `noExtraFields` rejects unknown fields. Each field of a `view` is [schema,
 // function that gets its value].
+
 import { Type } from '@sinclair/typebox'
 import type { SettingsWithoutSecrets } from '../../../ledger/index.js'
+import { becauseIt } from '../../../lib/index.js'
 import {
   description,
   NAME_CHARS_MAX,
@@ -29,7 +31,7 @@ const time = Type.String(timestampOptions)
 const tagName = Type.String({ ...singleLineOptions(1, NAME_CHARS_MAX), examples: ['production'] })
 const color = Type.String({
   pattern: '^#[0-9A-Fa-f]{6}$',
-  [ERROR_CLAUSE]: 'it must be a colour like #ff0000',
+  [ERROR_CLAUSE]: becauseIt('colour', { example: '#ff0000' }),
   nullable: true,
   examples: ['#ff0000'],
 })

@@ -40,7 +40,7 @@ export function envelope(error: ApiError, language: Language): string {
   const details =
     clause === null
       ? fields
-      : { field: fields.field, reason: language === 'zh' ? chineseClause(clause) : clause }
+      : { field: fields.field, reason: language === 'zh' ? chineseClause(clause) : clause.text }
   return JSON.stringify({
     error: {
       code: Object.hasOwn(codes, reason)

@@ -8,6 +8,7 @@ import {
   type Network,
   rangeSize,
 } from '../../../ledger/index.js'
+import { becauseIt } from '../../../lib/index.js'
 import {
   type AddressOrder,
   indexTerms,
@@ -69,7 +70,7 @@ export async function findAddresses(
     throw invalidValueError(
       name,
       request.text ?? request.tags.join(),
-      `it cannot be combined with the status ${status}`,
+      becauseIt('not-with-status', { status }),
     )
   }
   if (status === 'available') {

@@ -2,6 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_ID, type Network } from '../../../ledger/index.js'
+import { becauseIt } from '../../../lib/index.js'
 import type { SearchField } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { conditionalGetAnswer } from '../../answer/etag-answers.js'
@@ -120,7 +121,11 @@ function fieldsOf(text: string | undefined): SearchField[] {
   return splitCommaList(text).map(name => {
     const field = searchFields.find(known => known === name)
     if (field !== undefined) return field
-    throw invalidValueError('fields', name, `it must be one of ${searchFields.join(', ')}`)
+    throw invalidValueError(
+      'fields',
+      name,
+      becauseIt('one-of', { choices: searchFields.join(', ') }),
+    )
   })
 }
 

@@ -1,6 +1,7 @@
 // /api/auth/profile and /api/auth/password: users view and change their own account.
 
 import type { User } from '../../../ledger/index.js'
+import { becauseIt } from '../../../lib/index.js'
 import {
   checkPassword,
   expectResult,
@@ -86,7 +87,7 @@ const changePassword = defineRoute({
     requireValidPassword('new_password', body.new_password, user.username)
     const attempt = { username: user.username, user, password: body.old_password }
     if (!(await checkPassword(call.access, attempt)))
-      throw invalidSecret('old_password', 'it is wrong')
+      throw invalidSecret('old_password', becauseIt('wrong'))
     const passwordHash = await call.app.service.secrets.hashPassword(body.new_password)
     const set = { passwordHash }
     const command = { type: 'user.update', id: user.id, ifRevision: null, set } as const

@@ -1,6 +1,7 @@
 // A report's date range, and the allocations and releases on each day.
 
 import { DEFAULT_VRF_ID } from '../../../ledger/index.js'
+import { becauseIt } from '../../../lib/index.js'
 import type { TimeSlicer } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
@@ -24,14 +25,9 @@ export function periodOf(call: Call, { start_date, end_date }: PeriodQuery): Per
   const fromDay =
     start_date === undefined ? toDay - DAYS_DEFAULT + 1 : parseEpochDay('start_date', start_date)
   const startText = start_date ?? ''
-  if (fromDay > toDay)
-    throw invalidValueError('start_date', startText, 'it must not be after end_date')
+  if (fromDay > toDay) throw invalidValueError('start_date', startText, becauseIt('after-end'))
   if (toDay - fromDay >= DAYS_MAX)
-    throw invalidValueError(
-      'start_date',
-      startText,
-      `it must be less than ${DAYS_MAX} days before end_date`,
-    )
+    throw invalidValueError('start_date', startText, becauseIt('period-max', { max: DAYS_MAX }))
   return { fromDay, toDay }
 }
 

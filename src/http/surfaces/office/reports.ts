@@ -1,6 +1,8 @@
 // /api/reports: the dashboard, and the utilization and inventory reports with their file exports.
+
 import type { Static } from '@sinclair/typebox'
 import { Type } from '@sinclair/typebox'
+import { becauseIt } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -115,7 +117,7 @@ type Filters = NonNullable<Static<typeof schemas.ReportExportRequest>['filters']
 function refuseUnsupported(filters: Filters, known: { readonly [name: string]: unknown }): void {
   for (const [name, value] of Object.entries(filters))
     if (!Object.hasOwn(known, name))
-      throw invalidValueError(`filters.${name}`, value, 'it is not known here')
+      throw invalidValueError(`filters.${name}`, value, becauseIt('unknown-field'))
 }
 
 /** @throws ApiError 400 */

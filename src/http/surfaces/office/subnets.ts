@@ -8,7 +8,7 @@ import {
   type NetworkStatistics,
   parseCidr,
 } from '../../../ledger/index.js'
-import { isFailure, omitUndefined } from '../../../lib/index.js'
+import { because, isFailure, omitUndefined } from '../../../lib/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { jsonWriter } from '../../answer/json-writer.js'
 import type { Call } from '../../call.js'
@@ -130,11 +130,7 @@ function requireSameCidr(network: Network, text: string): void {
   const cidr = parseCidr(text)
   if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
   if (formatCidr(cidr) !== formatCidr(network))
-    throw invalidValueError(
-      'network',
-      text,
-      "a subnet's range is fixed: delete it and make another one",
-    )
+    throw invalidValueError('network', text, because('range-fixed'))
 }
 
 function changesOf(body: schemas.SubnetInput): Command<'subnet.update'>['set'] {

@@ -64,6 +64,7 @@ export const officeSurface: Surface = {
     'reservation-not-yours': 422,
   },
   errorSchema: ErrorBody,
+  givesWhyInHeader: true,
   // Builds the error body.
   envelope,
 }

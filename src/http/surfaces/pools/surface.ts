@@ -34,5 +34,10 @@ export const poolsSurface: Surface = {
   statusOverrides: {},
   errorSchema: ErrorBody,
   envelope: error =>
-    JSON.stringify({ detail: error.message, reason: error.reason, ...error.fields }),
+    JSON.stringify({
+      detail: error.message,
+      reason: error.reason,
+      ...error.fields,
+      why: error.why ?? undefined,
+    }),
 }

@@ -1,6 +1,6 @@
 // Validates custom field values against their definitions in the catalogue.
 
-import { builtInDetails, builtInFields, fieldRoleOf } from '../../../lib/index.js'
+import { because, builtInDetails, builtInFields, fieldRoleOf } from '../../../lib/index.js'
 import { MODEL_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { checkLine, checkText } from '../checks.js'
@@ -77,7 +77,7 @@ export function checkCustomFields(
 ): Refused | null {
   const entries = Object.entries(customFields)
   if (entries.length > FIELDS_MAX)
-    return invalid('custom_fields', entries.length, `must be at most ${FIELDS_MAX}`)
+    return invalid('custom_fields', entries.length, because('count-max', { max: FIELDS_MAX }))
   const all = context.isReverting ? [] : context.catalogue.customFields()
   const definitions = definitionsOf(all, entityType, customFields)
   const isNameField = (name: string) =>
@@ -103,7 +103,7 @@ export function checkCustomFields(
   const role = isCurrent ? fieldRoleOf(entityType, customFields) : entityType
   // The definitions are in id order, so all nodes report the same missing field.
   const [missing] = missingRequiredFields(all, role, customFields)
-  return missing === undefined ? null : invalid(`custom_fields.${missing}`, '', 'is required')
+  return missing === undefined ? null : invalid(`custom_fields.${missing}`, '', because('required'))
 }
 
 function isUserField(entityType: FieldEntity | null, name: string): boolean {
@@ -146,17 +146,17 @@ function checkLimits(
   const { validation_minimum: least, validation_maximum: most, validation_regex: regex } = settings
   if (typeof value === 'number') {
     if (settings.type === 'integer' && !Number.isInteger(value))
-      return invalid(field, value, 'must be a whole number')
+      return invalid(field, value, because('whole-number'))
     if (typeof least === 'number' && value < least)
-      return invalid(field, value, `must be at least ${least}`)
+      return invalid(field, value, because('at-least', { min: least }))
     if (typeof most === 'number' && value > most)
-      return invalid(field, value, `must not exceed ${most}`)
+      return invalid(field, value, because('not-above', { max: most }))
   }
   // As in NetBox, an empty text needs no match.
   if (typeof value !== 'string' || value === '' || typeof regex !== 'string') return null
   const isMatch = compilePattern(regex)?.(value)
   if (isMatch === null) return invalid(field, value, `takes too long to match with '${regex}'`)
-  return isMatch === false ? invalid(field, value, `must match regex '${regex}'`) : null
+  return isMatch === false ? invalid(field, value, because('regex', { regex })) : null
 }
 
 function checkFieldName(name: string): Refused | null {
@@ -179,13 +179,13 @@ export function checkValue(
 function checkType(field: string, value: Value, definition: CustomField): Refused | null {
   switch (definition.fieldType) {
     case 'text':
-      return typeof value === 'string' ? null : invalid(field, value, 'must be a text')
+      return typeof value === 'string' ? null : invalid(field, value, because('text'))
     case 'number':
-      return typeof value === 'number' ? null : invalid(field, value, 'must be a number')
+      return typeof value === 'number' ? null : invalid(field, value, because('number'))
     case 'boolean':
-      return typeof value === 'boolean' ? null : invalid(field, value, 'must be true or false')
+      return typeof value === 'boolean' ? null : invalid(field, value, because('true-or-false'))
     case 'date':
-      return isDate(value) ? null : invalid(field, value, 'must be a day as YYYY-MM-DD')
+      return isDate(value) ? null : invalid(field, value, because('day-format'))
     case 'select':
       return checkOption(field, value, definition.fieldOptions ?? [])
   }
@@ -194,13 +194,13 @@ function checkType(field: string, value: Value, definition: CustomField): Refuse
 function checkAnyValue(field: string, value: Value): Refused | null {
   if (typeof value === 'string') return checkText(field, value, VALUE_CHARACTERS_MAX)
   if (typeof value === 'boolean' || Number.isFinite(value)) return null
-  return invalid(field, value, 'must be a text, a finite number, true or false')
+  return invalid(field, value, because('finite-scalar'))
 }
 
 function checkOption(field: string, value: Value, options: readonly string[]): Refused | null {
   return options.some(option => option === value)
     ? null
-    : invalid(field, value, `must be one of ${options.join(', ')}`)
+    : invalid(field, value, because('one-of', { choices: options.join(', ') }))
 }
 
 /** Uses the proleptic Gregorian calendar (ISO 8601). */

@@ -1,4 +1,5 @@
 // Normalizes tags to `key` or `key=value`, with each key at most once.
+import { because } from '../../../lib/index.js'
 import { invalid, type Refused } from '../decision.js'
 
 /** The tags in their stored form, whichever form the client used, or a refusal. */
@@ -15,10 +16,10 @@ export function readTags(input: readonly string[]): TagList {
     const equals = text.indexOf('=')
     const key = equals < 0 ? text : text.slice(0, equals)
     const value = equals < 0 ? '' : text.slice(equals + 1)
-    if (key === '') return invalid('tags', text, 'a tag begins with its key')
+    if (key === '') return invalid('tags', text, because('tag-key'))
     const earlier = values.get(key)
     if (earlier === value) continue
-    if (earlier !== undefined) return invalid('tags', text, `the key ${key} has two values`)
+    if (earlier !== undefined) return invalid('tags', text, because('tag-twice', { key }))
     values.set(key, value)
     tags.push(value === '' ? key : text)
   }

@@ -1,6 +1,6 @@
 // Checks that an address belongs directly to a network, and finds who holds a taken address.
 
-import { assert } from '../../../lib/index.js'
+import { assert, becauseIt, type Reason } from '../../../lib/index.js'
 import { isoTimeOrNull } from '../../records/iso-time.js'
 import { type Address, formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -10,7 +10,7 @@ import { isGatewayOnly } from '../../space/networks/gateway.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress } from '../../space/networks/tree-queries.js'
 import type { CommandContext } from '../command-context.js'
-import { type Refused, refuse } from '../decision.js'
+import { type Refused, refuse, unusable } from '../decision.js'
 import { promisesIn } from '../dhcp/dhcp-guards.js'
 import type { Allocation, Network } from '../entities.js'
 import type { ClaimHolder } from '../outcomes.js'
@@ -44,8 +44,7 @@ export function checkAddressInNetwork(
   }
   const usable = usableRange(network)
   if (value >= usable.first && value <= usable.last) return null
-  const reason = whyNotUsable(network, value)
-  return refuse({ code: 'address-not-usable', ip: ip(), networkId, reason })
+  return unusable(ip(), networkId, whyNotUsable(network, value))
 }
 
 /** The address's own active reservation or, failing that, that of an enclosing CIDR. */
@@ -151,9 +150,9 @@ export function gatewayHolder({ id }: Network): ClaimHolder {
   return { kind: 'gateway', id, hostname: null, until: null }
 }
 
-function whyNotUsable({ family, first }: Cidr, address: bigint): string {
-  if (family === 6) return 'it is the subnet-router anycast address (RFC 4291, 2.6.1)'
-  return address === first ? 'it is the network address' : 'it is the broadcast address'
+function whyNotUsable({ family, first }: Cidr, address: bigint): Reason {
+  if (family === 6) return becauseIt('anycast-address')
+  return address === first ? becauseIt('network-address') : becauseIt('broadcast-address')
 }
 
 export function holderOf(claim: Allocation): ClaimHolder {

@@ -1,7 +1,7 @@
 // Validates and merges allocation details: device, MAC addresses, custom fields and release reason.
 // "Facts" are these attributes as the client supplied them.
 
-import { isFailure, type Writable } from '../../../lib/index.js'
+import { because, isFailure, type Writable } from '../../../lib/index.js'
 import type { CustomFields } from '../../records/image.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import {
@@ -92,7 +92,7 @@ export function readFacts(
   if (macText === undefined || macText === null) return { facts }
   facts.mac = parseMac(macText)
   if (facts.mac !== null) return { facts }
-  return invalid('mac_address', macText, 'must be 12 hexadecimal digits')
+  return invalid('mac_address', macText, because('mac'))
 }
 
 /** Validates the single-line text attributes, which `singleLineFacts` lists. */

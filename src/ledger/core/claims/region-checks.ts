@@ -1,6 +1,7 @@
 // Helpers for regions (10.X.Y.0/24 networks): validating names, checking that allocation is allowed, and recording an
 // allocation's region in history.
 
+import { because } from '../../../lib/index.js'
 import type { ChangeAction } from '../../features/kinds.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { regionOf } from '../../space/networks/region-table.js'
@@ -20,7 +21,7 @@ export function checkPlainName(field: string, name: string, charactersMin: numbe
   const refused = checkLine(field, name, NAME_CHARACTERS_MAX)
   if (refused !== null) return refused
   if (Array.from(name).length < charactersMin) {
-    return invalid(field, name, `must have at least ${charactersMin} characters`)
+    return invalid(field, name, because('characters-min', { min: charactersMin }))
   }
   return HTML_SPECIAL_CHARACTERS.test(name)
     ? invalid(field, name, `must not hold < > & " or '`)

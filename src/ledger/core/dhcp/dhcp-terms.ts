@@ -1,5 +1,6 @@
 // Checks the settings of a DHCP scope or a static address, and gives them in canonical form.
 import {
+  because,
   checkedHost,
   checkedRules,
   type DhcpRule,
@@ -91,14 +92,14 @@ function checksInto(refusals: Refused[], version: number): SettingChecks {
     return ''
   }
   const dnsName: SettingChecks['dnsName'] = (field, text) =>
-    dnsNameOf(text) ?? refuse(field, text, 'must be a DNS name')
+    dnsNameOf(text) ?? refuse(field, text, because('dns-name'))
   return {
     version,
     refuse,
     address(field, text) {
       const parsed = parseAddress(text)
       if (parsed?.family === 4) return formatAddress(4, parsed.value)
-      return refuse(field, text, 'must be an IPv4 address')
+      return refuse(field, text, because('ipv4'))
     },
     dnsName,
     domain(field, text) {

@@ -1,6 +1,12 @@
 // Checks the settings and further MACs that a command gives an address, and puts them in their stored form.
 
-import { type HostSettings, hasShape, hostSettings, isFailure } from '../../../lib/index.js'
+import {
+  because,
+  type HostSettings,
+  hasShape,
+  hostSettings,
+  isFailure,
+} from '../../../lib/index.js'
 import { HOST_VERSION } from '../../records/command-versions.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import type { AllocationFacts } from '../allocation-facts.js'
@@ -26,11 +32,11 @@ export function readHostFacts(
 
 function readOtherMacs(texts: readonly string[]): Facts | Refused {
   if (texts.length > OTHER_MACS_MAX)
-    return invalid('other_macs', texts.length, `must be at most ${OTHER_MACS_MAX}`)
+    return invalid('other_macs', texts.length, because('count-max', { max: OTHER_MACS_MAX }))
   const otherMacs: string[] = []
   for (const text of texts) {
     const mac = parseMac(text)
-    if (mac === null) return invalid('other_macs', text, 'must be 12 hexadecimal digits')
+    if (mac === null) return invalid('other_macs', text, because('mac'))
     if (otherMacs.includes(mac)) return invalid('other_macs', text, 'is given twice')
     otherMacs.push(mac)
   }

@@ -1,5 +1,6 @@
 // The two custom fields by which a host says how DNS publishes it.
 
+import { because } from '../../../lib/index.js'
 import type { Zone } from '../../features/zones/entities.js'
 import { TTL_RIGHTS_VERSION } from '../../records/command-versions.js'
 import type { CommandContext } from '../command-context.js'
@@ -54,9 +55,7 @@ export function checkNameField(
   if (!isMeaningless(name, value)) return null
   const isTtl = name === 'dns_ttl'
   if (context.version < TTL_RIGHTS_VERSION) {
-    const reason = isTtl
-      ? 'must be a whole number of seconds, such as 30'
-      : 'must be address or ptr'
+    const reason = isTtl ? because('seconds', { example: 30 }) : 'must be address or ptr'
     return invalid(`custom_fields.${name}`, value, reason)
   }
   const code = isTtl ? 'dns-ttl-ignored' : 'dns-only-ignored'

@@ -1,6 +1,7 @@
 // Raises, updates and resolves alerts for the networks and allocations ("subjects") listed in a command, and marks
 // alerts as mailed.
 
+import { because } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, refuse } from '../../core/decision.js'
@@ -54,7 +55,8 @@ export function markMailed(
   const alert = context.rows.alerts.byKey(id)
   if (alert === null) return done()
   const isDue = Number.isInteger(number) && number >= 1 && number <= alert.mails
-  if (!isDue) return invalid('number', number, `must be a whole number from 1 to ${alert.mails}`)
+  if (!isDue)
+    return invalid('number', number, because('whole-number-between', { min: 1, max: alert.mails }))
   if (number > alert.mailed) save(context, 'alert.changed', alert, { ...alert, mailed: number })
   return done()
 }

@@ -1,6 +1,6 @@
 // Creates, updates and deletes custom field definitions. Existing values are not revalidated.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { checkValue } from '../../core/catalogue/custom-values.js'
 import { changeDetails, withoutDetails } from '../../core/catalogue/detail-checks.js'
 import { CustomField, definedEntities, type FieldType } from '../../core/catalogue/entities.js'
@@ -87,9 +87,13 @@ function checkField(context: CommandContext, field: CustomField): Refused | null
   const isCurrent = context.version >= MODEL_VERSION
   const entities = isCurrent ? definedEntities : fieldEntities
   if (!entities.has(entityType))
-    return invalid('entity_type', entityType, `must be one of ${entities.names.join(', ')}`)
+    return invalid(
+      'entity_type',
+      entityType,
+      because('one-of', { choices: entities.names.join(', ') }),
+    )
   if (!TYPES.includes(fieldType))
-    return invalid('field_type', fieldType, `must be one of ${TYPES.join(', ')}`)
+    return invalid('field_type', fieldType, because('one-of', { choices: TYPES.join(', ') }))
   const refused =
     checkLine('field_name', fieldName, NAME_CHARACTERS_MAX) ??
     checkOptions(field) ??
@@ -120,14 +124,18 @@ function checkOptions({ fieldType, fieldOptions }: CustomField): Refused | null 
   if (fieldType !== 'select')
     return fieldOptions === null
       ? null
-      : invalid('field_options', fieldOptions.length, 'only a select has options')
+      : invalid('field_options', fieldOptions.length, because('options-unwanted'))
   if (fieldOptions === null || fieldOptions.length === 0)
-    return invalid('field_options', 'null', 'a select has at least one option')
+    return invalid('field_options', 'null', because('options-missing'))
   if (fieldOptions.length > FIELD_OPTIONS_MAX)
-    return invalid('field_options', fieldOptions.length, `must be at most ${FIELD_OPTIONS_MAX}`)
+    return invalid(
+      'field_options',
+      fieldOptions.length,
+      because('count-max', { max: FIELD_OPTIONS_MAX }),
+    )
   const duplicate = fieldOptions.find((option, n) => fieldOptions.indexOf(option) < n)
   if (duplicate !== undefined)
-    return invalid('field_options', duplicate, 'an option may be given only once')
+    return invalid('field_options', duplicate, because('options-repeated'))
   for (const option of fieldOptions) {
     const refused = checkLine('field_options', option, OPTION_CHARACTERS_MAX)
     if (refused !== null) return refused

@@ -1,10 +1,17 @@
 // Partial updates to the cluster's settings. null restores a default.
 
+import { because } from '../../../lib/index.js'
 import { defaultSettings, SETTINGS_ID, Settings } from '../../core/catalogue/entities.js'
 import { checkEmail, checkLine, checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
-import { answer, type Decision, invalid, type Refused } from '../../core/decision.js'
+import {
+  answer,
+  type Decision,
+  invalid,
+  type Refused,
+  reasonOfRefusal,
+} from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
 import { isSealed, sealedLength } from '../../core/sealed.js'
 import { imageOf } from '../../records/record.js'
@@ -77,12 +84,12 @@ export function checkMailHost(host: string): Refused | null {
     HOST_NAME.test(host) && host.length <= HOST_LENGTH_MAX && !/(?:^|\.)[0-9]+$/.test(host)
   return isName || parseAddress(host) !== null
     ? null
-    : invalid('smtp_host', host, 'must be a host name or an IP address')
+    : invalid('smtp_host', host, because('host-or-address'))
 }
 
 function checkInteger(field: string, value: number, max: number): Refused | null {
   const ok = Number.isInteger(value) && value >= 1 && value <= max
-  return ok ? null : invalid(field, value, `must be a whole number from 1 to ${max}`)
+  return ok ? null : invalid(field, value, because('whole-number-between', { min: 1, max }))
 }
 
 /** The refusal never echoes the secret. An encrypted one was already validated as plaintext. */
@@ -91,5 +98,5 @@ function checkPassword({ smtpPassword }: Settings): Refused | null {
   const max = isSealed(smtpPassword) ? SEALED_PASSWORD_CHARACTERS_MAX : PASSWORD_CHARACTERS_MAX
   const refused = checkLine('smtp_password', smtpPassword, max)
   if (refused === null || refused.ok || refused.refusal.code !== 'invalid') return refused
-  return invalid('smtp_password', '(secret)', refused.refusal.reason)
+  return invalid('smtp_password', '(secret)', reasonOfRefusal(refused.refusal))
 }

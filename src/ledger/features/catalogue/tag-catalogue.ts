@@ -1,6 +1,6 @@
 // Creates, updates and deletes tag definitions. A tag that is in use can be renamed or deleted unless it has a title.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { changeDetails, withoutDetails } from '../../core/catalogue/detail-checks.js'
 import { Tag } from '../../core/catalogue/entities.js'
 import { readTags } from '../../core/catalogue/tags.js'
@@ -106,7 +106,7 @@ function checkTag({ catalogue }: CommandContext, { id, name, color, description 
       : checkText('description', description, DESCRIPTION_CHARACTERS_MAX))
   if (refused !== null) return refused
   if (color !== null && !COLOR.test(color))
-    return invalid('color', color, 'must be a colour like #ff0000')
+    return invalid('color', color, because('colour', { example: '#ff0000' }))
   const existing = catalogue.tagNamed(name)
   return existing === null || existing.id === id
     ? null
@@ -114,7 +114,7 @@ function checkTag({ catalogue }: CommandContext, { id, name, color, description 
 }
 
 function checkKey(name: string): Refused | null {
-  return name.startsWith('=') ? invalid('name', name, 'a tag begins with its key') : null
+  return name.startsWith('=') ? invalid('name', name, because('tag-key')) : null
 }
 
 /** Such as `tenant-tag` for `tenant=acme`. */

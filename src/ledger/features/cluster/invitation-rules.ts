@@ -1,6 +1,6 @@
 // The rules that make, use, revoke and end invitations.
 
-import { assert } from '../../../lib/index.js'
+import { assert, becauseIt } from '../../../lib/index.js'
 import type { IdentityView } from '../../core/access/identities.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -42,7 +42,7 @@ export function createInvitations(
   const count = hashes.length
   if (context.state.cluster === null)
     return invalid('count', count, 'the cluster is not founded yet')
-  if (count === 0) return invalid('count', count, 'it must be at least 1')
+  if (count === 0) return invalid('count', count, becauseIt('at-least', { min: 1 }))
   if (replaces !== null && count > 1)
     return invalid('count', count, 'it must be 1, as one node replaces another')
   if (replaces !== null && book.find(replaces) === null)

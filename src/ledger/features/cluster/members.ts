@@ -1,5 +1,6 @@
 // The rules of the commands that edit the address book.
 
+import { becauseIt } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -167,7 +168,7 @@ export function checkAddresses(
   { raftAddress, apiAddress = '' }: Partial<Pick<Member, 'raftAddress' | 'apiAddress'>>,
 ): Refused | null {
   if (apiAddress.length > ADDRESS_LENGTH_MAX)
-    return invalid('api_addr', apiAddress, `it must have at most ${ADDRESS_LENGTH_MAX} characters`)
+    return invalid('api_addr', apiAddress, becauseIt('characters-max', { max: ADDRESS_LENGTH_MAX }))
   if (raftAddress === undefined) return null
   if (raftAddress === '' || raftAddress.length > ADDRESS_LENGTH_MAX)
     return invalid('addr', raftAddress, `it must have 1 to ${ADDRESS_LENGTH_MAX} characters`)

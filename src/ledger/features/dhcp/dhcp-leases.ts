@@ -1,6 +1,6 @@
 // Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
 
-import { IMPORTED_TAG, isFailure, LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
+import { because, IMPORTED_TAG, isFailure, LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
 import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
 import { newDetails, releasedDetails, withNaming } from '../../core/claims/allocation-details.js'
@@ -58,7 +58,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   const address = readAddress('ip', ip)
   if (isFailure(address)) return address
   const mac = parseMac(command.mac)
-  if (mac === null) return invalid('mac', command.mac, 'must be 12 hexadecimal digits')
+  if (mac === null) return invalid('mac', command.mac, because('mac'))
   if (!/^(?:[\da-f]{2})+$/i.test(key)) return invalid('key', key, 'must be bytes in hex')
   const { network } = node
   const { value } = address

@@ -1,5 +1,6 @@
 // A node tells the cluster where it serves DHCP, so that no node leases those addresses, also while that one is down.
 
+import { because } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, refuse } from '../../core/decision.js'
@@ -26,7 +27,7 @@ export function recordWires(
   const wrong = [...addresses, ...wires, ...selections.flatMap(pair => pair.split(' '))].find(
     text => !isIpv4(text),
   )
-  if (wrong !== undefined) return invalid('addresses', wrong, 'must be an IPv4 address')
+  if (wrong !== undefined) return invalid('addresses', wrong, because('ipv4'))
   const isOff = addresses.length + wires.length + relays.length === 0
   const members = cluster.members.map(member => {
     if (member.nodeId !== nodeId) return member

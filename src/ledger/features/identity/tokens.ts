@@ -1,6 +1,6 @@
 // Creates and revokes tokens, rotates signing keys, and deletes both once expired.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import type { Scope } from '../../core/access/entities.js'
 import { isPast } from '../../core/access/identities.js'
 import { ApiToken } from '../../core/access/identity.js'
@@ -59,7 +59,7 @@ export function createApiToken(
 
 function checkAddresses(addresses: readonly string[]): Refused | null {
   if (addresses.length > ADDRESSES_MAX)
-    return invalid('addresses', addresses.length, `must be at most ${ADDRESSES_MAX}`)
+    return invalid('addresses', addresses.length, because('count-max', { max: ADDRESSES_MAX }))
   for (const text of addresses) {
     const cidr = parseCidr(text)
     if (isFailure(cidr)) return invalid('addresses', text, cidr.reason)
@@ -69,7 +69,7 @@ function checkAddresses(addresses: readonly string[]): Refused | null {
 
 function checkScopes(context: CommandContext, scopes: readonly Scope[]): Refused | null {
   if (scopes.length > SCOPES_OF_TOKEN_MAX)
-    return invalid('scopes', scopes.length, `must be at most ${SCOPES_OF_TOKEN_MAX}`)
+    return invalid('scopes', scopes.length, because('count-max', { max: SCOPES_OF_TOKEN_MAX }))
   return scopes.map(scope => checkScope(context, scope)).find(Boolean) ?? null
 }
 

@@ -1,5 +1,6 @@
 // Creates, updates and deletes users. The last active admin can never be removed.
 
+import { because } from '../../../lib/index.js'
 import { NO_PASSWORD, User } from '../../core/access/identity.js'
 import { checkEmail, checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -185,7 +186,7 @@ export function freeUsername(context: CommandContext, wish: string): string {
 
 function checkUsername({ identities }: CommandContext, username: string): Refused | null {
   if (!USERNAME.test(username) || username.toLowerCase() === ANONYMOUS) {
-    const reason = 'must be 1 to 64 letters, digits or ._@+-, not begin with a sign, not be system'
+    const reason = because('user-name')
     return invalid('username', username, reason)
   }
   const existing = identities.userNamed(username)

@@ -1,6 +1,6 @@
 // Tags many regions or hosts: the request is checked once, then each resource succeeds or fails by itself. A `TagWork`
 // says what to do (add, remove or replace which tags), and a `TagItem` names one resource.
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { changeAllocation } from '../../core/claims/allocations.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -28,7 +28,7 @@ export function readTagWork(
   const parsed = readTags(tags)
   if (isFailure(parsed)) return parsed
   if (parsed.tags.length > TAGS_MAX)
-    return invalid('tags', parsed.tags.length, `must be at most ${TAGS_MAX}`)
+    return invalid('tags', parsed.tags.length, because('count-max', { max: TAGS_MAX }))
   return { work: { resourceType, operation, tags: parsed.tags } }
 }
 

@@ -1,6 +1,6 @@
 // Bulk tagging, either immediate or as a job that the leader runs in batches.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { mayActFor } from '../../core/access/standing.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -53,7 +53,11 @@ export function advanceJob(context: CommandContext, command: Command<'job.advanc
   const { id, from, count } = command
   const isValidCount = Number.isInteger(count) && count >= 1 && count <= TAGGED_AT_ONCE_MAX
   if (!isValidCount)
-    return invalid('count', count, `must be a whole number from 1 to ${TAGGED_AT_ONCE_MAX}`)
+    return invalid(
+      'count',
+      count,
+      because('whole-number-between', { min: 1, max: TAGGED_AT_ONCE_MAX }),
+    )
   const job = context.rows.jobs.byKey(id)
   if (job === null || job.completedMs !== null)
     return answer({ type: 'slice', rows: 0, more: false })

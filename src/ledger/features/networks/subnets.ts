@@ -1,6 +1,6 @@
 // Creates and updates subnets. A subnet is a network with a "facet": optional fields such as gateway and VLAN.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { changeCustomFields, checkCustomFields } from '../../core/catalogue/custom-values.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkHoldHours, checkLine, checkRevision, readAddress } from '../../core/checks.js'
@@ -282,7 +282,7 @@ function checkVlan(vlanId: number | null): Refused | null {
   if (vlanId === null) return null
   return Number.isInteger(vlanId) && vlanId >= 1 && vlanId <= VLAN_ID_MAX
     ? null
-    : invalid('vlan_id', vlanId, `must be a whole number from 1 to ${VLAN_ID_MAX}`)
+    : invalid('vlan_id', vlanId, because('whole-number-between', { min: 1, max: VLAN_ID_MAX }))
 }
 
 /** The network's own, or else an empty one. */

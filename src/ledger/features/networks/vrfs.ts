@@ -1,6 +1,6 @@
 // Creates, renames and deletes VRFs (separate address spaces). Only empty ones can be deleted.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -90,7 +90,7 @@ export function deleteVrf(context: CommandContext, command: Command<'vrf.delete'
 
 /** @param ownId the VRF being updated, which may keep its name; null for a new VRF */
 function checkName(context: CommandContext, name: string, ownId: number | null): Refused | null {
-  if (name === '') return invalid('name', name, 'must not be empty')
+  if (name === '') return invalid('name', name, because('not-empty'))
   const existing = context.vrfs.named(name)
   if (existing === null || existing.id === ownId) return null
   return refuse({ code: 'vrf-exists', name, id: existing.id })

@@ -1,6 +1,6 @@
 // Creates, updates and deletes pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkName, checkRevision } from '../../core/checks.js'
 import { CLAIMS_RELEASED_PER_DELETE_MAX, deferToSweep } from '../../core/claims/deletions.js'
@@ -150,7 +150,7 @@ function checkAdministrator(command: Command<'number-pool.create'>): Refused | n
   if (format === null) {
     return administrator === null ? null : invalid(field, administrator, 'AS numbers have none')
   }
-  if (administrator === null) return invalid(field, administrator, 'is missing')
+  if (administrator === null) return invalid(field, administrator, because('missing'))
   const reason = explainInvalidAdministrator(format, administrator)
   return reason === null ? null : invalid(field, administrator, reason)
 }
@@ -160,7 +160,7 @@ function checkRange(command: Command<'number-pool.create'>): Refused | null {
   const { first, last } = numberLimits(command)
   const isInLimits = (number: number) =>
     Number.isInteger(number) && number >= first && number <= last
-  const reason = `must be a whole number from ${first} to ${last}`
+  const reason = because('whole-number-between', { min: first, max: last })
   if (!isInLimits(rangeStart)) return invalid('range_start', rangeStart, reason)
   if (!isInLimits(rangeEnd)) return invalid('range_end', rangeEnd, reason)
   if (rangeStart <= rangeEnd) return null

@@ -1,7 +1,7 @@
 // Creates, updates and deletes notification rules. A rule notifies its user when a country or region reaches a
 // utilization threshold.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { checkLine, NAME_CHARACTERS_MAX } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -105,10 +105,18 @@ function checkFields({ name, threshold, channels, resourceIds, resourceType }: R
   const refused = checkLine('name', name, NAME_CHARACTERS_MAX)
   if (refused !== null) return refused
   if (!Number.isInteger(threshold) || threshold < 0 || threshold > THRESHOLD_MAX)
-    return invalid('threshold', threshold, `must be a whole number from 0 to ${THRESHOLD_MAX}`)
+    return invalid(
+      'threshold',
+      threshold,
+      because('whole-number-between', { min: 0, max: THRESHOLD_MAX }),
+    )
   if (channels.join() !== 'in_app') return invalid('channels', channels, 'must be in_app alone')
   if (resourceIds.length > RULE_RESOURCES_MAX)
-    return invalid('resourceIds', resourceIds.length, `must be at most ${RULE_RESOURCES_MAX}`)
+    return invalid(
+      'resourceIds',
+      resourceIds.length,
+      because('count-max', { max: RULE_RESOURCES_MAX }),
+    )
   if (new Set(resourceIds).size !== resourceIds.length)
     return invalid('resourceIds', resourceIds.length, 'must each be there once')
   return resourceIds.length > 0 && resourceType === null

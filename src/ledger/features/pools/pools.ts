@@ -1,7 +1,7 @@
 // Creates, updates and deletes address pools. A pool is a set of extra attributes (a "facet") on a network, which makes
 // it hand out blocks (aligned CIDRs). A "claim" is an allocation.
 
-import { assert, isFailure } from '../../../lib/index.js'
+import { assert, because, isFailure } from '../../../lib/index.js'
 import { checkName, checkRevision } from '../../core/checks.js'
 import { endHold, replaceAllocation } from '../../core/claims/allocations.js'
 import {
@@ -217,7 +217,7 @@ function checkNameFree(context: CommandContext, name: string): Refused | null {
 
 function checkStrategy(strategy: PlacementStrategy, family: Family): Refused | null {
   if (!STRATEGIES.includes(strategy)) {
-    return invalid('strategy', strategy, `must be one of ${STRATEGIES.join(', ')}`)
+    return invalid('strategy', strategy, because('one-of', { choices: STRATEGIES.join(', ') }))
   }
   if (strategy !== 'sparse' || family === 6) return null
   return invalid('strategy', strategy, 'is for IPv6 only: IPv4 has no room to leave gaps')

@@ -1,5 +1,5 @@
 // Comments on regions and hosts.
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { checkText } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -39,7 +39,7 @@ export function createComment(
 }
 
 function checkComment(text: string): Refused | null {
-  if (text.trim() === '') return invalid('text', text, 'must not be empty')
+  if (text.trim() === '') return invalid('text', text, because('not-empty'))
   return checkText('text', text, TEXT_CHARACTERS_MAX)
 }
 

@@ -2,7 +2,7 @@
 // The default countries exist only in memory until the first edit stores them. They are stored unchanged, with
 // timestamps of 0, so their ETags stay the same.
 
-import { assert, isFailure } from '../../../lib/index.js'
+import { assert, because, isFailure } from '../../../lib/index.js'
 import { checkLine, checkRevision } from '../../core/checks.js'
 import { checkPlainName } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -134,7 +134,7 @@ function checkFacts(
 function checkOctet(field: string, x: number, from: number): Refused | null {
   return Number.isInteger(x) && x >= from && x < OCTET_VALUES
     ? null
-    : invalid(field, x, `must be a whole number from ${from} to ${OCTET_VALUES - 1}`)
+    : invalid(field, x, because('whole-number-between', { min: from, max: OCTET_VALUES - 1 }))
 }
 
 function checkNameFree(name: string, others: readonly Country[]): Refused | null {

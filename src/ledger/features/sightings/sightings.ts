@@ -1,5 +1,5 @@
 // Records sightings, reserves the free addresses among them, and forgets both again.
-import { assert, isFailure } from '../../../lib/index.js'
+import { assert, because, isFailure } from '../../../lib/index.js'
 import { type Guarded, refuseTouches, spanOf } from '../../core/access/touch.js'
 import { inNetwork } from '../../core/access/touch-targets.js'
 import { readAddress } from '../../core/checks.js'
@@ -77,8 +77,7 @@ function readReport(
     const address = readAddress('ip', ip)
     if (isFailure(address)) return address
     const mac = text === null ? null : parseMac(text)
-    if (text !== null && mac === null)
-      return invalid('mac_address', text, 'must be 12 hexadecimal digits')
+    if (text !== null && mac === null) return invalid('mac_address', text, because('mac'))
     sightings.push({ address, mac, source })
   }
   const cidrs: Cidr[] = []

@@ -1,5 +1,5 @@
 // Creates and deletes grants. A grant is never edited, so its id always stands for the same rights.
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure } from '../../../lib/index.js'
 import { Grant, type Scope } from '../../core/access/entities.js'
 import { cidrOfScope } from '../../core/access/places.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -84,5 +84,5 @@ function checkLimits(terms: Terms): Refused | null {
   const length = prefixLengthMin ?? 0
   return Number.isInteger(length) && length >= 0 && length <= bits
     ? null
-    : invalid('prefix_length_min', length, `must be a whole number from 0 to ${bits}`)
+    : invalid('prefix_length_min', length, because('whole-number-between', { min: 0, max: bits }))
 }

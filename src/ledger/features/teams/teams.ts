@@ -1,5 +1,6 @@
 // Creates, changes and deletes teams.
 
+import { because } from '../../../lib/index.js'
 import { Team } from '../../core/access/entities.js'
 import type { User } from '../../core/access/identity.js'
 import { checkLine, checkName, checkRevision, checkText } from '../../core/checks.js'
@@ -61,7 +62,7 @@ export function leaveTeams(context: CommandContext, user: User): void {
 
 export function checkGroups(groups: readonly string[]): Refused | null {
   if (groups.length > GROUPS_MAX)
-    return invalid('groups', groups.length, `must be at most ${GROUPS_MAX}`)
+    return invalid('groups', groups.length, because('count-max', { max: GROUPS_MAX }))
   return groups.map(group => checkLine('groups', group, TEXT_CHARACTERS_MAX)).find(Boolean) ?? null
 }
 

@@ -2,6 +2,7 @@
 // An event is identified by its position in the change history: `revision` is the log index, and `n` the index
 // within that entry. A report's `seen` is the position up to which the webhook's events were attempted.
 
+import { because } from '../../../lib/index.js'
 import { checkText } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -90,7 +91,7 @@ function checkInteger(field: string, value: number, bounds: Bounds): Refused | n
   const { min, max } = bounds
   return isIntegerIn(value, bounds)
     ? null
-    : invalid(field, value, `must be a whole number from ${min} to ${max}`)
+    : invalid(field, value, because('whole-number-between', { min, max }))
 }
 
 function isIntegerIn(value: number, { min, max }: Bounds): boolean {

@@ -1,7 +1,7 @@
 // Validates a webhook's fields. Whether the URL's host is allowed is not checked here, but on each delivery.
 import { isFailure } from '../../../lib/index.js'
 import { checkLine, checkText } from '../../core/checks.js'
-import { invalid, type Refused } from '../../core/decision.js'
+import { invalid, type Refused, reasonOfRefusal } from '../../core/decision.js'
 import { isSealed, sealedLength } from '../../core/sealed.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { EVENTS_PER_WEBHOOK_MAX, FILTER_ACTIONS_MAX } from './commands.js'
@@ -71,5 +71,5 @@ export function checkSecret(secret: string): Refused | null {
   const max = isSealed(secret) ? SEALED_SECRET_CHARACTERS_MAX : SECRET_CHARACTERS_MAX
   const refused = checkLine('secret_key', secret, max)
   if (refused === null || refused.ok || refused.refusal.code !== 'invalid') return refused
-  return invalid('secret_key', '(secret)', refused.refusal.reason)
+  return invalid('secret_key', '(secret)', reasonOfRefusal(refused.refusal))
 }

@@ -1,6 +1,6 @@
 // Reads a record as people give it, and writes it the one way in which it is stored.
 
-import { isFailure } from '../../../lib/index.js'
+import { because, isFailure, type Why } from '../../../lib/index.js'
 import type { Command } from '../../core/commands.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import {
@@ -50,7 +50,7 @@ export function readRecord(
   const content = readData(zone.name, { ...given, type })
   if (isFailure(content)) return content
   if (isOld && type !== 'TXT' && content.data.includes('/'))
-    return invalid('data', given.data, `must be ${layoutOf(type).rule}`)
+    return invalid('data', given.data, layoutOf(type).why)
   // It would lie in the reverse zone, which nobody means.
   if (type === 'PTR' && isReverseName(zone.name) && /^[\w-]+$/.test(given.data.trim()))
     return invalid('data', given.data, 'must be a full name, such as web.corp.example')
@@ -82,17 +82,17 @@ function readName(
   const owner = zones.longestFor(rest) ?? zone
   return owner.id === zone.id
     ? star + rest
-    : invalid('name', text, `belongs to the zone ${owner.name}`)
+    : invalid('name', text, because('other-zone', { zone: owner.name }))
 }
 
-function whyNotTaken(zone: Zone, type: string, isOld: boolean): string | null {
+function whyNotTaken(zone: Zone, type: string, isOld: boolean): Why | null {
   if (isReverseName(zone.name) && isOld && type !== 'TXT')
     return 'must be TXT in a reverse zone, whose names come from allocations'
   if (isReverseName(zone.name) && (type === 'A' || type === 'AAAA'))
-    return 'must not be an address in a reverse zone; use PTR'
-  if (type === 'SOA') return "must not be SOA, which comes from the zone's ns and contact"
+    return because('record-in-reverse')
+  if (type === 'SOA') return because('record-soa')
   if (type === 'DNAME') return 'must not be DNAME; give each name a CNAME'
-  if (SIGNING.includes(type)) return 'must not be a type of DNSSEC, as zones are not signed here'
+  if (SIGNING.includes(type)) return because('record-dnssec')
   const number = numberOfType(type)
   const isMeta = number === 0 || type === 'OPT' || (number >= 128 && number <= 255)
   return isMeta || type === 'MD' || type === 'MF'
@@ -102,13 +102,9 @@ function whyNotTaken(zone: Zone, type: string, isOld: boolean): string | null {
 
 function checkPlace(zone: Zone, { name, type, data }: RecordTerms): Refused | null {
   if (name === zone.name && (type === 'CNAME' || type === 'DS'))
-    return invalid('name', name, `must not be the zone itself for a ${type}`)
+    return invalid('name', name, because('record-at-apex', { type }))
   if (name === zone.name && type === 'NS')
-    return invalid(
-      'name',
-      name,
-      "must lie below the zone for an NS; the zone's own servers are its ns",
-    )
+    return invalid('name', name, because('record-ns-at-apex'))
   if (name.startsWith('*.') && type === 'NS')
     return invalid('name', name, 'must not be a wildcard for an NS')
   if (type === 'CNAME' && name === data) return invalid('data', data, 'must not be the name itself')

@@ -1,6 +1,6 @@
 // Creates, edits and deletes DNS zones. Each may take names from other zones or leave them some, so all serials restart.
 
-import { isFailure, omitUndefined } from '../../../lib/index.js'
+import { because, isFailure, omitUndefined } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
 import { checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -70,7 +70,7 @@ function withChanges(
   const zone = changedZone(context, old, set)
   if (isFailure(zone) || serial === undefined) return zone
   if (!Number.isInteger(serial) || serial < 0 || serial > SERIAL_MAX)
-    return invalid('serial', serial, `must be a whole number from 0 to ${SERIAL_MAX}`)
+    return invalid('serial', serial, because('whole-number-between', { min: 0, max: SERIAL_MAX }))
   const { revision } = context
   return { ...zone, changed: revision, serialOffset: serialOffsetOf(serial, revision) }
 }

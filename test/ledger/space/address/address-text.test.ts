@@ -152,13 +152,15 @@ t.test('a refused text is explained, an accepted one is not', async t => {
   ]
   for (const [text, reason] of table) {
     t.equal(parseAddress(text), null, text)
-    t.equal(explainInvalidAddress(text), reason, text)
+    t.equal(explainInvalidAddress(text)?.text, reason, text)
   }
   t.equal(explainInvalidAddress('10.0.0.1'), null)
   fc.assert(
     fc.property(fc.oneof(nearIpv4, nearIpv6, fc.string()), text => {
       const reason = explainInvalidAddress(text)
-      return parseAddress(text) === null ? reason !== null && reason.length < 120 : reason === null
+      return parseAddress(text) === null
+        ? reason !== null && reason.text.length < 120
+        : reason === null
     }),
     runs(5000),
   )

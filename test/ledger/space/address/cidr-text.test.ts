@@ -22,7 +22,7 @@ t.test('host bits are cleared', async t => {
   ]
   for (const [text, canonical] of table) {
     const network = parseCidr(text)
-    t.equal('reason' in network ? network.reason : formatCidr(network), canonical, text)
+    t.equal('reason' in network ? network.reason.text : formatCidr(network), canonical, text)
   }
 })
 
@@ -46,7 +46,10 @@ t.test('anything but address/length is refused, naming what is wrong', async t =
     [' 10.0.0.0/8', 'there is a space in the address'],
     ['fe80::%eth0/64', 'a zone id (%) is not part of an address'],
   ]
-  for (const [text, reason] of table) t.same(parseCidr(text), { ok: false, reason }, text)
+  for (const [text, reason] of table) {
+    const network = parseCidr(text)
+    t.equal('reason' in network && !network.ok && network.reason.text, reason, text)
+  }
 })
 
 t.test('IPv4 networks agree with ip-num', async () => {

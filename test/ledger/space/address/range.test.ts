@@ -18,7 +18,7 @@ import { t } from '../../../support/tap.js'
 
 function network(text: string): Cidr {
   const parsed = parseCidr(text)
-  if ('reason' in parsed) throw new Error(`${text}: ${parsed.reason}`)
+  if ('reason' in parsed) throw new Error(`${text}: ${parsed.reason.text}`)
   return parsed
 }
 

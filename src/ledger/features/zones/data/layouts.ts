@@ -1,5 +1,6 @@
 // What the data of each type of record is made of. A secondary refuses a whole transfer over one malformed record.
 
+import { because, type Why } from '../../../../lib/index.js'
 import { location } from './location.js'
 import {
   base64,
@@ -19,14 +20,17 @@ import { type Bytes, withoutLengths } from './words.js'
 
 export type Layout = {
   readonly parts: readonly Part[]
-  /** Follows "must be". */
-  readonly rule: string
+  /** Why other data is refused. */
+  readonly why: Why
   /** What the parts cannot tell one by one. */
   readonly fits?: (bytes: Bytes) => boolean
 }
 
-const layout = (parts: readonly Part[], rule: string, fits?: Layout['fits']): Layout =>
-  fits === undefined ? { parts, rule } : { parts, rule, fits }
+/** @param rule a reason, or the words that follow "must be" */
+function layout(parts: readonly Part[], rule: Why, fits?: Layout['fits']): Layout {
+  const why = typeof rule === 'string' ? `must be ${rule}` : rule
+  return fits === undefined ? { parts, why } : { parts, why, fits }
+}
 
 /** @param at where the digest begins, right after its type */
 const digest =
@@ -44,15 +48,9 @@ function hasSubstitution(bytes: Bytes): boolean {
 }
 
 const isNamed = (bytes: Bytes): boolean => bytes.length > 1
-const target = layout([name], 'a name, such as web.corp.example', isNamed)
-const exchange = layout(
-  [uint16, name],
-  'a preference up to 65535 and a name, such as 10 mail.corp.example',
-)
-const certificate = layout(
-  [uint8, uint8, uint8, hex],
-  'usage, selector, matching type and the digest in hex, such as 3 1 1 and 64 digits',
-)
+const target = layout([name], because('data-name', { example: 'web.corp.example' }), isNamed)
+const exchange = layout([uint16, name], because('data-mx', { example: '10 mail.corp.example' }))
+const certificate = layout([uint8, uint8, uint8, hex], because('data-tlsa', { example: '3 1 1' }))
 const service = layout(
   [uint16, name, serviceParameters],
   'a priority, a name or a dot, and parameters, such as 1 . alpn=h2,h3 port=8443',
@@ -73,12 +71,12 @@ const layouts: { readonly [type: string]: Layout } = {
   AFSDB: exchange,
   SRV: layout(
     [uint16, uint16, uint16, name],
-    'priority, weight and port up to 65535 and a name, such as 0 5 5060 sip.corp.example',
+    because('data-srv', { example: '0 5 5060 sip.corp.example' }),
   ),
-  CAA: layout([uint8, tag, text], 'flags, a tag and a value, such as 0 issue "ca.example"'),
+  CAA: layout([uint8, tag, text], because('data-caa', { example: '0 issue "ca.example"' })),
   SSHFP: layout(
     [uint8, uint8, hex],
-    'algorithm, type and the whole fingerprint in hex, such as 4 2 and 64 digits',
+    because('data-sshfp', { example: '4 2' }),
     digest(2, { 1: 20, 2: 32 }),
   ),
   TLSA: certificate,
@@ -108,7 +106,7 @@ const layouts: { readonly [type: string]: Layout } = {
   SVCB: service,
   HTTPS: service,
 }
-const others = layout([opaque], 'its length and its bytes in hex (RFC 3597), such as \\# 2 beef')
+const others = layout([opaque], because('data-opaque', { example: '\\# 2 beef' }))
 
 /** Not for A, AAAA and TXT, whose data is plain. */
 export function layoutOf(type: string): Layout {

@@ -1,6 +1,6 @@
 // The data of a record: as people give it, as it is stored, in a zone file, and in a message.
 
-import { isFailure } from '../../../../lib/index.js'
+import { because, isFailure } from '../../../../lib/index.js'
 import { checkBytes, checkLine, checkText, readAddress } from '../../../core/checks.js'
 import { invalid, type Refused } from '../../../core/decision.js'
 import { FIRST_RECORD_TYPES } from '../../../records/record-types.js'
@@ -38,14 +38,14 @@ export function readData(
       checkLine('data', text, DATA_BYTES_MAX) ?? { data: text }
     )
   if (type === 'A' || type === 'AAAA') return readAddressData(type, text)
-  const { parts: all, rule, fits } = layoutOf(type)
+  const { parts: all, why, fits } = layoutOf(type)
   const words = text.length > DATA_TEXT_MAX ? [] : wordsOfData(text)
   const isOpaque = words[0] === '\\#' && !FIRST_RECORD_TYPES.includes(type)
   const bytes = isOpaque
     ? parts.opaque.read(words)
     : parts.readParts(all, wordsOfData(withOrigin(type, words, word => fullNameOf(zoneName, word))))
   const data = bytes !== null && (fits?.(bytes) ?? true) ? parts.showParts(all, bytes) : null
-  if (bytes === null || data === null) return invalid('data', text, `must be ${rule}`)
+  if (bytes === null || data === null) return invalid('data', text, why)
   return checkLength('data', text, bytes) ?? { data }
 }
 
@@ -55,7 +55,7 @@ function readAddressData(type: string, text: string): { readonly data: string } 
   const family = type === 'A' ? 4 : 6
   return address.family === family
     ? { data: formatAddress(family, address.value) }
-    : invalid('data', text, `must be an IPv${family} address in an ${type} record`)
+    : invalid('data', text, because('data-address', { family, type }))
 }
 
 /** Like a host name, a name without a dot lies in the zone. An address in its place is a common mistake. */
