@@ -319,9 +319,17 @@ const native: Classes = {
   readImport: job('GET imports/{import}'),
   listImportLeftBehind: job('GET imports/{import}/left-behind'),
   listImportRows: job('GET imports/{import}/rows'),
+  listImportKeptAddresses: job('GET imports/{import}/kept-addresses'),
   applyImport: job('POST imports/{import}/apply'),
   undoImport: job('POST imports/{import}/undo'),
   deleteImport: job('DELETE imports/{import}'),
+  // A kept address is nobody's, so the import may be another's.
+  freeImportKeptAddresses: allocate(
+    'POST imports/{it}/free',
+    undefined,
+    ask('POST imports', 'Subnet,Core A\n10.{k}.{n}.0/24,10.{k}.{n}.1\n'),
+    ask('POST imports/{it}/apply'),
+  ),
   listChangeWebhooks: job('GET webhooks'),
   createChangeWebhook: job('POST webhooks', webhook, 'webhook'),
   readChangeWebhook: job('GET webhooks/webhook-{webhook}'),

@@ -320,6 +320,7 @@ const counters: readonly (readonly [RegExp, string])[] = [
   [/(?<="next":")[\w-]+/g, '#'],
   [/(?<="dhcp_ranges":\[[^\]]*)\d+/g, '#'],
   // Refusals that repeat the id which was sent.
+  [/(?<=\bimport |"uid":")(?:[\da-f]{12}|999999)\b/g, '#'],
   [/\d+(?= not found| for vlan|","field":"vlan")/g, '#'],
 ]
 

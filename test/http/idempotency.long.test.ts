@@ -32,6 +32,8 @@ const notReplayed: Reasons = {
   ...named('it ends the session that would retry it', ['endSession', 'logout', 'changePassword']),
   ipam_ip_ranges_available_ips_create: 'it is always refused: a range has all its addresses',
   reportSightings: 'a report is compared with what is known, so a retry has nothing new to write',
+  freeImportKeptAddresses:
+    'it frees what is still kept, so a retry has nothing new to write: kept-meetings.test.ts retries it',
   releaseSighting:
     'it needs a day of silence: sightings.long.test.ts, which can set the clock, retries it',
   ...named("it needs the cluster's own CA: invitations.test.ts retries it", [

@@ -108,6 +108,15 @@ t.test('one request frees those of one import, also after its record is gone', a
   t.equal((await call('POST', `imports/${FIRST_IMPORT}/free`)).status, 404)
 })
 
+t.test('a retry of that request writes nothing', async t => {
+  const { call, kept } = await start(t)
+  const first = await call('POST', `imports/${FIRST_IMPORT}/free`)
+  t.same([first.json, kept()], [{ freed: 2, refused: 0 }, []])
+  const history = (await call('GET', 'changes')).json
+  t.same((await call('POST', `imports/${FIRST_IMPORT}/free`)).json, { freed: 0, refused: 0 })
+  t.same((await call('GET', 'changes')).json, history)
+})
+
 t.test('an undo gives the gateway and the addresses back to the network around', async t => {
   const { importer, call, next } = await start(t, 'Subnet,Gateway\n10.1.0.0/22,10.1.0.1')
   await call('POST', 'allocations', { ip: '10.1.0.5' })

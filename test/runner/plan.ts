@@ -21,7 +21,6 @@ const WITH_DHCP_CLIENTS = [
   'dhcp/upgrade.long',
   'dhcp/wires.long',
   'import/dhcp-migration.long',
-  'sites/sites.long',
   'web/dhcp-page.long',
   'web/growing.long',
 ]

@@ -184,17 +184,16 @@ const freeKeptAddresses = defineRoute({
   id: 'freeImportKeptAddresses',
   tag,
   summary: 'Free the addresses that an import still keeps',
-  description: "This also works for another user's import, and for one that is no longer stored.",
+  description:
+    "This also works for another user's import, and for one that is no longer stored; if those keep nothing, the answer is 404. It ignores `Idempotency-Key`: a retry frees what is left, and counts only that.",
   permission: 'release',
   scoped: true,
   answers: { 200: { description: 'How many were freed.', schema: FreedAddresses } },
   handle: async call => {
     await call.awaitRead()
-    const uid = call.param('id')
-    const counts = await freeKept(call.access, uid)
-    const isUnknown = call.view.reads.imports.import(uid) === null
-    if (isUnknown && counts.freed + counts.refused === 0)
-      throw new Refused({ code: 'import-not-found', uid: uid.slice(0, 64) })
+    const counts = await freeKept(call.access, call.param('id'))
+    // With nothing to free, another's import is as unknown here as on the other routes.
+    if (counts.freed === 0) findImport(call)
     return { status: 200, body: JSON.stringify(counts) }
   },
 })
