@@ -116,7 +116,8 @@ export function gatewayOf(
   line: TableRow,
   cidr: string,
 ): { readonly ip: string | null; readonly note?: Sentence } {
-  const [ip, text] = [findGateway(line, cidr, false), line.text('gateway')]
+  const ip = findGateway(line, cidr, false)
+  const text = line.text('gateway')
   if (ip !== null || /^(?:yes|no|)$/i.test(text)) return { ip }
   // The gateway of a dual-stack row is usually only the IPv4 one.
   if (cidr.includes(':') !== text.includes(':')) return { ip }

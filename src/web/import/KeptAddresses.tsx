@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
+import { showError, showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
 import { useData } from '../parts/useData'
 import type { Import } from './imports'
@@ -26,12 +26,14 @@ export function KeptAddresses({ importJob }: { readonly importJob: Import }): Re
   })
   if (count > SHOWN_MAX) lines.push(t('andMore', { n: count - SHOWN_MAX }))
   const free = async (): Promise<void> => {
-    const { freed } = await call({
+    const { freed, refused } = await call({
       method: 'POST',
       path: '/api/v1/imports/{id}/free',
       params: { id },
     })
-    showNotice(t('nKeptFreed', { n: freed }))
+    const summary = t('nKeptFreed', { n: freed })
+    if (refused === 0) showNotice(summary)
+    else showError(`${summary} ${t('nKeptRefused', { n: refused })}`)
   }
   return (
     <details className="unread" open={count <= OPEN_MAX}>
