@@ -1,5 +1,6 @@
 // One text that was made of several files, and the way back from its lines to theirs.
 import { firstAtOrAfter, lineBreaksIn, type TextPiece } from '../lib/index.js'
+import { rowName } from './refusal.js'
 
 type Span = { readonly sheet: string | null; readonly lastRow: number; readonly shift: number }
 
@@ -23,11 +24,9 @@ export class JoinedText {
     return { sheet: span?.sheet ?? null, row: row + (span?.shift ?? 0) }
   }
 
-  /** Corrects a message that begins with its row. */
-  reword(message: string): string {
-    return message.replace(/^Row (\d+)/, (_, number) => {
-      const { sheet, row } = this.placeOf(Number(number))
-      return sheet === null ? `Row ${row}` : `Row ${row} of ${sheet}`
-    })
+  /** What a message calls this row of the joined text. */
+  nameOf(joinedRow: number): string {
+    const { sheet, row } = this.placeOf(joinedRow)
+    return sheet === null ? rowName(row) : `${rowName(row)} of ${sheet}`
   }
 }

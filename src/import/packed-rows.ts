@@ -3,7 +3,7 @@
 
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { PACKED_BYTES_MAX, ROW_CHARACTERS_MAX, ROWS_CHARACTERS_MAX } from './limits.js'
-import { FileRefused, tooLarge } from './refusal.js'
+import { RowRefused, tooLarge } from './refusal.js'
 import type { Item, ItemRow, ParsedRow } from './rows.js'
 import { parsedRowOf, type ShortRow, shortRowOf } from './short-row.js'
 
@@ -50,7 +50,7 @@ export class RowPacker {
   #lineOf(row: ParsedRow): string {
     const line = JSON.stringify(shortRowOf(row))
     if (line.length > ROW_CHARACTERS_MAX)
-      throw new FileRefused('file-too-large', `Row ${row.row} has too much text; shorten it.`)
+      throw new RowRefused('file-too-large', row.row, ' has too much text; shorten it.')
     this.#characters += line.length
     if ('item' in row && !('ip' in row.item)) this.#otherCharacters += line.length
     if (this.#otherCharacters > this.otherCharactersMax)

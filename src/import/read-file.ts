@@ -15,7 +15,7 @@ import { JoinedText } from './joined-text.js'
 import { OTHER_ROWS_MAX } from './limits.js'
 import type { Mentioned } from './mentioned.js'
 import { NameList } from './name-list.js'
-import { FileRefused } from './refusal.js'
+import { FileRefused, RowRefused } from './refusal.js'
 import { RowEmitter } from './row-emitter.js'
 import type { ParsedRow } from './rows.js'
 import { readDelimitedText } from './separated.js'
@@ -124,6 +124,7 @@ function readWithIncludes(
     )
   const files = new NameList('row-files-read')
   for (const name of names) files.add(name)
+  rows.nameOfRow = row => joined.nameOf(row)
   const { take } = rows
   // Kea's rows are numbered, and are not lines.
   if (kind !== keaConfig.kind) rows.take = row => take({ ...row, ...joined.placeOf(row.row) })
@@ -131,16 +132,13 @@ function readWithIncludes(
     const metadata = inOwnFiles(read(joined.text), joined)
     return { ...metadata, notes: [...metadata.notes, ...files.notes] }
   } catch (error) {
-    if (!(error instanceof FileRefused)) throw error
-    throw new FileRefused(error.reason, joined.reword(error.message), error.field)
+    if (!(error instanceof RowRefused)) throw error
+    throw new FileRefused(error.reason, joined.nameOf(error.row) + error.rest)
   }
 }
 
 function inOwnFiles(metadata: FileMetadata, joined: JoinedText): FileMetadata {
   const { unread, dhcp } = metadata
-  const notes = metadata.notes.map(note =>
-    note.map(part => (part.code === null ? uncoded(joined.reword(part.text)) : part)),
-  )
   const lines = unread.lines.map(line =>
     line.row === null ? line : { ...line, ...joined.placeOf(line.row) },
   )
@@ -151,7 +149,6 @@ function inOwnFiles(metadata: FileMetadata, joined: JoinedText): FileMetadata {
   })
   return {
     ...metadata,
-    notes,
     mentioned: metadata.mentioned.map(one => ({ ...one, ...joined.placeOf(one.row) })),
     unread: { ...unread, lines },
     ...(dhcp && { dhcp: { ...dhcp, losses } }),

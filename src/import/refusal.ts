@@ -22,6 +22,22 @@ export class FileRefused extends Error {
   }
 }
 
+/** A refusal whose message begins with the row that caused it. */
+export class RowRefused extends FileRefused {
+  /** @param rest what follows the row's name, such as ` has too much text.` */
+  constructor(
+    reason: FileFault,
+    readonly row: number,
+    readonly rest: string,
+  ) {
+    super(reason, rowName(row) + rest)
+  }
+}
+
+export function rowName(row: number): string {
+  return `Row ${row}`
+}
+
 /** @param what completes "The file …", e.g. `has more than 10 rows` */
 export function tooLarge(what: string): FileRefused {
   return new FileRefused('file-too-large', `The file ${what}; send it in parts.`)

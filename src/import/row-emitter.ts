@@ -9,7 +9,7 @@ import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import type { Loss } from './loss.js'
 import { FileMentions } from './mentioned.js'
 import { NameList } from './name-list.js'
-import { tooLarge } from './refusal.js'
+import { rowName, tooLarge } from './refusal.js'
 import {
   type AddressItem,
   emptyAddress,
@@ -40,6 +40,8 @@ export class RowEmitter {
   dhcp: { readonly networks: readonly string[]; readonly losses: readonly Loss[] } | null = null
   /** The IPv4 addresses that the ledger has for a name. */
   addressesOf: (name: string) => readonly string[] = () => []
+  /** What a note calls a row. In a text that was joined from several files, it names the file too. */
+  nameOfRow: (row: number) => string = rowName
   readonly columns = new FileColumns()
   readonly accounts = new Accounts()
   readonly mentions = new FileMentions()
@@ -132,7 +134,7 @@ export class RowEmitter {
 
   /** Notes that a configuration file includes another file. @param row null if unknown */
   noteInclude(row: number | null, file: string): void {
-    const where = row === null ? '' : `Row ${row}: `
+    const where = row === null ? '' : `${this.nameOfRow(row)}: `
     this.note(
       uncoded(`${where}${excerptOf(file)} is an included file`),
       uncoded('import it separately.'),

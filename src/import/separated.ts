@@ -5,7 +5,7 @@ import { isAddress } from './column-uses.js'
 import { CsvRecords } from './csv-records.js'
 import { isDrawn, readDrawn } from './drawn.js'
 import { COLUMNS_MAX, ROWS_MAX } from './limits.js'
-import { FileRefused, tooLarge } from './refusal.js'
+import { FileRefused, RowRefused, tooLarge } from './refusal.js'
 import type { Sheet, SheetRow } from './sheet.js'
 import { SheetRows } from './sheet-rows.js'
 import { type SwallowedLine, swallowedLines } from './swallowed-lines.js'
@@ -121,6 +121,6 @@ function lineCount(text: string): number {
 
 const tooManyRows = () => tooLarge(`has more than ${ROWS_MAX} rows`)
 const tooWide = (row: number) =>
-  new FileRefused('file-too-large', `Row ${row} has more than ${COLUMNS_MAX} columns.`)
+  new RowRefused('file-too-large', row, ` has more than ${COLUMNS_MAX} columns.`)
 const notReadable = (why: string) =>
   new FileRefused('file-not-readable', `The table cannot be read: ${why}.`)

@@ -49,6 +49,17 @@ t.test('rows and unread lines name their own file and line', async t => {
   t.match(await ipam([...line, '--old-server', '10.1.0.9']), { err: /such as 10.0.0.1\/24/ })
 })
 
+t.test('a note and a refusal name the included file and its line', async t => {
+  const main = Buffer.from(`${subnet} { }\ninclude "a";\n`)
+  const readWith = (text: string) =>
+    readFile(main, noChoices, () => {}, undefined, { included: fieldOf([entry('a', text)]) })
+  const { notes } = readWith('\n\ninclude "gone";')
+  t.match(notes.flat()[0]?.text, /^Row 3 of a: gone is an included file/)
+  t.throws(() => readWith(`\n${'group {'.repeat(200)}`), {
+    message: 'Row 2 of a: too many brackets are open.',
+  })
+})
+
 t.test('each file that was read is listed, also where the note has no room', async t => {
   const { harness } = await startImportServer(t)
   const names = Array.from({ length: 101 }, (_, n) => `h${100 + n}`)

@@ -1,6 +1,6 @@
 // BIND's `$GENERATE start-stop[/step] owner [ttl] [class] type data`, which stands for a record for each number.
 import { GENERATED_CHARACTERS_MAX, GENERATED_RECORDS_MAX } from '../limits.js'
-import { FileRefused } from '../refusal.js'
+import { type FileRefused, RowRefused } from '../refusal.js'
 
 const RANGE = /^(\d{1,10})-(\d{1,10})(?:\/(\d{1,10}))?$/
 /** An escaped character, `$$`, or `$` with or without `{offset,width,base}`. */
@@ -40,7 +40,7 @@ export class RecordGenerator {
 }
 
 function tooMuch(row: number, limit: string): FileRefused {
-  return new FileRefused('file-too-large', `Row ${row}: $GENERATE makes more than ${limit} in all.`)
+  return new RowRefused('file-too-large', row, `: $GENERATE makes more than ${limit} in all.`)
 }
 
 function filled(template: string, number: number): string {

@@ -3,7 +3,7 @@ import { dnsNameOf } from '../../ledger/index.js'
 import type { Choices } from '../choices.js'
 import { type Clause, uncoded } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
-import { FileRefused } from '../refusal.js'
+import { RowRefused } from '../refusal.js'
 import { type Statement, statementsOf } from './zone-statements.js'
 
 const AFFIXES = /^(?:db|zone)\.|(?:\.(?:zone|db|dns|hosts|txt|signed|fwd|forward|rev))+$/gi
@@ -26,9 +26,10 @@ export type ZoneName = {
 export function zoneNameIn(text: string, { origin, fileName }: Choices): ZoneName {
   const top = topOf(statementsOf(text, origin))
   if (origin !== null && top?.type === 'SOA' && top.owner.toLowerCase() !== origin)
-    throw new FileRefused(
+    throw new RowRefused(
       'file-not-readable',
-      `Row ${top.row}: the SOA record is that of ${excerptOf(top.owner)}, but the origin is given as ${origin}.`,
+      top.row,
+      `: the SOA record is that of ${excerptOf(top.owner)}, but the origin is given as ${origin}.`,
     )
   const own = top?.type === 'SOA' ? !top.isUnplaced && top.owner : top?.origin
   const zone = origin ?? (own ? own.toLowerCase() : null)

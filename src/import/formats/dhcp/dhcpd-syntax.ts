@@ -1,5 +1,5 @@
 // Splits the configuration and lease files of ISC dhcpd into statements.
-import { FileRefused } from '../../refusal.js'
+import { RowRefused } from '../../refusal.js'
 import { type Encoded, hexOf, readHex, UNREADABLE } from './option-values.js'
 
 export type Statement = {
@@ -44,7 +44,7 @@ export function parse(text: string): Statement[] {
       openBlocks.push(inside)
       words = []
       if (openBlocks.length > DEPTH_MAX)
-        throw new FileRefused('file-not-readable', `Row ${row}: too many brackets are open.`)
+        throw new RowRefused('file-not-readable', row, ': too many brackets are open.')
     } else if (token === ';' || token === '}') {
       if (words.length > 0)
         openBlocks.at(-1)?.push(Object.assign(own(), { inside: null, endsInString }))
