@@ -23,6 +23,10 @@ const ALLOCATION: readonly (keyof Api.Allocation)[] = [
   'moved_to',
   'other_macs',
   'has_dhcp_settings',
+  'tenant',
+  'site',
+  'role',
+  'inherited',
 ]
 
 /** Fields that a row has only when they are set. A script that names one must not fail on the day that no row has it. */
@@ -46,6 +50,7 @@ const OCCASIONAL_FIELDS: Readonly<Record<string, readonly string[]>> = {
     'gateway_name',
     'outside',
     'holders',
+    'inherited',
   ] satisfies (keyof Api.Network)[],
   'reservation list': [
     'hostname',

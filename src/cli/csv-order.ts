@@ -18,6 +18,12 @@ function laterFieldsOf(row: Row): readonly string[] {
   return isZone ? ['ns_ttl', 'left_out_records'] : []
 }
 
+/** What 1.4.0 added. It follows all other columns, the figures too. */
+function newestFieldsOf(row: Row): string[] {
+  const labels = 'allocated_cidr' in row ? ['tenant', 'site', 'role'] : []
+  return [...labels, 'inherited'].filter(field => field in row)
+}
+
 function olderFieldsOf(row: Row): string[] {
   const later = laterFieldsOf(row)
   const fields = Object.keys(row)
@@ -28,9 +34,11 @@ function olderFieldsOf(row: Row): string[] {
 
 /** @param rows the answers, with a further field for each figure such as `fullness_used` */
 export function headerOf(answers: readonly Row[], rows: readonly Row[]): string[] {
-  const fields = [...new Set([...answers.flatMap(olderFieldsOf), ...answers.flatMap(Object.keys)])]
-  const figures = [...new Set(rows.flatMap(Object.keys))].filter(field => !fields.includes(field))
+  const all = [...new Set([...answers.flatMap(olderFieldsOf), ...answers.flatMap(Object.keys)])]
+  const figures = [...new Set(rows.flatMap(Object.keys))].filter(field => !all.includes(field))
+  const newest = [...new Set(answers.flatMap(newestFieldsOf))]
+  const fields = all.filter(field => !newest.includes(field))
   // What the dry run of a reshaping has after `adopted` is newer than that field's figures.
   const end = fields.includes('carry') ? fields.indexOf('adopted') + 1 : fields.length
-  return [...fields.slice(0, end), ...figures, ...fields.slice(end)]
+  return [...fields.slice(0, end), ...figures, ...fields.slice(end), ...newest]
 }

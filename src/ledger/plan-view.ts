@@ -7,6 +7,7 @@ import { actAs } from './core/access/principal.js'
 import { replayFor } from './core/access/replays.js'
 import { NetworkSearch } from './core/choice/network-search.js'
 import type { NetworkFilter } from './core/choice/terms.js'
+import { type WantedLabel, wantedLabel } from './core/choice/wanted-label.js'
 import type { Range } from './core/claims/range.js'
 import { CommandContext } from './core/command-context.js'
 import type { Command, IdempotencyKey } from './core/commands.js'
@@ -39,9 +40,12 @@ import type { Address } from './space/address/address-text.js'
 import type { AddressRange, Cidr } from './space/address/range.js'
 import { type AddressUse, useOfAddress } from './space/networks/address-use.js'
 import { freeBlocksOf } from './space/networks/free-blocks.js'
+import { labelValueOf, withHeirs } from './space/networks/labels.js'
+import { labelTerm } from './space/networks/network-index.js'
 import type { NetworkNode } from './space/networks/network-node.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './space/networks/occupants.js'
 import { countHeld } from './space/networks/outside-networks.js'
+import type { LabelKey } from './space/networks/tag-forms.js'
 import { countFreeUsable, countOffered, offeredHostRanges } from './space/networks/usable-space.js'
 
 const NOBODY = { actor: '', clientAddress: null, userAgent: null }
@@ -116,11 +120,36 @@ export class PlanView extends RangeView {
   }
 
   /** In no fixed order. There are none if the filter names something that does not exist. */
-  networksMatching(filter: NetworkFilter): readonly Network[] {
-    const search = NetworkSearch.of(this.#context(null), filter)
-    if (isFailure(search)) return []
+  networksMatching(filter: NetworkFilter, { inherited = false } = {}): readonly Network[] {
+    const own = NetworkSearch.of(this.#context(null), filter)
+    if (isFailure(own)) return []
+    const search = (inherited ? own.withInherited() : null) ?? own
     const nodes = search.candidates(Number.POSITIVE_INFINITY) ?? []
     return nodes.filter(node => search.matches(node)).map(node => node.network)
+  }
+
+  /** What follows the `=` of the network's tenant, site or role, be it its own or inherited. */
+  labelOf(networkId: number, key: LabelKey): string | null {
+    const node = this.state().space.node(networkId)
+    return node && labelValueOf(node, key)
+  }
+
+  /** @param text a slug or a name */
+  wantedLabel(key: LabelKey, text: string): WantedLabel {
+    const context = this.#context()
+    return wantedLabel(context, key, text, tag => context.tagUses.count(tag) > 0)
+  }
+
+  /** Those of all VRFs that have or inherit the label, in no fixed order. */
+  networksLabelled({ key, value, matches }: WantedLabel): readonly Network[] {
+    const { space, vrfs } = this.state()
+    const term = labelTerm(key, value)
+    const found = new Set<Network>()
+    for (const { id } of vrfs.all())
+      for (const family of [4, 6] as const)
+        for (const node of withHeirs(space.index.with(id, family, term), key))
+          if (matches(labelValueOf(node, key))) found.add(node.network)
+    return [...found]
   }
 
   /** The VRF's hidden networks that hold an address or a range, IPv4 first. */

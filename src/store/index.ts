@@ -30,6 +30,7 @@ export type {
 } from './finder-queries.js'
 export { addressOrders, periodEnds } from './finder-queries.js'
 export {
+  type ListedLabel,
   type ListingOrder,
   type ListingPage,
   type ListingPlace,

@@ -1,5 +1,5 @@
 // Queries of the listing: the allocations, holds and reservations of all VRFs as one sorted list.
-import type { Cidr } from '../ledger/index.js'
+import type { Cidr, LabelKey } from '../ledger/index.js'
 import type { FinderScope } from './finder-queries.js'
 import type { Occupant } from './reads.js'
 
@@ -33,9 +33,21 @@ export type ListingFilter = {
   readonly field: { readonly name: string; readonly value: string | null } | null
 }
 
+/** A row has the label by a tag of its own, or, if it has none of that key, by its network. */
+export type ListedLabel = {
+  readonly key: LabelKey
+  /** The tag's value, as `labelForm` gives it. */
+  readonly form: string
+  /** Values of that form which mean something else. */
+  readonly lookalikes: readonly string[]
+  readonly networkIds: readonly number[]
+}
+
 /** Ties are ordered by address. Rows without the sorted value come last in both directions. */
 export type ListingQuery = ListingFilter & {
   readonly scope?: FinderScope
+  /** A row must have all of them. */
+  readonly labels?: readonly ListedLabel[]
   readonly order: ListingOrder
   readonly descending: boolean
   /** null for the first page. */

@@ -5,12 +5,14 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { addressToBytes } from '../../src/ledger/index.js'
+import { addressToBytes, type Command } from '../../src/ledger/index.js'
+import { listedLabel } from '../../src/service/labels.js'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import {
   type AddressQuery,
   type ChangeQuery,
   FinderBusyError,
+  type ListingQuery,
   Store,
 } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -42,7 +44,8 @@ async function fill(directory: string): Promise<void> {
   const entries = new EntryMaker()
   store.apply([entries.command(genesis)])
   for (let at = 0; at < NETWORKS; at++) {
-    store.apply([entries.command(createNetwork(`10.${16 * at}.0.0/12`))])
+    const network = { ...createNetwork(`10.${16 * at}.0.0/12`), tags: [`site=s${at}`] }
+    store.apply([entries.command(network as Command)])
   }
   await store.close()
   const db = openDatabase(currentDatabasePath(directory) ?? '', {
@@ -193,6 +196,28 @@ async function measure(
   console.log(`${name.padEnd(40)} p50 ${p50} ms  p99 ${p99} ms  total ${found.total}`)
 }
 
+/** The same addresses, once by their network and once by its site. */
+async function measureListing({ finder, reads }: Store, signal: AbortSignal): Promise<void> {
+  const everything: ListingQuery = {
+    ...{ text: '', vlanId: null, vrfId: null, within: null, states: [], tags: [] },
+    ...{ owner: null, field: null, order: 'ip', descending: false, after: null, limit: 100 },
+  }
+  const filters = {
+    network: () => ({ within: { family: 4, first: 0x0a800000n, prefixLength: 12 } as const }),
+    site: () => ({ labels: [listedLabel(reads.plan.wantedLabel('site', 's8'), reads)] }),
+  }
+  for (const order of ['ip', 'hostname'] as const)
+    for (const [name, filterOf] of Object.entries(filters)) {
+      const list = async (after: ListingQuery['after']) => {
+        const page = await finder.listing({ ...everything, ...filterOf(), order, after }, signal)
+        return { ...page, total: page.total ?? 0 }
+      }
+      await measure(`list of a ${name} by ${order}`, () => list(null))
+      const { next } = await list(null)
+      await measure('  its second page', () => list(next))
+    }
+}
+
 const directory = mkdtempSync(join(tmpdir(), 'ipam-finder-'))
 try {
   await fill(directory)
@@ -212,6 +237,7 @@ try {
   for (const [name, overrides] of Object.entries(addressQueries)) {
     await measure(name, () => finder.addresses({ ...defaultQuery, ...overrides }, signal))
   }
+  await measureListing(store, signal)
   const all = { userId: null, actions: null, entities: null, address: null }
   const history: ChangeQuery = { ...all, fromMs: null, beforeMs: null, skip: 0, limit: 20 }
   for (const [name, overrides] of Object.entries(historyQueries)) {

@@ -182,6 +182,7 @@ export const EXPECTED = [
   'allocation.create passed over a full network',
   'network.create passed over a full network',
   'a holder found among several networks',
+  'an address from a network that inherits its site',
   'a VLAN named',
   'a VLAN number skipped',
   'reservation.add created a kept address',

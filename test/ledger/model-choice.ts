@@ -12,7 +12,7 @@ import type { ModelClaims } from './model-claims.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { Refused, refuse } from './model-refused.js'
 import { isInside, isLive, type ModelSpace } from './model-space.js'
-import { offeredBy } from './slow-choice.js'
+import { offeredBy, offeredWithHeirs } from './slow-choice.js'
 
 type Choosing = Command<'allocation.create' | 'network.create'>
 const NO_ROOM = ['no-space', 'larger-than-network', 'network-exists', 'invalid']
@@ -35,7 +35,9 @@ export function chosen(
     note('a holder found among several networks')
     return decideIn(home)
   }
-  const offered = offeredBy(choice, space.networks, DEFAULT_VRF_ID)
+  const own = offeredBy(choice, space.networks, DEFAULT_VRF_ID)
+  const offered =
+    type === 'network.create' ? own : offeredWithHeirs(choice, space.networks, DEFAULT_VRF_ID)
   const statuses = type === 'network.create' ? ['active', 'container'] : ['active']
   const open = offered
     .filter(({ tags }) => statuses.includes(statusOf(tags)))
@@ -44,6 +46,7 @@ export function chosen(
     const result = unless(NO_ROOM, () => decideIn(network))
     if (result === null) continue
     if (network !== open[0]) note(`${type} passed over a full network`)
+    if (!own.includes(network)) note('an address from a network that inherits its site')
     return result
   }
   if (open.length === 0) return refuse({ code: 'no-network-matches', passedOver: offered.length })
@@ -63,7 +66,7 @@ function homeOf(
     .flatMap(({ networkId }) => space.network(networkId) ?? [])
   const depthOf = (network: Network) =>
     space.networks.filter(outer => isInside(network, outer)).length
-  return offeredBy(
+  return offeredWithHeirs(
     { ids, filter: filter && { ...filter, status: null } },
     space.networks,
     DEFAULT_VRF_ID,

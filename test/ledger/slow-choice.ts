@@ -10,18 +10,44 @@ import {
 } from '../../src/ledger/index.js'
 import { slugOf, statusOf, tagValue } from '../../src/lib/index.js'
 
+type LabelKey = 'tenant' | 'site' | 'role'
+
+/** Its own, or else that of the smallest network around it that has one. A role is never another network's. */
+export function inheritedLabel(
+  network: Network,
+  key: LabelKey,
+  all: readonly Network[],
+): string | null {
+  const around = all.filter(outer => outer.vrfId === network.vrfId && liesInside(network, outer))
+  const values = [network, ...(key === 'role' ? [] : around)]
+    .sort((a, b) => b.prefixLength - a.prefixLength)
+    .flatMap(({ tags }) => tagValue(tags, key) ?? [])
+  return values[0] ?? null
+}
+
+/** As `offeredBy`, and then those that only inherit a label. */
+export function offeredWithHeirs(
+  choice: NetworkChoice,
+  all: readonly Network[],
+  vrfId: number,
+): Network[] {
+  const labelOf = (network: Network, key: LabelKey) => inheritedLabel(network, key, all)
+  return [...new Set([...offeredBy(choice, all, vrfId), ...offeredBy(choice, all, vrfId, labelOf)])]
+}
+
 /** In the order in which they are tried. @param vrfId that of the filter */
 export function offeredBy(
   { ids, filter }: NetworkChoice,
   all: readonly Network[],
   vrfId: number,
+  labelOf = ({ tags }: Network, key: LabelKey) => tagValue(tags, key),
 ): Network[] {
   if (filter === null) return [...new Set(ids)].flatMap(id => all.filter(one => one.id === id))
   const parent = filter.parentCidr
     ? (parseCidr(filter.parentCidr) as Cidr)
     : all.find(({ id }) => id === filter.parentId)
-  const hasLabel = ({ tags }: Network, key: 'tenant' | 'site' | 'role') =>
-    filter[key] === null || slugOf(tagValue(tags, key) ?? '') === slugOf(filter[key])
+  const hasLabel = (network: Network, key: LabelKey) =>
+    filter[key] === null || slugOf(labelOf(network, key) ?? '') === slugOf(filter[key])
   const isWanted = (tag: string) => filter.tags.some(one => `${tag}=`.startsWith(`${one}=`))
   return all
     .filter(one => one.vrfId === vrfId && one.family === (filter.family ?? one.family))

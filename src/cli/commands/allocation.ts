@@ -5,6 +5,7 @@ import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { isHostName, readAllocation } from '../host-names.js'
+import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../label-options.js'
 import { named } from '../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
@@ -36,6 +37,7 @@ const columnsOf = ({ network, vrf }: NetworkColumns): readonly Column<Api.Alloca
   { title: 'ALLOCATED', value: row => row.allocated_at, wide: true },
   { title: 'RELEASED', value: row => row.released_at, wide: true },
   vrf,
+  { title: 'SITE', value: siteOf, wide: true },
   { title: 'DESCRIPTION', value: row => row.description, text: true },
 ]
 
@@ -117,7 +119,7 @@ async function subjectOf(
   return `${addressesOf(await readAllocation(client, id))} (${name})`
 }
 
-type ListOptions = {
+type ListOptions = LabelFilter & {
   readonly network?: string
   readonly vrf?: string
   readonly ip?: string
@@ -143,6 +145,7 @@ export function listCommand(io: ProcessIo): Command {
     .option('--exact-hostname <name>', 'only with this whole host name, in any case', nonEmpty)
     .option('--mac <address>', 'only with this MAC address, in any spelling', nonEmpty)
     .option('--tag <tag>', 'only with this tag')
+  withLabelFilter(command)
     .addOption(
       new Option(
         '--status <status>',
@@ -178,8 +181,12 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
   const host = { hostname: options.exactHostname, mac_address: options.mac }
   if ((host.hostname ?? host.mac_address) !== undefined && (options.all || wantsEnded))
     throw new UsageError('--exact-hostname and --mac find only current allocations')
+  const labels = labelFilterOf(options)
+  if (Object.values(labels).some(Boolean) && (options.all || wantsEnded))
+    throw new UsageError('--tenant, --site and --role find only current allocations')
   const query = {
     ...host,
+    ...labels,
     network_id: id,
     all: (options.all ?? wantsEnded) || undefined,
     ip,
@@ -190,7 +197,7 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
   const rows =
     conflict || expiresBefore
       ? await client
-          .fetchAllPages(PATH, { ...host, conflict, expires_before: expiresBefore })
+          .fetchAllPages(PATH, { ...host, ...labels, conflict, expires_before: expiresBefore })
           .then(all => all.filter(row => !id || row.network_id === id))
       : await client.call({ method: 'GET', path: PATH, query })
   // This request fails if the network does not exist, which would otherwise look like an empty list.

@@ -18,6 +18,7 @@ import { deferred, exportFormats } from '../../lib/index.js'
 import { ChangeStream } from '../change-stream.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { type LabelFilter, labelFilterOf, withLabelFilter } from '../label-options.js'
 import { resolveNetworkOption } from '../names.js'
 import { openTemporaryFile } from '../temporary-file.js'
 
@@ -29,7 +30,7 @@ const IDLE_TIMEOUT_MS = 600_000
 /** These hold everything, so they have no warnings. */
 const LOSSLESS = ['csv', 'xlsx', 'json']
 
-type Options = {
+type Options = LabelFilter & {
   readonly format?: string
   readonly entries?: string
   readonly network?: string
@@ -58,6 +59,7 @@ export function exportCommand(io: ProcessIo): Command {
     .option('--vrf <name>', 'only in this VRF')
     .option('--search <words>', 'only entries with all of these words')
     .option('--tags <a,b>', 'only entries with one of these tags')
+  withLabelFilter(command)
     .option('--state <states>', 'only addresses that are used, conflict, block or reserved')
     .option('--expires-before <time>', 'only addresses that expire before this time')
     .option('--pool <name>', 'only the numbers of this pool')
@@ -128,7 +130,7 @@ function formatOf(file: string | undefined): string {
 function requestOf(format: string, options: Options): ApiRequest {
   const { entries, network, vrf, search: q, tags, state, pool, domain } = options
   const conditions = { q, tags, state, expires_before: options.expiresBefore, pool }
-  const query = { format, entries, network, vrf, ...conditions, domain }
+  const query = { format, entries, network, vrf, ...conditions, ...labelFilterOf(options), domain }
   return { method: 'GET', path: '/api/v1/export', query }
 }
 

@@ -19,6 +19,7 @@ type Options = LabelOptions & {
   vlan?: number
   parent?: string
   family?: Family
+  inherited?: true
 }
 
 /** The indent is blank, so that a script can split a line at its spaces. */
@@ -50,6 +51,7 @@ export function listCommand(io: ProcessIo): Command {
     .option('--parent <id|cidr>', 'only inside this, at any depth', nonEmpty)
     .option('--family <4|6>', 'only of this family', addressFamily)
   for (const label of LABELS) command.option(`--${label} <name>`, `only with this ${label}`)
+  command.option('--inherited', 'also those that only inherit the --tenant or --site')
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const { vrf, cidr, allVrfs, tenant, site, role, status, tags, vlan, parent, family } = options
@@ -57,7 +59,7 @@ export function listCommand(io: ProcessIo): Command {
     const vrfs = allVrfs ? await vrfNames(client) : [vrf]
     const answer: Api.Network[] = []
     for (const name of vrfs) {
-      const query = { vrf: name, ...filter }
+      const query = { vrf: name, ...filter, inherited: options.inherited }
       answer.push(...(await client.call({ method: 'GET', path: NETWORKS_PATH, query })))
     }
     const columns = columnsOf(new Set(answer.map(network => network.vrf)).size > 1)

@@ -12,9 +12,9 @@ export function percentText({ percent, used, free }: Api.Fullness): string {
 
 /** One line for each field of a network, its statistics or a range. */
 export function describeFields(
-  answer: Partial<Pick<Api.Network, 'fullness' | 'vlan' | 'custom_fields'>> & object,
+  answer: Partial<Pick<Api.Network, 'fullness' | 'vlan' | 'custom_fields' | 'inherited'>> & object,
 ): string {
-  const { fullness, vlan, custom_fields: fields } = answer
+  const { fullness, vlan, custom_fields: fields, inherited } = answer
   return formatFields({
     ...answer,
     ...(fullness && {
@@ -22,6 +22,7 @@ export function describeFields(
     }),
     ...(vlan && { vlan: `${vlan.name ?? vlan.id} of pool ${vlan.pool_name}` }),
     ...(fields && { custom_fields: fieldsText(fields) }),
+    ...(inherited && { inherited: fieldsText(inherited) }),
   })
 }
 

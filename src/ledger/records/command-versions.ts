@@ -107,3 +107,6 @@ export const KEPT_VERSION = 18
 
 /** From this version, the undo of an import also gives back what its steps took from others. */
 export const GIVE_BACK_VERSION = 18
+
+/** From this version, an address by filter may come from a network that only inherits the tenant or site. */
+export const INHERIT_VERSION = 18

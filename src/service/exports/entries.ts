@@ -45,8 +45,8 @@ export type ExportFilter = {
   readonly network: (network: Network, vrf: Vrf) => boolean
   /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
   readonly occupant: (occupant: Occupant) => boolean
-  /** Filters VRFs, named ranges, pools, numbers, zones and definitions. */
-  readonly other: (entry: Entry) => boolean
+  /** Filters VRFs, named ranges, pools, numbers, zones and definitions. A range comes with its network. */
+  readonly other: (entry: Entry, networkId?: number | null) => boolean
 }
 
 export type ExportSelection = {
@@ -103,7 +103,7 @@ function* allEntries(
   const { kinds, cidr, pool, filter } = selection
   const vrfs = selection.vrf === null ? reads.vrfs() : [selection.vrf]
   const isPartial = cidr !== null || pool !== null
-  if (kinds.has('vrf') && !isPartial) yield* vrfs.map(vrfEntry).filter(filter.other)
+  if (kinds.has('vrf') && !isPartial) yield* vrfs.map(vrfEntry).filter(entry => filter.other(entry))
   if (networkKinds.some(kind => kinds.has(kind)))
     for (const vrf of vrfs) yield* networks(reads, vrf, selection)
   if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, selection)
@@ -166,7 +166,7 @@ function* namedRanges(
   for (const range of reads.plan.rangesOf(network.id, within)) {
     const dhcp = dhcpOf(network)?.rangeIds.includes(range.id) || undefined
     const entry = { ...rangeEntry(vrf.name, networkCidr, range), dhcp }
-    if (!rangeContains(within, range) || !filter.other(entry)) yield null
+    if (!rangeContains(within, range) || !filter.other(entry, network.id)) yield null
     else if (!handsOutAddresses || network.isOutside || network.family !== 4) yield entry
     else
       for (const stretch of dynamicStretches(reads, network, range))

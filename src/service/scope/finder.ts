@@ -3,13 +3,14 @@ import type { Finder, FinderScope, StoreView } from '../../store/index.js'
 import { closed, type Sight } from './sight.js'
 
 export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Finder {
-  const currentParentIds = sight.untilNextEntry(() => parentIdsOf(sight))
+  const currentScope = sight.untilNextEntry(() => scopedFinderScope(sight))
   /** The finder answers from a later state. If a network has come to lie around the scope by then, it is asked again. */
   async function inScope<Answer>(ask: (scope: FinderScope) => Promise<Answer>): Promise<Answer> {
     for (;;) {
-      const parentIds = currentParentIds()
-      const answer = await ask({ ...sight.visible, parentIds: [...parentIds] })
-      if ([...currentParentIds()].every(id => parentIds.has(id))) return answer
+      const scope = currentScope()
+      const answer = await ask(scope)
+      const parentIds = new Set(scope.parentIds)
+      if (currentScope().parentIds.every(id => parentIds.has(id))) return answer
     }
   }
   return {
@@ -34,9 +35,9 @@ export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Fi
   }
 }
 
-function parentIdsOf({ visible, whole }: Sight): ReadonlySet<number> {
+export function scopedFinderScope({ visible, whole }: Sight): FinderScope {
   const parents = [...visible.cidrs].flatMap(([vrfId, cidrs]) =>
     cidrs.flatMap(cidr => whole.surroundings(vrfId, cidr, 0).containing),
   )
-  return new Set(parents.map(({ id }) => id))
+  return { ...visible, parentIds: [...new Set(parents.map(({ id }) => id))] }
 }

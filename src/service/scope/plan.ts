@@ -59,7 +59,11 @@ export function scopedPlan(sight: Sight): PlanReads {
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),
     freeBlocks: ifShown(sight, plan.freeBlocks.bind(plan), []),
-    networksMatching: filter => shown(plan.networksMatching(filter)),
+    networksMatching: (filter, options) => shown(plan.networksMatching(filter, options)),
+    // What a visible network inherits is a fact about it, even if the network around it is hidden.
+    labelOf: ifShown(sight, plan.labelOf.bind(plan), null),
+    wantedLabel: (key, text) => plan.wantedLabel(key, text),
+    networksLabelled: label => shown(plan.networksLabelled(label)),
     outsideNetworks: vrfId =>
       plan
         .outsideNetworks(vrfId)

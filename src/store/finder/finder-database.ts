@@ -1,13 +1,14 @@
 // The search index's database file. It can be rebuilt from the state, so a corrupt one is simply deleted. An occupant
 // is anything that takes up addresses; a region is a 10.X.Y.0/24 network, whose live allocations are its hosts.
 import { closeSync, openSync } from 'node:fs'
+import { labelKeys } from '../../ledger/index.js'
 import { pathExists, vlanMention } from '../../lib/index.js'
 import { removeDatabase } from '../directory-layout.js'
 import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 14
+const FINDER_VERSION = 15
 const CACHE_BYTES = 16 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
@@ -124,7 +125,11 @@ CREATE TABLE listing (
   mac TEXT,
   tags TEXT NOT NULL,
   fields TEXT NOT NULL,
-  text TEXT NOT NULL
+  text TEXT NOT NULL,
+  -- Its own labels. What it inherits is not stored (listing-labels.ts).
+  tenant TEXT,
+  site TEXT,
+  role TEXT
 ) STRICT;
 -- Counts the rows of listing, so that the total of a scope needs no pass over them (listing-scope.ts).
 CREATE TABLE listing_blocks (
@@ -135,6 +140,7 @@ CREATE TABLE listing_blocks (
   count INTEGER NOT NULL,
   PRIMARY KEY (vrf_id, first, last, network_id)
 ) STRICT, WITHOUT ROWID;
+CREATE INDEX listing_blocks_by_network ON listing_blocks (network_id);
 CREATE TRIGGER unlisted AFTER DELETE ON listing BEGIN
   UPDATE listing_blocks SET count = count - 1 WHERE (vrf_id, first, last, network_id) = (${blockKeyOf('old')});
   DELETE FROM listing_blocks WHERE (vrf_id, first, last, network_id) = (${blockKeyOf('old')}) AND count = 0;
@@ -214,6 +220,9 @@ export const OCCUPANT_INDEXES: readonly string[] = [
   'CREATE INDEX listing_by_first ON listing (first)',
   ...['hostname', 'owner', 'taken_ms', 'expires_ms'].map(
     column => `CREATE INDEX listing_by_${column} ON listing (${column}, first)`,
+  ),
+  ...labelKeys.map(
+    key => `CREATE INDEX listing_by_${key} ON listing (${key}, first) WHERE ${key} IS NOT NULL`,
   ),
 ]
 

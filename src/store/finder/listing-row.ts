@@ -1,6 +1,6 @@
 // The values of an allocation, hold or reservation in the table `listing`, and the forms in which queries look for them.
-import type { Family } from '../../ledger/index.js'
-import { foldCase } from '../../lib/index.js'
+import { type Family, type LabelKey, labelForm, labelKeys } from '../../ledger/index.js'
+import { foldCase, tagValue } from '../../lib/index.js'
 import type { IndexedOccupant } from './occupant.js'
 import { searchableText } from './occupant-words.js'
 import { keyAfter } from './row-keys.js'
@@ -36,7 +36,13 @@ export function listingRow(occupant: IndexedOccupant): unknown[] {
     tags,
     fields,
     `${searchableText(shown)}\n${shown.hostname ?? ''}`,
+    ...labelKeys.map(key => ownLabelOf(shown.tags, key)),
   ]
+}
+
+function ownLabelOf(tags: readonly string[], key: LabelKey): string | null {
+  const value = tagValue(tags, key)
+  return value === null ? null : labelForm(value)
 }
 
 const NO_DETAILS = {

@@ -5,19 +5,20 @@ import { type Sql, sql } from './conditions.js'
 import { blockOf } from './finder-database.js'
 import { BLOCK_BITS } from './scope-checks.js'
 
+/** Where the rows of a scope or of a label are. */
 export type ListingExtent = {
-  /** The rows of the blocks that the scope touches. */
+  /** For a scope, the rows of the blocks that it touches. */
   readonly rowCount: number
-  /** False if the scope has a part of a block, so that `rowCount` may be too high. */
+  /** False if `rowCount` may be too high, as for a scope that has a part of a block. */
   readonly isExact: boolean
   /** Bounds that the index by address can use: the lower one, then the upper. */
   readonly bounds: readonly Sql[]
-  /** Selects the ids of the rows at those blocks' addresses. */
-  readonly ids: string
+  /** Selects the ids of those rows. */
+  readonly ids: Sql
 }
 
 /** Sorts after every address of the block. */
-const endOf = (block: string) => `CAST(${block} || x'${'ff'.repeat(16)}' AS BLOB)`
+export const endOf = (block: string) => `CAST(${block} || x'${'ff'.repeat(16)}' AS BLOB)`
 
 /** @param vrfCheck tests `s.space`, to leave VRFs out */
 export function extentOf(
@@ -39,7 +40,7 @@ export function extentOf(
     rowCount,
     isExact: cidrs.every(({ family, prefixLength }) => prefixLength <= BLOCK_BITS[family]),
     bounds: [sql('first >= ?', first), sql('first <= ?', last)],
-    ids: `SELECT l.id FROM (SELECT DISTINCT first ${blocks}) b
-      CROSS JOIN listing l INDEXED BY listing_by_first ON l.first BETWEEN b.first AND ${endOf('b.first')}`,
+    ids: sql(`SELECT l.id FROM (SELECT DISTINCT first ${blocks}) b
+      CROSS JOIN listing l INDEXED BY listing_by_first ON l.first BETWEEN b.first AND ${endOf('b.first')}`),
   }
 }

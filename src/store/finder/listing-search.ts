@@ -5,6 +5,7 @@ import type { Database } from '../open.js'
 import { joinSql, type Sql, sql } from './conditions.js'
 import type { CancellationCheck } from './found-ids.js'
 import { listingChecks, nameBounds, startBounds } from './listing-checks.js'
+import { labelCheck, labelExtentOf } from './listing-labels.js'
 import { KINDS } from './listing-row.js'
 import { extentOf, type ListingExtent } from './listing-scope.js'
 import type { Reference } from './other-vrf-index.js'
@@ -51,13 +52,14 @@ export class ListingSearch {
     tick: CancellationCheck,
   ): Omit<ListingPage, 'rows'> & { readonly references: readonly Reference[] } {
     this.#tick = tick
-    const { scope } = asked
-    const extent = scope === undefined ? null : extentOf(this.#db, scope, deletedNetworks)
+    const { scope, labels = [] } = asked
+    const extent = this.#smallestExtent(asked, deletedNetworks)
     if (extent?.rowCount === 0)
       return { references: [], total: asked.after === null ? 0 : null, next: null }
     const query = { ...asked, extent }
     const checks = listingChecks(query, deletedNetworks)
     if (scope !== undefined) checks.push(scopeCheck(scope))
+    checks.push(...labels.map(labelCheck))
     // One more than the page holds shows whether another page follows.
     const wanted = query.limit + 1
     const places = this.#alongIndex(query, checks, wanted) ?? this.#sorted(query, checks, wanted)
@@ -69,6 +71,17 @@ export class ListingSearch {
       total: query.after === null ? count() : null,
       next: isLast ? null : (page.at(-1) ?? null),
     }
+  }
+
+  /** Of the scope and the labels; null if the query has neither. */
+  #smallestExtent(
+    { scope, labels = [] }: ListingQuery,
+    deletedNetworks: readonly number[],
+  ): ListingExtent | null {
+    const extents = labels.map(label => labelExtentOf(this.#db, label, SCOPE_ROWS_MAX + 1))
+    if (scope !== undefined) extents.push(extentOf(this.#db, scope, deletedNetworks))
+    const [smallest = null, another] = extents.sort((a, b) => a.rowCount - b.rowCount)
+    return smallest && { ...smallest, isExact: smallest.isExact && another === undefined }
   }
 
   /** @returns null if that would take too long */
@@ -128,7 +141,9 @@ function matchingRows({ within, extent, hostname }: Search, checks: readonly Sql
     return sql(`FROM listing INDEXED BY listing_by_hostname WHERE ${text}`, ...values)
   }
   const ofScope =
-    extent !== null && extent.rowCount <= SCOPE_ROWS_MAX ? [sql(`id IN (${extent.ids})`)] : []
+    extent !== null && extent.rowCount <= SCOPE_ROWS_MAX
+      ? [sql(`id IN (${extent.ids.text})`, ...extent.ids.values)]
+      : []
   const where = allOf([GOES_ON, ...checks, ...(within === null ? ofScope : startBounds(within))])
   const index = within === null ? 'NOT INDEXED' : 'INDEXED BY listing_by_first'
   return sql(`FROM listing ${index} WHERE ${where.text}`, ...where.values)

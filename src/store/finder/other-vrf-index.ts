@@ -83,7 +83,7 @@ export class OtherVrfIndex {
     const { rowCount, ids } = extentOf(this.#db, scope, [], `s.space <> ${DEFAULT_VRF}`)
     if (rowCount === 0) return '0'
     const check = isListedIn(scope, 'elsewhere.rowid')
-    return rowCount > SMALL_SCOPE_ROWS ? check : `rowid IN (${ids}) AND ${check}`
+    return rowCount > SMALL_SCOPE_ROWS ? check : `rowid IN (${ids.text}) AND ${check}`
   }
 
   #read(id: number): IndexedOccupant | null {

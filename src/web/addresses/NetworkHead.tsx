@@ -11,6 +11,7 @@ import { Link } from '../look/Link'
 import { navigate } from '../look/route'
 import { EditNetwork } from '../networks/EditNetwork'
 import { Fullness } from '../networks/Fullness'
+import { LabelText } from '../networks/LabelText'
 import { plainTags, statusText } from '../networks/labels'
 import { ancestorsOf, type TreeNode } from '../networks/tree'
 import { HolderSection } from '../parts/Holders'
@@ -39,6 +40,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
     vlan,
     vlanName,
     labels,
+    inherited,
     gateway,
     place: networkLocation,
     tags,
@@ -73,7 +75,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         <Fact name={t('place')}>{networkLocation}</Fact>
         {(['tenant', 'site', 'role'] as const).map(key => (
           <Fact key={key} name={t(key)}>
-            {labels[key] ?? null}
+            {labels[key] ? <LabelText own={labels[key]} inherited={inherited[key]} /> : null}
           </Fact>
         ))}
         <Fact name={t('networkStatus')}>

@@ -87,7 +87,12 @@ export function TreeBar(props: Props): ReactNode {
         <Button
           component="a"
           variant="default"
-          href={exportUrl({ format: 'xlsx', entries: 'network', q: filter.trim() })}
+          href={exportUrl({
+            format: 'xlsx',
+            entries: 'network',
+            q: filter.trim(),
+            inherited: true,
+          })}
           aria-label={t('download')}
           title={t('download')}
           download

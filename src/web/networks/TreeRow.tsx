@@ -11,6 +11,7 @@ import { formatAddress, sizeOf } from './cidr'
 import { type Column, columns as columnSpecs, LEVEL_WIDTH } from './columns'
 import { Fullness } from './Fullness'
 import { type Gap, gapsOf } from './gaps'
+import { LabelText } from './LabelText'
 import { plainTags, statusText } from './labels'
 import type { Row, TreeNode } from './tree'
 
@@ -184,7 +185,7 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
     case 'tenant':
     case 'site':
     case 'role':
-      return network.labels[column]
+      return <LabelText own={network.labels[column]} inherited={network.inherited[column]} />
     case 'status':
       return statusText(network.labels.status)
     case 'tags':

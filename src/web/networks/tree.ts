@@ -14,7 +14,9 @@ export type Network = Block & {
   readonly gateway: string | null
   readonly vlan: number | null
   readonly vlanName: string | null
+  /** Its own, or else those that it inherits. */
   readonly labels: Labels
+  readonly inherited: Api.InheritedLabels
   /** The network's location. */
   readonly place: string | null
   readonly tags: readonly string[]
@@ -51,11 +53,19 @@ export type NetworkTreeData = {
   readonly outside: readonly Api.Network[]
 }
 
+const NONE_INHERITED: Api.InheritedLabels = {}
+
 export function readNetwork(row: NetworkInTree): Network {
   const { version, length, start, end } = parseBlock(row.cidr) as Block
   const { id, cidr, vrf, tags, used, reserved, free, strip } = row
   const [name, vlan, place] = [row.description ?? '', row.vlan_id ?? null, row.location ?? null]
-  const labels = { tenant: row.tenant, site: row.site, role: row.role, status: row.status }
+  const { inherited = NONE_INHERITED } = row
+  const labels = {
+    tenant: row.tenant ?? inherited.tenant,
+    site: row.site ?? inherited.site,
+    role: row.role,
+    status: row.status,
+  }
   const vlanName = row.vlan?.name ?? null
   const vlanWords = vlan === null ? '' : `vlan ${vlan} ${vlanName ?? ''}`
   const slugs = Object.entries(labels).map(([key, slug]) => slug && `${key}=${slug}`)
@@ -74,6 +84,7 @@ export function readNetwork(row: NetworkInTree): Network {
     vlan,
     vlanName,
     labels,
+    inherited,
     place,
     tags,
     hold: row.hold_hours ?? 0,

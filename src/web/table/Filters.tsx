@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { stateNames } from '../addresses/States'
 import { t } from '../look/i18n'
 import { useScreen } from '../look/screen'
+import { useKnownLabels } from '../networks/choices'
 import { SelectField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
 import { changeView, filterNames, type View } from './view'
@@ -15,6 +16,7 @@ type Props = { readonly view: View; readonly fieldNames: readonly string[] }
 
 export function Filters({ view, fieldNames }: Props): ReactNode {
   const vrfs = useData(liveQueryKey('vrfs'), { path: '/api/v1/vrfs' }) ?? []
+  const labels = useKnownLabels()
   const usedNames = filterNames.filter(name => view[name] !== '')
   const [isOpen, setOpen] = useState(usedNames.some(name => name !== 'q'))
   const isFolded = useScreen('phone') && !isOpen
@@ -33,6 +35,10 @@ export function Filters({ view, fieldNames }: Props): ReactNode {
       changeView({ [name]: value, ...(name === 'field' && { value: '' }) })
     return <SelectField label={label} options={[...all]} value={view[name]} onChange={onChange} />
   }
+  const labelFilter = (key: 'site' | 'tenant' | 'role') => {
+    const options = labels?.[key].map(({ slug, name }) => [slug, name] as const) ?? []
+    return (options.length > 0 || view[key] !== '') && chosen(key, t(key), options)
+  }
   const clear = () => changeView(Object.fromEntries(filterNames.map(name => [name, ''])))
   return (
     <div className="table-filters">
@@ -49,6 +55,9 @@ export function Filters({ view, fieldNames }: Props): ReactNode {
             vrfs.map(({ name }) => [name, name]),
           )}
           {typed('network', t('network'), 'CIDR')}
+          {labelFilter('site')}
+          {labelFilter('tenant')}
+          {labelFilter('role')}
           {chosen(
             'state',
             t('state'),

@@ -5,6 +5,7 @@ import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { parseAddress } from '../networks/cidr'
+import { LabelText } from '../networks/LabelText'
 import { useNetworkTree } from '../networks/tree-query'
 import { PREFIX } from '../parts/customValues'
 import type { Counts } from '../seen/sightings'
@@ -94,6 +95,13 @@ export function allColumns(
     ...(scanned.length > 0 ? [verdict] : []),
     column('vrf', 'vrf', TEXT_WIDTH, row => text(row.vrf)),
     column('network', 'network', widthFor(networks, 12), networkCell),
+    ...(['site', 'tenant', 'role'] as const).map(key =>
+      column(key, key, TEXT_WIDTH, row => (
+        <span className="cut">
+          <LabelText own={row[key]} inherited={row.inherited?.[key]} />
+        </span>
+      )),
+    ),
     column('mac_address', 'mac', widthFor(['00:00:00:00:00:00'], 12), row => (
       <span className="mono">{row.mac_address}</span>
     )),

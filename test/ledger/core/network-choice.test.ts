@@ -89,3 +89,20 @@ t.test('only the networks that an index cannot rule out count against the limit'
     'a holder that is everywhere',
   )
 })
+
+t.test('inheriting networks are found by the indexes too, within the same limit', async t => {
+  const world = worldOfMembers()
+  const tags = ['site=a', 'status=container']
+  world.network(network('10.1.0.0/16', { tags }))
+  addMany(world, 1, [])
+  addMany(world, 2, ['role=b'])
+  const guests = world.network(network('10.1.200.0/24', { tags: ['role=guests'] })).id
+  t.match(world.refusal(matching({ site: 'a' })), { code: 'too-many-networks' })
+  t.equal(world.allocation(matching({ site: 'a', role: 'guests' })).networkId, guests)
+
+  world.network(network('10.3.0.0/16', { tags: ['site=c'] }))
+  const servers = world.network(network('10.3.0.0/24', { tags: ['role=b'] })).id
+  t.equal(world.allocation(matching({ site: 'c', role: 'b' })).networkId, servers)
+  world.result(grant(MIA, 'allocate', '10.1.0.0/28'))
+  t.equal(new Caller(world, MIA).tries(matching({ site: 'a' })), 'ok')
+})

@@ -9,7 +9,7 @@ import {
   type NetworkChoice,
   type NetworkFilter,
 } from '../../../src/ledger/index.js'
-import { offeredBy } from '../slow-choice.js'
+import { offeredBy, offeredWithHeirs } from '../slow-choice.js'
 import type { Draw } from './draw.js'
 
 /** Now and then, for a place that leaves a choice. @param network is often among those offered */
@@ -56,6 +56,11 @@ export function checkNetworkIndex(ledger: Ledger): void {
         idsOf(ledger.plan.networksMatching(filter)),
         idsOf(expected),
         `the networks with ${Object.keys(condition)}`,
+      )
+      deepStrictEqual(
+        idsOf(ledger.plan.networksMatching(filter, { inherited: true })),
+        idsOf(offeredWithHeirs({ ids: [], filter }, all, id)),
+        `the networks that have or inherit ${Object.keys(condition)}`,
       )
     }
   }

@@ -36,6 +36,7 @@ import { watchDiscovered } from './discovered-check.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
 import { ImpactJudge } from './impact-judge.js'
+import { LabelJudge } from './label-judge.js'
 import { differenceOf, loadLedger, spaceLines, toJson } from './memory.js'
 import type { Wish } from './mix.js'
 import { NameJudge } from './name-judge.js'
@@ -63,6 +64,7 @@ export class Episode {
   readonly judge: ScopeJudge
   readonly names: NameJudge
   readonly devices: DeviceJudge
+  readonly labels: LabelJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
   readonly #db: Database
@@ -78,6 +80,7 @@ export class Episode {
     this.judge = new ScopeJudge(this.#rows)
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
     this.names = new NameJudge(this.reads, this.judge)
+    this.labels = new LabelJudge(db, this.reads)
     this.#holders = new HolderJudge(this.reads)
     this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
   }
@@ -158,6 +161,7 @@ export class Episode {
     checkPlan(this.ledger, this.reads)
     checkNetworkIndex(this.ledger)
     checkHoldings(this.ledger, this.reads)
+    this.labels.check()
   }
 
   /** Commits, and returns the database as the bytes of a file. No step may follow. */
@@ -168,6 +172,7 @@ export class Episode {
   }
 
   close(): void {
+    this.labels.close()
     this.#db.close()
   }
 

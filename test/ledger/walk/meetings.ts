@@ -116,6 +116,8 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'cannot-carry': ['network.move'],
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
+  'an admin lists an address by the site of an outer network': ['list'],
+  'a member lists an address by the site of an outer network': ['list'],
 }
 
 export const meetings: readonly string[] = Object.entries(typesByEvent).flatMap(([event, types]) =>

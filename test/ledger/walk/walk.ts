@@ -149,7 +149,9 @@ async function runEpisode(
       const asked = { ...wish, ...(isTheirs && confinedCaller(newDraw())) }
       take(asked)
       if ('holder' in wish.command && setUp.chance(0.3)) take(asked)
-      if (left % CHECK_EVERY_STEPS === 0) episode.checkAddresses()
+      if (left % CHECK_EVERY_STEPS !== 0) continue
+      episode.checkAddresses()
+      tally.meet(episode.labels.events.map(event => `list: ${event}`))
     }
     if (awaitsUpgrade) upgrade()
     if (hasDevices) outwaitDevices()

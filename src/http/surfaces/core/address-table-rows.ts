@@ -1,7 +1,7 @@
 // The rows of GET /api/v1/addresses, as JSON and as CSV.
 import { Type } from '@sinclair/typebox'
 import { csvText, escapeFormula } from '../../../export/index.js'
-import { formatCidr, isDhcpLease, isKept } from '../../../ledger/index.js'
+import { formatCidr, isDhcpLease, isKept, labelKeys } from '../../../ledger/index.js'
 import { assert } from '../../../lib/index.js'
 import { listingStates, type Occupant, type Reads } from '../../../service/index.js'
 import {
@@ -13,6 +13,7 @@ import {
 import { timestamp } from '../../answer/timestamps.js'
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { formatId } from '../../request/ids.js'
+import { inheritedOf, inheritedSchema, ownLabelSchema, ownLabelsOf } from './inherited-labels.js'
 import { presentTaken, TakenAddress } from './taken-address.js'
 
 export const ListedAddress = Type.Object(
@@ -47,6 +48,10 @@ export const ListedAddress = Type.Object(
     dhcp: TakenAddress.properties.dhcp,
     discovered: TakenAddress.properties.discovered,
     kept: TakenAddress.properties.kept,
+    tenant: ownLabelSchema,
+    site: ownLabelSchema,
+    role: ownLabelSchema,
+    inherited: inheritedSchema,
   },
   { title: 'ListedAddress', ...noExtraFields },
 )
@@ -57,12 +62,16 @@ export function presentListed(reads: Reads, occupant: Occupant) {
   const { vrfId, networkId } =
     occupant.kind === 'reservation' ? occupant.reservation : occupant.allocation
   const network = networkId === null ? null : reads.network(networkId)
+  const own = ownFields(occupant)
+  const labelled = { tags: own.tags, networkId }
   return {
     ...{ ip, end_ip, state, expires_at: ends_at },
     vrf: reads.vrf(vrfId)?.name ?? '',
     network_id: network && formatId.network(network.id),
     network: network === null || network.isOutside ? null : formatCidr(network),
-    ...ownFields(occupant),
+    ...own,
+    ...ownLabelsOf(labelled, reads),
+    inherited: inheritedOf(labelled, reads),
   }
 }
 
@@ -99,7 +108,8 @@ function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
 
 export const CUSTOM_COLUMN = 'custom_fields.'
 export const plainColumns = Object.keys(ListedAddress.properties).filter(
-  name => !['custom_fields', 'dhcp', 'discovered', 'kept'].includes(name),
+  name =>
+    !['custom_fields', 'dhcp', 'discovered', 'kept', ...labelKeys, 'inherited'].includes(name),
 )
 
 export function listedCsv(
@@ -109,6 +119,7 @@ export function listedCsv(
   return csvText(
     rows.map(row => {
       const cells = new Map<string, unknown>(Object.entries({ ...row, tags: row.tags.join(', ') }))
+      for (const [key, slug] of Object.entries(row.inherited ?? {})) cells.set(key, slug)
       for (const [name, value] of Object.entries(row.custom_fields))
         cells.set(CUSTOM_COLUMN + name, value)
       return columns.map(column => escapeFormula(String(cells.get(column) ?? '')))

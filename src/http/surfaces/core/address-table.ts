@@ -1,6 +1,7 @@
 // GET /api/v1/addresses: the addresses in use across all networks, filtered and sorted, in pages or as one CSV file.
 import { type Static, Type } from '@sinclair/typebox'
 import { BYTE_ORDER_MARK, csvText } from '../../../export/index.js'
+import { labelKeys } from '../../../ledger/index.js'
 import {
   indexTerms,
   type ListingOrder,
@@ -9,6 +10,7 @@ import {
   type ListingState,
   listingOrders,
   listingStates,
+  listingWithLabels,
   searchTerms,
 } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
@@ -28,6 +30,7 @@ import {
   presentListed,
 } from './address-table-rows.js'
 import { attachmentHeader, requireCidr } from './exports.js'
+import { labelParameters, wantedLabelsOf } from './inherited-labels.js'
 import { vrfName } from './schemas.js'
 import { searchText } from './search-text.js'
 
@@ -51,6 +54,7 @@ const View = Type.Object({
     }),
   ),
   tags: Type.Optional(tagsParameter),
+  ...labelParameters,
   hostname: text('The whole host name, in any case.', 255),
   owner: text('A part of the owner, in any case.', 200),
   field: text('Only addresses that have the custom field of this name.', 200),
@@ -96,8 +100,11 @@ const listAddresses = defineRoute({
     const { limit = LIMIT_DEFAULT, cursor, sort = 'ip' } = query
     const after = cursor === undefined ? null : readCursor(cursor, sort)
     const question = { ...listingOf(call, query), after, limit }
-    const { finder, reads } = call.view
-    const { rows, total, next } = await withSignal(call, signal => finder.listing(question, signal))
+    const labels = wantedLabelsOf(query, call.view.reads)
+    const { rows, total, next } = await withSignal(call, signal =>
+      listingWithLabels(call.view, question, labels, signal),
+    )
+    const { reads } = call.view
     const headers: string[] = []
     if (next !== null) {
       const nextCursor = Buffer.from(JSON.stringify([sort, ...next])).toString('base64url')
@@ -121,7 +128,7 @@ const exportAddresses = defineRoute({
   query: Type.Object({
     ...View.properties,
     columns: text(
-      `Comma-separated: \`${CUSTOM_COLUMN}NAME\`, or any of ${plainColumns.join(', ')}, which are the default.`,
+      `Comma-separated: \`${CUSTOM_COLUMN}NAME\`; ${labelKeys.join(', ')}, own or inherited; or any of ${plainColumns.join(', ')}, which are the default.`,
       4000,
     ),
   }),
@@ -129,26 +136,26 @@ const exportAddresses = defineRoute({
   answers: { 200: { description: 'The file.', type: 'text/csv' } },
   handle: async (call, { query }) => {
     const columns = query.columns === undefined ? plainColumns : splitCommaList(query.columns)
-    const unknown = columns.find(
-      name => !plainColumns.includes(name) && !name.startsWith(CUSTOM_COLUMN),
-    )
+    const names = [...plainColumns, ...labelKeys]
+    const unknown = columns.find(name => !names.includes(name) && !name.startsWith(CUSTOM_COLUMN))
     if (unknown !== undefined) {
-      const known = `the columns are ${plainColumns.join(', ')} and ${CUSTOM_COLUMN}NAME`
+      const known = `the columns are ${names.join(', ')} and ${CUSTOM_COLUMN}NAME`
       throw invalidValueError('columns', unknown, known)
     }
     const listing = { ...listingOf(call, query), limit: LIMIT_MAX }
-    const { finder, reads } = call.view
+    const { view } = call
+    const labels = wantedLabelsOf(query, view.reads)
+    const pageAfter = (after: ListingPlace | null, signal: AbortSignal) =>
+      listingWithLabels(view, { ...listing, after }, labels, signal)
     // Read before the answer begins, so that a refusal is not a truncated file.
-    const first = await withSignal(call, signal =>
-      finder.listing({ ...listing, after: null }, signal),
-    )
+    const first = await withSignal(call, signal => pageAfter(null, signal))
     async function* chunks(signal: AbortSignal): AsyncGenerator<string, void, void> {
       yield BYTE_ORDER_MARK + csvText([columns])
       for (let page = first; ; ) {
-        const rows = page.rows.map(row => presentListed(reads, row))
+        const rows = page.rows.map(row => presentListed(view.reads, row))
         if (rows.length > 0) yield listedCsv(rows, columns)
         if (page.next === null) return
-        page = await finder.listing({ ...listing, after: page.next }, signal)
+        page = await pageAfter(page.next, signal)
       }
     }
     const headers = attachmentHeader(call, 'addresses', 'csv')

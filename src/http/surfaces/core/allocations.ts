@@ -25,7 +25,8 @@ import {
 } from './allocation-command.js'
 import { listExpiringOrConflicting } from './allocation-selections.js'
 import { bulkCommand, presentBulk } from './allocation-steps.js'
-import { hostParameters, listOfHost } from './allocations-of-host.js'
+import { hostParameters, isSearch, listFound } from './found-allocations.js'
+import { inheritedOf, labelParameters } from './inherited-labels.js'
 import { allocationsAt } from './lookups.js'
 import { etagWith, notModified } from './networks.js'
 import { releaseRevision } from './release-revision.js'
@@ -246,19 +247,20 @@ const listAllocations = defineRoute({
     vrf: Type.Optional(
       Type.String({
         ...schemas.vrfName,
-        description: 'The VRF to look up the address, host name or MAC in.',
+        description: 'The VRF to look up the address, host name, MAC or label in.',
       }),
     ),
     conflict: Type.Optional(
       Type.Boolean({ description: 'true: only those that were seen with several MAC addresses.' }),
     ),
     ...hostParameters,
+    ...labelParameters,
     ...expiryListParameters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Allocations.', schema: listOf(views.Allocation.schema) } },
   handle: async (call, { query }) => {
-    if ((query.hostname ?? query.mac_address) !== undefined) return listOfHost(call, query)
+    if (isSearch(query)) return listFound(call, query)
     if (query.sort !== undefined || query.expires_before !== undefined || query.conflict === true)
       return listExpiringOrConflicting(call, query)
     const networkId = query.network_id === undefined ? null : parseId('Network', query.network_id)
@@ -331,13 +333,15 @@ function allocationAnswer(
 }
 
 function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
-  const related = [
+  const related: unknown[] = [
     views.rangeIdOf(allocation, reads),
     views.duplicatesOf(allocation, reads),
     fqdnOf(allocation, reads.zones()),
   ]
   // A client renews its lease without a new revision.
   if (isDhcpLease(allocation)) related.push(String(allocation.expiresMs))
+  const inherited = inheritedOf(allocation, reads)
+  if (inherited) related.push(inherited)
   return etagWith(allocation.revision, related)
 }
 

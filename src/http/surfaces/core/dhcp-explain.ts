@@ -30,8 +30,8 @@ import { idSchema } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { notFound, requireId } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
-import { named } from './allocations-of-host.js'
 import { Explanation } from './dhcp-explanation-view.js'
+import { named } from './found-allocations.js'
 
 const CODE_MAX = 254
 const NAMED_MAX = 5

@@ -2,20 +2,29 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import type { Entry } from '../../../export/index.js'
-import { type CustomFields, isDhcpLease, parseAddress } from '../../../ledger/index.js'
+import {
+  type CustomFields,
+  isDhcpLease,
+  type Network,
+  parseAddress,
+} from '../../../ledger/index.js'
 import { searchableValues } from '../../../lib/index.js'
 import {
   type ExportFilter,
+  hasAllLabels,
   indexTerms,
+  inheritedValues,
   matchesTerms,
   type Occupant,
   occupantMatcher,
+  type Reads,
   type SearchTerms,
   searchTerms,
 } from '../../../service/index.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
+import { labelParameters, wantedLabelsOf } from './inherited-labels.js'
 import { networkMatcher, searchText } from './search-text.js'
 import { presentTaken, takenStates } from './taken-address.js'
 
@@ -25,6 +34,12 @@ export const exportFilterParameters = {
     description: 'Only entries with all these words, as in a search.',
   }),
   tags: Type.Optional(tagsParameter),
+  ...labelParameters,
+  inherited: Type.Optional(
+    Type.Boolean({
+      description: 'true: `q` also finds the tenant and site that a network inherits.',
+    }),
+  ),
   state: Type.Optional(
     Type.String({
       pattern: `^(${takenStates.join('|')})(,(${takenStates.join('|')}))*$`,
@@ -45,8 +60,12 @@ const NO_ADDRESSES = { family: 4, first: 1n, last: 0n } as const
 const matchAll = () => true
 
 /** @throws ApiError 400 */
-export function exportFilter({ q, tags, state, expires_before: before }: Conditions): ExportFilter {
-  const hasTag = tagMatcher(tags)
+export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter {
+  const { q, state, expires_before: before } = conditions
+  const hasTag = tagMatcher(conditions.tags)
+  const labels = wantedLabelsOf(conditions, reads)
+  const isTagged = (tags: readonly string[], networkId: number | null) =>
+    hasTag(tags) && hasAllLabels({ tags, networkId }, labels, reads)
   const terms = q === undefined ? null : searchTerms(q)
   const matchesNetwork = terms === null ? matchAll : networkMatcher(terms)
   const hasWords = terms === null ? matchAll : occupantMatcher(indexTerms(terms))
@@ -57,15 +76,24 @@ export function exportFilter({ q, tags, state, expires_before: before }: Conditi
     before === undefined ? matchAll : expiryMatcher(parsePeriodStartMs('expires_before', before))
   return {
     network: (network, vrf) =>
-      !addressesOnly && hasTag(network.tags) && matchesNetwork(network, vrf),
+      !addressesOnly &&
+      isTagged(network.tags, network.id) &&
+      matchesNetwork(conditions.inherited ? withInheritedTags(network, reads) : network, vrf),
     occupant: occupant =>
-      hasTag(tagsOf(occupant)) &&
+      isTagged(tagsOf(occupant), networkIdOf(occupant)) &&
       hasState(occupant) &&
       expiresBefore(occupant) &&
       hasWords(occupant),
-    other: entry =>
-      !addressesOnly && hasTag(Array.isArray(entry.tags) ? entry.tags : []) && matchesEntry(entry),
+    other: (entry, networkId = null) =>
+      !addressesOnly &&
+      isTagged(Array.isArray(entry.tags) ? entry.tags : [], networkId) &&
+      matchesEntry(entry),
   }
+}
+
+function withInheritedTags(network: Network, reads: Reads): Network {
+  const inherited = inheritedValues({ tags: network.tags, networkId: network.id }, reads)
+  return { ...network, tags: [...network.tags, ...inherited.map(label => label.join('='))] }
 }
 
 function stateMatcher(text: string): (occupant: Occupant) => boolean {
@@ -89,6 +117,11 @@ function expiryMatcher(beforeMs: number): (occupant: Occupant) => boolean {
 function tagsOf(occupant: Occupant): readonly string[] {
   if (occupant.kind === 'reservation') return occupant.reservation.details?.tags ?? []
   return occupant.kind === 'allocation' ? occupant.allocation.tags : []
+}
+
+function networkIdOf(occupant: Occupant): number | null {
+  if (occupant.kind === 'gateway') return occupant.network.id
+  return (occupant.kind === 'reservation' ? occupant.reservation : occupant.allocation).networkId
 }
 
 function entryMatcher(terms: SearchTerms): (entry: Entry) => boolean {

@@ -255,7 +255,7 @@ function selectionOf(
     vrf,
     cidr,
     pool,
-    filter: exportFilter(query),
+    filter: exportFilter(query, reads),
     zones: zonesSeenBy(call.access).map(zone => ({
       ...zone,
       networks: zoneNetworksSeenBy(call.access, zone),

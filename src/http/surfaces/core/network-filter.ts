@@ -40,7 +40,7 @@ export const NetworkFilterBody = Type.Object(
   {
     title: 'NetworkFilter',
     description:
-      'The first network by address that meets all these and has room. IPv4 comes before IPv6.',
+      'The first network by address that meets all these and has room. IPv4 comes before IPv6. If none has room for an address, those that only inherit the tenant or site are tried.',
     minProperties: 1,
     ...noExtraFields,
   },

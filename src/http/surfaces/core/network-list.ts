@@ -32,6 +32,9 @@ export const listNetworks = defineRoute({
       }),
     ),
     ...networkConditions,
+    inherited: Type.Optional(
+      Type.Boolean({ description: 'true: also networks that only inherit the tenant or site.' }),
+    ),
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Networks.', schema: listOf(views.Network.schema) } },
@@ -40,19 +43,23 @@ export const listNetworks = defineRoute({
     const render = (network: Network) =>
       views.Network.toJson(network, { reads: call.view.reads, isListed: true })
     const filter = filterOf(call, query)
+    const options = { inherited: query.inherited === true }
     if (query.cidr !== undefined) {
       const inAnyVrf = await networksWithCidr(call, query.cidr, query.vrf)
       const matches = inAnyVrf.flatMap(({ vrfId }) => {
         const { reads } = call.view
-        return reads.plan.networksMatching({ ...filter, vrf: reads.vrf(vrfId)?.name ?? '' })
+        const vrf = reads.vrf(vrfId)?.name ?? ''
+        return reads.plan.networksMatching({ ...filter, vrf }, options)
       })
       return { status: 200, body: `[${matches.map(render).join(',')}]` }
     }
     const vrf = reads.vrfNamed(query.vrf ?? DEFAULT_VRF_NAME)
     if (vrf === null && query.vrf !== undefined) return notFound('VRF', query.vrf)
     const list = { idOf: (network: Network) => network.id, render }
-    if (Object.keys(networkConditions).some(name => Reflect.get(query, name) !== undefined))
-      return answerList(call, query, { ...list, ...inIdOrder(reads.plan.networksMatching(filter)) })
+    if (Object.keys(networkConditions).some(name => Reflect.get(query, name) !== undefined)) {
+      const matches = reads.plan.networksMatching(filter, options)
+      return answerList(call, query, { ...list, ...inIdOrder(matches) })
+    }
     // A caller from whom the default VRF is hidden did not ask for it by name.
     if (vrf === null) return { status: 200, body: '[]' }
     return answerList(call, query, {

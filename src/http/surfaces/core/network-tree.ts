@@ -21,6 +21,7 @@ import {
   fullness,
   fullnessOf,
   gatewayOf,
+  inheritedField,
   networkCidr,
   networkId,
   networkVrf,
@@ -85,6 +86,7 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
   ],
   ...planFields,
   fullness: [Type.Optional(fullness), (network, { reads }) => fullnessOf(network, reads)],
+  inherited: inheritedField,
 })
 
 export const networkTree = defineRoute({

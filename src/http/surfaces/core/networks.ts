@@ -17,6 +17,7 @@ import {
 } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listFreeBlocks } from './free-space.js'
+import { inheritedOf } from './inherited-labels.js'
 import { findNetwork, findRealNetwork, networkJson, vrfsNamed } from './lookups.js'
 import { networkAddresses } from './network-addresses.js'
 import { networkCommand } from './network-command.js'
@@ -199,6 +200,8 @@ function etagOf({ view: { reads } }: Call, network: Network): string {
   const related: unknown[] = [views.namedVlanOf(network, reads), views.rangeCountOf(network, reads)]
   const gatewayName = gatewayHostOf(network, reads)?.hostname
   if (gatewayName) related.push(gatewayName)
+  const inherited = inheritedOf({ networkId: network.id, tags: network.tags }, reads)
+  if (inherited) related.push(inherited)
   if (vrfRevision <= revision) return etagWith(revision, related)
   return related.some(Boolean)
     ? etagWith(revision, [...related, vrfRevision])

@@ -26,6 +26,7 @@ import { nullableTimestampField, timestampField, type ViewFields, view } from '.
 import { customFieldsResponse } from '../../commands/address-facts.js'
 import { holdersField } from '../../commands/holder-fields.js'
 import { formatId, formatNumberId } from '../../request/ids.js'
+import { inheritedOf, inheritedSchema, ownLabelSchema } from './inherited-labels.js'
 import { labelOf } from './network-labels.js'
 
 const DUPLICATES_MAX = 10
@@ -104,6 +105,12 @@ const labelField = (key: Parameters<typeof labelOf>[1], description: string) =>
     ({ tags }: NetworkRow, { reads }: { readonly reads: Reads }) => labelOf(tags, key, reads),
   ] as const
 
+export const inheritedField = [
+  inheritedSchema,
+  ({ id, tags }: NetworkRow, { reads }: { readonly reads: Reads }) =>
+    inheritedOf({ networkId: id, tags }, reads),
+] as const
+
 /** Fields that a network has in the tree too. */
 export const planFields: ViewFields<NetworkRow, { readonly reads: Reads }> = {
   tenant: labelField('tenant', 'Its slug; omitted if it has none.'),
@@ -177,6 +184,7 @@ export const Network = view<NetworkRow, NetworkContext>('Network', {
     (_, { adopted }) => adopted || undefined,
   ],
   holders: holdersField,
+  inherited: inheritedField,
 })
 
 type StatsContext = NetworkStatistics & { readonly reads: Reads }
@@ -307,6 +315,10 @@ export const Allocation = view<AllocationRow, Reads>('Allocation', {
     flag('true if it has DHCP settings of its own, else omitted.'),
     ({ details }) => details?.dhcpSettings !== undefined || undefined,
   ],
+  tenant: [ownLabelSchema, ({ tags }, reads) => labelOf(tags, 'tenant', reads)],
+  site: [ownLabelSchema, ({ tags }, reads) => labelOf(tags, 'site', reads)],
+  role: [ownLabelSchema, ({ tags }, reads) => labelOf(tags, 'role', reads)],
+  inherited: [inheritedSchema, inheritedOf],
 })
 
 function otherAddressField(side: 'movedFrom' | 'movedTo', what: string) {

@@ -35,32 +35,38 @@ export function inFirstWithRoom<Plain extends Command>(
   const rows = readsSpent(context, 'networks')
   if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
   const level = wish.kind === 'network' ? 'manage' : 'allocate'
-  const offer = offerOf(context, choice, level)
+  const offer = offerOf(context, choice, { level, mayInherit: wish.kind === 'allocation' })
   if (isFailure(offer)) return offer
-  const { examined, test, order } = offer
-  spendReads(context, 'networks', examined?.length ?? NETWORKS_EXAMINED_MAX)
+  const own = offer.examined()
   const isGranted = ({ network }: NetworkNode) =>
     context.rights?.allows(level, knownPlaceOf(network)) ?? true
   const home = homeOfHolder(context, offer, wish, isGranted)
   if (home !== null) return refuseUngranted(context, wish.naming(home)) ?? wish.naming(home)
-  if (examined === null) return TOO_MANY
+  if (own === null) return TOO_MANY
 
-  const isOffered = (node: NetworkNode) => test.matches(node) && isGranted(node)
-  // An inner network may have its parent's first and last address, which do not count as free.
-  const notFull = examined.filter(
-    node => wish.kind === 'network' || offeredSpace(node).freeCount > 0n,
-  )
+  const offered: NetworkNode[] = []
   let obstacle: Refused | null = null
-  for (const node of notFull.sort(order)) {
-    const room = isOffered(node) && isOpen(node, wish.kind) && wish.hasRoom(node)
-    if (room === false) continue
-    const command = wish.naming(node)
-    const refused = refuseUngranted(context, command) ?? (room === true ? null : room)
-    if (refused === null) return command
-    obstacle ??= refused
+  for (const round of offer.wider === undefined ? [offer] : [offer, offer.wider]) {
+    const examined = round.examined()
+    if (examined === null) return obstacle ?? TOO_MANY
+    const wasTried = (node: NetworkNode) => round !== offer && offer.test.matches(node)
+    const isOffered = (node: NetworkNode) =>
+      round.test.matches(node) && !wasTried(node) && isGranted(node)
+    // An inner network may have its parent's first and last address, which do not count as free.
+    const notFull = examined.filter(
+      node => wish.kind === 'network' || offeredSpace(node).freeCount > 0n,
+    )
+    for (const node of notFull.sort(round.order)) {
+      const room = isOffered(node) && isOpen(node, wish.kind) && wish.hasRoom(node)
+      if (room === false) continue
+      const command = wish.naming(node)
+      const refused = refuseUngranted(context, command) ?? (room === true ? null : room)
+      if (refused === null) return command
+      obstacle ??= refused
+    }
+    offered.push(...examined.filter(isOffered))
   }
   if (obstacle !== null) return obstacle
-  const offered = examined.filter(isOffered)
   const networks = offered.filter(node => isOpen(node, wish.kind)).length
   return networks === 0
     ? refuse({ code: 'no-network-matches', passedOver: offered.length })
@@ -77,15 +83,18 @@ function isOpen(node: NetworkNode, kind: Wish<Command>['kind']): boolean {
 /** The offered network in which the holder has something already, whatever its status is now. */
 function homeOfHolder(
   context: CommandContext,
-  { examined, test, order }: Offer,
+  offer: Offer,
   { holder, kind }: Wish<Command>,
   isGranted: (node: NetworkNode) => boolean,
 ): NetworkNode | null {
   if (holder === undefined) return null
+  // What it got from an inheriting network stays its own when another network has room again.
+  const { test, order } = offer.wider ?? offer
+  const examined = () => offer.wider?.examined() ?? offer.examined() ?? []
   const outwards = (nodes: readonly NetworkNode[]) => [
     ...new Set(nodes.flatMap(({ parent }) => parent ?? [])),
   ]
-  const places = holdingsOf(context, holder, kind, examined ?? []).flatMap(
+  const places = holdingsOf(context, holder, kind, examined).flatMap(
     row => context.space.node(row.placeId) ?? [],
   )
   // An inner network that was made since may have adopted it.
@@ -107,7 +116,7 @@ function holdingsOf(
   context: CommandContext,
   name: string,
   kind: HolderRow['kind'],
-  examined: readonly NetworkNode[],
+  examined: () => readonly NetworkNode[],
 ): readonly HolderRow[] {
   const { holders } = context.rows
   if (kind === 'network') {
@@ -121,5 +130,5 @@ function holdingsOf(
     spendReads(context, 'networks', own.length)
     if (own.length < limit) return own
   }
-  return examined.flatMap(({ network }) => holders.named(name, kind, network.id))
+  return examined().flatMap(({ network }) => holders.named(name, kind, network.id))
 }

@@ -3,35 +3,39 @@ import { DEFAULT_STATUS, isFailure, statusOf, tagValue } from '../../../lib/inde
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
 import { type Cidr, networkRange, rangeContains } from '../../space/address/range.js'
+import { labelValueOf, passesToNetworks, withHeirs } from '../../space/networks/labels.js'
 import { labelTerm, tagTerms, vlanTerm } from '../../space/networks/network-index.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { composed, type LabelKey, labelForm, labelKeys } from '../../space/networks/tag-forms.js'
+import { composed, labelKeys } from '../../space/networks/tag-forms.js'
 import { nodesWithin } from '../../space/networks/tree-queries.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { seenNetwork, seenVrfId } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
-import { oncePerCommand } from '../read-budget.js'
 import type { NetworkFilter } from './terms.js'
+import { type WantedLabel, wantedLabel } from './wanted-label.js'
 
 type Place = { readonly vrfId: number; readonly cidr: Cidr | null; readonly parent: Cidr | null }
 
 export class NetworkSearch {
   readonly #families: readonly Family[]
   readonly #tags: ReadonlySet<string>
-  readonly #labels: (readonly [LabelKey, string])[] = []
+  readonly #labels: WantedLabel[] = []
 
   private constructor(
     readonly context: CommandContext,
     readonly filter: NetworkFilter,
     readonly place: Place,
+    /** Whether a tenant or site also counts if the network only inherits it. */
+    readonly inherits = false,
   ) {
     const family = filter.family ?? place.parent?.family
     this.#families = family ? [family] : [4, 6]
     this.#tags = new Set(filter.tags.map(composed))
+    const isInUse = (tag: string) => this.#setsOf([tag]).length > 0
     for (const key of labelKeys) {
       const text = filter[key]
-      if (text !== null) this.#labels.push([key, this.#valueOf(key, text)])
+      if (text !== null) this.#labels.push(wantedLabel(context, key, text, isInUse))
     }
   }
 
@@ -51,6 +55,12 @@ export class NetworkSearch {
     return isFailure(parent) ? parent : new NetworkSearch(context, filter, { vrfId, cidr, parent })
   }
 
+  /** The same search with inherited labels; null if it asks for none that can be inherited. */
+  withInherited(): NetworkSearch | null {
+    if (!this.#labels.some(({ key }) => passesToNetworks(key))) return null
+    return new NetworkSearch(this.context, this.filter, this.place, true)
+  }
+
   matches(node: NetworkNode): boolean {
     const { status } = this.filter
     return (
@@ -58,7 +68,8 @@ export class NetworkSearch {
     )
   }
 
-  matchesInAnyStatus({ network, range }: NetworkNode): boolean {
+  matchesInAnyStatus(node: NetworkNode): boolean {
+    const { network, range } = node
     const [{ vrfId, cidr, parent }, { vlanId }] = [this.place, this.filter]
     const { family, prefixLength, tags } = network
     const liesIn = (outer: Cidr) =>
@@ -69,7 +80,9 @@ export class NetworkSearch {
       (vlanId === null || network.subnet?.vlanId === vlanId) &&
       (cidr === null || (prefixLength === cidr.prefixLength && liesIn(cidr))) &&
       (parent === null || (prefixLength > parent.prefixLength && liesIn(parent))) &&
-      this.#labels.every(([key, value]) => this.#isSameLabel(key, value, tagValue(tags, key))) &&
+      this.#labels.every(({ key, matches }) =>
+        matches(this.inherits ? labelValueOf(node, key) : tagValue(tags, key)),
+      ) &&
       (this.#tags.size === 0 || tags.some(tag => tagTerms(tag).some(term => this.#tags.has(term))))
     )
   }
@@ -85,13 +98,15 @@ export class NetworkSearch {
     let fewest: readonly NetworkNode[] | null = null
     for (const sets of conditions.sort((a, b) => sizeOf(a) - sizeOf(b)))
       if (sets.every(set => set.size <= max)) fewest ??= unionOf(sets, max)
+    const inherited = this.#labels.filter(label => this.#mayBeInherited(label))
+    for (const { key, value } of inherited) {
+      const heirs = this.#setsOf([labelTerm(key, value)]).map(owners => withHeirs(owners, key))
+      fewest = unionOf(heirs, fewest?.length ?? max) ?? fewest
+    }
     if (fewest !== null && parent === null) return fewest
+    const isUnbounded = conditions.length + inherited.length === 0 && !parent
     const whole = this.#families.map(family => ({ family, first: 0n, prefixLength: 0 }))
-    for (const cidrs of [
-      parent && [parent],
-      bounds,
-      conditions.length === 0 && !parent ? whole : null,
-    ]) {
+    for (const cidrs of [parent && [parent], bounds, isUnbounded ? whole : null]) {
       const trees = cidrs
         ?.filter(one => this.#families.includes(one.family))
         .map(one => nodesWithin(space, vrfId, one))
@@ -106,13 +121,18 @@ export class NetworkSearch {
   #indexedConditions(): (readonly ReadonlySet<NetworkNode>[])[] {
     const { vlanId, status } = this.filter
     const conditions: (readonly string[])[] = []
-    if (this.#labels.length > 0)
-      conditions.push([this.#labels.map(label => labelTerm(...label)).join('')])
+    const own = this.#labels.filter(label => !this.#mayBeInherited(label))
+    if (own.length > 0)
+      conditions.push([own.map(({ key, value }) => labelTerm(key, value)).join('')])
     if (this.#tags.size > 0) conditions.push([...this.#tags])
     if (vlanId !== null) conditions.push([vlanTerm(vlanId)])
     if (status !== null && status !== DEFAULT_STATUS)
       conditions.push([composed(`status=${status}`)])
     return conditions.map(terms => this.#setsOf(terms))
+  }
+
+  #mayBeInherited({ key }: WantedLabel): boolean {
+    return this.inherits && passesToNetworks(key)
   }
 
   #setsOf(terms: readonly string[]): ReadonlySet<NetworkNode>[] {
@@ -123,28 +143,6 @@ export class NetworkSearch {
         if (set.size > 0) sets.push(set)
       }
     return sets
-  }
-
-  /** What follows the `=` of the label's tag. A slug counts more than a name. */
-  #valueOf(key: LabelKey, text: string): string {
-    const { context } = this
-    const tag = `${key}=${text}`
-    if (context.catalogue.tagNamed(tag) !== null || this.#setsOf([tag]).length > 0) return text
-    const byTitle = oncePerCommand(context, `titles of ${key}`, () => {
-      const tags = context.catalogue.tags().filter(({ name }) => name.startsWith(`${key}=`))
-      return new Map(
-        tags.reverse().map(({ name, details }) => [details?.title, name.slice(key.length + 1)]),
-      )
-    })
-    return byTitle.get(text) ?? text
-  }
-
-  /** Two entries that each have a name are two tenants or sites, however alike their slugs are. */
-  #isSameLabel(key: LabelKey, wanted: string, value: string | null): boolean {
-    if (value === null || value === wanted) return value !== null
-    const isNamed = (one: string) =>
-      Boolean(this.context.catalogue.tagNamed(`${key}=${one}`)?.details?.title)
-    return labelForm(value) === labelForm(wanted) && !(isNamed(value) && isNamed(wanted))
   }
 }
 

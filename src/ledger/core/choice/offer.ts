@@ -1,18 +1,22 @@
 // The networks that a command offers, by a list or by a filter, in one form.
-import { isFailure } from '../../../lib/index.js'
+import { isFailure, lazy } from '../../../lib/index.js'
+import { INHERIT_VERSION } from '../../records/command-versions.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { Level } from '../access/entities.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
+import { spendReads } from '../read-budget.js'
 import { NetworkSearch } from './network-search.js'
 import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
 
 export type Offer = {
-  /** In no fixed order; null if they are too many. */
-  readonly examined: readonly NetworkNode[] | null
+  /** In no fixed order; null if they are too many. They are found, and paid for, when first asked. */
+  readonly examined: () => readonly NetworkNode[] | null
   readonly test: Pick<NetworkSearch, 'matches' | 'matchesInAnyStatus'>
   readonly order: (a: NetworkNode, b: NetworkNode) => number
+  /** These and then the networks that only inherit the filter's tenant or site. */
+  readonly wider?: Offer
 }
 
 export const TOO_MANY = refuse({ code: 'too-many-networks', max: NETWORKS_EXAMINED_MAX })
@@ -20,19 +24,33 @@ export const TOO_MANY = refuse({ code: 'too-many-networks', max: NETWORKS_EXAMIN
 export function offerOf(
   context: CommandContext,
   { ids, filter }: NetworkChoice,
-  level: Level,
+  { level, mayInherit }: { readonly level: Level; readonly mayInherit: boolean },
 ): Offer | Refused {
   if (filter === null) return listed(context, ids)
   const search = NetworkSearch.of(context, filter)
   if (isFailure(search)) return search
-  const examined = search.candidates(
-    NETWORKS_EXAMINED_MAX,
-    grantedCidrs(context, search.place.vrfId, level),
-  )
-  return { examined, test: search, order: byAddress }
+  const bounds = grantedCidrs(context, search.place.vrfId, level)
+  const examinedBy = (one: NetworkSearch) =>
+    examinedOnce(context, () => one.candidates(NETWORKS_EXAMINED_MAX, bounds))
+  const offer = { examined: examinedBy(search), test: search, order: byAddress }
+  const wider = mayInherit && context.version >= INHERIT_VERSION ? search.withInherited() : null
+  if (wider === null) return offer
+  const rankOf = (node: NetworkNode) => (search.matchesInAnyStatus(node) ? 0 : 1)
+  const order: Offer['order'] = (a, b) => rankOf(a) - rankOf(b) || byAddress(a, b)
+  return { ...offer, wider: { examined: examinedBy(wider), test: wider, order } }
 }
 
-function listed({ space, rights }: CommandContext, ids: readonly number[]): Offer | Refused {
+function examinedOnce(context: CommandContext, find: Offer['examined']): Offer['examined'] {
+  const found = lazy(() => {
+    const nodes = find()
+    spendReads(context, 'networks', nodes?.length ?? NETWORKS_EXAMINED_MAX)
+    return { nodes }
+  })
+  return () => found().nodes
+}
+
+function listed(context: CommandContext, ids: readonly number[]): Offer | Refused {
+  const { space, rights } = context
   if (ids.length > NETWORKS_EXAMINED_MAX) return TOO_MANY
   const ranks = new Map<NetworkNode, number>()
   for (const id of new Set(ids)) {
@@ -43,7 +61,8 @@ function listed({ space, rights }: CommandContext, ids: readonly number[]): Offe
   }
   const matches = (node: NetworkNode) => ranks.has(node)
   const order: Offer['order'] = (a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0)
-  return { examined: [...ranks.keys()], test: { matches, matchesInAnyStatus: matches }, order }
+  const examined = examinedOnce(context, () => [...ranks.keys()])
+  return { examined, test: { matches, matchesInAnyStatus: matches }, order }
 }
 
 /** So that other teams' networks do not make a filter too wide. @returns null for the whole VRF */

@@ -1,9 +1,20 @@
-// The list of allocations with exactly one host name or MAC address.
+// The list of allocations with exactly one host name or MAC address, or with a tenant, site or role.
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
-import { type Allocation, hasMac, isDhcpLease, parseMac } from '../../../ledger/index.js'
+import {
+  type Allocation,
+  hasMac,
+  isDhcpLease,
+  parseMac,
+  type WantedLabel,
+} from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
-import type { ListingPlace, ListingQuery } from '../../../service/index.js'
+import {
+  hasAllLabels,
+  type ListingPlace,
+  type ListingQuery,
+  listingWithLabels,
+} from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
@@ -12,6 +23,7 @@ import { answerList, inMemoryList } from '../../lists/lists.js'
 import { parseId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
 import type { AllocationsQuery } from './allocation-selections.js'
+import { type Slugs, wantedLabelsOf } from './inherited-labels.js'
 import { allocationsAt, vrfsNamed } from './lookups.js'
 import * as views from './views.js'
 
@@ -33,19 +45,28 @@ export const hostParameters = {
   ),
 }
 
-type Query = AllocationsQuery & { readonly hostname?: string; readonly mac_address?: string }
+type Query = AllocationsQuery &
+  Slugs & { readonly hostname?: string; readonly mac_address?: string }
 /** Rows are read again when they are sent, so that a very common name takes little memory. */
 type Match = Pick<Allocation, 'id' | 'expiresMs'>
 type Batches = AsyncGenerator<readonly Allocation[], void, void>
 
-/** @param query has a host name, a MAC address or both @throws ApiError 400, 404 */
-export async function listOfHost(call: Call, query: Query): Promise<Answer | null> {
-  if (query.all === true)
-    throw invalidValueError('all', 'true', 'it cannot be combined with hostname or mac_address')
+export function isSearch({ hostname, mac_address, tenant, site, role }: Query): boolean {
+  return (hostname ?? mac_address ?? tenant ?? site ?? role) !== undefined
+}
+
+/** @param query for which `isSearch` holds @throws ApiError 400, 404 */
+export async function listFound(call: Call, query: Query): Promise<Answer | null> {
+  const labels = wantedLabelsOf(query, call.view.reads)
+  if (query.all === true) {
+    const others = labels[0]?.key ?? 'hostname or mac_address'
+    throw invalidValueError('all', 'true', `it cannot be combined with ${others}`)
+  }
   const mac = query.mac_address === undefined ? null : requireMac(query.mac_address)
-  const isWanted = await matcherOf(call, query, mac)
+  const isWanted = await matcherOf(call, query, mac, labels)
   const matches: Match[] = []
-  for await (const rows of mac === null ? named(call, query.hostname ?? '') : withMac(call, mac))
+  const batches = mac === null ? listed(call, query.hostname ?? null, labels) : withMac(call, mac)
+  for await (const rows of batches)
     for (const { id, expiresMs } of rows.filter(isWanted)) matches.push({ id, expiresMs })
   matches.sort((a, b) => a.id - b.id)
   const { reads } = call.view
@@ -78,6 +99,7 @@ async function matcherOf(
   call: Call,
   query: Query,
   mac: string | null,
+  labels: readonly WantedLabel[],
 ): Promise<(row: Allocation) => boolean> {
   const { hostname, network_id: network, vrf, ip } = query
   const vrfId = vrf === undefined ? null : vrfsNamed(call, vrf)[0]?.id
@@ -86,6 +108,7 @@ async function matcherOf(
     row.status === 'allocated' &&
     (hostname === undefined || foldCase(row.hostname ?? '') === foldCase(hostname)) &&
     (mac === null || hasMac(row, mac)) &&
+    hasAllLabels(row, labels, call.view.reads) &&
     (network === undefined || row.networkId === parseId('Network', network)) &&
     (vrfId === null || row.vrfId === vrfId) &&
     (atAddress === null || atAddress.some(({ id }) => id === row.id)) &&
@@ -94,7 +117,15 @@ async function matcherOf(
 }
 
 /** Asks the finder, since the state's index of names lacks those that are not published in DNS. */
-export async function* named(call: Call, hostname: string): Batches {
+export function named(call: Call, hostname: string): Batches {
+  return listed(call, hostname, [])
+}
+
+async function* listed(
+  call: Call,
+  hostname: string | null,
+  labels: readonly WantedLabel[],
+): Batches {
   const unset = { vlanId: null, vrfId: null, within: null, owner: null, field: null }
   const filter = { ...unset, text: '', states: [], tags: [], hostname }
   let after: ListingPlace | null = null
@@ -106,7 +137,9 @@ export async function* named(call: Call, hostname: string): Batches {
       after,
       limit: BATCH_ROWS,
     }
-    const { rows, next } = await withSignal(call, signal => call.view.finder.listing(query, signal))
+    const { rows, next } = await withSignal(call, signal =>
+      listingWithLabels(call.view, query, labels, signal),
+    )
     yield rows.flatMap(row => (row.kind === 'allocation' ? [row.allocation] : []))
     after = next
   } while (after !== null)

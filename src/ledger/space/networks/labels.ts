@@ -1,0 +1,35 @@
+// Tenant, site and role as they are derived from the tree. Nothing of this is stored, and filters and display both
+// ask `labelValueOf`, so they cannot disagree.
+import { tagValue } from '../../../lib/index.js'
+import type { NetworkNode } from './network-node.js'
+import type { LabelKey } from './tag-forms.js'
+
+/** The tenant and site of a network pass on to the networks in it. Its role passes only to its own addresses. */
+export function passesToNetworks(key: LabelKey): boolean {
+  return key !== 'role'
+}
+
+/** What follows the `=` of the network's own tag, or else of the nearest network around it that has one. */
+export function labelValueOf(node: NetworkNode, key: LabelKey): string | null {
+  const own = tagValue(node.network.tags, key)
+  if (own !== null || node.parent === null || !passesToNetworks(key)) return own
+  return labelValueOf(node.parent, key)
+}
+
+/**
+ * The networks that have a label of their own, and all that inherit it from them. It also yields each inner network at
+ * which that stops, so that a caller who counts them bounds the work.
+ */
+export function* withHeirs(owners: Iterable<NetworkNode>, key: LabelKey): Generator<NetworkNode> {
+  for (const owner of owners) {
+    yield owner
+    if (passesToNetworks(key)) yield* innerOf(owner, key)
+  }
+}
+
+function* innerOf(node: NetworkNode, key: LabelKey): Generator<NetworkNode> {
+  for (const child of node.children) {
+    yield child
+    if (tagValue(child.network.tags, key) === null) yield* innerOf(child, key)
+  }
+}
