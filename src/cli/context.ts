@@ -3,6 +3,7 @@ import { type Command, Option } from 'commander'
 import type { Api, Client, ClientOptions } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
 import { CommandClient } from './command-client.js'
+import { confinementNote } from './confinement.js'
 import {
   type Connection,
   type ConnectionFlags,
@@ -33,6 +34,8 @@ export type ProcessIo = {
   readonly columns?: number | null
   /** The member on this machine; `runProgram` looks for it. */
   readonly localNode?: LocalNode | null
+  /** Told of the command's client, so that `runProgram` can explain a refusal. */
+  readonly onClient?: (client: Client) => void
 }
 
 type ClientFlags = ConnectionFlags & {
@@ -125,6 +128,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
       onOldData: takesOldData ? server => io.stderr(oldDataWarning(server)) : null,
     },
   )
+  const hasToken = Boolean(token ?? tokenFile)
   const output: Output = {
     format,
     write: stdout,
@@ -132,7 +136,12 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
     choice: flags.columns === undefined ? null : columnChoiceOf(command, flags.columns, format),
     columns,
     paint: paintFor(isTerminal && columns !== null, environment),
+    onEmptyTable: async () => {
+      const note = hasToken ? await confinementNote(client) : ''
+      if (note !== '') io.stderr(note)
+    },
   }
+  if (hasToken) io.onClient?.(client)
   return { client, output, ...where }
 }
 

@@ -1,6 +1,7 @@
 // Finds the address that a host name stands for. A name with several addresses is refused, never guessed.
 import { type Api, type Client, RefusedError } from '../client/index.js'
 import { foldCase } from '../lib/index.js'
+import { isUnknownPath } from './api.js'
 import { formatCell } from './output.js'
 import { type Family, familyOf } from './parse.js'
 
@@ -18,6 +19,17 @@ export type HostFilter = {
   readonly vrf?: string | undefined
   readonly networkId?: string | undefined
   readonly family?: Family | undefined
+}
+
+/** The name is that of one host with an address of each family. Commands that can take both catch this. */
+export class TwoAddressesError extends RefusedError {
+  /** @param ids of the IPv4 and then the IPv6 allocation */
+  constructor(
+    message: string,
+    readonly ids: readonly [string, string],
+  ) {
+    super(409, message)
+  }
 }
 
 /** False also for a mistyped address, such as 10.0.0.x or 10.0.1, so that the server explains what is wrong with it. */
@@ -60,8 +72,24 @@ export async function findHost(
   }
   const [host, ...others] = found
   if (host === undefined) throw new RefusedError(404, unknownMessage(text, filter))
-  if (others.length > 0) throw new RefusedError(409, ambiguousMessage(text, found))
-  return host
+  const [second] = others
+  if (second === undefined) return host
+  const message = ambiguousMessage(text, found)
+  const mayBeOneHost = others.length === 1 && host.id.startsWith('alloc-')
+  if (mayBeOneHost && (await readOtherAddress(client, host.id))?.id === second.id)
+    throw new TwoAddressesError(message, [host.id, second.id])
+  throw new RefusedError(409, message)
+}
+
+/** The same host's address of the other family. An older server knows of none. @throws RefusedError */
+export async function readOtherAddress(client: Client, id: string): Promise<Api.Allocation | null> {
+  try {
+    const path = '/api/v1/allocations/{id}/other-family'
+    return (await client.call({ method: 'GET', path, params: { id } }))[0] ?? null
+  } catch (error) {
+    if (isUnknownPath(error)) return null
+    throw error
+  }
 }
 
 /** @throws RefusedError */

@@ -41,6 +41,7 @@ export type Output = {
   readonly columns: number | null
   /** Functions that colour text, or leave it unchanged if colours are off. */
   readonly paint: Paint
+  readonly onEmptyTable?: () => Promise<void>
 }
 
 /** Prints a response in the requested format, using `formatText` for the human-readable ones. */
@@ -82,6 +83,7 @@ export async function showList<Answer, Row extends object>(
         ? emptyText
         : await (await import('./table.js')).table(shown, sorted, output)
     output.write(`${text}\n`)
+    if (rows.length === 0) await output.onEmptyTable?.()
     return
   }
   const sortedAnswer = rowsField === undefined ? sorted : { ...answer, [rowsField]: sorted }

@@ -1,5 +1,6 @@
 // Words the refusal of a transaction whose steps the user knows by name, and not by number.
-import { RefusedError } from '../client/index.js'
+import { type Api, type Client, RefusedError } from '../client/index.js'
+import { CommandError, exitCodes } from './errors.js'
 
 /** @param names of the steps, in order @returns null if the error is not that of a step */
 export function refusedStepMessage(error: unknown, names: readonly string[]): string | null {
@@ -10,4 +11,19 @@ export function refusedStepMessage(error: unknown, names: readonly string[]): st
   // A server of 1.3 or earlier has only the whole message.
   if (ownMessage === undefined) return `${name}: ${error.message}`
   return `${name} was refused, so nothing was done. ${ownMessage}`
+}
+
+/** All or nothing, in one revision. @param steps each with its name @throws CommandError, RefusedError */
+export async function applyNamedSteps(
+  client: Client,
+  steps: readonly (readonly [name: string, step: Api.Transaction['steps'][number]])[],
+): Promise<void> {
+  const body = { steps: steps.map(([, step]) => step) }
+  try {
+    await client.call({ method: 'POST', path: '/api/v1/transactions', body })
+  } catch (error) {
+    const names = steps.map(([name]) => name)
+    const message = refusedStepMessage(error, names)
+    throw message === null ? error : new CommandError(message, exitCodes.refused)
+  }
 }

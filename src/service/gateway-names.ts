@@ -75,8 +75,16 @@ function arrivingSteps(
   // A name that was taken away must not keep the next one out for the time of the hold.
   if (claim !== null && hasOnlyName(claim))
     return [{ type: 'allocation.restore', id: claim.id, ifRevision: null }, renamed(claim, name)]
-  const onlyName = { hostname: name, description: null, tags: [], ttlMs: null }
-  return [{ type: 'allocation.create', networkId, place: { ip }, ...onlyName }]
+  return [namingStep(networkId, ip, name)]
+}
+
+export function namingStep(
+  networkId: Wanted['networkId'],
+  ip: string,
+  hostname: string,
+): TransactionStep {
+  const onlyName = { hostname, description: null, tags: [], ttlMs: null }
+  return { type: 'allocation.create', networkId, place: { ip }, ...onlyName }
 }
 
 function renamed({ id }: Allocation, hostname: string | null): TransactionStep {

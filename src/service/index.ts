@@ -115,7 +115,7 @@ export {
   forecastOfNetwork,
   POINTS_MIN,
 } from './forecast.js'
-export { gatewayHostOf, gatewayNameSteps } from './gateway-names.js'
+export { gatewayHostOf, gatewayNameSteps, namingStep } from './gateway-names.js'
 export { freeKept } from './imports/free-kept.js'
 export { readNameAddresses } from './imports/name-addresses.js'
 export type { ListedLoss } from './imports/row-losses.js'
@@ -149,6 +149,7 @@ export {
   openOidcFlow,
 } from './oidc-sign-in.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
+export { newNameBudget, otherAddressOf, otherFamilyNetworksOf } from './other-family.js'
 export { isOwnOf, requireManage } from './own-things.js'
 export { type IsOutdated, planAndRetry } from './plan-and-retry.js'
 export type {
@@ -210,6 +211,7 @@ export {
   type TokenFault,
   usesStoredPassword,
 } from './sign-in.js'
+export { poolsOfSite } from './site-pools.js'
 export { sortInSlices } from './sort-in-slices.js'
 export { dependsOnProvider } from './stored-password.js'
 export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'

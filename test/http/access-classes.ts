@@ -152,6 +152,8 @@ const native: Classes = {
   ),
 
   listAllocations: list('allocations'),
+  listOtherFamilyAddresses: view('allocations/alloc-{address}/other-family'),
+  listOtherFamilyNetworks: view('networks/net-{network}/other-family'),
   listAddresses: list('addresses'),
   exportAddresses: list('addresses/export'),
   readAllocation: view('allocations/alloc-{address}'),

@@ -37,7 +37,9 @@ t.test('own fields stay, and `inherited` has the rest', async t => {
   t.same((await admin('PATCH networks/net-3', network)).json.tags, ['role=guests'], 'sent back')
   t.match(await admin('PATCH allocations/alloc-1', { site: 'rome' }), { status: 400 })
   await admin('PATCH networks/net-2', { site: 'rome' })
-  const again = await admin('GET networks/net-3', undefined, { 'if-none-match': headers.get('etag') })
+  const again = await admin('GET networks/net-3', undefined, {
+    'if-none-match': headers.get('etag'),
+  })
   t.match(again, { status: 200, json: { inherited: { site: 'rome' } } }, 'no cache keeps the old')
 })
 
@@ -92,6 +94,8 @@ t.test('a member finds by the labels of what they see, and nothing else', async 
   t.match((await anna('GET networks/labels')).json.tenant, [{ slug: 'acme' }])
   t.same(await ipsOf(anna, 'tenant=acme'), ['10.1.2.1', '10.1.2.2', '10.1.2.3'])
   t.same(await ipsOf(anna, 'site=berlin'), ['10.1.2.2'])
+  const missing = await Promise.all(['net-4', 'net-9'].map(id => anna(`GET networks/${id}`)))
+  for (const { json } of missing) t.match(json, { code: 404, hint: /your grants/ })
   grant(inDefault('10.2.0.0/24'))
   t.same(await ipsOf(anna, 'site=berlin'), ['10.1.2.2', '10.2.0.1'])
 })

@@ -59,7 +59,7 @@ export function subnetCommands(
     })
   const sets = fc.record(
     {
-      gateway: gateways,
+      gateway: fc.oneof({ weight: 5, arbitrary: gateways }, fc.constantFrom('first', 'last')),
       vlanId: vlanIds,
       location: texts,
       customFields: fields,
@@ -83,7 +83,8 @@ export function aimedAtOffice<Aimed extends Command>(command: Aimed, targets: Ta
       const network = networks[command.id % Math.max(networks.length, 1)]
       if (network === undefined) return command
       const { gateway } = command.set
-      const near = gateway == null ? {} : { gateway: atClaim(network, gateway, targets) }
+      const isAddress = gateway != null && gateway !== 'first' && gateway !== 'last'
+      const near = isAddress ? { gateway: atClaim(network, gateway, targets) } : {}
       const ifRevision = command.ifRevision === 0 ? network.revision : command.ifRevision
       const { vlanClaimId: pick } = command.set
       const vlan = pick == null ? {} : { vlanClaimId: targets.numbers.at(-1 - pick)?.id ?? 99 }

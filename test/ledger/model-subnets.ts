@@ -67,8 +67,12 @@ export class ModelSubnets {
     if (ifRevision !== null && ifRevision !== network.revision) {
       refuse({ code: 'revision-mismatch', expected: ifRevision, actual: network.revision })
     }
-    const { gateway, description, tags, holdHours, customFields: fields, ...others } = set
+    const { gateway: given, description, tags, holdHours, customFields: fields, ...others } = set
     const { allUsable = network.allUsable, ...facts } = others
+    const gateway =
+      given === 'first' || given === 'last'
+        ? formatAddress(network.family, usableRange({ ...network, allUsable })[given])
+        : given
     if (gateway !== undefined) this.checkGateway({ ...network, allUsable }, gateway)
     const none = { gateway: null, vlanId: null, location: null, customFields: {} }
     const old: SubnetFacet = network.subnet ?? {

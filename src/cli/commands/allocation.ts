@@ -2,15 +2,23 @@
 
 import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
-import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { type BothOptions, takeOneOrBoth, withBothOption } from '../both-families.js'
+import {
+  type Context,
+  contextOf,
+  type ProcessIo,
+  withClientOptions,
+  withListOptions,
+} from '../context.js'
 import { UsageError } from '../errors.js'
 import { isHostName, readAllocation } from '../host-names.js'
 import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../label-options.js'
 import { named } from '../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
 import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
-import { type Column, show, showList } from '../output.js'
+import { type Column, formatCell, show, showList } from '../output.js'
 import { nonEmpty, wholeNumber } from '../parse.js'
+import { applyNamedSteps } from '../refused-step.js'
 import { localTime } from '../times.js'
 import type { ExpiryOptions } from './details.js'
 import { type HolderOptions, letGo } from './holder.js'
@@ -89,25 +97,50 @@ export function releaseCommand(io: ProcessIo): Command {
         'holder',
       ),
     )
-  type Options = Scope & HolderOptions & { revision?: number; pool?: string; force?: true }
+  withBothOption(command, "also the host's address of the other family")
+  type Options = Scope &
+    HolderOptions &
+    BothOptions & { revision?: number; pool?: string; force?: true }
   return command.action(async (name: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const { holder, pool } = options
+    const { holder, pool, revision, force } = options
+    if (options.both && (holder ?? revision) !== undefined)
+      throw new UsageError('--both cannot be used with --holder or --revision')
     if (holder !== undefined) return letGo({ client, output }, { ...options, holder, ip: name })
     if (name === undefined)
       throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
     if (pool !== undefined) throw new UsageError('--pool needs --holder')
-    const id = await resolveAllocationId(client, name, options)
+    const choice = revision === undefined ? options : { both: false }
+    const taken = await takeOneOrBoth({ client, output, io }, choice, 'Release', () =>
+      resolveAllocationId(client, name, options),
+    )
+    if ('addresses' in taken) return releaseTogether({ client, output }, taken.addresses, force)
+    const { id } = taken
     const subject = await subjectOf(client, { name, id })
     await client.call({
       method: 'POST',
       path: `${PATH}/{id}/release`,
       params: { id },
-      ifMatch: options.revision?.toString(),
-      ...(options.force && { body: { force: true } }),
+      ifMatch: revision?.toString(),
+      ...(force && { body: { force } }),
     })
     await show(output, { released: id }, () => `${subject} released.`)
   })
+}
+
+async function releaseTogether(
+  { client, output }: Pick<Context, 'client' | 'output'>,
+  addresses: readonly Api.Allocation[],
+  force: true | undefined,
+): Promise<void> {
+  await applyNamedSteps(
+    client,
+    addresses.map(({ id, ip, revision }) => [ip, { release: { id, revision, force } }]),
+  )
+  const lineOf = (row: Api.Allocation): string =>
+    `${addressesOf(row)}${row.hostname ? ` (${formatCell(row.hostname)})` : ''} released.`
+  const answer = addresses.map(({ id }) => ({ released: id }))
+  await show(output, answer, () => addresses.map(lineOf).join('\n'))
 }
 
 /** Whoever gave a host name is told which address it stood for. */

@@ -1,12 +1,15 @@
 // ipam edit, renew: change an allocation or a reservation.
 import { Command, Option } from 'commander'
 import type { Api, Client } from '../../client/index.js'
+import { type BothOptions, takeOneOrBoth, withBothOption } from '../both-families.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
+import { readAllocation } from '../host-names.js'
 import { named } from '../named-argument.js'
 import { resolveHolderId, type Scope } from '../names.js'
 import { show } from '../output.js'
 import { textOrNull } from '../parse.js'
+import { applyNamedSteps } from '../refused-step.js'
 import { localTime } from '../times.js'
 import { addressesOf, fqdnText, warnOfDuplicateMac } from './allocation.js'
 import {
@@ -33,23 +36,31 @@ export function editCommand(io: ProcessIo): Command {
   const command = withHostOptions(newCommand('edit'))
     .option('--reason <text>', 'why it is reserved')
     .addHelpText('after', "\nAn empty value removes what was there: --owner '' or --field rack=")
-  return command.action(
-    async (name: string, options: HostOptions & Scope & { reason?: string }) => {
-      const { client, output } = contextOf(command, io)
-      const reason = textOrNull(options.reason)
-      const details = await hostDetailsOf(client, options)
-      const body = requireChange({ ...details, reason })
-      const id = await resolveHolderId(client, name, options)
-      if (!isReservation(id) && reason !== undefined)
-        throw new UsageError(`${name} is allocated, and only a reservation has a --reason`)
-      const answer = isReservation(id)
-        ? await updateReservation(client, id, body)
-        : await updateAllocation(client, id, details)
-      const named = 'end_ip' in answer ? fqdnText(answer) : ''
-      await show(output, answer, row => `${addressesOf(row)} changed.${named}`)
-      if ('end_ip' in answer && details.mac_address) await warnOfDuplicateMac(client, answer, io)
-    },
-  )
+  withBothOption(command, "also the host's address of the other family")
+  type Options = HostOptions & Scope & BothOptions & { reason?: string }
+  return command.action(async (name: string, options: Options) => {
+    const { client, output } = contextOf(command, io)
+    const reason = textOrNull(options.reason)
+    const details = await hostDetailsOf(client, options)
+    const body = requireChange({ ...details, reason })
+    const taken = await takeOneOrBoth({ client, output, io }, options, 'Change', () =>
+      resolveHolderId(client, name, options),
+    )
+    if ('id' in taken && isReservation(taken.id)) {
+      const answer = await updateReservation(client, taken.id, body)
+      return show(output, answer, row => `${addressesOf(row)} changed.`)
+    }
+    if (reason !== undefined)
+      throw new UsageError(`${name} is allocated, and only a reservation has a --reason`)
+    const answer =
+      'id' in taken
+        ? await updateAllocation(client, taken.id, details)
+        : await updateTogether(client, taken.addresses, details)
+    const rows = [answer].flat()
+    const lineOf = (row: Api.Allocation) => `${addressesOf(row)} changed.${fqdnText(row)}`
+    await show(output, answer, () => rows.map(lineOf).join('\n'))
+    if (details.mac_address) for (const row of rows) await warnOfDuplicateMac(client, row, io)
+  })
 }
 
 async function updateAllocation(
@@ -57,13 +68,30 @@ async function updateAllocation(
   id: string,
   body: Api.AllocationPatch,
 ): Promise<Api.Allocation> {
-  const { mac_address } = body
-  if (!mac_address)
+  if (!body.mac_address)
     return client.call({ method: 'PATCH', path: '/api/v1/allocations/{id}', params: { id }, body })
-  // Another MAC counts as a conflict until it is sent again. Whoever types it means to replace the old one.
-  const steps = [{ update: { id, ...body } }, { update: { id, mac_address } }]
+  const steps = updateSteps(id, body)
   await client.call({ method: 'POST', path: '/api/v1/transactions', body: { steps } })
-  return client.call({ method: 'GET', path: '/api/v1/allocations/{id}', params: { id } })
+  return readAllocation(client, id)
+}
+
+async function updateTogether(
+  client: Client,
+  addresses: readonly Api.Allocation[],
+  body: Api.AllocationPatch,
+): Promise<Api.Allocation[]> {
+  await applyNamedSteps(
+    client,
+    addresses.flatMap(({ id, ip }) => updateSteps(id, body).map(step => [ip, step] as const)),
+  )
+  return Promise.all(addresses.map(({ id }) => readAllocation(client, id)))
+}
+
+function updateSteps(id: string, body: Api.AllocationPatch): Api.Transaction['steps'] {
+  const { mac_address } = body
+  // Another MAC counts as a conflict until it is sent again. Whoever types it means to replace the old one.
+  const confirmation = mac_address ? [{ update: { id, mac_address } }] : []
+  return [{ update: { id, ...body } }, ...confirmation]
 }
 
 export function renewCommand(io: ProcessIo): Command {

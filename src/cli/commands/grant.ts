@@ -1,12 +1,13 @@
 // ipam grant gives a user or a team a part of the plan, and ipam access says what follows for one user.
 import { Command, Option } from 'commander'
 import type { Api } from '../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { type ConfirmOptions, canAsk, mayGoOn, saysYes, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { named } from '../named-argument.js'
-import { type Column, formatCell, show, showList } from '../output.js'
+import { type Column, formatCell, isHumanReadable, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
+import { restOfSite } from './grant-site.js'
 import { levelOption, parseScope, SCOPE_HELP, scopeText } from './scopes.js'
 
 const PATH = '/api/v1/grants'
@@ -17,6 +18,7 @@ type AddOptions = Holder & {
   readonly ownOnly?: boolean
   readonly addressesMax?: number
   readonly prefixLengthMin?: number
+  readonly wholeSite?: boolean
 }
 
 const columns: readonly Column<Api.Grant>[] = [
@@ -52,6 +54,13 @@ function addCommand(io: ProcessIo): Command {
       'the largest block, run or network of a request',
       wholeNumber,
     )
+    .addOption(
+      new Option(
+        '--whole-site',
+        "also the network's other family and its site's VLAN pools",
+      ).conflicts('prefixLengthMin'),
+    )
+    .option('--no-whole-site', 'only this scope, without asking')
   return command.action(async (scope: Api.Scope, options: AddOptions) => {
     const { client, output } = contextOf(command, io)
     const { user, team, level } = options
@@ -62,9 +71,22 @@ function addCommand(io: ProcessIo): Command {
       prefix_length_min: options.prefixLengthMin,
     }
     const body = { user, team, scope, level, ...limits }
-    const answer = await client.call({ method: 'POST', path: PATH, body })
-    await show(output, answer, grant => `Added ${grantText(grant)}.`)
+    const add = (body: Api.NewGrant) => client.call({ method: 'POST', path: PATH, body })
+    const answer = await add(body)
+    const { wholeSite } = options
+    const rest = (wholeSite ?? isHumanReadable(output)) ? await restOfSite(client, body) : []
+    const list = rest.map(grant => formatCell(scopeText(grant.scope))).join(', ')
+    const isAsked = rest.length > 0 && !wholeSite && canAsk(io)
+    const takesRest = isAsked
+      ? await saysYes(io, `The site also has ${list}. Grant that too?`)
+      : wholeSite
+    const added = [answer]
+    if (takesRest) for (const grant of rest) added.push(await add(grant))
+    const text = added.map(grant => `Added ${grantText(grant)}.`).join('\n')
+    await show(output, wholeSite ? added : answer, () => text)
     if (answer.warning !== undefined) io.stderr(`warning: ${answer.warning}\n`)
+    if (rest.length > 0 && takesRest === undefined)
+      io.stderr(`The site also has ${list}, which --whole-site would include.\n`)
   })
 }
 

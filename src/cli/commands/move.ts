@@ -1,36 +1,39 @@
 // ipam move: gives hosts other addresses, all of them or none.
 
-import { BlockList } from 'node:net'
 import { Command, Option } from 'commander'
-import type { Api, Client } from '../../client/index.js'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
+import {
+  type Asking,
+  addressesOfHost,
+  alsoHas,
+  type BothOptions,
+  mayAsk,
+  warnIfAlone,
+  withBothOption,
+} from '../both-families.js'
+import { saysYes } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
-import { isHostName, readAllocation } from '../host-names.js'
+import { isHostName, readAllocation, readOtherAddress } from '../host-names.js'
 import { named } from '../named-argument.js'
-import { findRange, readNetwork, resolveAllocationId, resolveNetworkId } from '../names.js'
+import { readNetwork, resolveAllocationId } from '../names.js'
 import { formatCell, show } from '../output.js'
-import { type Family, familyOf, nonEmpty, refuseArgument } from '../parse.js'
+import { familyOf, nonEmpty, refuseArgument } from '../parse.js'
 import { refusedStepMessage } from '../refused-step.js'
 import { fqdnText } from './allocation.js'
+import {
+  type Counterpart,
+  findCounterpart,
+  findTargets,
+  type Target,
+  type TargetOptions,
+} from './move-targets.js'
 
-type Options = {
-  readonly ip?: string
-  readonly network?: string
-  readonly range?: string
-  readonly vrf?: string
-  readonly toVrf?: string
-}
+type Options = TargetOptions & BothOptions
 
-type Target = {
-  readonly body:
-    | { ip: string; vrf: string | undefined }
-    | { network_id: string }
-    | { range_id: string }
-  readonly family: Family
-  /** undefined = the host's own */
-  readonly vrf: string | undefined
-}
+/** `name` is what the user calls the address. */
+type Move = { readonly name: string; readonly host: Api.Allocation; readonly target: Target }
 
 export function moveCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('move'))
@@ -38,8 +41,8 @@ export function moveCommand(io: ProcessIo): Command {
     .option('--ip <address>', 'to this address; it may also follow the host', once)
     .option(
       '-n, --network <id>',
-      'to the next free address of this network: its id or its CIDR',
-      once,
+      'to the next free address of this network: its id or its CIDR; once for each family',
+      (text: string, previous: readonly string[] = []) => [...previous, nonEmpty(text)],
     )
     .addOption(
       new Option('--range <name>', 'to the next free address of this range: its name or its id')
@@ -49,18 +52,21 @@ export function moveCommand(io: ProcessIo): Command {
     .option('--vrf <name>', 'VRF that the hosts are in', once)
     .option('--to-vrf <name>', 'VRF to move them to (default: the same)', once)
     .addHelpText('after', '\nipam move web-1 10.0.1.5\nipam move web-1 web-2 -n 10.0.1.0/24')
+  withBothOption(command, "also each host's other family, to its network on the target's VLAN")
   return command.action(async (words: readonly string[], flags: Options) => {
     const { client, output } = contextOf(command, io)
     const { names, ...options } = parseWords(words, flags)
-    const target = await findTarget(client, options)
-    const hosts = await findHosts(client, names, target, options)
-    const answer = await move(client, hosts, target).catch(error => {
-      throw explained(error, names)
+    const targets = await findTargets(client, options)
+    const moves = await planMoves({ client, output, io }, names, targets, options)
+    await checkMoves(client, moves, options)
+    const rows = await move(client, moves).catch(error => {
+      throw explained(error, moves)
     })
     const place = options.toVrf === undefined ? '' : ` in VRF ${options.toVrf}`
     const lineOf = (row: Api.Allocation, index: number): string =>
-      `${row.hostname ? `${formatCell(row.hostname)} moved` : 'Moved'} from ${hosts[index]?.ip} to ${row.ip}${place}, as ${row.id}.${fqdnText(row)}`
-    await show(output, answer, () => [answer].flat().map(lineOf).join('\n'))
+      `${row.hostname ? `${formatCell(row.hostname)} moved` : 'Moved'} from ${moves[index]?.host.ip} to ${row.ip}${place}, as ${row.id}.${fqdnText(row)}`
+    const isList = rows.length > 1 || targets.length > 1 || options.both
+    await show(output, isList ? rows : rows[0], () => rows.map(lineOf).join('\n'))
   })
 }
 
@@ -84,47 +90,80 @@ function parseWords(
 }
 
 /** @throws UsageError, RefusedError */
-async function findTarget(client: Client, options: Options): Promise<Target> {
-  const { ip, network, range, toVrf } = options
-  const scope = { network, vrf: toVrf ?? options.vrf }
-  if (range !== undefined) {
-    const { id, first, vrf } = await findRange(client, range, scope)
-    return { body: { range_id: id }, family: familyOf(first), vrf }
-  }
-  if (network === undefined) return addressTarget(ip ?? '', toVrf)
-  const { id, cidr, vrf } = await readNetwork(
-    client,
-    await resolveNetworkId(client, network, scope.vrf),
-  )
-  if (ip === undefined) return { body: { network_id: id }, family: familyOf(cidr), vrf }
-  if (!contains(cidr, ip)) throw new UsageError(`${ip} is not an address of ${cidr}`)
-  return addressTarget(ip, vrf)
-}
-
-function addressTarget(ip: string, vrf: string | undefined): Target {
-  return { body: { ip, vrf }, family: familyOf(ip), vrf }
-}
-
-function contains(cidr: string, ip: string): boolean {
-  const [first = '', length] = cidr.split('/')
-  const block = new BlockList()
-  block.addSubnet(first, Number(length), `ipv${familyOf(cidr)}`)
-  return block.check(ip, `ipv${familyOf(cidr)}`)
-}
-
-/** Of a name with both families, takes that of the target. @throws UsageError, RefusedError */
-async function findHosts(
-  client: Client,
+async function planMoves(
+  asking: Asking,
   names: readonly string[],
-  target: Target,
-  { vrf, toVrf }: Options,
-): Promise<Api.Allocation[]> {
-  const hosts: Api.Allocation[] = []
+  [target, otherTarget]: readonly [Target, Target?],
+  options: Options,
+): Promise<Move[]> {
+  const { client, io } = asking
+  const { vrf } = options
+  const takesBoth = otherTarget !== undefined || options.both
+  const counterpartFor = counterpartFinder(client, target)
+  const moves: Move[] = []
   for (const name of names) {
-    const id = await resolveAllocationId(client, name, { vrf, family: target.family }, 'changed')
-    const host = await readAllocation(client, id)
-    if (hosts.some(other => other.id === id)) throw new UsageError(`${host.ip} is named twice`)
-    hosts.push(host)
+    if (!takesBoth) {
+      // Of a name with both families, it takes that of the target.
+      const id = await resolveAllocationId(client, name, { vrf, family: target.family }, 'changed')
+      moves.push({ name, host: await readAllocation(client, id), target })
+      if (mayAsk(asking, options)) moves.push(...(await offerOther(asking, id, counterpartFor)))
+      continue
+    }
+    const resolve = () => resolveAllocationId(client, name, { vrf }, 'changed')
+    const addresses = await addressesOfHost(client, resolve)
+    warnIfAlone(io, addresses)
+    for (const host of addresses) {
+      const isOfTarget = familyOf(host.ip) === target.family
+      const to = isOfTarget ? target : (otherTarget ?? requireTarget(await counterpartFor(host)))
+      // An address that is on the target's VLAN already has no reason to change.
+      const stays = !isOfTarget && otherTarget === undefined && host.network_id === to.networkId
+      if (!stays) moves.push({ name: host.ip, host, target: to })
+    }
+  }
+  return moves
+}
+
+type CounterpartFinder = (host: Api.Allocation) => Promise<Counterpart | string>
+
+/** All hosts have the same target, so it is asked once. */
+function counterpartFinder(client: Client, target: Target): CounterpartFinder {
+  let found: Counterpart | string | undefined
+  return async ({ network_id: id }) => {
+    found ??= await findCounterpart(client, target, (await readNetwork(client, id)).vrf)
+    return found
+  }
+}
+
+function requireTarget(found: Counterpart | string): Target {
+  if (typeof found !== 'string') return found.target
+  throw new RefusedError(409, `${found}; give a --network for each family`)
+}
+
+/** Without a place to go, nothing is asked, and the server warns of what stays. */
+async function offerOther(
+  { client, io }: Asking,
+  id: string,
+  counterpartFor: CounterpartFinder,
+): Promise<Move[]> {
+  const other = await readOtherAddress(client, id)
+  if (other === null) return []
+  const found = await counterpartFor(other)
+  if (typeof found === 'string' || found.target.networkId === other.network_id) return []
+  const isWanted = await saysYes(io, `${alsoHas(other)} Move that to ${found.cidr} too?`)
+  return isWanted ? [{ name: other.ip, host: other, target: found.target }] : []
+}
+
+/** @throws UsageError */
+async function checkMoves(
+  client: Client,
+  moves: readonly Move[],
+  { toVrf }: Options,
+): Promise<void> {
+  if (moves.length === 0) throw new UsageError("nothing would move: it is on the target's VLAN")
+  const ids = new Set<string>()
+  for (const { name, host, target } of moves) {
+    if (ids.has(host.id)) throw new UsageError(`${host.ip} is named twice`)
+    ids.add(host.id)
     if (target.vrf === undefined) continue
     // A CIDR that exists only in another VRF must not take a host there by a slip.
     const expected = toVrf ?? (await readNetwork(client, host.network_id)).vrf
@@ -133,30 +172,31 @@ async function findHosts(
         `${name} would move to VRF ${target.vrf}, not ${expected}; if that is meant, give --to-vrf ${target.vrf}`,
       )
   }
-  return hosts
 }
 
-/** @returns for several hosts a list, in their order @throws RefusedError */
-async function move(
-  client: Client,
-  hosts: readonly Api.Allocation[],
-  { body }: Target,
-): Promise<Api.Allocation | readonly Api.Allocation[]> {
-  const [host, ...others] = hosts
-  if (host !== undefined && others.length === 0) {
-    const params = { id: host.id }
-    return client.call({ method: 'POST', path: '/api/v1/allocations/{id}/move', params, body })
+/** @returns the new allocations, in the order of the moves @throws RefusedError */
+async function move(client: Client, moves: readonly Move[]): Promise<readonly Api.Allocation[]> {
+  const [only, another] = moves
+  if (only !== undefined && another === undefined) {
+    const params = { id: only.host.id }
+    const { body } = only.target
+    return [
+      await client.call({ method: 'POST', path: '/api/v1/allocations/{id}/move', params, body }),
+    ]
   }
-  const steps = hosts.map(({ id }) => ({ move: { id, ...body } }))
+  const steps = moves.map(({ host, target }) => ({ move: { id: host.id, ...target.body } }))
   const path = '/api/v1/allocations/bulk'
   return (await client.call({ method: 'POST', path, body: { steps } })).allocations
 }
 
 /** Names the host where the server counts steps. */
-function explained(error: unknown, names: readonly string[]): unknown {
+function explained(error: unknown, moves: readonly Move[]): unknown {
   if (isUnknownPath(error))
     return new CommandError('the server is too old to move a host', exitCodes.refused)
-  const reason = refusedStepMessage(error, names)
+  const reason = refusedStepMessage(
+    error,
+    moves.map(({ name }) => name),
+  )
   if (reason === null) return error
   return new CommandError(`${reason}\nNo host was moved.`, exitCodes.refused)
 }

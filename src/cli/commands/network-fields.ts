@@ -1,6 +1,7 @@
 // The options that `ipam network add` and `edit` share, and the fields that they set.
 import type { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { isUnknownParameter } from '../api.js'
 import { textOrNull, wholeNumber } from '../parse.js'
 import { type DetailOptions, detailsOf, withDetailOptions } from './details.js'
 
@@ -19,7 +20,7 @@ export type NetworkOptions = DetailOptions &
 
 export function withNetworkOptions(command: Command): Command {
   return withDetailOptions(command)
-    .option('--gateway <address>')
+    .option('--gateway <address>', 'an address, or first or last')
     .option('--gateway-name <name>', 'host name of the gateway')
     .option('--vlan <vlan>', 'a number; or a VLAN of a pool: its name, POOL/NUMBER or num-4')
     .option('--tenant <name>')
@@ -31,10 +32,18 @@ export function withNetworkOptions(command: Command): Command {
     .option('--all-usable', 'hand out the first and last address too')
 }
 
-export async function networkFieldsOf(client: Client, options: NetworkOptions) {
+/** Asked only if several VLANs have the name. */
+export type SiteFinder = () => Promise<string | undefined>
+
+/** @param findSite gives the site that the network has or inherits, unless --site does */
+export async function networkFieldsOf(
+  client: Client,
+  options: NetworkOptions,
+  findSite: SiteFinder,
+) {
   return {
     ...(await detailsOf(client, 'subnet', options)),
-    ...(await vlanFieldsOf(client, options.vlan)),
+    ...(await vlanFieldsOf(client, options.vlan, async () => options.site || findSite())),
     gateway: textOrNull(options.gateway),
     gateway_name: textOrNull(options.gatewayName),
     tenant: textOrNull(options.tenant),
@@ -51,14 +60,19 @@ export async function networkFieldsOf(client: Client, options: NetworkOptions) {
 async function vlanFieldsOf(
   client: Client,
   text: string | undefined,
+  findSite: SiteFinder,
 ): Promise<Pick<Api.NetworkPatch, 'vlan' | 'vlan_id'>> {
   if (text === undefined) return {}
   if (/^\d*$/.test(text)) return { vlan_id: text === '' ? null : Number(text) }
-  return { vlan: (await findVlan(client, text)).id }
+  return { vlan: (await findVlan(client, text, findSite)).id }
 }
 
-/** @throws RefusedError unless the text names exactly one VLAN */
-export async function findVlan(client: Client, text: string): Promise<Api.NumberClaim> {
+/** Of several with that name, those of the site count. @throws RefusedError unless exactly one is left */
+export async function findVlan(
+  client: Client,
+  text: string,
+  findSite?: SiteFinder,
+): Promise<Api.NumberClaim> {
   const found = (await readVlans(client)).filter(({ id, name, value, pool_name: pool }) =>
     [id, name, value, `${pool}/${value}`, `${pool}/${name}`].includes(text),
   )
@@ -66,8 +80,23 @@ export async function findVlan(client: Client, text: string): Promise<Api.Number
   if (vlan === undefined)
     throw new RefusedError(404, `no pool has handed out a VLAN ${text}; see ipam vlan list`)
   if (others.length === 0) return vlan
+  const pools = await poolsOfSite(client, await findSite?.())
+  const [ofSite, another] = found.filter(({ pool_name: pool }) => pools.includes(pool))
+  if (ofSite !== undefined && another === undefined) return ofSite
   const matches = found.map(({ pool_name, value }) => `${pool_name}/${value}`).join(', ')
   throw new RefusedError(409, `there are several VLANs ${text}: ${matches}; give one of these`)
+}
+
+/** The names of its VLAN pools. An older server knows of none. */
+export async function poolsOfSite(client: Client, site: string | undefined): Promise<string[]> {
+  if (site === undefined) return []
+  try {
+    const pools = await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan', site })
+    return pools.map(({ name }) => name)
+  } catch (error) {
+    if (isUnknownParameter(error, 'site')) return []
+    throw error
+  }
 }
 
 export async function readVlans(client: Client): Promise<Api.NumberClaim[]> {

@@ -4,7 +4,9 @@ import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { siteOf } from '../label-options.js'
 import { readNetwork, resolveNetworkId } from '../names.js'
+import { readNetworkAround } from '../network-around.js'
 import { isHumanReadable, show } from '../output.js'
 import { requireChange } from './details.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
@@ -39,13 +41,14 @@ function addCommand(io: ProcessIo): Command {
   type Options = NetworkOptions & HolderOptions & ConfirmOptions & ParentOptions
   return command.action(async (cidr: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
-    const body = {
+    const place = {
       cidr,
       ...(await parentFieldsOf(client, options)),
       prefix_length: options.prefixLength,
       holder: options.holder,
-      ...(await networkFieldsOf(client, options)),
     }
+    const fields = await networkFieldsOf(client, options, () => siteOfNew(client, place))
+    const body = { ...place, ...fields }
     const request = { method: 'POST', path: NETWORKS_PATH, body } as const
     const preview = async () => previewOf(await client.dryRun(request), null)
     if (!(await mayGoOn({ io, output }, options, preview))) return
@@ -54,6 +57,18 @@ function addCommand(io: ProcessIo): Command {
     const { adopted_allocations: adopted } = answer
     if (adopted) io.stderr(`It adopted ${counted(adopted, 'allocation')}.\n`)
   })
+}
+
+/** The site that a new network would inherit. */
+async function siteOfNew(client: Client, place: Api.NewNetwork): Promise<string | undefined> {
+  const { created } = await client.dryRun({ method: 'POST', path: NETWORKS_PATH, body: place })
+  // A holder may have its network already.
+  const { vrf = 'default', cidr } = created[0] ?? {}
+  const around = cidr === undefined ? undefined : await readNetworkAround(client, vrf, cidr)
+  const [parentId] = [place.parent ?? place.parents ?? []].flat()
+  const parent =
+    around ?? (parentId === undefined ? undefined : await readNetwork(client, parentId))
+  return parent === undefined ? place.network_filter?.site : siteOf(parent)
 }
 
 function showCommand(io: ProcessIo): Command {
@@ -94,7 +109,8 @@ function editCommand(io: ProcessIo): Command {
   return command.action(async (name: string, options: NetworkOptions & { vrf?: string }) => {
     const { client, output } = contextOf(command, io)
     const id = await resolveNetworkId(client, name, options.vrf)
-    const body = requireChange(await networkFieldsOf(client, options))
+    const findSite = async () => siteOf(await readNetwork(client, id))
+    const body = requireChange(await networkFieldsOf(client, options, findSite))
     const { tags } = options
     // Tenant, site, role and status are stored as tags, and new tags must not drop them.
     const before = tags === undefined ? null : await readNetwork(client, id)

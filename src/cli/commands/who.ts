@@ -1,9 +1,9 @@
 // ipam who: who has an address, or had it at a given time.
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
-import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
+import { type Context, contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
-import { resolveAddress } from '../host-names.js'
+import { resolveAddress, TwoAddressesError } from '../host-names.js'
 import { named } from '../named-argument.js'
 import { formatCell, formatFields, isHumanReadable, show } from '../output.js'
 import { localTime, time } from '../times.js'
@@ -16,37 +16,61 @@ export function whoCommand(io: ProcessIo): Command {
       named(
         '<ip>',
         'addresses',
-        'such as 10.1.2.3; a host name stands for the address that it has now',
+        'such as 10.1.2.3; a host name stands for the addresses that it has now',
       ),
     )
     .option('--at <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
     .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
-  return command.action(async (host: string, { at, ...scope }: { at?: Date; vrf?: string }) => {
+  return command.action(async (host: string, { at, vrf }: { at?: Date; vrf?: string }) => {
     const { client, output } = contextOf(command, io)
-    const { ip, vrf } = await resolveAddress(client, host, {
-      vrf: scope.vrf,
-      state: 'used,reserved',
-    })
-    // Without a fraction, the server takes the whole second.
-    const when = at?.toISOString().replace('.000', '') ?? 'now'
-    const answer = await readTenure(client, { ip, at: when, vrf })
-    const answers = [answer]
-    if (vrf === undefined && isHumanReadable(output))
-      for (const { name } of await client.fetchAllPages('/api/v1/vrfs'))
-        if (name !== answer.vrf) answers.push(await readTenure(client, { ip, at: when, vrf: name }))
-    const held = answers.filter(({ holder, vrf }) => holder?.vrf === vrf)
-    const elsewhere = answers.length > 1 ? ' or any other' : ''
-    const parts: string[] = []
-    for (const one of answers) {
-      // Records and namesakes are those of today.
-      const related =
-        at === undefined && isHumanReadable(output) ? await readRelationLines(client, one) : {}
-      const isOnly = held.length === 0 && one === answer
-      if (isOnly || held.includes(one) || Object.values(related).some(Boolean))
-        parts.push(describe(one, isOnly && one.holder === null ? elsewhere : '', related))
-    }
-    await show(output, answer, () => parts.join('\n\n'))
+    const found: Found[] = []
+    for (const address of await addressesNamed(client, host, vrf))
+      found.push(await lookUp({ client, output }, address, at))
+    const answers = found.map(({ answer }) => answer)
+    const text = found.flatMap(({ parts }) => parts).join('\n\n')
+    await show(output, answers.length === 1 ? answers[0] : answers, () => text)
   })
+}
+
+type Address = Awaited<ReturnType<typeof resolveAddress>>
+/** `parts` are for people: one for each VRF in which something is known. */
+type Found = { readonly answer: Api.AddressTenure; readonly parts: readonly string[] }
+
+/** Two for a host with an address of each family. @throws RefusedError */
+async function addressesNamed(client: Client, text: string, vrf?: string): Promise<Address[]> {
+  const filter = { vrf, state: 'used,reserved' } as const
+  try {
+    return [await resolveAddress(client, text, filter)]
+  } catch (error) {
+    if (!(error instanceof TwoAddressesError)) throw error
+    return Promise.all(error.ids.map(id => resolveAddress(client, id, filter)))
+  }
+}
+
+async function lookUp(
+  { client, output }: Pick<Context, 'client' | 'output'>,
+  { ip, vrf }: Address,
+  at: Date | undefined,
+): Promise<Found> {
+  // Without a fraction, the server takes the whole second.
+  const when = at?.toISOString().replace('.000', '') ?? 'now'
+  const answer = await readTenure(client, { ip, at: when, vrf })
+  const answers = [answer]
+  if (vrf === undefined && isHumanReadable(output))
+    for (const { name } of await client.fetchAllPages('/api/v1/vrfs'))
+      if (name !== answer.vrf) answers.push(await readTenure(client, { ip, at: when, vrf: name }))
+  const held = answers.filter(({ holder, vrf }) => holder?.vrf === vrf)
+  const elsewhere = answers.length > 1 ? ' or any other' : ''
+  const parts: string[] = []
+  for (const one of answers) {
+    // Records and namesakes are those of today.
+    const related =
+      at === undefined && isHumanReadable(output) ? await readRelationLines(client, one) : {}
+    const isOnly = held.length === 0 && one === answer
+    if (isOnly || held.includes(one) || Object.values(related).some(Boolean))
+      parts.push(describe(one, isOnly && one.holder === null ? elsewhere : '', related))
+  }
+  return { answer, parts }
 }
 
 async function readTenure(

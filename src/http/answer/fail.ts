@@ -42,7 +42,7 @@ function answerError(call: Call, error: unknown): void {
     call.response.destroy()
     return
   }
-  const apiError = withApiSpecificStatus(toApiError(call, error), call.surface)
+  const apiError = withHint(call, withApiSpecificStatus(toApiError(call, error), call.surface))
   if (apiError.status === 500 || error instanceof DamagedHistoryError)
     call.app.log.error({ error, requestId: call.requestId, url: loggedUrl(call) }, 'request failed')
   if (error instanceof Refused && apiError.status === 403) logRefusal(call, apiError)
@@ -63,6 +63,18 @@ function answerError(call: Call, error: unknown): void {
       ...wwwAuthenticateHeader(apiError),
     ],
   })
+}
+
+/** The same whether the thing is hidden or missing, so it tells nothing of what is hidden. */
+function withHint({ access, surface }: Call, error: ApiError): ApiError {
+  const { status, reason, message, fields, headers, clause, why } = error
+  const isMissing = (status === 404 && reason !== 'no-such-path') || reason === 'no-network-matches'
+  if (!isMissing || !surface.givesWarnings || !access.rights?.isConfined) return error
+  const hint =
+    access.rights.narrowing === null
+      ? 'You see only what your grants cover; an administrator can grant more.'
+      : 'This token sees only what its scopes cover.'
+  return new ApiError(status, reason, message, { ...fields, hint }, headers, clause).withWhy(why)
 }
 
 function logRefusal(call: Call, { reason, message }: ApiError): void {

@@ -1,4 +1,4 @@
-// Sentences for the warnings about VLANs, and about a network's tenant, site, role and status.
+// Sentences for the warnings about VLANs, a network's labels, and a host's other address.
 import type { PlanWarning } from '../../ledger/index.js'
 import type { Sentences } from './sentences.js'
 
@@ -9,4 +9,6 @@ export const planWarnings: Sentences<PlanWarning> = {
     `${cidr} has only a VLAN number, and is not linked to the VLAN ${vlan}. To link it, set its vlan to ${id}.`,
   'labels-dropped': ({ cidr, tags }) =>
     `${cidr} has lost ${tags}: tenant, site, role and status are stored as tags, and the new tags replaced them all.`,
+  'other-family-stays': ({ name, ip }) =>
+    `${name} also has the address ${ip}, which stays as it is.`,
 }

@@ -11,7 +11,7 @@ import type { NameWarning } from './names/published.js'
 
 export type PlanWarning =
   | { readonly code: 'vlan-ids-shared'; readonly pool: string; readonly other: string }
-  // The API gives these two, and they are not stored: only it knows which fields a request left out.
+  // The API gives these three, and they are not stored: only it knows what a request left out.
   | {
       readonly code: 'vlan-not-linked'
       readonly cidr: string
@@ -19,6 +19,7 @@ export type PlanWarning =
       readonly id: string
     }
   | { readonly code: 'labels-dropped'; readonly cidr: string; readonly tags: string }
+  | { readonly code: 'other-family-stays'; readonly name: string; readonly ip: string }
 
 export type Warning =
   | PlanWarning

@@ -110,3 +110,6 @@ export const GIVE_BACK_VERSION = 18
 
 /** From this version, an address by filter may come from a network that only inherits the tenant or site. */
 export const INHERIT_VERSION = 18
+
+/** From this version, a gateway may be given as `first` or `last`. */
+export const GATEWAY_END_VERSION = 18

@@ -1,7 +1,7 @@
 // The view of a confined caller. Each method of the store is named here or in a neighbour, so a new one does not
 // compile until somebody has said how it is scoped.
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { DnsRecord } from '../../ledger/index.js'
+import { type Allocation, type DnsRecord, PUBLISHERS_MAX } from '../../ledger/index.js'
 import type { PageRequest, Reads, Scans, StoreView } from '../../store/index.js'
 import type { View } from '../view.js'
 import { scopedChanges } from './changes.js'
@@ -51,6 +51,7 @@ function scopedReads(sight: Sight): Reads {
     zones: () => whole.zones(),
     names: closedBut(sight, {
       hasCname: whole.names.hasCname,
+      claimsNamed: sight.eachUntilNextEntry((key: string) => shownNamesakes(sight, key)),
       otherClaimsNamed: (keys, id) =>
         whole.names.otherClaimsNamed(keys, id).filter(claim => sight.showsContent(claim)),
       recordsNamed: key => shownRecords(whole.names.recordsNamed(key)),
@@ -88,6 +89,14 @@ function scopedReads(sight: Sight): Reads {
     jobs: closedBut(sight, {}),
   }
   return reads
+}
+
+/** Of the first that have the name, so that hidden ones cost a bounded time. */
+function shownNamesakes(sight: Sight, key: string): Allocation[] {
+  const first: Allocation[] = []
+  for (const claim of sight.whole.names.claimsNamed(key))
+    if (first.push(claim) === PUBLISHERS_MAX) break
+  return first.filter(claim => sight.showsContent(claim))
 }
 
 /** A list that spans networks or pools is read a page at a time, and so not from one transaction. */

@@ -21,7 +21,7 @@ type Props = {
   readonly cidr?: string | null
   /** The words for having no scope, which is then the first choice. */
   readonly everywhere?: string
-  /** More fields, for the chosen VRF, pool or zone. */
+  /** More fields, for the chosen VRF, CIDR, pool or zone. */
   readonly limits?: (scope: Scope, level: Level) => ReactNode
 }
 
@@ -34,6 +34,7 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
   ]
   const [place, setPlace] = useState(everywhere ? '' : JSON.stringify({ vrf: vrf ?? 'default' }))
   const [chosenLevel, setLevel] = useState<Level>('allocate')
+  const [within, setWithin] = useState(cidr ?? '')
   const scope: Scope | null = place ? JSON.parse(place) : null
   const level = scope?.zone && chosenLevel === 'allocate' ? 'manage' : chosenLevel
   const meanings = scope?.zone ? zoneLevelMeanings : levelMeanings
@@ -52,7 +53,8 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
           name="cidr"
           label={t('onlyWithin')}
           placeholder={t('wholeVrf')}
-          defaultValue={cidr ?? ''}
+          value={within}
+          onChange={event => setWithin(event.currentTarget.value)}
           classNames={{ input: 'mono' }}
         />
       )}
@@ -65,7 +67,7 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
           options={Object.entries(meanings).map(([name, meaning]) => [name, t(meaning)])}
         />
       )}
-      {scope && limits?.(scope, level)}
+      {scope && limits?.(scope.vrf ? { ...scope, cidr: within.trim() } : scope, level)}
     </>
   )
 }

@@ -1,6 +1,6 @@
 // Grants: their words, and giving and revoking them with undo.
 import { useQuery } from '@tanstack/react-query'
-import { call } from '../api/call'
+import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Grant, Scope } from '../api/types'
 import { t } from '../look/i18n'
@@ -65,11 +65,20 @@ async function report(text: string, undo: () => Promise<unknown>): Promise<void>
 
 const wordsOf = (grant: NewGrant) => ({ name: holderText(grant), scope: scopeText(grant.scope) })
 
-export async function createGrant(body: NewGrant): Promise<void> {
-  const grant = await call({ method: 'POST', path: '/api/v1/grants', body })
-  await report(t('grantGiven', wordsOf(grant)), () =>
-    call({ method: 'DELETE', path: '/api/v1/grants/{id}', params: { id: grant.id } }),
-  )
+/** @param further scopes that get the same level, and those of the limits that they can have */
+export async function createGrant(body: NewGrant, further: readonly Scope[] = []): Promise<void> {
+  if (body.prefix_length_min !== null && further.some(({ cidr }) => cidr))
+    throw new Refusal(400, t('lengthOfOneFamily'), 'prefix_length_min')
+  const ofPool = { ...body, addresses_max: null, prefix_length_min: null }
+  const bodies = [body, ...further.map(scope => ({ ...(scope.pool ? ofPool : body), scope }))]
+  const grants: Grant[] = []
+  for (const body of bodies)
+    grants.push(await call({ method: 'POST', path: '/api/v1/grants', body }))
+  const scope = grants.map(grant => scopeText(grant.scope)).join(', ')
+  await report(t('grantGiven', { name: holderText(body), scope }), async () => {
+    for (const { id } of grants)
+      await call({ method: 'DELETE', path: '/api/v1/grants/{id}', params: { id } })
+  })
 }
 
 export async function revokeGrant(grant: Grant): Promise<void> {

@@ -27,6 +27,7 @@ import { EditForm } from './EditForm'
 import { MoveButton } from './MoveButton'
 import { linkToRange } from './RangeBar'
 import { RelationFacts } from './Relations'
+import { ReleaseButton } from './ReleaseButton'
 import { RenewMenu } from './RenewMenu'
 import { ReservationActions } from './ReservationActions'
 import { type NamedRange, nameOfRange, openRun } from './ranges'
@@ -216,7 +217,7 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
           work={() => release(allocation)}
         />
       )}
-      {!isMany && <ActionButton work={() => release(allocation)}>{t('release')}</ActionButton>}
+      {!isMany && <ReleaseButton allocation={allocation} />}
       {!isMany && mayForce && mac && (
         <AskFirst
           label={t('dhcpGone')}

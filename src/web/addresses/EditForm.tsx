@@ -4,8 +4,9 @@ import { splitList } from '../look/Form'
 import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
-import { Field, type FieldReader, Form } from '../parts/Form'
+import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
 import { updateDetails } from './actions'
+import { updateBoth, useOtherAddress } from './other-address'
 
 const allFields = [
   { name: 'hostname', label: 'hostName' },
@@ -33,6 +34,7 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
     if (name === 'reason') return Boolean(before.reason)
     return !('reserved_by' in row) || (name !== 'device_type' && name !== 'location')
   })
+  const other = useOtherAddress(row.id)
   const tags = before.tags?.join(', ') ?? ''
   const save = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const changedEntries = textFields
@@ -44,7 +46,10 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
       ...(readField('tags') !== tags && { tags: splitList(readField('tags')) }),
       ...(Object.keys(customChanges).length > 0 && { custom_fields: customChanges }),
     }
-    if (Object.keys(changed).length > 0) await updateDetails(networkId, row, changed)
+    const both =
+      other && 'allocated_at' in row && readField('both') ? ([row, other] as const) : null
+    if (Object.keys(changed).length > 0)
+      await (both ? updateBoth(both, changed) : updateDetails(networkId, row, changed))
     onClose()
   }
   return (
@@ -60,6 +65,7 @@ export function EditForm({ networkId, row, onClose }: Props): ReactNode {
       ))}
       <Field name="tags" label={t('tags')} defaultValue={tags} />
       <CustomFields of="ip" values={before.custom_fields} />
+      {other && <CheckboxField name="both" label={t('alsoChange', { ip: other.ip })} isOn />}
     </Form>
   )
 }

@@ -5,22 +5,28 @@ import { useSession } from '../api/session'
 import type { Allocation } from '../api/types'
 import { t } from '../look/i18n'
 import { parseAddress } from '../networks/cidr'
+import { choiceText, networkAround, networksForHosts } from '../networks/network-choices'
 import type { Network } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
 import { Field, type FieldReader, SelectField } from '../parts/Form'
-import { useData } from '../parts/useData'
+import { liveQueryKey, useData } from '../parts/useData'
 import { AskFirst } from './AskFirst'
-import { type Destination, move, moveSeveral } from './move'
+import { type Destination, move, moveBoth, moveSeveral } from './move'
+import { useOtherAddress } from './other-address'
 import { nameOfRange, useRanges } from './ranges'
 
 export function MoveButton({ allocation }: { readonly allocation: Allocation }): ReactNode {
+  const other = useOtherAddress(allocation.id)
+  const work = (readField: FieldReader): Promise<void> => {
+    const to = destinationOf(readField)
+    const network_id = readField('other_network')
+    return other && network_id
+      ? moveBoth([allocation, to], [other, { network_id }])
+      : move(allocation, to)
+  }
   return (
-    <AskFirst
-      label={t('moveNow')}
-      question={t('askMove', { n: 1 })}
-      work={readField => move(allocation, destinationOf(readField))}
-    >
-      <AddressOrNextFree allocation={allocation} />
+    <AskFirst label={t('moveNow')} question={t('askMove', { n: 1 })} work={work}>
+      <AddressOrNextFree allocation={allocation} other={other} />
     </AskFirst>
   )
 }
@@ -46,8 +52,18 @@ function destinationOf(readField: FieldReader): Destination {
   return ip ? { ip } : range_id ? { range_id } : { network_id: readField('network_id') }
 }
 
-function AddressOrNextFree({ allocation }: { readonly allocation: Allocation }): ReactNode {
+type HostProps = { readonly allocation: Allocation; readonly other: Allocation | undefined }
+
+function AddressOrNextFree({ allocation, other }: HostProps): ReactNode {
+  const tree = useNetworkTree()
   const [ip, setIp] = useState('')
+  const [networkId, setNetworkId] = useState('')
+  const isNextFree = ip.trim() === ''
+  const address = parseAddress(ip.trim())
+  const block = address && { ...address, start: address.value, end: address.value + 1n }
+  const target = isNextFree
+    ? tree?.byId.get(networkId)?.network
+    : networkAround(tree, tree?.byId.get(allocation.network_id)?.network.vrf, block)
   return (
     <>
       <Field
@@ -57,48 +73,89 @@ function AddressOrNextFree({ allocation }: { readonly allocation: Allocation }):
         onChange={event => setIp(event.currentTarget.value)}
         autoFocus
       />
-      {ip.trim() === '' && <NextFree like={allocation} label={t('moveOrNextFree')} />}
+      {isNextFree && (
+        <NextFree
+          like={allocation}
+          label={t('moveOrNextFree')}
+          id={networkId}
+          onChange={setNetworkId}
+        />
+      )}
+      {other && <OtherNetworkField key={target?.id} other={other} target={target} />}
     </>
   )
 }
 
+type OtherProps = { readonly other: Allocation; readonly target: Network | undefined }
+
+/** Where the host's other address goes. The network on the target's VLAN is preset, unless it is there already. */
+function OtherNetworkField({ other, target }: OtherProps): ReactNode {
+  const [chosen, setChosen] = useState<string>()
+  const options = useNetworkOptions(other).filter(([id]) => id !== other.network_id)
+  const onVlan = useData(
+    liveQueryKey('other family', target?.id),
+    { path: '/api/v1/networks/{id}/other-family', params: { id: target?.id ?? '' } },
+    Boolean(target?.vlan),
+  )
+  const [only, another] = onVlan?.filter(({ status }) => status === undefined) ?? []
+  const preset = another ? undefined : options.find(([id]) => id === only?.id)?.[0]
+  return (
+    <SelectField
+      name="other_network"
+      label={t('alsoMove', { ip: other.ip })}
+      value={chosen ?? preset ?? ''}
+      onChange={setChosen}
+      options={[['', t('staysWhereItIs')], ...options]}
+    />
+  )
+}
+
 function NextFreeOfSeveral({ firstId }: { readonly firstId: string }): ReactNode {
+  const [id, setId] = useState('')
   const first = useData(['allocation', firstId], {
     path: '/api/v1/allocations/{id}',
     params: { id: firstId },
   })
-  return <NextFree like={first} label={t('moveToNextFree')} autoFocus />
+  return <NextFree like={first} label={t('moveToNextFree')} id={id} onChange={setId} autoFocus />
+}
+
+/** The networks of the host's family in which the user may allocate, those of its VRF first. */
+function useNetworkOptions(like: Allocation | undefined): readonly (readonly [string, string])[] {
+  const tree = useNetworkTree()
+  const session = useSession()
+  return useMemo(() => {
+    const version = parseAddress(like?.ip ?? '')?.version
+    const ownVrf = tree?.byId.get(like?.network_id ?? '')?.network.vrf
+    const textOf = (network: Network): string => {
+      const { cidr, vrf } = network
+      return choiceText(vrf === ownVrf ? cidr : `${cidr} · VRF ${vrf}`, network)
+    }
+    return networksForHosts(tree)
+      .filter(network => network.version === version && may(session, 'allocate', network))
+      .sort((a, b) => Number(b.vrf === ownVrf) - Number(a.vrf === ownVrf))
+      .map(network => [network.id, textOf(network)] as const)
+  }, [tree, session, like])
 }
 
 type NextFreeProps = {
   readonly like: Allocation | undefined
   readonly label: string
+  /** Of the chosen network; empty at first. */
+  readonly id: string
+  readonly onChange: (id: string) => void
   readonly autoFocus?: boolean
 }
 
-/** Offers the networks of the host's family in which the user may allocate, those of its VRF first. None is preset. */
-function NextFree({ like, label, autoFocus = false }: NextFreeProps): ReactNode {
-  const [tree, session] = [useNetworkTree(), useSession()]
-  const [id, setId] = useState('')
-  const options = useMemo(() => {
-    const version = parseAddress(like?.ip ?? '')?.version
-    const ownVrf = tree?.byId.get(like?.network_id ?? '')?.network.vrf
-    return Array.from(tree?.byId.values() ?? [], node => node.network)
-      .filter(network => network.version === version && may(session, 'allocate', network))
-      .sort((a, b) => Number(b.vrf === ownVrf) - Number(a.vrf === ownVrf))
-      .map(
-        ({ id, cidr, name, vrf }) =>
-          [id, [cidr, vrf !== ownVrf && `VRF ${vrf}`, name].filter(Boolean).join(' · ')] as const,
-      )
-  }, [tree, session, like])
-  const network = tree?.byId.get(id)?.network
+function NextFree({ like, label, id, onChange, autoFocus = false }: NextFreeProps): ReactNode {
+  const options = useNetworkOptions(like)
+  const network = useNetworkTree()?.byId.get(id)?.network
   return (
     <>
       <SelectField
         name="network_id"
         label={label}
         value={id}
-        onChange={setId}
+        onChange={onChange}
         options={[['', ''], ...options]}
         required
         autoFocus={autoFocus}

@@ -4,6 +4,7 @@ import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { navigate } from '../look/route'
+import { nameWithSite } from '../networks/network-choices'
 import type { TreeNode } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
 
@@ -36,13 +37,13 @@ export function Neighbours({ branch }: Props): ReactNode {
         </ActionIcon>
       </Menu.Target>
       <Menu.Dropdown className="neighbours">
-        {siblings.slice(first, first + SHOWN_MAX).map(({ network: { id, cidr, name } }) => (
+        {siblings.slice(first, first + SHOWN_MAX).map(({ network: sibling }) => (
           <Menu.Item
-            key={id}
-            aria-current={id === network.id || undefined}
-            onClick={() => navigate(`networks/${id}`)}
+            key={sibling.id}
+            aria-current={sibling.id === network.id || undefined}
+            onClick={() => navigate(`networks/${sibling.id}`)}
           >
-            <span className="mono">{cidr}</span> {name}
+            <span className="mono">{sibling.cidr}</span> {nameWithSite(sibling)}
           </Menu.Item>
         ))}
       </Menu.Dropdown>

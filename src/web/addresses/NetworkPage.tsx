@@ -5,6 +5,7 @@ import { Loading } from '../look/Loading'
 import { navigate, type PageProps, useLocation } from '../look/route'
 import { readNetwork, type TreeNode } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
+import { GrantsNote } from '../parts/GrantsNote'
 import { AddressesPage } from './AddressesPage'
 import { opensAsNetworks } from './first-view'
 import { NetworkOfNetworks } from './NetworkOfNetworks'
@@ -47,7 +48,8 @@ function OutsidePage({ id }: { readonly id: string }): ReactNode {
   if (!branch)
     return (
       <p className="nothing">
-        {t('noSuchNetwork')}{' '}
+        {t('noSuchNetwork')}
+        <GrantsNote />{' '}
         <Button variant="subtle" onClick={() => navigate('')}>
           {t('networks')}
         </Button>

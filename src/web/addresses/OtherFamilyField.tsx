@@ -3,6 +3,7 @@ import { type ReactNode, useMemo } from 'react'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import { t } from '../look/i18n'
+import { choiceText, networksForHosts } from '../networks/network-choices'
 import type { Network } from '../networks/tree'
 import { useNetworkTree } from '../networks/tree-query'
 import { SelectField } from '../parts/Form'
@@ -21,11 +22,11 @@ export function OtherFamilyField({ network, value, onChange, error }: Props): Re
   const session = useSession()
   const options = useMemo(
     () =>
-      Array.from(tree?.byId.values() ?? [], node => node.network)
+      networksForHosts(tree)
         .filter(({ vrf, version }) => vrf === network.vrf && version !== network.version)
         .filter(other => may(session, 'allocate', other))
         .sort((a, b) => likeness(b, network) - likeness(a, network))
-        .map(({ id, cidr, name }) => [id, name ? `${cidr} · ${name}` : cidr] as const),
+        .map(other => [other.id, choiceText(other.cidr, other)] as const),
     [tree, session, network],
   )
   if (options.length === 0 && value === '') return null

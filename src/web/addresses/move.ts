@@ -26,7 +26,25 @@ export async function move(old: Allocation, to: Destination): Promise<void> {
   await refreshAll()
   follow(old, moved)
   showNotice(t('addressMoved', { from: old.ip, to: moved.ip }), async () => {
-    await undoMove(moved.revision, moved.warnings)
+    await undoRevision(moved.revision, moved.warnings)
+    follow(moved, old)
+  })
+}
+
+/** Both addresses of a host, in one revision. The panel follows the first. */
+export async function moveBoth(
+  [old, to]: readonly [Allocation, Destination],
+  [other, otherTo]: readonly [Allocation, Destination],
+): Promise<void> {
+  const steps = [{ move: { id: old.id, ...to } }, { move: { id: other.id, ...otherTo } }]
+  const path = '/api/v1/allocations/bulk'
+  const { allocations, warnings } = await call({ method: 'POST', path, body: { steps } })
+  const [moved, otherMoved] = allocations as readonly [Allocation, Allocation]
+  await refreshAll()
+  follow(old, moved)
+  showNotice(t('bothMoved', { ip: moved.ip, other: otherMoved.ip }), async () => {
+    // The other one takes the next free address, so it has certainly changed.
+    await undoRevision(otherMoved.revision, warnings)
     follow(moved, old)
   })
 }
@@ -42,13 +60,16 @@ export async function moveSeveral(ids: readonly string[], to: Destination): Prom
   const [first] = allocations
   showNotice(
     t('severalMoved', { n: ids.length }),
-    first && (() => undoMove(first.revision, warnings)),
+    first && (() => undoRevision(first.revision, warnings)),
   )
   await refreshAll()
 }
 
-/** @param warnings those of the move, which no longer hold */
-export async function undoMove(revision: number, warnings: readonly Warning[] = []): Promise<void> {
+/** @param warnings those of the change, which no longer hold */
+export async function undoRevision(
+  revision: number,
+  warnings: readonly Warning[] = [],
+): Promise<void> {
   await call({
     method: 'POST',
     path: '/api/v1/changes/{revision}/undo',
@@ -59,7 +80,7 @@ export async function undoMove(revision: number, warnings: readonly Warning[] = 
   await refreshAll()
 }
 
-async function refreshAll(): Promise<void> {
+export async function refreshAll(): Promise<void> {
   for (const key of ['networks', 'history', 'ending'])
     void queryClient.invalidateQueries({ queryKey: [key] })
   await queryClient.invalidateQueries({ queryKey: ['addresses'] })

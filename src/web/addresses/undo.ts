@@ -5,7 +5,7 @@ import { isHostField } from '../dhcp/scope'
 import { type CustomChanges, previousValues } from '../parts/customValues'
 import { refresh, restore, undoAllocation } from './actions'
 import { hoursUntil } from './durations'
-import { undoMove } from './move'
+import { undoRevision } from './move'
 
 /** `needs` is the permission required to run it. */
 type Undo = { readonly needs: Permission; readonly run: () => Promise<void> }
@@ -34,7 +34,7 @@ export function undoOf(change: Change): Undo | undefined {
   const { action, resource: id, before, after } = change
   // Half of a move would leave the host with two addresses, or none.
   if (otherEndOf(change) !== undefined)
-    return { needs: 'allocate', run: () => undoMove(change.revision) }
+    return { needs: 'allocate', run: () => undoRevision(change.revision) }
   // A lease is its client's doing, which would go on using the address.
   if (before?.dhcp || after?.dhcp) return undefined
   const network_id = String((after ?? before)?.network_id)
@@ -51,7 +51,7 @@ export function undoOf(change: Change): Undo | undefined {
           .filter(isHostField)
           .some(differs)
       )
-        return { needs: 'update', run: () => undoRevision(change.revision, network_id) }
+        return { needs: 'update', run: () => undoRevision(change.revision) }
       const changed = Object.keys(after ?? {}).filter(
         name => editableFields.has(name) && differs(name),
       )
@@ -83,16 +83,6 @@ export function undoOf(change: Change): Undo | undefined {
     default:
       return undefined
   }
-}
-
-async function undoRevision(revision: number, networkId: string): Promise<void> {
-  await call({
-    method: 'POST',
-    path: '/api/v1/changes/{revision}/undo',
-    params: { revision },
-    body: {},
-  })
-  await refresh(networkId)
 }
 
 /** Previous values of the changed custom fields; undefined if none changed. */

@@ -8,6 +8,7 @@ import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import type { PageProps } from '../look/route'
+import { nameWithSite } from '../networks/network-choices'
 import { useNetworkTree } from '../networks/tree-query'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
@@ -97,7 +98,7 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
         </Link>
       ),
     },
-    { title: t('name'), cell: ({ network_id: id }) => networks?.get(id)?.network.name },
+    { title: t('name'), cell: ({ network_id: id }) => nameWithSite(networks?.get(id)?.network) },
     { title: t('free'), cellClass: 'unbroken', cell: scope => <Room scope={scope} /> },
     { title: t('dhcpLeases'), cellClass: 'num unbroken', cell: usageOf },
     {

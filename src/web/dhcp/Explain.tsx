@@ -5,6 +5,8 @@ import { call } from '../api/call'
 import type { Query } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
+import { choiceText } from '../networks/network-choices'
+import { useNetworkTree } from '../networks/tree-query'
 import { Field, type FieldReader, Form, openIfWrong, SelectField } from '../parts/Form'
 import { Explanation } from './Explanation'
 import { macIn } from './mac'
@@ -31,11 +33,12 @@ const OPTIONAL: readonly (keyof Query<'GET', '/api/v1/dhcp/explain'>)[] = [
 
 export function Explain({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   const [answer, setAnswer] = useState<Api.DhcpExplanation | null>(null)
+  const tree = useNetworkTree()
   const waiting = useTakeOver(null)?.networks ?? []
   const networks = new Map(
     [...scopes.map(({ network_id: id, cidr }) => ({ id, cidr })), ...waiting]
       .sort((a, b) => a.cidr.localeCompare(b.cidr, 'en', { numeric: true }))
-      .map(({ id, cidr }) => [id, cidr]),
+      .map(({ id, cidr }) => [id, choiceText(cidr, tree?.byId.get(id)?.network)]),
   )
   const send = async (read: FieldReader): Promise<void> => {
     const query: Query<'GET', '/api/v1/dhcp/explain'> = {

@@ -6,6 +6,8 @@ import { exactTime, formatTimeOrDay, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { useQueryParam } from '../look/route'
+import { choiceText } from '../networks/network-choices'
+import { useNetworkTree } from '../networks/tree-query'
 import { SelectField } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { hostnameIn, macIn } from './mac'
@@ -20,9 +22,13 @@ export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNod
   const [networkId, setNetworkId] = useQueryParam('network')
   const [failures, setFailures] = useQueryParam('failures')
   const [mac, hostname] = [macIn(typed), hostnameIn(typed)]
+  const tree = useNetworkTree()
   const networks = new Map(
     scopes
-      .map(({ network_id: id, cidr }): [string, string] => [id, cidr])
+      .map(({ network_id: id, cidr }): [string, string] => [
+        id,
+        choiceText(cidr, tree?.byId.get(id)?.network),
+      ])
       .sort(([, a], [, b]) => a.localeCompare(b, 'en', { numeric: true })),
   )
   // A link may name a network whose scope is gone, and the field must not then say "All".

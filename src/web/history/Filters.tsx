@@ -9,6 +9,7 @@ import { useHasPermission } from '../api/session'
 import { t } from '../look/i18n'
 import { normalizeForSearch } from '../look/normalize'
 import { navigate } from '../look/route'
+import { nameWithSite } from '../networks/network-choices'
 import { useNetworkTree } from '../networks/tree-query'
 import { SelectField } from '../parts/Form'
 import { type Entry, kinds } from './entry'
@@ -117,9 +118,10 @@ export function Filters({ query, entries }: Props): ReactNode {
         classNames={{ input: 'mono' }}
       />
       <datalist id={listId}>
-        {matching.slice(0, NETWORKS_SHOWN).map(({ id, cidr, name, vrf }) => (
-          <option key={id} value={cidr}>
-            {vrf === DEFAULT_VRF ? name : `${name} ${vrf}`}
+        {matching.slice(0, NETWORKS_SHOWN).map(network => (
+          <option key={network.id} value={network.cidr}>
+            {nameWithSite(network)}
+            {network.vrf !== DEFAULT_VRF && ` ${network.vrf}`}
           </option>
         ))}
       </datalist>

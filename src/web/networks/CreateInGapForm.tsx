@@ -9,7 +9,7 @@ import { fieldErrorOf } from '../parts/field-error'
 import { createNetwork, creationOf } from './actions'
 import { useVlans } from './choices'
 import { Effects } from './Effects'
-import { changesBetween, textsInForm, textsOf } from './form-values'
+import { changesBetween, textsOf, textsWithVlanOfSite } from './form-values'
 import { firstBlockAddress, type Gap, isBlockOf, lengthChoices } from './gaps'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 import { VlanOffer, VlanSuggestions } from './VlanOffer'
@@ -37,7 +37,11 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
     const body = {
       cidr,
       vrf: gap.parent.vrf,
-      ...changesBetween(textsOf(), textsInForm(data), vlans),
+      ...changesBetween(
+        textsOf(),
+        await textsWithVlanOfSite(data, vlans, gap.parent.labels.site),
+        vlans,
+      ),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
     // Somebody may have taken an address of the block since it was shown.

@@ -12,7 +12,7 @@ import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { changeNetwork } from './actions'
 import { useVlans } from './choices'
 import { DeleteForm } from './DeleteForm'
-import { changesBetween, textsInForm, textsOf, vlanOf } from './form-values'
+import { changesBetween, textsOf, textsWithVlanOfSite, vlanOf } from './form-values'
 import { NetworkFields } from './NetworkFields'
 import { ReshapeForm } from './ReshapeForm'
 import type { Network } from './tree'
@@ -82,7 +82,8 @@ function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
   const [before] = useState(network)
   const vlans = useVlans()
   const { refusal, isBusy, submit } = useSubmit(async data => {
-    const [old, typed] = [textsOf(before), textsInForm(data)]
+    const old = textsOf(before)
+    const typed = await textsWithVlanOfSite(data, vlans, before.inherited?.site)
     const values = form.current ? changedValues(form.current) : {}
     const hasValues = Object.keys(values).length > 0
     const known = [...vlans, ...vlanOf(before)]

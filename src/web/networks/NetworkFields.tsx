@@ -48,7 +48,7 @@ export function NetworkFields({ texts, customValues, hasFocus = false }: Props):
           list={`${id}vlans`}
           onChange={event => setTypedVlan(event.currentTarget.value.trim())}
         />
-        <Field {...input('gateway')} label={t('gateway')} />
+        <Field {...input('gateway')} label={t('gateway')} placeholder={t('gatewayEnds')} />
         <VlanOffer vlans={vlans} typed={typedVlan} stored={texts.vlan_id} />
         <Field {...input('site')} label={t('site')} className="wide" />
       </div>

@@ -6,9 +6,12 @@ import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { createNetwork, creationOf } from './actions'
 import { useCreationScopes, useManagedVrfs, useVlans } from './choices'
+import { parseBlock } from './cidr'
 import { Effects } from './Effects'
-import { changesBetween, textsInForm, textsOf } from './form-values'
+import { changesBetween, textsOf, textsWithVlanOfSite } from './form-values'
 import { NetworkFields } from './NetworkFields'
+import { networkAround } from './network-choices'
+import { useNetworkTree } from './tree-query'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
@@ -17,12 +20,16 @@ type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
   const [vrfs, vlans, dryRun] = [useManagedVrfs(), useVlans(), useDryRun()]
   const [scope] = useCreationScopes()
+  const tree = useNetworkTree()
   const form = useRef<HTMLFormElement>(null)
   const { refusal, isBusy, submit } = useSubmit(async data => {
+    const cidr = textOf(data, 'cidr')
+    const vrf = textOf(data, 'vrf') || (scope?.vrf ?? 'default')
+    const site = networkAround(tree, vrf, parseBlock(cidr))?.labels.site
     const body = {
-      cidr: textOf(data, 'cidr'),
-      vrf: textOf(data, 'vrf') || (scope?.vrf ?? 'default'),
-      ...changesBetween(textsOf(), textsInForm(data), vlans),
+      cidr,
+      vrf,
+      ...changesBetween(textsOf(), await textsWithVlanOfSite(data, vlans, site), vlans),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
     const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)

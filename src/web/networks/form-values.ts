@@ -1,5 +1,6 @@
 // Converts between a network, the texts in its form, and the body of a request.
-import { Refusal } from '../api/call'
+import { call, Refusal } from '../api/call'
+import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { numberOrText, splitList, textOf } from '../look/Form'
 import { t } from '../look/i18n'
@@ -38,7 +39,7 @@ export function textsOf(network: Partial<Api.Network> = {}) {
 
 const names = Object.keys(textsOf()) as Name[]
 
-export const textsInForm = (data: FormData): Texts => ({
+const textsInForm = (data: FormData): Texts => ({
   ...(Object.fromEntries(names.map(name => [name, textOf(data, name)])) as Texts),
   vlan_id: textOf(data, 'offered_vlan') || textOf(data, 'vlan_id'),
 })
@@ -58,9 +59,34 @@ function fieldsOf(name: Name, text: string, vlans: readonly Vlan[]): object {
   if (name === 'all_usable') return { all_usable: text !== '' }
   if (name !== 'vlan_id') return { [name]: text || null }
   if (/^\d*$/.test(text)) return { vlan_id: numberOrText(text), vlan: null }
-  const isMeant = (vlan: Vlan): boolean =>
-    vlanText(vlan) === text || normalizeForSearch(vlan.name ?? '') === normalizeForSearch(text)
-  const [id, another] = new Set(vlans.filter(isMeant).map(vlan => vlan.id))
-  if (!id || another) throw new Refusal(400, t('noSuchVlanName', { name: text }), name)
-  return { vlan: id }
+  const [id, another] = new Set(vlansNamed(text, vlans).map(vlan => vlan.id))
+  if (id && !another) return { vlan: id }
+  const note = !id && knownSession()?.confined ? ` ${t('onlyGranted')}` : ''
+  throw new Refusal(400, t('noSuchVlanName', { name: text }) + note, name)
+}
+
+function vlansNamed(text: string, vlans: readonly Vlan[]): Vlan[] {
+  return vlans.filter(
+    vlan =>
+      vlanText(vlan) === text || normalizeForSearch(vlan.name ?? '') === normalizeForSearch(text),
+  )
+}
+
+/**
+ * The texts of a form. If several VLANs have the typed name, it stands for the one of the network's site.
+ * @param inheritedSite counts unless the form gives a site
+ */
+export async function textsWithVlanOfSite(
+  data: FormData,
+  vlans: readonly Vlan[],
+  inheritedSite: string | undefined,
+): Promise<Texts> {
+  const texts = textsInForm(data)
+  const site = texts.site || inheritedSite
+  const named = /^\d*$/.test(texts.vlan_id) ? [] : vlansNamed(texts.vlan_id, vlans)
+  if (named.length < 2 || !site) return texts
+  const query = { kind: 'vlan', site } as const
+  const pools = await call({ method: 'GET', path: '/api/v1/number-pools', query })
+  const [only, another] = named.filter(vlan => pools.some(({ name }) => name === vlan.pool_name))
+  return only && !another ? { ...texts, vlan_id: vlanText(only) } : texts
 }

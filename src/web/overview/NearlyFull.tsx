@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { nameWithSite } from '../networks/network-choices'
 import { useTruncated } from '../parts/useTruncated'
 import type { NearlyFullNetwork } from './figures'
 import { VrfMark } from './VrfMark'
@@ -30,7 +31,7 @@ export function NearlyFull({
             </Link>
             <span className="cut grow">
               <VrfMark networkId={network.id} />
-              {[network.name, network.place].filter(Boolean).join(', ')}
+              {[nameWithSite(network), network.place].filter(Boolean).join(', ')}
             </span>
             <span className={network.free === 0 ? 'wrong-word num' : 'num'}>
               {t('nLeft', { n: network.free })}

@@ -4,6 +4,7 @@ import { panelOf, type Scope } from '../dhcp/scopes'
 import { isUnserved, outagesOf } from '../dhcp/troubles'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { nameWithSite } from '../networks/network-choices'
 import { useNetworkTree } from '../networks/tree-query'
 import { useTruncated } from '../parts/useTruncated'
 
@@ -43,7 +44,9 @@ function ScopeLines({ scopes, max }: Props & { readonly max: number }): ReactNod
             <Link to={panelOf(scope)} className="mono">
               {scope.cidr}
             </Link>
-            <span className="cut grow">{networks?.get(scope.network_id)?.network.name}</span>
+            <span className="cut grow">
+              {nameWithSite(networks?.get(scope.network_id)?.network)}
+            </span>
             {(scope.served || scope.fill !== 'ok') && <Room scope={scope} />}
             {scope.probing === 'all-answer' && (
               <p>

@@ -136,11 +136,12 @@ type TickProps = {
   readonly label: ReactNode
   readonly value?: string
   readonly isOn?: boolean | undefined
+  readonly autoFocus?: boolean
 }
 
 /** An uncontrolled checkbox. */
-export function CheckboxField({ name, label, value, isOn = false }: TickProps): ReactNode {
-  return <Checkbox name={name} label={label} value={value} defaultChecked={isOn} />
+export function CheckboxField({ isOn = false, ...inputProps }: TickProps): ReactNode {
+  return <Checkbox {...inputProps} defaultChecked={isOn} />
 }
 
 /** A refused value must not stay folded away. */

@@ -3,13 +3,17 @@ import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate } from '../look/route'
+import { GrantsNote } from './GrantsNote'
 import { Panel } from './Page'
 
 /** Takes the place of an item's panel. @param props.list the route of the list that it would be in */
 export function MissingPanel({ list }: { readonly list: string }): ReactNode {
   return (
     <Panel title={t('itemNotFound')} onClose={() => navigate(list)}>
-      <p>{t('noSuchItem')}</p>
+      <p>
+        {t('noSuchItem')}
+        <GrantsNote />
+      </p>
       <p className="way">
         <Link to={list}>{t('backToTheList')}</Link>
       </p>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { createGrant, holderText } from '../access/grants'
+import { RestOfSite, readFurtherScopes } from '../access/RestOfSite'
 import { readScope, ScopeFields } from '../access/ScopeFields'
 import type { Level, Scope } from '../api/types'
 import { t } from '../look/i18n'
@@ -20,15 +21,16 @@ export function NewGrant({ onClose }: { readonly onClose: () => void }): ReactNo
     ...users.map(({ username }) => ({ user: username })),
   ]
   const [user, team] = [query.get('user'), query.get('team')]
-  const create = async (readField: FieldReader): Promise<void> => {
+  const create = async (readField: FieldReader, form: HTMLFormElement): Promise<void> => {
     const numberIn = (name: string) => (readField(name) === '' ? null : Number(readField(name)))
-    await createGrant({
+    const grant = {
       ...JSON.parse(readField('holder')),
       ...readScope(readField),
       own_only: readField('own_only') !== '',
       addresses_max: numberIn('addresses_max'),
       prefix_length_min: numberIn('prefix_length_min'),
-    })
+    }
+    await createGrant(grant, readFurtherScopes(form))
     onClose()
   }
   return (
@@ -44,11 +46,18 @@ export function NewGrant({ onClose }: { readonly onClose: () => void }): ReactNo
             ...holders.map(holder => [JSON.stringify(holder), holderText(holder)] as const),
           ]}
         />
-        <ScopeFields vrf={query.get('vrf')} cidr={query.get('cidr')} limits={limitFields} />
+        <ScopeFields vrf={query.get('vrf')} cidr={query.get('cidr')} limits={furtherFields} />
       </Form>
     </Panel>
   )
 }
+
+const furtherFields = (scope: Scope, level: Level): ReactNode => (
+  <>
+    <RestOfSite scope={scope} />
+    {limitFields(scope, level)}
+  </>
+)
 
 const limitFields = ({ vrf, zone }: Scope, level: Level): ReactNode =>
   level !== 'view' &&

@@ -47,7 +47,15 @@ export function facts(draw: Draw): AllocationFacts {
 export function subnetFacts(draw: Draw, cidr: Cidr): SubnetFacts {
   const linkLocal = cidr.family === 6 ? 'fe80::1' : null
   return {
-    gateway: draw.oneOf(null, linkLocal, draw.ipIn(cidr), draw.ipIn(cidr), draw.ipIn(cidr)),
+    gateway: draw.oneOf(
+      null,
+      linkLocal,
+      draw.ipIn(cidr),
+      draw.ipIn(cidr),
+      draw.ipIn(cidr),
+      'first',
+      'last',
+    ),
     vlanId: draw.rarely(5000, draw.oneOf(null, null, 1, 2, 3)),
     location: draw.text(),
     // Before command version 10, this field named the VLAN.

@@ -29,6 +29,7 @@ import { hostParameters, isSearch, listFound } from './found-allocations.js'
 import { inheritedOf, labelParameters } from './inherited-labels.js'
 import { allocationsAt } from './lookups.js'
 import { etagWith, notModified } from './networks.js'
+import { submitForHosts } from './other-family.js'
 import { releaseRevision } from './release-revision.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
@@ -98,7 +99,7 @@ const releaseAllocation = defineRoute({
     // The expected revision comes from the body or from If-Match.
     const ifRevision = releaseRevision(call, body.revision)
     const command = releaseCommand<never>({ ...body, id: call.param('id') })
-    const { headers } = await submit(call, { ...command, ifRevision }, body)
+    const { headers } = await submitForHosts(call, { ...command, ifRevision }, body)
     return { status: 204, body: null, headers }
   },
 })
@@ -171,7 +172,7 @@ const moveAllocation = defineRoute({
   },
   handle: async (call, { body }) => {
     const command = moveCommand({ id: call.param('id'), ...body }, ifMatchRevision(call), '')
-    const { result, headers } = await submit(call, command, body)
+    const { result, headers } = await submitForHosts(call, command, body)
     return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })
@@ -215,7 +216,7 @@ const updateAllocation = defineRoute({
   },
   handle: async (call, { body }) => {
     const command = updateCommand(call.param('id'), ifMatchRevision(call), body)
-    const { result, headers } = await submit(call, command, body)
+    const { result, headers } = await submitForHosts(call, command, body)
     return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })
@@ -316,7 +317,7 @@ const bulk = defineRoute({
   handle: async (call, { body }) => {
     const command = bulkCommand(body, call.app.nowMs())
     await requireStepPermissions(call, command.steps)
-    const { result, headers } = await submit(call, command, body)
+    const { result, headers } = await submitForHosts(call, command, body)
     const onlyRepeats = result.type === 'transaction' && result.results.every(isRepeated)
     return { status: onlyRepeats ? 200 : 201, body: presentBulk(result, call.view.reads), headers }
   },

@@ -82,6 +82,7 @@ const Access = Type.Object(
     level: { ...levelOrNull, description: 'The highest that role and grants give; null: none.' },
     role_level: { ...levelOrNull, description: 'What the role alone gives.' },
     grants: listOf(GrantView.schema),
+    confined: Type.Boolean({ description: 'Whether only a part of the plan is shown.' }),
   },
   { title: 'Access', ...noExtraFields },
 )
@@ -207,6 +208,7 @@ const readAccess = defineRoute({
       level: highestLevel(allowances),
       role_level: highestLevel(allowances.filter(({ grant }) => grant === null)),
       grants: presentGrants(call, allowances),
+      confined: rights.isConfined,
     }
     return { status: 200, body: JSON.stringify(body) }
   },

@@ -1,7 +1,23 @@
 // Creates or changes a network together with its labels and its gateway's name, all or nothing.
 
-import type { Address, Command, Network, TransactionStep } from '../../../ledger/index.js'
-import { gatewayHostOf, gatewayNameSteps, planAndRetry } from '../../../service/index.js'
+import {
+  type Address,
+  type Cidr,
+  type Command,
+  GATEWAY_OF_STEP,
+  gatewayAtEnd,
+  isGatewayEnd,
+  type Network,
+  parseCidr,
+  type TransactionStep,
+} from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
+import {
+  gatewayHostOf,
+  gatewayNameSteps,
+  namingStep,
+  planAndRetry,
+} from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
 import type { Call } from '../../call.js'
 import { readDroppedLabels } from '../../commands/dropped-labels.js'
@@ -41,10 +57,15 @@ export async function newNetworkSteps(
 ): Promise<TransactionStep[]> {
   const steps = forClusterVersion(command, call.view.reads.cluster()?.commandVersion ?? 1)
   if (!body.gateway_name) return steps
+  const { place, vrf, allUsable = false } = command
+  // Only the ledger knows which block of the parent it takes, and nothing has an address in it yet.
+  if ('parentId' in place && isGatewayEnd(body.gateway))
+    return [...steps, namingStep({ step: 0 }, GATEWAY_OF_STEP, body.gateway_name)]
   const { reads } = await call.awaitLinearizableRead()
-  const { place, vrf } = command
+  const cidr = 'cidr' in place ? parseCidr(place.cidr) : null
+  const gateway = addressOf(body, cidr === null || isFailure(cidr) ? null : { ...cidr, allUsable })
   const vrfId = 'parentId' in place ? reads.network(place.parentId)?.vrfId : reads.vrfNamed(vrf)?.id
-  const wanted = { networkId: { step: 0 }, gateway: addressOf(body), name: body.gateway_name }
+  const wanted = { networkId: { step: 0 }, gateway, name: body.gateway_name }
   // Without a parent or VRF, the first step is refused.
   const naming = vrfId === undefined ? [] : gatewayNameSteps(null, { ...wanted, vrfId }, reads)
   return [...steps, ...naming]
@@ -80,14 +101,19 @@ function patchSteps(
   const tags = tagsWithLabels(network.tags, body, reads) ?? [...network.tags]
   const update = networkUpdateCommand(id, ifRevision, { ...body, tags })
   if (body.gateway_name === undefined) return [update]
+  const { all_usable: allUsable = network.allUsable } = body
   const value = subnet?.gateway ?? null
   const current = value === null ? null : { family, value }
-  const gateway = body.gateway === undefined ? current : addressOf(body)
+  const gateway = body.gateway === undefined ? current : addressOf(body, { ...network, allUsable })
   const wanted = { networkId: id, vrfId, gateway, name: body.gateway_name || null }
   return [update, ...gatewayNameSteps(gatewayHostOf(network, reads), wanted, reads)]
 }
 
-function addressOf({ gateway }: NetworkPatch): Address | null {
+function addressOf(
+  { gateway }: NetworkPatch,
+  network: (Cidr & Pick<Network, 'allUsable'>) | null,
+): Address | null {
+  if (network !== null && isGatewayEnd(gateway)) return gatewayAtEnd(gateway, network)
   return gateway ? requireAddress('gateway', gateway) : null
 }
 

@@ -3,16 +3,17 @@
 import { Type } from '@sinclair/typebox'
 import type { NumberKind, NumberPool } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { expectResult, type ResultOf } from '../../../service/index.js'
+import { expectResult, poolsOfSite, type ResultOf } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { createNumberPoolCommand } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
-import { answerList, pageParameters } from '../../lists/lists.js'
+import { answerList, inMemoryList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
+import { labelParameters, wantedLabelsOf } from './inherited-labels.js'
 import * as schemas from './number-schemas.js'
 
 export const NUMBER_POOLS_DOCS_TAG = 'Number pools'
@@ -31,23 +32,31 @@ const listPools = defineRoute({
   reads: true,
   query: Type.Object({
     kind: Type.Optional(schemas.numberKind),
+    site: {
+      ...labelParameters.site,
+      description:
+        "Only the site's pools: those with its tag, name or layer-2 domain, or else those whose VLANs its networks use.",
+    },
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.NumberPool.schema) } },
   handle: (call, { query }) => {
     const { reads, scans } = call.view
     const kinds = query.kind === undefined ? everyKind : [query.kind]
+    const render = (pool: NumberPool) => {
+      const figures = reads.numberFigures(pool.id)
+      return (
+        figures && schemas.NumberPool.toJson(pool, { ...figures, next: reads.nextNumber(pool.id) })
+      )
+    }
+    const [site] = wantedLabelsOf(query, reads)
+    if (site !== undefined)
+      return answerList(call, query, inMemoryList(poolsOfSite(site, kinds, reads), render))
     return answerList(call, query, {
       page: page => reads.numberPoolPage(kinds, page),
       scan: signal => scans.numberPools(kinds, signal),
       idOf: pool => pool.id,
-      render: pool => {
-        const figures = reads.numberFigures(pool.id)
-        return (
-          figures &&
-          schemas.NumberPool.toJson(pool, { ...figures, next: reads.nextNumber(pool.id) })
-        )
-      },
+      render,
     })
   },
 })

@@ -42,6 +42,11 @@ export const ErrorBody = Type.Object(
     code: Type.Integer({ description: 'The HTTP status.' }),
     ...errorFieldSchemas,
     step_error: Type.Optional(Type.String({ description: "A refused step's own message." })),
+    hint: Type.Optional(
+      Type.String({
+        description: 'That the caller sees only a part of the plan, if that may be why.',
+      }),
+    ),
     existing_id: Type.Optional(Type.String({ description: 'Id of the existing object.' })),
   },
   { title: 'Error', additionalProperties: true },
@@ -60,7 +65,8 @@ const subnetFields = {
     Type.String({
       nullable: true,
       maxLength: 64,
-      description: 'An address in the network; it is then allocated only by its address.',
+      description:
+        'An address in the network, or `first` or `last`; it is then allocated only by its address.',
     }),
   ),
   vlan_id: Type.Optional(vlanId),

@@ -30,6 +30,7 @@ import { networkReshapeRoutes } from './network-reshape.js'
 import { networkRoutes } from './networks.js'
 import { NUMBER_POOLS_DOCS_TAG, numberPoolRoutes } from './number-pools.js'
 import { numberRoutes } from './numbers.js'
+import { otherFamilyRoutes } from './other-family.js'
 import { providerSignInRoutes } from './provider-sign-in.js'
 import { rangeRoutes } from './ranges.js'
 import { reservationRoutes } from './reservations.js'
@@ -62,6 +63,7 @@ export const coreSurface: Surface = {
     ...allocationRoutes,
     ...addressHistoryRoutes,
     ...addressRelationRoutes,
+    ...otherFamilyRoutes,
     ...hostHistoryRoutes,
     ...addressTableRoutes,
     ...reservationRoutes,

@@ -7,11 +7,11 @@ import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { readDroppedLabels } from '../../commands/dropped-labels.js'
 import { isRepeated } from '../../commands/holder-fields.js'
-import { submit } from '../../commands/submit.js'
 import { Block, IpPool } from '../../resources/ip-pools.js'
 import { defineRoute, type Route } from '../../route.js'
 import { networkJson } from './lookups.js'
 import { NumberClaim, NumberPool } from './number-schemas.js'
+import { submitForHosts } from './other-family.js'
 import { Range } from './range-view.js'
 import { Reservation } from './reservation-view.js'
 import { ErrorBody } from './schemas.js'
@@ -49,7 +49,7 @@ const transact = defineRoute({
     const steps = body.steps.map((step, index) => planStepWithIndex(step, index, call.app.nowMs()))
     await requireStepPermissions(call, steps)
     const dropped = await readDroppedLabels(call, steps.flatMap(networkEditOf))
-    const { result, headers } = await submit(call, { type: 'transaction', steps }, body)
+    const { result, headers } = await submitForHosts(call, { type: 'transaction', steps }, body)
     call.access.warn(dropped)
     const { results } = expectResult(result, 'transaction')
     const rendered = results.map(stepResult => presentResult(call, stepResult))

@@ -10,9 +10,11 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { resolveVrfCidr, type VrfCidr } from '../../core/vrf-cidr.js'
+import { GATEWAY_END_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
 import { countOffered } from '../../space/networks/usable-space.js'
+import { gatewayTextIn, isGatewayEnd } from './gateway-ends.js'
 import { effectsOf, type Prepared, written } from './network-effects.js'
 import { makeNetwork, networkExists, plannedNetwork } from './networks.js'
 import { planSubnet, readOptionalFacet } from './subnets.js'
@@ -37,12 +39,12 @@ export function prepareCreation(
   if (isFailure(tagList)) return tagList
   const refused = checkHoldHours(holdHours)
   if (refused !== null) return refused
-  const facet = readOptionalFacet(context, command)
-  if (isFailure(facet)) return facet
   const site =
     'cidr' in place
       ? resolveVrfCidr(context, command.vrf, place.cidr)
       : firstFreeSite(context, place.parentId, place.prefixLength)
+  const facet = readOptionalFacet(context, withGatewayAddress(context, command, site))
+  if (isFailure(facet)) return facet
   if (isFailure(site)) return site
   const plan = planSubnet(context, { ...site, cidr: { ...site.cidr, allUsable } }, facet.gateway)
   if (isFailure(plan)) return plan
@@ -59,6 +61,20 @@ export function prepareCreation(
       effectsOf(context, [], [{ ...plan, target: plannedNetwork(context, plan, facts) }]),
     write: () => answer({ type: 'network', network: makeNetwork(context, plan, facts) }),
   }
+}
+
+/** Where there is no room, that is the refusal, and not that `first` is no address. */
+function withGatewayAddress(
+  context: CommandContext,
+  command: Command<'network.create'>,
+  site: VrfCidr | Refused,
+): Command<'network.create'> {
+  const { subnet, allUsable = false } = command
+  if (context.version < GATEWAY_END_VERSION || !isGatewayEnd(subnet?.gateway)) return command
+  const gateway = isFailure(site)
+    ? null
+    : gatewayTextIn(context, subnet.gateway, { ...site.cidr, allUsable })
+  return { ...command, subnet: { ...subnet, gateway } }
 }
 
 function withChosenParent(

@@ -28,6 +28,7 @@ import { isSingleAddress, networkRange, rangeContains } from '../../space/addres
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { edgesOf } from '../../space/networks/usable-edges.js'
 import type { SubnetFacts } from './commands.js'
+import { gatewayTextIn } from './gateway-ends.js'
 import { type Prepared, written } from './network-effects.js'
 import { makeNetwork, type NetworkPlan, planNetwork, saveNetwork } from './networks.js'
 import { VLAN_ID_MAX, withVlan } from './vlan-links.js'
@@ -129,7 +130,10 @@ export function updateSubnet(context: CommandContext, command: Command<'subnet.u
       ? { fields: old.customFields }
       : changeCustomFields(context, 'subnet', old.customFields, customFields)
   if (isFailure(custom)) return custom
-  const gateway = set.gateway === undefined ? null : readGateway(set.gateway)
+  const gateway =
+    set.gateway === undefined
+      ? null
+      : readGateway(gatewayTextIn(context, set.gateway, { ...network, allUsable }))
   if (isFailure(gateway)) return gateway
   const gatewayRefusal =
     gateway === null ? null : checkGateway(context, node, gateway.address, allUsable)

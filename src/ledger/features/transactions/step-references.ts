@@ -4,7 +4,9 @@ import { isFailure } from '../../../lib/index.js'
 import type { StepCommand } from '../../core/commands.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import type { Result } from '../../core/outcomes.js'
+import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
+import { GATEWAY_OF_STEP } from '../networks/gateway-ends.js'
 import type { StepReference, TransactionStep } from './commands.js'
 
 /** Extracts a referenced value from a result. `read` returns null if the result has none. */
@@ -23,6 +25,7 @@ const allocationId: Extractor<number> = {
   read: result =>
     result.type === 'allocation' || result.type === 'block' ? result.allocation.id : null,
 }
+const gateway: Extractor<string> = { description: 'a gateway', read: gatewayTextOf }
 const cidr: Extractor<string> = { description: 'a block or network', read: cidrOf }
 const poolName: Extractor<string> = {
   description: 'a pool',
@@ -101,6 +104,11 @@ function resolveAllocation(
   const { place } = step
   const network = resolveReference(results, 'network_id', step.networkId, networkId)
   if (isFailure(network)) return network
+  if ('ip' in place && place.ip === GATEWAY_OF_STEP && typeof step.networkId === 'object') {
+    const ip = resolveReference(results, 'ip', step.networkId, gateway)
+    if (isFailure(ip)) return ip
+    return { command: { ...step, networkId: network.value, place: { ip: ip.value } } }
+  }
   if (!('rangeId' in place)) return { command: { ...step, networkId: network.value, place } }
   const range = resolveReference(results, 'range_id', place.rangeId, rangeId)
   if (isFailure(range)) return range
@@ -119,6 +127,13 @@ function resolveReference<Value extends string | number>(
   if (result === undefined) return refusal('only an earlier step may be referred to')
   const value = extractor.read(result)
   return value === null ? refusal(`that step does not give ${extractor.description}`) : { value }
+}
+
+function gatewayTextOf(result: Result): string | null {
+  if (result.type !== 'network') return null
+  const { family, subnet } = result.network
+  const value = subnet?.gateway ?? null
+  return value === null ? null : formatAddress(family, value)
 }
 
 function cidrOf(result: Result): string | null {

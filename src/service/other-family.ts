@@ -1,0 +1,100 @@
+// What belongs together across IPv4 and IPv6: the two addresses of a host, and the networks of one link or site.
+import {
+  type Allocation,
+  ANY_NETWORK,
+  dnsNameOf,
+  fqdnOf,
+  isClientNamed,
+  isUnpublished,
+  keysOf,
+  type Network,
+  PUBLISHERS_MAX,
+  shareMac,
+  withBothRecords,
+} from '../ledger/index.js'
+import { tagValue } from '../lib/index.js'
+import type { Reads } from '../store/index.js'
+
+/** How many more rows may be read. The addresses of one request share it, as thousands may be called `gateway`. */
+export type NameBudget = { rows: number }
+
+export const newNameBudget = (): NameBudget => ({ rows: PUBLISHERS_MAX })
+
+/**
+ * The host's address of the other family. The two must be the only ones with their full name in their VRF, and must
+ * not differ in MAC or owner.
+ */
+export function otherAddressOf(
+  host: Allocation,
+  reads: Reads,
+  budget = newNameBudget(),
+): Allocation | null {
+  const name = fullNameOf(host, reads)
+  if (name === null) return null
+  let other: Allocation | null = null
+  for (const key of keysOf(name))
+    for (const namesake of reads.names.claimsNamed(key)) {
+      if (--budget.rows < 0) return null
+      if (namesake.id === host.id || namesake.vrfId !== host.vrfId) continue
+      if (fullNameOf(namesake, reads) !== name) continue
+      if (namesake.family === host.family || other !== null) return null
+      other = namesake
+    }
+  return other !== null && areOneDevice(host, other) ? other : null
+}
+
+/** null unless somebody gave this single, live address a name that may be published. */
+function fullNameOf(claim: Allocation, reads: Reads): string | null {
+  if (claim.hostname === null || claim.kind !== 'address' || claim.status !== 'allocated')
+    return null
+  if (isUnpublished(claim) || isClientNamed(claim)) return null
+  return fqdnOf(withBothRecords(claim), reads.zones()) ?? dnsNameOf(claim.hostname)
+}
+
+function areOneDevice(one: Allocation, other: Allocation): boolean {
+  const haveMacs = Boolean(one.details?.mac && other.details?.mac)
+  const haveOwners = Boolean(one.owner && other.owner)
+  return (!haveMacs || shareMac(one, other)) && (!haveOwners || one.owner === other.owner)
+}
+
+/** Those on its VLAN; or, if it is a site's outermost network, the site's outermost ones. By id. */
+export function otherFamilyNetworksOf(network: Network, reads: Reads): Network[] {
+  const vlanId = network.subnet?.vlanId ?? null
+  const filter = {
+    ...ANY_NETWORK,
+    vrf: reads.vrf(network.vrfId)?.name ?? '',
+    family: network.family === 4 ? 6 : 4,
+  } as const
+  const found =
+    vlanId === null
+      ? outermostOfSite(network, reads, site => reads.plan.networksMatching({ ...filter, site }))
+      : reads.plan
+          .networksMatching({ ...filter, vlanId })
+          .filter(other => shareVlan(network, other, reads))
+  return found.sort((a, b) => a.id - b.id)
+}
+
+function outermostOfSite(
+  network: Network,
+  reads: Reads,
+  networksOf: (site: string) => readonly Network[],
+): Network[] {
+  const site = tagValue(network.tags, 'site')
+  if (site === null) return []
+  const { matches } = reads.plan.wantedLabel('site', site)
+  const isOutermost = (one: Network) =>
+    !reads
+      .surroundings(one.vrfId, one, 0)
+      .containing.some(({ tags }) => matches(tagValue(tags, 'site')))
+  return isOutermost(network) ? networksOf(site).filter(isOutermost) : []
+}
+
+/** Of two networks with one VLAN number. Every site may use that number, so a bare one counts only within a site. */
+function shareVlan(one: Network, other: Network, { plan }: Reads): boolean {
+  const vlan = plan.vlanOf(one)
+  const otherVlan = plan.vlanOf(other)
+  if (vlan !== null && otherVlan !== null) return vlan.claim.id === otherVlan.claim.id
+  const site = plan.labelOf(one.id, 'site')
+  const otherSite = plan.labelOf(other.id, 'site')
+  return site === null ? otherSite === null : plan.wantedLabel('site', site).matches(otherSite)
+}

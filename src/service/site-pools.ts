@@ -1,0 +1,22 @@
+// Which number pools are a site's. A pool has no site field, so its tag, its name or its use says it.
+import type { NumberKind, NumberPool, WantedLabel } from '../ledger/index.js'
+import { tagValue } from '../lib/index.js'
+import type { Reads } from '../store/index.js'
+import { allPages } from './all-pages.js'
+
+/** Those that are tagged with the site or named like it; if there are none, those whose VLANs its networks use. */
+export function poolsOfSite(
+  site: WantedLabel,
+  kinds: readonly NumberKind[],
+  reads: Reads,
+): NumberPool[] {
+  const pools = [...allPages(page => reads.numberPoolPage(kinds, page))]
+  const named = pools.filter(({ details, name, administrator: domain }) => {
+    const tagged = tagValue(details?.tags ?? [], 'site')
+    return tagged === null ? site.matches(name) || site.matches(domain) : site.matches(tagged)
+  })
+  if (named.length > 0) return named
+  const { plan } = reads
+  const usedIds = new Set(plan.networksLabelled(site).map(network => plan.vlanOf(network)?.pool.id))
+  return pools.filter(({ id }) => usedIds.has(id))
+}

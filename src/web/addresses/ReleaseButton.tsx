@@ -1,0 +1,26 @@
+// Releases one address at a click. If its host has one of the other family, it asks whether that goes too.
+import type { ReactNode } from 'react'
+import type { Allocation } from '../api/types'
+import { t } from '../look/i18n'
+import { ActionButton } from '../parts/ActionButton'
+import { CheckboxField } from '../parts/Form'
+import { AskFirst } from './AskFirst'
+import { release } from './actions'
+import { releaseBoth, useOtherAddress } from './other-address'
+
+export function ReleaseButton({ allocation }: { readonly allocation: Allocation }): ReactNode {
+  const other = useOtherAddress(allocation.id)
+  if (other === undefined)
+    return <ActionButton work={() => release(allocation)}>{t('release')}</ActionButton>
+  return (
+    <AskFirst
+      label={t('release')}
+      question={t('askReleaseOne', { ip: allocation.ip })}
+      work={readField =>
+        readField('both') ? releaseBoth([allocation, other]) : release(allocation)
+      }
+    >
+      <CheckboxField name="both" label={t('alsoRelease', { ip: other.ip })} isOn autoFocus />
+    </AskFirst>
+  )
+}

@@ -1,0 +1,35 @@
+// How a network is named wherever it is chosen or listed away from the tree. Every site has an "Office".
+import type { Network, NetworkTreeData, TreeNode } from './tree'
+
+export function nameWithSite(network: Network | undefined): string {
+  return [network?.name, network?.labels.site].filter(Boolean).join(' · ')
+}
+
+/** @param cidr stands alone while the tree is loading */
+export function choiceText(cidr: string, network: Network | undefined): string {
+  return [cidr, nameWithSite(network)].filter(Boolean).join(' · ')
+}
+
+/** Without those that only hold other networks. */
+export function networksForHosts(tree: NetworkTreeData | undefined): Network[] {
+  const isContainer = ({ network, children }: TreeNode): boolean =>
+    network.labels.status === 'container' || (children.length > 0 && !network.isUsed)
+  return [...(tree?.byId.values() ?? [])]
+    .filter(node => !isContainer(node))
+    .map(node => node.network)
+}
+
+/** The innermost network that holds the address or block. */
+export function networkAround(
+  tree: NetworkTreeData | undefined,
+  vrf: string | undefined,
+  inner: Pick<Network, 'version' | 'start' | 'end'> | null | undefined,
+): Network | undefined {
+  if (!inner) return undefined
+  const holds = ({ network }: TreeNode): boolean =>
+    network.version === inner.version && network.start <= inner.start && inner.end <= network.end
+  let around: TreeNode | undefined
+  for (let node = tree?.roots.get(vrf ?? '')?.find(holds); node; node = node.children.find(holds))
+    around = node
+  return around?.network
+}
