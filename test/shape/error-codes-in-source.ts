@@ -45,7 +45,7 @@ type Reader = (text: string) => GivenError[]
 
 /** For each file under src/http, a reader for each call whose code or status is computed. */
 const readers: { readonly [path: string]: readonly Reader[] } = {
-  'answer/fail.ts': [passesOn, () => errorsOf(gatewayErrors), () => errorsOf(refusals)],
+  'answer/fail.ts': [passesOn, passesOn, () => errorsOf(gatewayErrors), () => errorsOf(refusals)],
   'access/token-errors.ts': [
     () => Object.keys(tokenErrors).map(code => [code, tokenError(code as TokenFault).status]),
   ],
