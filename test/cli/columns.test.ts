@@ -21,7 +21,7 @@ t.test('--columns picks and orders the columns of CSV and of tables', async t =>
       'hostname,ip\nweb-2,10.0.0.2\nweb-1,10.0.0.1\n',
     ],
     ['list -o csv --columns id,mac_address', 'id,mac_address\nalloc-1,\nalloc-2,\n'],
-    ['network list -o csv --columns colour,id', 'tenant,id\n,net-1\n'],
+    ['network list -o csv --columns tenant,id', 'tenant,id\n,net-1\n'],
     ['list --columns tags,Network_ID', 'TAGS  NETWORK_ID\na,b   net-1\n-     net-1\n'],
   ] as const)
     t.same(await cli(line), { code: 0, out, err: '' }, line)
