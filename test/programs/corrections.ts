@@ -36,6 +36,13 @@ export const corrections: readonly Correction[] = [
   },
   {
     release: '1.3.0',
+    step: /^old on new node: (on the full node: )?ipam list .*-o csv$/,
+    difference: /^out\.header: column \d+, (holders|range_id|moved_to) is now (site|inherited)$/,
+    reason:
+      "Its command line puts a column where a row first has it, so a node's new field can precede one that only later rows have. Today's puts them last.",
+  },
+  {
+    release: '1.3.0',
     step: /^old on new node: ipam (backup \S+|cluster status) -o csv$/,
     difference:
       /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,

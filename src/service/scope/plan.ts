@@ -5,6 +5,7 @@ import {
   type AddressUse,
   dhcpOf,
   intersectRanges,
+  type LabelKey,
   type Network,
   networkRange,
   type Occupant,
@@ -21,7 +22,8 @@ const UNUSED: AddressUse = { kind: 'free', network: null, occupant: null, range:
 export function scopedPlan(sight: Sight): PlanReads {
   const { whole } = sight
   const { plan } = whole
-  const shown = (networks: readonly Network[]) => networks.filter(each => sight.showsNetwork(each))
+  const isShown = (network: Network) => sight.showsNetwork(network)
+  const shown = (networks: readonly Network[]) => networks.filter(isShown)
   const rangeIfShown = (range: Range | null) => (range && sight.showsContent(range) ? range : null)
   const wireAsSeen = (wire: SharedWire | null): SharedWire | null => {
     const networks = shown(wire?.networks ?? [])
@@ -59,11 +61,11 @@ export function scopedPlan(sight: Sight): PlanReads {
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),
     freeBlocks: ifShown(sight, plan.freeBlocks.bind(plan), []),
-    networksMatching: (filter, options) => shown(plan.networksMatching(filter, options)),
-    // What a visible network inherits is a fact about it, even if the network around it is hidden.
-    labelOf: ifShown(sight, plan.labelOf.bind(plan), null),
+    networksMatching: (filter, options) =>
+      shown(plan.networksMatching(filter, { ...options, isShown })),
+    labelOf: ifShown(sight, (id: number, key: LabelKey) => plan.labelOf(id, key, isShown), null),
     wantedLabel: (key, text) => plan.wantedLabel(key, text),
-    networksLabelled: label => shown(plan.networksLabelled(label)),
+    networksLabelled: label => shown(plan.networksLabelled(label, isShown)),
     outsideNetworks: vrfId =>
       plan
         .outsideNetworks(vrfId)

@@ -1,6 +1,6 @@
 // Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations; the rest
 // costs a walk through the scope.
-import { labelKeys, numberKinds, type TagUsesView } from '../../ledger/index.js'
+import { numberKinds, type TagUsesView } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import { occupantsOutside } from './plan.js'
@@ -54,7 +54,7 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
       (kind === undefined || kind === 'allocation' ? inNetworks(tag) : 0),
     *names() {
       const seen = new Set<string>()
-      for (const counts of [uses, ...byNetwork, labelTagsOf(sight)])
+      for (const counts of [uses, ...byNetwork])
         for (const tag of counts.keys()) {
           if (!seen.has(tag)) yield tag
           seen.add(tag)
@@ -62,15 +62,4 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
     },
     inNetwork: closed(sight),
   }
-}
-
-/** A visible network may inherit a tenant or site from one that is hidden. */
-function labelTagsOf(sight: Sight): ReadonlySet<string> {
-  const tags = new Set<string>()
-  for (const id of sight.networkIds())
-    for (const key of labelKeys) {
-      const value = sight.whole.plan.labelOf(id, key)
-      if (value !== null) tags.add(`${key}=${value}`)
-    }
-  return tags
 }

@@ -3,7 +3,12 @@ import { DEFAULT_STATUS, isFailure, statusOf, tagValue } from '../../../lib/inde
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
 import { type Cidr, networkRange, rangeContains } from '../../space/address/range.js'
-import { labelValueOf, passesToNetworks, withHeirs } from '../../space/networks/labels.js'
+import {
+  type IsShown,
+  labelValueOf,
+  passesToNetworks,
+  withHeirs,
+} from '../../space/networks/labels.js'
 import { labelTerm, tagTerms, vlanTerm } from '../../space/networks/network-index.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { composed, labelKeys } from '../../space/networks/tag-forms.js'
@@ -26,8 +31,8 @@ export class NetworkSearch {
     readonly context: CommandContext,
     readonly filter: NetworkFilter,
     readonly place: Place,
-    /** Whether a tenant or site also counts if the network only inherits it. */
-    readonly inherits = false,
+    /** The networks whose tenant or site also counts for those in them; null if only their own counts. */
+    readonly inheritsFrom: IsShown | null = null,
   ) {
     const family = filter.family ?? place.parent?.family
     this.#families = family ? [family] : [4, 6]
@@ -56,9 +61,9 @@ export class NetworkSearch {
   }
 
   /** The same search with inherited labels; null if it asks for none that can be inherited. */
-  withInherited(): NetworkSearch | null {
+  withInherited(isShown: IsShown): NetworkSearch | null {
     if (!this.#labels.some(({ key }) => passesToNetworks(key))) return null
-    return new NetworkSearch(this.context, this.filter, this.place, true)
+    return new NetworkSearch(this.context, this.filter, this.place, isShown)
   }
 
   matches(node: NetworkNode): boolean {
@@ -81,7 +86,9 @@ export class NetworkSearch {
       (cidr === null || (prefixLength === cidr.prefixLength && liesIn(cidr))) &&
       (parent === null || (prefixLength > parent.prefixLength && liesIn(parent))) &&
       this.#labels.every(({ key, matches }) =>
-        matches(this.inherits ? labelValueOf(node, key) : tagValue(tags, key)),
+        matches(
+          this.inheritsFrom ? labelValueOf(node, key, this.inheritsFrom) : tagValue(tags, key),
+        ),
       ) &&
       (this.#tags.size === 0 || tags.some(tag => tagTerms(tag).some(term => this.#tags.has(term))))
     )
@@ -132,7 +139,7 @@ export class NetworkSearch {
   }
 
   #mayBeInherited({ key }: WantedLabel): boolean {
-    return this.inherits && passesToNetworks(key)
+    return this.inheritsFrom !== null && passesToNetworks(key)
   }
 
   #setsOf(terms: readonly string[]): ReadonlySet<NetworkNode>[] {

@@ -4,6 +4,8 @@ import { INHERIT_VERSION } from '../../records/command-versions.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { Level } from '../access/entities.js'
+import { placeOfNetwork } from '../access/places.js'
+import { sees } from '../access/touch.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
 import { spendReads } from '../read-budget.js'
@@ -33,7 +35,8 @@ export function offerOf(
   const examinedBy = (one: NetworkSearch) =>
     examinedOnce(context, () => one.candidates(NETWORKS_EXAMINED_MAX, bounds))
   const offer = { examined: examinedBy(search), test: search, order: byAddress }
-  const wider = mayInherit && context.version >= INHERIT_VERSION ? search.withInherited() : null
+  if (!mayInherit || context.version < INHERIT_VERSION) return offer
+  const wider = search.withInherited(network => sees(context, placeOfNetwork(network)))
   if (wider === null) return offer
   const rankOf = (node: NetworkNode) => (search.matchesInAnyStatus(node) ? 0 : 1)
   const order: Offer['order'] = (a, b) => rankOf(a) - rankOf(b) || byAddress(a, b)

@@ -1,6 +1,7 @@
 // Tenant, site and role as they are derived from the tree. Nothing of this is stored, and filters and display both
 // ask `labelValueOf`, so they cannot disagree.
 import { tagValue } from '../../../lib/index.js'
+import type { Network } from '../../core/entities.js'
 import type { NetworkNode } from './network-node.js'
 import type { LabelKey } from './tag-forms.js'
 
@@ -9,11 +10,17 @@ export function passesToNetworks(key: LabelKey): boolean {
   return key !== 'role'
 }
 
+/** Whether the caller sees a network. A hidden one passes nothing on, or its labels would give it away. */
+export type IsShown = (network: Network) => boolean
+
+export const ALL_SHOWN: IsShown = () => true
+
 /** What follows the `=` of the network's own tag, or else of the nearest network around it that has one. */
-export function labelValueOf(node: NetworkNode, key: LabelKey): string | null {
-  const own = tagValue(node.network.tags, key)
-  if (own !== null || node.parent === null || !passesToNetworks(key)) return own
-  return labelValueOf(node.parent, key)
+export function labelValueOf(node: NetworkNode, key: LabelKey, isShown: IsShown): string | null {
+  const { network, parent } = node
+  const own = tagValue(network.tags, key)
+  if (own !== null || parent === null || !passesToNetworks(key)) return own
+  return isShown(parent.network) ? labelValueOf(parent, key, isShown) : null
 }
 
 /**
