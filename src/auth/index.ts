@@ -4,7 +4,7 @@ export type { AccessTokenRequest, IssuedToken } from './access-token.js'
 export { ACCESS_TTL_SECONDS, issueAccessToken, verifyAccessToken } from './access-token.js'
 export { isAddressAllowed } from './address-limits.js'
 export type { MadeApiToken } from './api-token.js'
-export { hashApiToken, isApiTokenText, makeApiToken } from './api-token.js'
+export { API_TOKEN_PREFIX, hashApiToken, isApiTokenText, makeApiToken } from './api-token.js'
 export type { Argon2, Argon2Parameters } from './argon2.js'
 export { argon2Defaults, nativeArgon2 } from './argon2.js'
 export type {

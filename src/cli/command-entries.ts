@@ -118,7 +118,8 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'export',
-    description: 'export data to a file, for a spreadsheet, NetBox, a DHCP or a DNS server',
+    description:
+      'export data to a file, for a spreadsheet, NetBox, a firewall, a DHCP or a DNS server',
     load: async io => (await import('./commands/export.js')).exportCommand(io),
   },
   {

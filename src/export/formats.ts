@@ -1,10 +1,11 @@
-// The streaming export formats. XLSX is not among them, as a workbook must be built in one piece.
+// The streaming export formats. A workbook and a firewall's list are not among them, as they are built in one piece.
 import type { ExportFormat } from '../lib/index.js'
 import type { Format } from './format.js'
 import { dhcpd, dnsmasq } from './formats/dhcp.js'
 import { hosts } from './formats/hosts.js'
 import { json } from './formats/json.js'
 import { kea } from './formats/kea.js'
+import { kea6 } from './formats/kea6.js'
 import { netboxAddresses, netboxPrefixes, netboxRanges, netboxVrfs } from './formats/netbox.js'
 import { netboxVlanGroups, netboxVlans } from './formats/netbox-vlans.js'
 import { csv } from './formats/table.js'
@@ -25,6 +26,7 @@ export const formats = {
   dhcpd,
   kea,
   dnsmasq,
-} satisfies { readonly [Name in Exclude<ExportFormat, 'xlsx'>]: Format }
+  kea6,
+} satisfies { readonly [Name in Exclude<ExportFormat, 'xlsx' | 'list'>]: Format }
 
 export type FormatName = keyof typeof formats

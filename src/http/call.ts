@@ -27,6 +27,8 @@ export class Call implements Client {
   consistency: Consistency = LINEARIZABLE
   /** Extra response headers, as a flat name/value list. */
   extraHeaders: string[] | null = null
+  /** What the client sent, if it gave CIDRs that have been replaced by the ids of networks. */
+  sentInPlaceOfIds: { readonly vrf: unknown; readonly body?: unknown } | null = null
   #language: Language | null = null
 
   constructor(

@@ -10,6 +10,9 @@ import type { Handler } from './listener.js'
 import { requestIdOf } from './request/request-headers.js'
 import { allowedMethods, type MountedSurface, type Surfaces } from './surfaces.js'
 
+/** Its slash is escaped, so that routes take the CIDR for one segment. */
+const CIDR_IN_PATH = /^(\/api\/v1\/networks\/[\da-f]*[.:][\da-f.:]*)\/(\d{1,3})(?=$|[/?])/i
+
 export function createDispatcher(app: App, surfaces: Surfaces): Handler {
   return (request, response, prepare) => {
     const path = originForm(request)
@@ -73,13 +76,13 @@ async function failAfterRateLimit(
  * The request's path and query (RFC 9112's "origin form"). An absolute URL, as proxies may send, is rewritten to it.
  */
 export function originForm(request: RoutedRequest): string {
-  const url = request.url ?? '/'
-  if (url.startsWith('/') || url === '*') return url
-  if (URL.canParse(url)) {
+  let url = request.url ?? '/'
+  if (!url.startsWith('/') && URL.canParse(url)) {
     const parsed = new URL(url)
-    request.url = `${parsed.pathname}${parsed.search}`
+    url = `${parsed.pathname}${parsed.search}`
   }
-  return request.url ?? '/'
+  request.url = url.replace(CIDR_IN_PATH, '$1%2F$2')
+  return request.url
 }
 
 function answerOptions(call: Call, allowed: readonly string[]): void {

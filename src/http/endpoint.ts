@@ -9,6 +9,7 @@ import type { RateLimitGate } from './limits/gate.js'
 import type { RouteMetrics } from './metrics.js'
 import { readJson } from './request/body.js'
 import { BodyCheck } from './request/body-check.js'
+import { NetworkCidrs } from './request/network-cidrs.js'
 import {
   compileQuery,
   consistencyOf,
@@ -28,6 +29,7 @@ export class Endpoint {
   /** null: any query is accepted, as for probes and pages. */
   readonly #parseQuery: QueryParser | null
   readonly #bodyCheck: Pick<BodyCheck, 'validate'> | null
+  readonly #cidrs: NetworkCidrs | null
   /** Fields of the body that are secrets. */
   readonly secretFields: readonly string[]
 
@@ -42,6 +44,7 @@ export class Endpoint {
     shown: Shown | null,
   ) {
     this.path = route.paths[0]
+    this.#cidrs = NetworkCidrs.of(route)
     // A route with a `reader` parses its own query and body. Otherwise they are validated against its schemas.
     const { reader } = route
     if (reader !== undefined) this.#parseQuery = reader.query
@@ -70,8 +73,12 @@ export class Endpoint {
       const queryStart = url.indexOf('?')
       const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
       if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
+      const inPath = this.#cidrs?.replaceInPath(call, query)
+      if (inPath) await inPath
       const body =
         this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
+      const inFields = this.#cidrs?.replaceInFields(call, query, body)
+      if (inFields) await inFields
       const answer = await answerOf(this.route, call, { query, body })
       if (answer === null) return
       const { warnings } = call.access
@@ -101,8 +108,9 @@ export class Endpoint {
 
 /** The route's query schema, including the parameters common to all reads. */
 export function querySchemaOf(route: Route) {
-  const routeParameters = route.query?.properties ?? {}
-  if (!route.reads && route.query === null) return null
+  const forCidrs = NetworkCidrs.of(route)?.parameters
+  if (!route.reads && route.query === null && forCidrs === undefined) return null
+  const routeParameters = { ...route.query?.properties, ...forCidrs }
   return Type.Object(
     { ...routeParameters, ...(route.reads ? consistencyParameters : {}) },
     { additionalProperties: false },

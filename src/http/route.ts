@@ -95,6 +95,11 @@ type RouteMetadata = {
   readonly guarded?: true
   /** Every client needs a token, and its role counts, even with `auth.core: open`. */
   readonly signedIn?: true
+  /**
+   * Whether this request may give a permanent token as the password of Basic authentication. Browsers send such a
+   * password again by themselves, so it is never for a write.
+   */
+  readonly takesBasic?: (call: Call) => boolean
   /** Exempt from rate limits. */
   readonly unlimited?: true
   /** Name of an additional rate limit, one of those that the route's API defines. */

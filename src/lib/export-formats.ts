@@ -15,6 +15,8 @@ export const exportFormats = [
   'dhcpd',
   'kea',
   'dnsmasq',
+  'kea6',
+  'list',
 ] as const
 
 export type ExportFormat = (typeof exportFormats)[number]

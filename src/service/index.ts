@@ -1,6 +1,7 @@
 // The application under every protocol. It also passes on the types and errors of the rooms below it that a protocol
 // meets, as a protocol may not import those rooms.
 export {
+  API_TOKEN_PREFIX,
   findPasswordProblem,
   type IssuedToken,
   type OfficeFunction,
@@ -105,7 +106,9 @@ export {
   type Serving,
   servingOf,
 } from './dhcp-serving.js'
+export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-list.js'
 export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
+export { hasLabelEverExisted, hasTagEverExisted } from './exports/former-tags.js'
 export { factNames } from './fact-names.js'
 export {
   countDataPoints,
@@ -122,7 +125,13 @@ export type { ListedLoss } from './imports/row-losses.js'
 export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
 export { itemsOfList, lengthOfList } from './imports/stored-list.js'
 export { StoredLosses } from './imports/stored-losses.js'
-export { hasAllLabels, inheritedValues, type Labelled, listingWithLabels } from './labels.js'
+export {
+  hasAllLabels,
+  inheritedValues,
+  type Labelled,
+  listingWithLabels,
+  withInheritedTags,
+} from './labels.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
 export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
@@ -149,7 +158,14 @@ export {
   openOidcFlow,
 } from './oidc-sign-in.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
-export { newNameBudget, otherAddressOf, otherFamilyNetworksOf } from './other-family.js'
+export {
+  fullNameOf,
+  isLease,
+  newNameBudget,
+  otherAddressOf,
+  otherFamilyNetworksOf,
+  staticOtherAddressOf,
+} from './other-family.js'
 export { isOwnOf, requireManage } from './own-things.js'
 export { type IsOutdated, planAndRetry } from './plan-and-retry.js'
 export type {

@@ -30,6 +30,11 @@ export function inheritedValues(thing: Labelled, reads: Reads): [LabelKey, strin
   return values
 }
 
+/** Its tags, and one for each label that it inherits. Only for reading. */
+export function withInheritedTags(thing: Labelled, reads: Reads): readonly string[] {
+  return [...thing.tags, ...inheritedValues(thing, reads).map(label => label.join('='))]
+}
+
 export function hasAllLabels(
   thing: Labelled,
   wanted: readonly WantedLabel[],

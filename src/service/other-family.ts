@@ -5,6 +5,8 @@ import {
   dnsNameOf,
   fqdnOf,
   isClientNamed,
+  isDhcpLease,
+  isImportedLease,
   isUnpublished,
   keysOf,
   type Network,
@@ -29,25 +31,43 @@ export function otherAddressOf(
   reads: Reads,
   budget = newNameBudget(),
 ): Allocation | null {
-  const name = fullNameOf(host, reads)
-  if (name === null) return null
   let other: Allocation | null = null
-  for (const key of keysOf(name))
+  for (const namesake of namesakesOf(host, reads, budget)) {
+    if (namesake.family === host.family || other !== null) return null
+    other = namesake
+  }
+  const hasReadAll = budget.rows >= 0
+  return hasReadAll && other !== null && areOneDevice(host, other) ? other : null
+}
+
+/** Likewise, but the host may have several addresses of a family, and DHCP leases do not count. */
+export function staticOtherAddressOf(host: Allocation, reads: Reads): Allocation | null {
+  for (const other of namesakesOf(host, reads, newNameBudget()))
+    if (other.family !== host.family && !isLease(other) && areOneDevice(host, other)) return other
+  return null
+}
+
+/** Of our DHCP server, or of one whose leases were imported. */
+export function isLease(claim: Allocation): boolean {
+  return isDhcpLease(claim) || isImportedLease(claim)
+}
+
+/** The other addresses with its full name in its VRF, until the budget is spent. */
+function* namesakesOf(host: Allocation, reads: Reads, budget: NameBudget): Generator<Allocation> {
+  const name = fullNameOf(host, reads)
+  for (const key of name === null ? [] : keysOf(name))
     for (const namesake of reads.names.claimsNamed(key)) {
-      if (--budget.rows < 0) return null
-      if (namesake.id === host.id || namesake.vrfId !== host.vrfId) continue
-      if (fullNameOf(namesake, reads) !== name) continue
-      if (namesake.family === host.family || other !== null) return null
-      other = namesake
+      if (--budget.rows < 0) return
+      const isOther = namesake.id !== host.id && namesake.vrfId === host.vrfId
+      if (isOther && fullNameOf(namesake, reads) === name) yield namesake
     }
-  return other !== null && areOneDevice(host, other) ? other : null
 }
 
 /** null unless somebody gave this single, live address a name that may be published. */
-function fullNameOf(claim: Allocation, reads: Reads): string | null {
+export function fullNameOf(claim: Allocation, reads: Reads): string | null {
   if (claim.hostname === null || claim.kind !== 'address' || claim.status !== 'allocated')
     return null
-  if (isUnpublished(claim) || isClientNamed(claim)) return null
+  if (isUnpublished(claim) || isClientNamed(claim) || isImportedLease(claim)) return null
   return fqdnOf(withBothRecords(claim), reads.zones()) ?? dnsNameOf(claim.hostname)
 }
 

@@ -91,6 +91,8 @@ export type ChangeQuery = {
   readonly address: Address | null
   /** Changes to addresses and blocks that start in this network. */
   readonly within?: Cidr
+  /** Changes in which something lost a tag: a `lostTagKey` or a `lostLabelKey`. */
+  readonly lost?: string
   /** The VRF for `address` and `within`; the default VRF if omitted. */
   readonly vrfId?: number
   /** Continues after the last change of a page, which costs less than `skip`. */

@@ -10,6 +10,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['dns-once', () => import('./dns-once.js')],
   ['etcd', () => import('./bench.js')],
   ['export', () => import('./export.js')],
+  ['lists', () => import('./lists.js')],
   ['failover', () => import('./failover.js')],
   ['finder', () => import('./finder.js')],
   ['flatness', () => import('./flatness.js')],

@@ -102,6 +102,14 @@ t.test('exports for DHCP servers', async t => {
     )
     assertAccepts(t, 'kea-dhcp4', ['-t', path])
   })
+  t.test('kea6', skipUnlessInstalled('kea-dhcp6'), async t => {
+    const { subnet6 } = JSON.parse(await text('format=kea6')).Dhcp6
+    const reservation = { 'hw-address': '00:00:5e:00:53:77', 'ip-addresses': ['2001:db8::5'] }
+    t.match(subnet6, [{ subnet: '2001:db8::/64', reservations: [reservation] }])
+    t.equal(subnet6.length, 1)
+    assertAccepts(t, 'kea-dhcp6', ['-t', await file('kea6.json', 'format=kea6')])
+    assertAccepts(t, 'kea-dhcp6', ['-t', await file('none.json', 'format=kea6&vrf=guests')])
+  })
 })
 
 t.test("a host's own settings and further MACs are carried, or warned of", async t => {

@@ -154,7 +154,17 @@ export const netboxClasses: Classes = Object.assign(
     object_types: ['ipam.prefix'],
   }),
   ...['ipam/rirs', 'ipam/aggregates'].map(netboxClosed),
-  ...notKept.map(path =>
-    all(netboxIds(path, 'list create options'), { kind: 'closed', role: 'user' }),
-  ),
+  ...notKept.map(path => ({
+    ...all(netboxIds(path, 'create options'), { kind: 'closed', role: 'user' }),
+    [netboxIds(path, 'list')]: list(`/api/${path}/`),
+  })),
+  {
+    dcim_device_roles_retrieve: {
+      kind: 'list',
+      one: {
+        request: ask('GET /api/dcim/device-roles/{it}/'),
+        given: [ask('POST /api/ipam/roles/', named)],
+      },
+    },
+  },
 )

@@ -161,6 +161,7 @@ const native: Classes = {
   updateAllocation: allocate('PATCH allocations/alloc-{address}', note),
   renewAllocation: allocate('POST allocations/alloc-{address}/renew', { ttl_hours: 9 }),
   releaseAllocation: allocate('POST allocations/alloc-{it}/release', {}, newAddress),
+  deleteAllocation: allocate('DELETE allocations/alloc-{it}', undefined, newAddress),
   restoreAllocation: allocate('POST allocations/alloc-{it}/restore', {}, newAddress, release),
   moveAllocation: allocate('POST allocations/alloc-{it}/move', inNetwork, newAddress),
   bulkAllocations: allocate('POST allocations/bulk', { steps: [{ allocate: inNetwork }] }),

@@ -68,7 +68,8 @@ const addresses = [
 ]
 const formats =
   `csv json netbox-vrfs netbox-vlan-groups netbox-vlans netbox-prefixes netbox-ip-addresses
-  netbox-ip-ranges hosts zone&domain=example.com reverse-zone&domain=example.com dhcpd kea dnsmasq`.split(
+  netbox-ip-ranges hosts zone&domain=example.com reverse-zone&domain=example.com dhcpd kea kea6
+  dnsmasq list list&entries=network list&site=secret-site list&tenant=blue-corp list&tags=web`.split(
     /\s+/,
   )
 const netboxLists = ['prefixes', 'ip-addresses', 'ip-ranges', 'vlans', 'vrfs']

@@ -227,6 +227,14 @@ t.test('every write of the OpenAPI document is replayed', async t => {
       method: 'DELETE',
       path: `/api/v1/ranges/${id}`,
     })
+  const byCidr = await retries.sendTwice({
+    route: 'createAllocation',
+    method: 'POST',
+    path: '/api/v1/allocations',
+    body: { network_id: answers.createNetwork.cidr, vrf: answers.createNetwork.vrf },
+  })
+  const sparePath = `/api/v1/allocations/${JSON.parse(byCidr.text).id}`
+  await retries.sendTwice({ route: 'deleteAllocation', method: 'DELETE', path: sparePath })
   await actOnSightings(retries, answers.createNetwork.id)
   for (const [route, method, path] of writesWithoutBody(answers)) {
     if (route === 'ipamDeleteCountry') await releaseAllocations(retries)

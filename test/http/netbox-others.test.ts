@@ -111,6 +111,8 @@ t.test('device lists are empty, and Prometheus discovery lists active host names
       labels: {
         __meta_netbox_ip: '10.20.0.7',
         __meta_netbox_status: 'active',
+        __meta_netbox_family: '4',
+        __meta_netbox_full_name: 'web-1.example.com',
         __meta_netbox_tenant_slug: 'acme',
         __meta_netbox_custom_field_rack: '4',
       },

@@ -123,6 +123,15 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
     ])
   })
 
+  await t.test("the list's URL has the filter", async t => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await visit('addresses?site=munich')
+    await button(page, "Copy the list's URL").click()
+    await page.getByText('A firewall signs in with a token').waitFor()
+    const copied = String(await page.evaluate('navigator.clipboard.readText()'))
+    t.equal(copied, `${node.url}/api/v1/export?format=list&site=munich`)
+  })
+
   await t.test('a grant offers the rest of the site', async t => {
     const anna = { username: 'anna', email: 'anna@example.com', role: 'member' }
     await world.post('api/users', { ...anna, password: PASSWORD })

@@ -20,6 +20,7 @@ import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { type LabelFilter, labelFilterOf, withLabelFilter } from '../label-options.js'
 import { resolveNetworkOption } from '../names.js'
+import { addressFamily, type Family } from '../parse.js'
 import { openTemporaryFile } from '../temporary-file.js'
 
 /** Minimum pause between exports with --watch. */
@@ -27,13 +28,14 @@ const PAUSE_MS = 200
 const RETRY_MS = 1000
 /** Idle timeout; there is no limit on an export's total duration. */
 const IDLE_TIMEOUT_MS = 600_000
-/** These hold everything, so they have no warnings. */
-const LOSSLESS = ['csv', 'xlsx', 'json']
+/** These leave nothing out, so they have no warnings. */
+const LOSSLESS = ['csv', 'xlsx', 'json', 'list']
 
 type Options = LabelFilter & {
   readonly format?: string
   readonly entries?: string
   readonly network?: string
+  readonly family?: Family
   readonly vrf?: string
   readonly search?: string
   readonly tags?: string
@@ -56,6 +58,7 @@ export function exportCommand(io: ProcessIo): Command {
     )
     .option('--entries <kinds>', 'such as network,address (default: all that the format can hold)')
     .option('--network <id|cidr>', 'only entries in this network')
+    .option('--family <4|6>', 'only entries of this family', addressFamily)
     .option('--vrf <name>', 'only in this VRF')
     .option('--search <words>', 'only entries with all of these words')
     .option('--tags <a,b>', 'only entries with one of these tags')
@@ -128,9 +131,18 @@ function formatOf(file: string | undefined): string {
 }
 
 function requestOf(format: string, options: Options): ApiRequest {
-  const { entries, network, vrf, search: q, tags, state, pool, domain } = options
+  const { entries, network, family, vrf, search: q, tags, state, pool, domain } = options
   const conditions = { q, tags, state, expires_before: options.expiresBefore, pool }
-  const query = { format, entries, network, vrf, ...conditions, ...labelFilterOf(options), domain }
+  const query = {
+    format,
+    entries,
+    network,
+    family,
+    vrf,
+    ...conditions,
+    ...labelFilterOf(options),
+    domain,
+  }
   return { method: 'GET', path: '/api/v1/export', query }
 }
 

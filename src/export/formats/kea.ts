@@ -47,13 +47,8 @@ class KeaWriter implements Writer {
     return entries.map(entry => this.#textOf(entry)).join('')
   }
 
-  /** Kea allows comments, but other readers of JSON do not, so the warnings are in `user-context`. */
   get end(): string {
-    const { kept, total } = this.warnings
-    const context = { warning_count: total, warnings: kept.map(({ message }) => message) }
-    const rest = total === 0 ? '' : `,\n"user-context": ${JSON.stringify(context, null, 2)}`
-    const repeats = this.#repeatsAddress ? ',\n"ip-reservations-unique": false' : ''
-    return `${this.#closeSubnet('\n')}]${repeats}${rest}}}\n`
+    return `${this.#closeSubnet('\n')}]${keaTrailer(this.warnings, this.#repeatsAddress)}`
   }
 
   #textOf(entry: Entry): string {
@@ -106,9 +101,7 @@ class KeaWriter implements Writer {
     else this.#outermost = { cidr, end: first + size }
     // Kea ties leases to subnet ids, so an id must not depend on which other subnets are exported. It is the CIDR's
     // middle address as a number. Only a /32 can have the same one as another CIDR.
-    let id = first + Math.floor(size / 2)
-    while (this.#ids.has(id) || id < 1 || id > SUBNET_ID_MAX) id = (id % SUBNET_ID_MAX) + 1
-    this.#ids.add(id)
+    const id = unusedSubnetId(this.#ids, first + Math.floor(size / 2))
     warnOfScope(this.warnings, entry)
     const members = Object.entries(settingsOf(entry, this.warnings))
       .filter(([, value]) => value !== undefined)
@@ -121,6 +114,22 @@ class KeaWriter implements Writer {
     const pools = this.#subnet.pools.map(pool => `\n    {"pool": "${pool}"}`)
     return `\n  ]${pools.length === 0 ? '' : `, "pools": [${pools}\n  ]`}}${separator}`
   }
+}
+
+/** What follows the subnets. Kea allows comments, but other readers of JSON do not, so the warnings are in `user-context`. */
+export function keaTrailer({ kept, total }: Warnings, repeatsAddress: boolean): string {
+  const context = { warning_count: total, warnings: kept.map(({ message }) => message) }
+  const rest = total === 0 ? '' : `,\n"user-context": ${JSON.stringify(context, null, 2)}`
+  const repeats = repeatsAddress ? ',\n"ip-reservations-unique": false' : ''
+  return `${repeats}${rest}}}\n`
+}
+
+/** The wanted id, or else the next that Kea allows. It is added to `used`. */
+export function unusedSubnetId(used: Set<number>, wanted: number): number {
+  let id = wanted
+  while (used.has(id) || id < 1 || id > SUBNET_ID_MAX) id = (id % SUBNET_ID_MAX) + 1
+  used.add(id)
+  return id
 }
 
 function settingsOf({ network, gateway, dhcp_settings: fields = {} }: Entry, warnings: Warnings) {

@@ -7,7 +7,13 @@ import {
   permissionOfStep,
   type TransactionStep,
 } from '../../ledger/index.js'
-import { type Caller, callerOfToken, GatewayError, ServiceRefused } from '../../service/index.js'
+import {
+  API_TOKEN_PREFIX,
+  type Caller,
+  callerOfToken,
+  GatewayError,
+  ServiceRefused,
+} from '../../service/index.js'
 import { ApiError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import type { Route } from '../route.js'
@@ -20,12 +26,13 @@ import { unauthorized } from './token-errors.js'
 /** How long a route that concerns only this node waits for the leader when verifying the caller. */
 const LOCAL_ROUTE_VERIFY_MS = 500
 const BEARER = /^bearer(?: +(.*))?$/i
+const BASIC = /^basic +(\S+)$/i
 const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
 /** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; ServiceRefused; GatewayError */
 export function authorize(call: Call, route: Route): Promise<void> | null {
   call.access.isScoped = route.scoped === true
-  const bearer = bearerOf(call)
+  const bearer = bearerOf(call) ?? (route.takesBasic?.(call) ? basicTokenOf(call) : null)
   // Without a bearer token, a write or a WebSocket upgrade could come from another site's page (CSRF).
   if (bearer === null && (route.method !== 'GET' || call.upgrade !== null)) refuseCrossSite(call)
   if (route.permission === 'open') return null
@@ -88,6 +95,14 @@ function bearerOf({ request, surface }: Call): string | null {
   const schemes = surface.takesTokenScheme ? BEARER_OR_TOKEN : BEARER
   const match = header === undefined ? null : schemes.exec(header)
   return match === null ? null : (match[1] ?? '').trim()
+}
+
+/** The user's name does not count. Any other password may be meant for a proxy, and is never tried as a user's. */
+function basicTokenOf(call: Call): string | null {
+  const encoded = BASIC.exec(call.request.headers.authorization ?? '')?.[1]
+  const credentials = Buffer.from(encoded ?? '', 'base64').toString()
+  const password = credentials.slice(credentials.indexOf(':') + 1)
+  return password.startsWith(API_TOKEN_PREFIX) ? password : null
 }
 
 /**

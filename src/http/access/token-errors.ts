@@ -46,6 +46,9 @@ export function unauthorized(permission: Permission, isForProxy = false): ApiErr
   )
 }
 
+/** Some firewalls send their password only when they are asked for it. */
+export const BASIC_CHALLENGE = ['WWW-Authenticate', 'Basic realm="ipam"'] as const
+
 const REALM = 'Bearer realm="ipam"'
 /** For these errors, WWW-Authenticate has no error code, as no token was sent. */
 const reasonsWithoutToken: ReadonlySet<string> = new Set(['unauthorized', 'invalid-credentials'])

@@ -12,7 +12,7 @@ import {
   ServiceRefused,
   TooBusyError,
 } from '../../service/index.js'
-import { wwwAuthenticateHeader } from '../access/token-errors.js'
+import { BASIC_CHALLENGE, wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
 import { describeRefusal } from '../refusals/describe-refusal.js'
 import { refusalStatus } from '../refusals/refusals.js'
@@ -51,6 +51,7 @@ function answerError(call: Call, error: unknown): void {
     call.response.destroy()
     return
   }
+  const asksForBasic = apiError.status === 401 && call.endpoint?.route.takesBasic?.(call)
   send(call, {
     status: apiError.status,
     body: call.surface.envelope(apiError, call.language),
@@ -60,6 +61,7 @@ function answerError(call: Call, error: unknown): void {
       apiError.reason,
       ...(call.surface.givesWhyInHeader ? whyHeader(apiError) : []),
       ...apiError.headers,
+      ...(asksForBasic ? BASIC_CHALLENGE : []),
       ...wwwAuthenticateHeader(apiError),
     ],
   })

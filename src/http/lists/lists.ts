@@ -217,14 +217,17 @@ const JSON_TYPE = 'application/json; charset=utf-8'
  * Streams chunks with backpressure. On failure, drops the connection so a partial response does not look complete.
  * @param type Content-Type
  */
-export async function streamResponse(
+export function streamResponse(
   call: Call,
   chunks: (signal: AbortSignal) => AsyncIterable<string | Uint8Array>,
   headers: readonly string[],
   type = JSON_TYPE,
 ): Promise<void> {
-  const { app, response } = call
-  // `app.lists` counts the responses that are being streamed.
+  return asLongList(call, () => sendChunks(call, chunks, headers, type))
+}
+
+/** Only so many long lists are made at a time. @throws ApiError 503 */
+export async function asLongList<T>({ app }: Call, work: () => Promise<T>): Promise<T> {
   if (app.streamingListCount >= app.options.listsMax)
     throw new ApiError(
       503,
@@ -234,6 +237,20 @@ export async function streamResponse(
       ['Retry-After', '1'],
     )
   app.streamingListCount++
+  try {
+    return await work()
+  } finally {
+    app.streamingListCount--
+  }
+}
+
+async function sendChunks(
+  call: Call,
+  chunks: (signal: AbortSignal) => AsyncIterable<string | Uint8Array>,
+  headers: readonly string[],
+  type: string,
+): Promise<void> {
+  const { app, response } = call
   const controller = new AbortController()
   const { signal } = controller
   const abort = () => controller.abort()
@@ -255,7 +272,6 @@ export async function streamResponse(
   } finally {
     response.off('close', abort)
     abort()
-    app.streamingListCount--
   }
 }
 

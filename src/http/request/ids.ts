@@ -70,7 +70,8 @@ export function notFound(entity: EntityName, text: string): never {
   const truncated = text.length <= 100 ? text : `${text.slice(0, 100)}…`
   // VRFs and teams have names, so no hint about ids.
   const isMalformedId = entity !== 'VRF' && entity !== 'Team' && parseId(entity, text) === null
-  const hint = isMalformedId ? `; its id looks like ${prefixes[entity]}1` : ''
+  const isCidr = entity === 'Network' && text.includes('/')
+  const hint = isMalformedId && !isCidr ? `; its id looks like ${prefixes[entity]}1` : ''
   throw new ApiError(
     404,
     `${entity.toLowerCase()}-not-found`,

@@ -42,6 +42,8 @@ import { natInsideOf } from './nat.js'
 import { publishedEntries, zoneEntries } from './zones.js'
 
 export type ExportFilter = {
+  /** False if no allocation of the network can match. @param tags all that its allocations have */
+  readonly mayBeIn: (networkId: number, tags: readonly string[]) => boolean
   readonly network: (network: Network, vrf: Vrf) => boolean
   /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
   readonly occupant: (occupant: Occupant) => boolean
@@ -198,7 +200,7 @@ function* dynamicStretches(
   if (first <= last) yield { first, last }
 }
 
-function* withHiddenNetworks(reads: Reads, vrf: Vrf): Generator<Network, void, void> {
+export function* withHiddenNetworks(reads: Reads, vrf: Vrf): Generator<Network, void, void> {
   yield* reads.networksInTreeOrder(vrf.id)
   yield* reads.plan.allOutsideNetworks(vrf.id)
 }
@@ -266,10 +268,10 @@ function* numbers(reads: Reads, selection: ExportSelection): Generator<Entry | n
   }
 }
 
-function contains(outer: Cidr, inner: Cidr): boolean {
+export function contains(outer: Cidr, inner: Cidr): boolean {
   return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))
 }
 
-function overlaps(left: Cidr, right: Cidr): boolean {
+export function overlaps(left: Cidr, right: Cidr): boolean {
   return contains(left, right) || contains(right, left)
 }

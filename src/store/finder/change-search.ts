@@ -151,7 +151,11 @@ export class ChangeSearch {
     }
     if (address !== null) conditions.push(this.#addressCondition(address, vrfId))
     if (within !== undefined) conditions.push(this.#networkCondition(within, vrfId))
-    if (query.scope !== undefined && address === null)
+    if (query.lost !== undefined)
+      conditions.push(
+        placesCondition([sql('SELECT position FROM losses WHERE host = ?', query.lost)]),
+      )
+    if (query.scope !== undefined && address === null && query.lost === undefined)
       conditions.push(...this.#scopeCandidates(query.scope))
     return conditions
   }

@@ -180,7 +180,7 @@ CREATE TABLE sites (
   PRIMARY KEY (space, first, position)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX sites_by_position ON sites (position);
--- The changes in which an address lost a host name or MAC (loss-table.ts).
+-- The changes in which an address lost a host name or MAC, or something lost a tag (loss-table.ts).
 CREATE TABLE losses (
   host TEXT NOT NULL,
   position INTEGER NOT NULL,

@@ -1,5 +1,14 @@
-// Writes the changes in which an address lost a host name or MAC. A new allocation loses nothing, so it costs no row.
-import { type Change, type Image, macsOfImage } from '../../ledger/index.js'
+// Writes the changes in which an address lost a host name or MAC, or something that a firewall's list may have lost a
+// tag. A new allocation loses nothing, so it costs no row.
+import {
+  type Change,
+  type Image,
+  type LabelKey,
+  labelForm,
+  labelKeys,
+  macsOfImage,
+  tagsIn,
+} from '../../ledger/index.js'
 import { foldCase } from '../../lib/index.js'
 import type { Database } from '../open.js'
 import { packChangePosition } from '../tables/change-encoding.js'
@@ -20,6 +29,33 @@ export function liveKeysOf(image: Image | null, field: HostField): readonly stri
   return typeof image.hostname === 'string' ? [hostKeyOf(image.hostname)] : []
 }
 
+/** No host name or MAC begins with a line break. @param tag a whole tag, or the part before its `=` */
+export const lostTagKey = (tag: string): string => `\n${tag.normalize('NFC')}`
+export const lostLabelKey = (key: LabelKey, form: string): string => `\n=${key}=${form}`
+
+/** What changes its place may leave a member's part of the plan, which for them is a loss too. */
+function lostTagKeysOf({ entity, before, after }: Change): string[] {
+  if (entity !== 'allocation' && entity !== 'network' && entity !== 'range') return []
+  const had = tagsIn(before)
+  if (had.length === 0) return []
+  const hasMoved = ['vrf_id', 'network_id', 'cidr'].some(
+    field => before?.[field] !== after?.[field],
+  )
+  const kept = hasMoved ? [] : tagsIn(after)
+  return had
+    .filter(tag => !kept.includes(tag))
+    .flatMap(tag => {
+      const [name = ''] = tag.split('=', 1)
+      const label = labelKeys.filter(key => key === name)
+      const value = tag.slice(name.length + 1)
+      return [
+        lostTagKey(tag),
+        lostTagKey(name),
+        ...label.map(key => lostLabelKey(key, labelForm(value))),
+      ]
+    })
+}
+
 export class LossTable {
   readonly #losses: RowInserter
 
@@ -30,7 +66,9 @@ export class LossTable {
   add(changes: readonly Change[]): void {
     const rows: [string, number][] = []
     for (const change of changes) {
-      if (change.entity !== 'allocation' || change.before === null) continue
+      if (change.before === null) continue
+      for (const key of lostTagKeysOf(change)) rows.push([key, packChangePosition(change)])
+      if (change.entity !== 'allocation') continue
       for (const field of hostFields) {
         const kept = liveKeysOf(change.after, field)
         for (const key of liveKeysOf(change.before, field))

@@ -15,6 +15,7 @@ import { clearSelection } from '../many/selection'
 import { PREFIX } from '../parts/customValues'
 import { liveQueryKey, useData } from '../parts/useData'
 import { useSeenCounts } from '../seen/sightings'
+import { CopyListUrl } from './CopyListUrl'
 import { allColumns, type Column, type Row, shownNames } from './columns'
 import { Filters } from './Filters'
 import { Rows } from './Rows'
@@ -74,6 +75,7 @@ export function TablePage(): ReactNode {
           {total === undefined ? t('addresses') : t('nAddresses', { n: total })}
         </h1>
         <ColumnsMenu columns={columns} shown={shown} />
+        {isFiltered && <CopyListUrl view={view} />}
         {rows.length > 0 && (
           <Button variant="default" component="a" href={exportLink.href} download>
             {t('tableExport')}

@@ -75,7 +75,7 @@ export function presentListed(reads: Reads, occupant: Occupant) {
   }
 }
 
-function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
+export function ownFields(occupant: Exclude<Occupant, { kind: 'gateway' }>) {
   if (occupant.kind === 'reservation') {
     const { id, createdMs, holder, reason, details, discovered } = occupant.reservation
     return {

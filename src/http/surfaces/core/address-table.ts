@@ -29,7 +29,9 @@ import {
   plainColumns,
   presentListed,
 } from './address-table-rows.js'
-import { attachmentHeader, requireCidr } from './exports.js'
+import { detailParameters, fieldConditionOf } from './detail-filter.js'
+import { requireCidr } from './export-selection.js'
+import { attachmentHeader } from './exports.js'
 import { labelParameters, wantedLabelsOf } from './inherited-labels.js'
 import { vrfName } from './schemas.js'
 import { searchText } from './search-text.js'
@@ -56,9 +58,7 @@ const View = Type.Object({
   tags: Type.Optional(tagsParameter),
   ...labelParameters,
   hostname: text('The whole host name, in any case.', 255),
-  owner: text('A part of the owner, in any case.', 200),
-  field: text('Only addresses that have the custom field of this name.', 200),
-  value: text('The whole value that `field` must have, in any case.', 1000),
+  ...detailParameters,
   sort: Type.Optional(
     Type.String({
       enum: listingOrders.flatMap(order => [order, `-${order}`]),
@@ -166,9 +166,8 @@ const exportAddresses = defineRoute({
 
 /** @throws ApiError 400, 404 */
 function listingOf(call: Call, view: Static<typeof View>): Omit<ListingQuery, 'after' | 'limit'> {
-  const { q = '', vrf, network, owner = null, field, value = null, sort = 'ip' } = view
-  if (value !== null && field === undefined)
-    throw invalidValueError('value', value, 'it needs field, the name of a custom field')
+  const { q = '', vrf, network, owner = null, sort = 'ip' } = view
+  const field = fieldConditionOf(view)
   return {
     ...indexTerms(searchTerms(q)),
     vrfId: vrf === undefined ? null : (call.view.reads.vrfNamed(vrf) ?? notFound('VRF', vrf)).id,
@@ -177,7 +176,7 @@ function listingOf(call: Call, view: Static<typeof View>): Omit<ListingQuery, 'a
     tags: requestedTags(view.tags),
     hostname: view.hostname ?? null,
     owner,
-    field: field === undefined ? null : { name: field, value },
+    field,
     order: sort.replace('-', '') as ListingOrder,
     descending: sort.startsWith('-'),
   }

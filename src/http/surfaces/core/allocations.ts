@@ -2,9 +2,11 @@
 
 import { Type } from '@sinclair/typebox'
 import { type Allocation, fqdnOf, isDhcpLease } from '../../../ledger/index.js'
+import { Refused } from '../../../service/index.js'
 import { requireStepPermissions } from '../../access/authorize.js'
-import { invalidValueError } from '../../answer/api-error.js'
+import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
+import { replayHeaders } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { isRepeated, REPEATED, takenStatus } from '../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
@@ -100,6 +102,30 @@ const releaseAllocation = defineRoute({
     const ifRevision = releaseRevision(call, body.revision)
     const command = releaseCommand<never>({ ...body, id: call.param('id') })
     const { headers } = await submitForHosts(call, { ...command, ifRevision }, body)
+    return { status: 204, body: null, headers }
+  },
+})
+
+const deleteAllocation = defineRoute({
+  method: 'DELETE',
+  paths: ['/api/v1/allocations/:id'],
+  id: 'deleteAllocation',
+  tag,
+  summary: 'Release, for tools that expect DELETE',
+  description: 'The allocation stays readable as a past one. If it has ended already, this is 404.',
+  permission: 'release',
+  scoped: true,
+  conditional: true,
+  answers: { 204: { description: 'The addresses are free again, or temporarily on hold.' } },
+  handle: async call => {
+    const id = call.param('id')
+    const command = { ...releaseCommand<never>({ id }), ifRevision: ifMatchRevision(call) }
+    const { headers } = await submitForHosts(call, command, null).catch(error => {
+      if (!(error instanceof Refused) || error.refusal.code !== 'allocation-ended') throw error
+      // Tools such as Terraform take only a 404 to mean that a thing is gone already.
+      const replayed = replayHeaders(error.replayedFrom)
+      throw new ApiError(404, 'allocation-not-found', `Allocation ${id} has ended.`, {}, replayed)
+    })
     return { status: 204, body: null, headers }
   },
 })
@@ -358,4 +384,5 @@ export const allocationRoutes: readonly Route[] = [
   updateAllocation,
   moveAllocation,
   bulk,
+  deleteAllocation,
 ]

@@ -7,23 +7,26 @@ import {
   isDhcpLease,
   type Network,
   parseAddress,
+  type WantedLabel,
 } from '../../../ledger/index.js'
-import { searchableValues } from '../../../lib/index.js'
+import { foldCase, searchableValues, tagValue } from '../../../lib/index.js'
 import {
   type ExportFilter,
   hasAllLabels,
   indexTerms,
-  inheritedValues,
   matchesTerms,
   type Occupant,
   occupantMatcher,
   type Reads,
   type SearchTerms,
   searchTerms,
+  withInheritedTags,
 } from '../../../service/index.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
 import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
+import { ownFields } from './address-table-rows.js'
+import { detailParameters, fieldConditionOf } from './detail-filter.js'
 import { labelParameters, wantedLabelsOf } from './inherited-labels.js'
 import { networkMatcher, searchText } from './search-text.js'
 import { presentTaken, takenStates } from './taken-address.js'
@@ -47,6 +50,7 @@ export const exportFilterParameters = {
       examples: ['reserved'],
     }),
   ),
+  ...detailParameters,
   expires_before: Type.Optional({
     ...expiryListParameters.expires_before,
     description: 'Only addresses that expire before this time.',
@@ -61,28 +65,42 @@ const matchAll = () => true
 
 /** @throws ApiError 400 */
 export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter {
-  const { q, state, expires_before: before } = conditions
+  const { q, state, expires_before: before, owner, field } = conditions
   const hasTag = tagMatcher(conditions.tags)
   const labels = wantedLabelsOf(conditions, reads)
   const isTagged = (tags: readonly string[], networkId: number | null) =>
     hasTag(tags) && hasAllLabels({ tags, networkId }, labels, reads)
+  const asSearched = (network: Network): Network =>
+    conditions.inherited
+      ? {
+          ...network,
+          tags: withInheritedTags({ tags: network.tags, networkId: network.id }, reads),
+        }
+      : network
   const terms = q === undefined ? null : searchTerms(q)
   const matchesNetwork = terms === null ? matchAll : networkMatcher(terms)
   const hasWords = terms === null ? matchAll : occupantMatcher(indexTerms(terms))
   const matchesEntry = terms === null ? matchAll : entryMatcher(terms)
-  const addressesOnly = state !== undefined || before !== undefined
+  const addressesOnly = (state ?? before ?? owner ?? field) !== undefined
+  const hasDetails = detailsMatcher(conditions)
   const hasState = state === undefined ? matchAll : stateMatcher(state)
   const expiresBefore =
     before === undefined ? matchAll : expiryMatcher(parsePeriodStartMs('expires_before', before))
+  const mayHaveLabel = (networkId: number, tags: readonly string[], label: WantedLabel) =>
+    hasAllLabels({ tags: [], networkId }, [label], reads) ||
+    tags.some(tag => label.matches(tagValue([tag], label.key)))
   return {
+    mayBeIn: (networkId, tags) =>
+      hasTag(tags) && labels.every(label => mayHaveLabel(networkId, tags, label)),
     network: (network, vrf) =>
       !addressesOnly &&
       isTagged(network.tags, network.id) &&
-      matchesNetwork(conditions.inherited ? withInheritedTags(network, reads) : network, vrf),
+      matchesNetwork(asSearched(network), vrf),
     occupant: occupant =>
       isTagged(tagsOf(occupant), networkIdOf(occupant)) &&
       hasState(occupant) &&
       expiresBefore(occupant) &&
+      hasDetails(occupant) &&
       hasWords(occupant),
     other: (entry, networkId = null) =>
       !addressesOnly &&
@@ -91,9 +109,19 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
   }
 }
 
-function withInheritedTags(network: Network, reads: Reads): Network {
-  const inherited = inheritedValues({ tags: network.tags, networkId: network.id }, reads)
-  return { ...network, tags: [...network.tags, ...inherited.map(label => label.join('='))] }
+/** As in the list of addresses. @throws ApiError 400 */
+function detailsMatcher(conditions: Conditions): (occupant: Occupant) => boolean {
+  const { owner } = conditions
+  const field = fieldConditionOf(conditions)
+  if (owner === undefined && field === null) return matchAll
+  return occupant => {
+    if (occupant.kind === 'gateway') return false
+    const { owner: its, custom_fields: values } = ownFields(occupant)
+    if (owner !== undefined && !foldCase(its ?? '').includes(foldCase(owner))) return false
+    if (field === null) return true
+    if (!Object.hasOwn(values, field.name)) return false
+    return field.value === null || foldCase(String(values[field.name])) === foldCase(field.value)
+  }
 }
 
 function stateMatcher(text: string): (occupant: Occupant) => boolean {

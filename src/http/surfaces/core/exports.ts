@@ -1,13 +1,11 @@
 // GET /api/v1/export: exports the data as CSV, Excel or JSON, or as files for NetBox, DHCP and DNS servers.
 
-import { Type } from '@sinclair/typebox'
 import {
   CellTooLong,
   type Entry,
   type EntryKind,
   type ExportContext,
   entryKinds,
-  type Format,
   type FormatName,
   formats,
   isDnsName,
@@ -17,76 +15,21 @@ import {
   WORKBOOK_ROWS_MAX,
   WORKBOOK_TYPE,
 } from '../../../export/index.js'
-import {
-  type Cidr,
-  DEFAULT_VRF_NAME,
-  isClasslessName,
-  ownerNameOf,
-  parseCidr,
-} from '../../../ledger/index.js'
-import { exportFormats, isFailure } from '../../../lib/index.js'
-import {
-  type ExportSelection,
-  scanExportEntries,
-  zoneNetworksSeenBy,
-  zonesSeenBy,
-} from '../../../service/index.js'
+import { type Cidr, isClasslessName, ownerNameOf } from '../../../ledger/index.js'
+import { type ExportSelection, scanExportEntries, zonesSeenBy } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
-import { poolName } from '../../answer/schema-parts.js'
 import { timestamp } from '../../answer/timestamps.js'
 import type { Call } from '../../call.js'
 import { cappedFile } from '../../lists/capped-file.js'
 import { streamResponse } from '../../lists/lists.js'
-import { notFound } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ExportWarnings, JsonExport } from './export-answers.js'
-import { exportFilter, exportFilterParameters } from './export-filter.js'
-import { vrfName } from './schemas.js'
+import { asksForList, sendList } from './export-list.js'
+import { ExportQuery, type Query, requireCidr, selectionOf } from './export-selection.js'
 
 const XLSX = 'xlsx'
 /** Each needs its own process and memory. */
 const WORKBOOKS_AT_ONCE_MAX = 2
-const DOMAIN_PATTERN = '^[A-Za-z0-9_]([A-Za-z0-9_./-]{0,251}[A-Za-z0-9_])?$'
-
-const ExportQuery = Type.Object({
-  format: Type.Optional(
-    Type.String({
-      enum: [...exportFormats],
-      default: 'csv',
-      description:
-        '`csv`, `xlsx` and `json` have everything, and can be imported again. The others are files that NetBox, DHCP and name servers read.',
-    }),
-  ),
-  entries: Type.Optional(
-    Type.String({
-      pattern: `^(${entryKinds.join('|')})(,(${entryKinds.join('|')}))*$`,
-      description: `What to export, comma-separated: ${entryKinds.join(', ')}. Default: everything the format supports.`,
-      examples: ['network,address'],
-    }),
-  ),
-  network: Type.Optional(
-    Type.String({
-      maxLength: 64,
-      description: 'Only entries within this CIDR. The network need not exist.',
-      examples: ['10.0.0.0/8'],
-    }),
-  ),
-  vrf: Type.Optional({
-    ...vrfName,
-    description: 'Default: all VRFs, or `default` for formats without VRFs.',
-  }),
-  pool: Type.Optional({ ...poolName, description: 'Only this pool and its allocations.' }),
-  ...exportFilterParameters,
-  domain: Type.Optional(
-    Type.String({
-      pattern: DOMAIN_PATTERN,
-      description:
-        'Domain for unqualified host names. A zone file covers only names in this domain.',
-      examples: ['example.com'],
-    }),
-  ),
-})
-type Query = (typeof ExportQuery)['static']
 
 const exportRoute = defineRoute({
   method: 'GET',
@@ -94,10 +37,12 @@ const exportRoute = defineRoute({
   id: 'export',
   tag: 'Exports',
   summary: 'Export VRFs, networks, addresses, ranges, reservations, numbers, zones and records',
-  description: `Reads live data, not a snapshot. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
+  description: `Reads live data, not a snapshot; only the format list is of one revision, and takes a permanent token as the password of Basic authentication. A workbook has at most ${WORKBOOK_ROWS_MAX} rows.`,
   permission: 'read',
   scoped: true,
   reads: 'in-handler',
+  takesBasic: asksForList,
+  tagged: true,
   query: ExportQuery,
   answers: {
     200: {
@@ -112,6 +57,7 @@ const exportRoute = defineRoute({
     const cidr = query.network === undefined ? null : requireCidr(query.network)
     await call.awaitRead()
     if (name === XLSX) return sendWorkbook(call, query, cidr)
+    if (name === 'list') return sendList(call, query, cidr)
     const format = formats[name as FormatName]
     const chunks = exportChunks(call, query, cidr, new Warnings())
     const header = attachmentHeader(call, name, format.extension)
@@ -136,6 +82,7 @@ const warningsRoute = defineRoute({
   handle: async (call, { query }) => {
     const cidr = query.network === undefined ? null : requireCidr(query.network)
     await call.awaitRead()
+    if (query.format === 'list') return { status: 200, body: '{"total":0,"warnings":[]}' }
     const warnings = new Warnings()
     // A workbook holds what CSV holds.
     const format = query.format === XLSX ? 'csv' : (query.format ?? 'csv')
@@ -227,49 +174,6 @@ async function* withinRowLimit(
       )
     yield entries
   }
-}
-
-type FormatSupport = Pick<Format, 'kinds' | 'isSingleVrf' | 'handsOutAddresses'>
-
-/** @throws ApiError 400, 404 */
-function selectionOf(
-  call: Call,
-  query: Query,
-  cidr: Cidr | null,
-  format: FormatSupport,
-): ExportSelection {
-  const { reads } = call.view
-  const name = query.vrf ?? (format.isSingleVrf ? DEFAULT_VRF_NAME : undefined)
-  const vrf = name === undefined ? null : (reads.vrfNamed(name) ?? notFound('VRF', name))
-  const requestedKinds = query.entries?.split(',') as EntryKind[] | undefined
-  const unsupported = requestedKinds?.find(kind => !format.kinds.includes(kind))
-  if (unsupported !== undefined)
-    throw invalidValueError(
-      'entries',
-      unsupported,
-      `this format has only ${format.kinds.join(', ')}`,
-    )
-  const { pool = null } = query
-  return {
-    kinds: new Set(requestedKinds ?? format.kinds),
-    vrf,
-    cidr,
-    pool,
-    filter: exportFilter(query, reads),
-    zones: zonesSeenBy(call.access).map(zone => ({
-      ...zone,
-      networks: zoneNetworksSeenBy(call.access, zone),
-    })),
-    servedZone: null,
-    handsOutAddresses: format.handsOutAddresses === true,
-  }
-}
-
-/** @throws ApiError 400 */
-export function requireCidr(text: string): Cidr {
-  const cidr = parseCidr(text)
-  if (isFailure(cidr)) throw invalidValueError('network', text, cidr.reason)
-  return cidr
 }
 
 export function attachmentHeader(

@@ -57,7 +57,11 @@ const search = defineRoute({
       Type.Integer({ minimum: 1, maximum: LIMIT_MAX, description: `Default ${LIMIT_DEFAULT}.` }),
     ),
     network: Type.Optional(
-      Type.String({ maxLength: 30, description: 'Only addresses of the network with this id.' }),
+      Type.String({
+        maxLength: 64,
+        examples: ['net-1'],
+        description: 'Only addresses of this network.',
+      }),
     ),
     kinds: Type.Optional(
       Type.String({

@@ -18,7 +18,7 @@ import {
   type FilterTable,
   matcher,
 } from './filters.js'
-import type { AnyKind, StoredObject } from './object-kind.js'
+import type { ShownKind, StoredObject } from './object-kind.js'
 import type { ListQuery } from './query.js'
 import { plainEntries, presentPlainTags, slugsOf, tagListField } from './tag-references.js'
 
@@ -60,7 +60,7 @@ export const identifyingFields = {
 
 /** Builds the object's full response body. */
 export function presentFullObject(
-  kind: AnyKind,
+  kind: ShownKind,
   item: StoredObject,
   context: Context,
 ): ResponseObject {
@@ -85,7 +85,7 @@ export function presentFullObject(
 export type ResponseObject = { readonly [field: string]: unknown }
 
 /** Other APIs can store any status or role in a tag. One that NetBox lacks would make Go clients refuse the answer. */
-function withKnownChoices({ fields }: AnyKind, shown: ResponseObject): ResponseObject {
+function withKnownChoices({ fields }: ShownKind, shown: ResponseObject): ResponseObject {
   const unknown = ['status', 'role'].filter(name => {
     const value = (shown[name] as { readonly value?: string } | null)?.value
     return value !== undefined && !optionsOf(fields[name])?.includes(value)
@@ -117,7 +117,7 @@ function definitionsFor(entity: FieldEntity | undefined, { reads }: Context) {
 }
 
 /** Adds the default values of the custom fields that the body of a new object leaves out. */
-export function withDefaultValues(input: Body, kind: AnyKind, context: Context): Body {
+export function withDefaultValues(input: Body, kind: ShownKind, context: Context): Body {
   const defaults = definitionsFor(kind.customFieldsOf, context).flatMap(
     ({ fieldName, details }) => {
       const value = details?.customFields.default
@@ -130,7 +130,7 @@ export function withDefaultValues(input: Body, kind: AnyKind, context: Context):
 }
 
 /** The common filters plus the kind's own. `filterNamed` handles `cf_NAME`. */
-export function filtersOf(kind: AnyKind): FilterTable<StoredObject> {
+export function filtersOf(kind: ShownKind): FilterTable<StoredObject> {
   const { common } = kind
   return {
     q: bySearch((item, context) => {
@@ -157,7 +157,7 @@ export function filtersOf(kind: AnyKind): FilterTable<StoredObject> {
 }
 
 /** Builds the predicate for the query's filters. @throws ApiError 400 for an unknown filter, even an empty one */
-export function matcherOf(kind: AnyKind, query: ListQuery, context: Context) {
+export function matcherOf(kind: ShownKind, query: ListQuery, context: Context) {
   const table = filtersOf(kind)
   const lookUpFilter = (name: string) => filterNamed(kind, table, name, context)
   // Filters given without a value filter nothing. This call only validates their names.
@@ -166,7 +166,7 @@ export function matcherOf(kind: AnyKind, query: ListQuery, context: Context) {
 }
 
 function filterNamed(
-  kind: AnyKind,
+  kind: ShownKind,
   table: FilterTable<StoredObject>,
   name: string,
   context: Context,

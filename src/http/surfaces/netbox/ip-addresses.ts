@@ -214,7 +214,7 @@ function insideOf({ details }: Allocation, context: Context): Allocation | null 
 }
 
 /** The form that is nested in other addresses. Its `family` is a bare number, as go-netbox requires. */
-function nestedAddress(allocation: Allocation, context: Context): object {
+export function nestedAddress(allocation: Allocation, context: Context): object {
   const { id, family } = allocation
   const address = addressWithMask(allocation, context)
   const url = urlOf(context, 'ipam/ip-addresses', id)

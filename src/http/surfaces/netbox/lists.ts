@@ -8,7 +8,7 @@ import type { Answer } from '../../route.js'
 import { matcherOf, presentFullObject, type ResponseObject } from './common-fields.js'
 import type { Context } from './context.js'
 import { type ListOrder, listOrder, type SortPosition } from './list-order.js'
-import type { AnyKind, StoredObject } from './object-kind.js'
+import type { AnyKind, ShownKind, StoredObject } from './object-kind.js'
 import { cacheCursor, previousPageCursor } from './page-cursors.js'
 import type { FieldSelection, ListQuery } from './query.js'
 
@@ -45,7 +45,7 @@ export async function answerList(
 
 /** The object's response body, reduced to the fields selected by `brief`, `fields` and `omit`. */
 export function presentSelectedFields(
-  kind: AnyKind,
+  kind: ShownKind,
   item: StoredObject,
   part: FieldSelection,
   context: Context,
@@ -150,8 +150,8 @@ export function* upToLimit<Item>(
 }
 
 /** A page URL, absolute because clients follow it unchanged. @param changes parameters to set; null removes one */
-function linkTo(
-  { query: { limit }, context: { call, api } }: List,
+export function linkTo(
+  { query: { limit }, context: { call, api } }: Pick<List, 'query' | 'context'>,
   changes: { readonly [name: string]: number | string | null },
 ): string {
   const [path, parameters] = pathAndParameters(call)

@@ -106,6 +106,17 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
 /** A kind without its type parameters, as routes use it. */
 export type AnyKind = ObjectKind<StoredObject, FieldTable>
 
+type NotForShowing = 'defaultSortKey' | 'all' | 'create' | 'update' | 'remove' | 'fromResult'
+
+/** Enough to show and filter objects. A kind that is only this lists them itself, and nothing writes them. */
+export type ShownKind = Omit<AnyKind, NotForShowing>
+
+export function defineShownKind<Item extends StoredObject, Fields extends FieldTable>(
+  kind: Omit<ObjectKind<Item, Fields>, NotForShowing>,
+): ShownKind {
+  return kind as unknown as ShownKind
+}
+
 export function defineKind<Item extends StoredObject, Fields extends FieldTable>(
   kind: ObjectKind<Item, Fields>,
 ): AnyKind {

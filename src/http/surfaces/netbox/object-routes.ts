@@ -10,7 +10,7 @@ import { entityTag } from './entity-tag.js'
 import { notFound } from './errors.js'
 import { type FieldTable, labelOf, optionsOf } from './fields.js'
 import { answerList, presentSelectedFields } from './lists.js'
-import type { AnyKind } from './object-kind.js'
+import type { AnyKind, ShownKind } from './object-kind.js'
 import {
   listQuerySchema,
   rawQueryReader,
@@ -179,7 +179,7 @@ export function pathId(kind: AnyKind, call: Call): number {
   return Number(text)
 }
 
-export function schemasOf(kind: AnyKind): Schemas {
+export function schemasOf(kind: ShownKind): Schemas {
   const { noun, fields } = kind
   const table: FieldTable = { ...identifyingFields, ...fields, ...commonFields }
   const entries = Object.entries(table)

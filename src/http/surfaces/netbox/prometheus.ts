@@ -2,8 +2,8 @@
 // with the same labels as NetBox's prometheus-sd plugin.
 
 import { Type } from '@sinclair/typebox'
-import { type Allocation, formatAddress } from '../../../ledger/index.js'
-import { visitInSlices } from '../../../service/index.js'
+import { type Allocation, formatAddress, fqdnOf } from '../../../ledger/index.js'
+import { visitInSlices, withInheritedTags } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { entryNamed } from '../../commands/catalogue-entries.js'
 import type { Route } from '../../route.js'
@@ -64,6 +64,9 @@ export const prometheusRoutes: readonly Route[] = [
 function targetOf(allocation: Allocation, context: Context) {
   const { id, family, first, hostname, tags, description, details } = allocation
   const tenant = presentReference('tenant', tags, context)
+  const labelTags = withInheritedTags(allocation, context.reads)
+  const site = presentReference('site', labelTags, context)
+  const role = presentReference('role', labelTags, context)
   const slugs = slugsOf(tags, context)
   const tagEntries = tags
     .map(tag => entryNamed(tag, context))
@@ -78,6 +81,12 @@ function targetOf(allocation: Allocation, context: Context) {
     tenant_slug: tenant?.slug,
     tags: tagEntries.map(({ name }) => name).join(',') || null,
     tag_slugs: slugs.join(',') || null,
+    site: site?.name,
+    site_slug: site?.slug,
+    role: role?.name,
+    role_slug: role?.slug,
+    family,
+    full_name: fqdnOf(allocation, context.reads.zones()) ?? hostname,
   }
   const custom = Object.entries(details?.customFields ?? {}).map(([name, value]) => [
     `custom_field_${name.toLowerCase().replaceAll(/\W/g, '_')}`,

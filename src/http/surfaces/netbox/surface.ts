@@ -12,7 +12,7 @@ import { catalogueRoutes, rirRoutes } from './catalogue.js'
 import { customFieldRoutes } from './custom-fields.js'
 import { API_VERSION, discoveryRoutes } from './discovery.js'
 import { ErrorBody, envelope } from './errors.js'
-import { inventoryStubRoutes } from './inventory-stubs.js'
+import { inventoryRoutes } from './inventory.js'
 import { addressRoutes } from './ip-addresses.js'
 import { rangeRoutes } from './ip-ranges.js'
 import { prefixRoutes } from './prefixes.js'
@@ -44,8 +44,7 @@ const allRoutes = lazy((): readonly Route[] => [
   ...scopedReads(customFieldRoutes()),
   ...scoped(tokenRoutes),
   ...prometheusRoutes,
-  // Empty lists for devices and other objects that this server does not store.
-  ...inventoryStubRoutes,
+  ...inventoryRoutes(),
   ...discoveryRoutes(() => netboxSurface),
 ])
 

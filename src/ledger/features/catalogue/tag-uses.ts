@@ -93,7 +93,8 @@ export class TagUses implements TagUsesView {
 
 const NO_TAGS: readonly string[] = []
 
-function tagsIn(image: Image | null): readonly string[] {
+/** None once an allocation or number has ended. */
+export function tagsIn(image: Image | null): readonly string[] {
   if (image === null) return NO_TAGS
   const { tags, status = 'allocated' } = image
   return Array.isArray(tags) && status === 'allocated' ? tags : NO_TAGS

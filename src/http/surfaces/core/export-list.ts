@@ -1,0 +1,102 @@
+// GET /api/v1/export?format=list: one CIDR a line, for firewalls. A short list is an outage or a hole, so it is sent
+// whole and with its length, or not at all.
+import { createHash } from 'node:crypto'
+import type { EntryKind } from '../../../export/index.js'
+import { blocksOf, type Cidr, formatCidr, type Span } from '../../../ledger/index.js'
+import { assert } from '../../../lib/index.js'
+import {
+  ADDRESS_LIST_ENTRIES_MAX,
+  hasLabelEverExisted,
+  hasTagEverExisted,
+  readAddressList,
+  visitInSlices,
+} from '../../../service/index.js'
+import { ApiError, invalidValueError, quoted } from '../../answer/api-error.js'
+import { sendText } from '../../answer/send.js'
+import type { Call } from '../../call.js'
+import { withSignal } from '../../call-signal.js'
+import { asLongList, pathAndParameters } from '../../lists/lists.js'
+import { requestedTags, splitCommaList } from '../../lists/tag-filter.js'
+import { isNotModified } from '../../request/request-headers.js'
+import { type Query, selectionOf } from './export-selection.js'
+import { wantedLabelsOf } from './inherited-labels.js'
+
+const KINDS: readonly EntryKind[] = ['address', 'range', 'block', 'network', 'named-range']
+/** With networks, a site's list would open all of its /16. */
+const DEFAULT_ENTRIES = 'address,range'
+const MEDIA_TYPE = 'text/plain; charset=utf-8'
+
+export function asksForList(call: Call): boolean {
+  const [, parameters] = pathAndParameters(call)
+  return parameters.getAll('format').join() === 'list'
+}
+
+/** @throws ApiError 400, 404, 413, 503 */
+export async function sendList(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
+  if (query.pool !== undefined)
+    throw invalidValueError('pool', query.pool, "a list takes the pool's CIDR as network")
+  const select = () => {
+    const format = { kinds: KINDS, isSingleVrf: true } as const
+    const selection = selectionOf(call, { entries: DEFAULT_ENTRIES, ...query }, cidr, format)
+    assert(selection.vrf !== null, 'a list is of one VRF')
+    return { ...selection, vrf: selection.vrf }
+  }
+  await asLongList(call, async () => {
+    const list = await withSignal(call, async signal => {
+      await requireKnownNames(call, query, signal)
+      return readAddressList(call.access, select, signal)
+    })
+    if ('failure' in list) throw list.failure === 'too-long' ? tooLong() : keepsChanging()
+    const text = await textOf(call, list.spans)
+    const etag = createHash('sha256').update(text).digest('base64url')
+    const headers = ['ETag', `"${etag}"`]
+    call.access.revision = list.revision
+    if (isNotModified(call, etag)) sendText(call, 304, null, MEDIA_TYPE, headers)
+    else sendText(call, 200, text, MEDIA_TYPE, headers)
+  })
+  return null
+}
+
+/** A slip of the finger must not give an empty list, nor an unset variable a list of everything. */
+async function requireKnownNames(call: Call, query: Query, signal: AbortSignal): Promise<void> {
+  const { access } = call
+  const [, parameters] = pathAndParameters(call)
+  // Elsewhere an empty parameter counts as none.
+  for (const [name, text] of parameters)
+    if (text.trim() === '') throw invalidValueError(name, text, 'a list takes no empty filter')
+  const parts = splitCommaList(query.tags)
+  if (query.tags !== undefined && parts.length === 0)
+    throw invalidValueError('tags', query.tags, 'it names no tag')
+  const tags = requestedTags(query.tags)
+  // After its parts comes the whole text, which may be one tag with a comma in it.
+  const whole = tags[parts.length]
+  const isOneTag = whole !== undefined && (await hasTagEverExisted(access, whole, signal))
+  for (const tag of isOneTag ? [] : tags.slice(0, parts.length))
+    if (!(await hasTagEverExisted(access, tag, signal))) throw neverExisted('tag', tag)
+  for (const label of wantedLabelsOf(query, call.view.reads))
+    if (!(await hasLabelEverExisted(access, label, signal)))
+      throw neverExisted(label.key, label.value)
+}
+
+async function textOf({ access }: Call, spans: readonly Span[]): Promise<string> {
+  let text = ''
+  await visitInSlices(access, spans, span => {
+    for (const cidr of blocksOf(span.family, span, 0)) text += `${formatCidr(cidr)}\n`
+  })
+  return text
+}
+
+function neverExisted(what: string, name: string): ApiError {
+  const message = `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.`
+  return new ApiError(404, 'tag-not-found', message)
+}
+
+function tooLong(): ApiError {
+  const message = `A list has at most ${ADDRESS_LIST_ENTRIES_MAX} entries; add a filter, or list networks.`
+  return new ApiError(413, 'too-many-rows', message)
+}
+
+function keepsChanging(): ApiError {
+  const message = 'The networks kept changing while the list was read; try again.'
+  return new ApiError(503, 'overloaded', message, { outcome: 'known' }, ['Retry-After', '1'])
+}

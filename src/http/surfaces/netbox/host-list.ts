@@ -1,0 +1,126 @@
+// Pages the hosts of the inventory. Which address stands for a name follows from all addresses, so the first page
+// finds the ids, and the node keeps them for the pages that follow. Each page reads its hosts again.
+import { createHash, randomUUID } from 'node:crypto'
+import { visitInSlices } from '../../../service/index.js'
+import { ApiError } from '../../answer/api-error.js'
+import type { App } from '../../app.js'
+import { withSignal } from '../../call-signal.js'
+import { asLongList } from '../../lists/lists.js'
+import type { Answer, Route } from '../../route.js'
+import { matcherOf } from './common-fields.js'
+import { type Context, contextOf } from './context.js'
+import { invalidBody } from './errors.js'
+import { type Host, hostAt, hostKind, isPrimary } from './hosts.js'
+import { linkTo, presentSelectedFields } from './lists.js'
+import { schemasOf } from './object-routes.js'
+import {
+  type ListQuery,
+  listQuerySchema,
+  rawQueryReader,
+  readListQuery,
+  searchParamsOf,
+} from './query.js'
+
+export const HOSTS_MAX = 250_000
+const KEPT_LISTS_MAX = 16
+const KEPT_MS = 10 * 60_000
+/** The offset that it is for, the last id that was sent, and a name for the list. */
+const CURSOR = /^(\d{1,15})_(\d{1,15})_([\da-f-]{36})$/
+
+type KeptList = { readonly ids: Float64Array; readonly untilMs: number }
+const listsByApp = new WeakMap<App, Map<string, KeptList>>()
+
+export function hostListRoute(): Route {
+  const schemas = schemasOf(hostKind)
+  return {
+    method: 'GET',
+    paths: [`/api/${hostKind.path}/`],
+    id: 'virtualization_virtual_machines_list',
+    tag: hostKind.nouns,
+    summary: 'List the hosts that have a name',
+    description: `Read only, by id; at most ${HOSTS_MAX}. DHCP leases and unpublished names are left out.`,
+    reader: rawQueryReader,
+    permission: 'read',
+    reads: 'in-handler',
+    query: listQuerySchema(schemas.filters),
+    body: null,
+    bodyOptional: false,
+    answers: { 200: { description: 'A page.', schema: schemas.list } },
+    handle: async (call, { query }) => {
+      const listQuery = readListQuery(searchParamsOf(query))
+      await call.awaitRead()
+      return answerPage(listQuery, contextOf(call))
+    },
+  }
+}
+
+async function answerPage(query: ListQuery, context: Context): Promise<Answer> {
+  const { limit, offset, start, ordering } = query
+  if (ordering.some(field => field !== 'id'))
+    throw invalidBody({ ordering: ['Hosts are listed by id.'] })
+  const matches = matcherOf(hostKind, query, context)
+  const [, cursorOffset, lastId, name = randomUUID()] = CURSOR.exec(query.after ?? '') ?? []
+  const ids = await keptIds(name, query, context, matches)
+  // Another node may have made the list a moment later, so a cursor goes by id.
+  const firstId = Number(cursorOffset) === offset ? Number(lastId) + 1 : start
+  const from = firstId === null ? offset : ids.findLastIndex(id => id < firstId) + 1
+  const pageIds = ids.subarray(from, from + limit)
+  const results: string[] = []
+  await visitInSlices(context.call.access, pageIds, id => {
+    const host = hostKind.find(id, context)
+    if (host !== null && matches(host))
+      results.push(JSON.stringify(presentSelectedFields(hostKind, host, query.part, context)))
+  })
+  const link = (to: number, after: string | null) =>
+    linkTo({ query, context }, { offset: to, after, start: null })
+  const nextOffset = from + limit
+  const next =
+    nextOffset < ids.length ? link(nextOffset, `${nextOffset}_${pageIds.at(-1)}_${name}`) : null
+  const previous = from === 0 ? null : link(Math.max(0, from - limit), null)
+  const head = JSON.stringify({ count: ids.length, next, previous }).slice(0, -1)
+  return { status: 200, body: `${head},"results":[${results}]}` }
+}
+
+async function keptIds(
+  name: string,
+  { filters, limit }: ListQuery,
+  context: Context,
+  matches: (host: Host) => boolean,
+): Promise<Float64Array> {
+  const { call } = context
+  const { app } = call
+  const lists = listsByApp.get(app) ?? new Map<string, KeptList>()
+  listsByApp.set(app, lists)
+  const question = JSON.stringify([name, call.access.rights?.visible?.key, [...filters]])
+  const key = createHash('sha256').update(question).digest('base64url')
+  const kept = lists.get(key)
+  if (kept !== undefined && kept.untilMs > app.clock.monotonicMs()) return kept.ids
+  const ids = await asLongList(call, () => findIds(context, matches))
+  if (ids.length > limit) lists.set(key, { ids, untilMs: app.clock.monotonicMs() + KEPT_MS })
+  const [oldest] = lists.keys()
+  if (lists.size > KEPT_LISTS_MAX && oldest !== undefined) lists.delete(oldest)
+  return ids
+}
+
+/** Of several with one name, the oldest counts. @throws ApiError 400 */
+function findIds(
+  { call, reads }: Context,
+  matches: (host: Host) => boolean,
+): Promise<Float64Array> {
+  return withSignal(call, async signal => {
+    const idsByName = new Map<string, number>()
+    for await (const rows of call.view.scans.allocations({ networkId: null, ended: false }, signal))
+      await visitInSlices(call.access, rows, address => {
+        const host = hostAt(address, reads)
+        if (host === null || idsByName.has(host.name)) return
+        if (matches(host) && isPrimary(host, reads)) idsByName.set(host.name, host.id)
+        if (idsByName.size > HOSTS_MAX)
+          throw new ApiError(
+            400,
+            'invalid',
+            `There are more than ${HOSTS_MAX} hosts: add a filter.`,
+          )
+      })
+    return Float64Array.from(idsByName.values())
+  })
+}

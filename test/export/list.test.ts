@@ -1,0 +1,109 @@
+// Address lists for firewalls: exact, whole, and never empty by mistake.
+import fc from 'fast-check'
+import type { Test } from 'tap'
+import { type Cidr, networkRange, parseCidr } from '../../src/ledger/index.js'
+import { PASSWORD } from '../http/office.js'
+import { type Ask, startScoped } from '../http/scoped.js'
+import { t } from '../support/tap.js'
+
+const LIST = 'export?format=list'
+
+async function linesOf(ask: Ask, query: string): Promise<string[]> {
+  const { status, text } = await ask(`GET ${LIST}&${query}`)
+  if (status !== 200) throw new Error(text)
+  return text.split('\n').slice(0, -1)
+}
+
+async function start(t: Test) {
+  const world = await startScoped(t)
+  await world.admin('PATCH networks/net-2', { site: 'berlin' })
+  await world.make('networks', { cidr: '2001:db8::/64' })
+  for (const ip of ['2001:db8::2', '10.2.0.1', '10.1.2.2', '10.1.2.3'])
+    await world.make('allocations', { ip, tags: ['web'] })
+  await world.make('reservations', { cidr: '10.1.2.4' })
+  return world
+}
+
+t.test('a list has addresses, joined, and networks only when asked', async t => {
+  const { admin, anna } = await start(t)
+  t.same(await linesOf(admin, 'tags=web'), ['10.1.2.2/31', '10.2.0.1/32', '2001:db8::2/128'])
+  t.same(await linesOf(admin, 'family=6'), ['2001:db8::2/128'])
+  t.same(await linesOf(admin, 'site=berlin'), ['10.1.2.2/31'])
+  t.same(await linesOf(admin, 'site=berlin&entries=network'), ['10.1.0.0/16'])
+  t.same(await linesOf(admin, 'network=10.1.2.3/32'), ['10.1.2.3/32'])
+  t.same(await linesOf(anna, 'tags=web'), ['10.1.2.2/31'])
+  const { headers } = await admin(`GET ${LIST}&family=6`)
+  t.equal(headers.get('content-length'), '16')
+  const known = { 'if-none-match': headers.get('etag') }
+  t.equal((await admin(`GET ${LIST}&family=6`, undefined, known)).status, 304)
+})
+
+t.test('what never existed is 404, and what has become empty is sent empty', async t => {
+  const { admin, anna, make } = await start(t)
+  for (const query of ['tags=wbe', 'tags=web,wbe', 'site=berlni', 'role=voice', 'vrf=lab'])
+    t.equal((await admin(`GET ${LIST}&${query}`)).status, 404, query)
+  for (const query of ['tags=', 'tags=,', 'site=', 'network=%20'])
+    t.equal((await admin(`GET ${LIST}&${query}`)).status, 400, `${query} opens nothing`)
+  const released = await make('allocations', { ip: '10.2.0.9', tags: ['mail'] })
+  const edited = await make('allocations', { ip: '10.1.2.9', tags: ['voice'] })
+  await admin(`DELETE allocations/${released.id}`)
+  await admin(`PATCH allocations/${edited.id}`, { tags: [] })
+  await admin('PATCH networks/net-2', { site: null })
+  for (const query of ['tags=mail', 'tags=voice', 'site=berlin'])
+    t.same(await linesOf(admin, query), [], query)
+  t.same(await linesOf(anna, 'tags=voice'), [])
+  t.equal((await anna(`GET ${LIST}&tags=mail`)).status, 404, 'a hidden tag stays hidden')
+})
+
+t.test('a token is a Basic password for this format only', async t => {
+  const { office, make } = await start(t)
+  const { token } = await make('tokens', {})
+  const statusOf = async (path: string, password: string, method = 'GET') => {
+    const authorization = `Basic ${Buffer.from(`admin:${password}`).toString('base64')}`
+    return (
+      await fetch(`${office.harness.url}/api/v1/${path}`, { method, headers: { authorization } })
+    ).status
+  }
+  t.equal(await statusOf(LIST, token), 200)
+  t.equal(await statusOf(LIST, PASSWORD), 401)
+  for (const path of ['export', 'export?format=csv', 'networks?format=list', `${LIST}&format=csv`])
+    t.equal(await statusOf(path, token), 401, path)
+  t.equal(await statusOf('allocations/alloc-1', token, 'DELETE'), 401)
+  const challengeOf = async (path: string) =>
+    (await fetch(`${office.harness.url}/api/v1/${path}`)).headers.get('www-authenticate')
+  t.match(await challengeOf(LIST), /^Basic /)
+  t.notMatch(await challengeOf('export'), 'Basic')
+})
+
+t.test('a list covers exactly the selected addresses', async t => {
+  const { admin, make } = await startScoped(t)
+  const entry = fc.record({
+    gap: fc.nat(2),
+    count: fc.integer({ min: 1, max: 9 }),
+    isTagged: fc.boolean(),
+    isReleased: fc.boolean(),
+  })
+  let round = 0
+  const property = fc.asyncProperty(fc.array(entry, { maxLength: 12 }), async entries => {
+    const network = `10.3.${++round}.0/24`
+    await make('networks', { cidr: network, tags: ['web'] })
+    const expected: number[] = []
+    let host = 1
+    for (const { gap, count, isTagged, isReleased } of entries) {
+      host += gap
+      const tags = isTagged ? ['web'] : ['other']
+      const ip = `10.3.${round}.${host}`
+      const end_ip = count > 1 ? `10.3.${round}.${host + count - 1}` : undefined
+      const { id } = await make('allocations', { network_id: network, ip, end_ip, tags })
+      if (isReleased) await admin(`DELETE allocations/${id}`)
+      for (const end = host + count; host < end; host++)
+        if (isTagged && !isReleased) expected.push(host)
+    }
+    const listed = (await linesOf(admin, `tags=web&network=${network}`)).flatMap(line => {
+      const { first, last } = networkRange(parseCidr(line) as Cidr)
+      return Array.from({ length: Number(last - first) + 1 }, (_, n) => Number(first % 256n) + n)
+    })
+    return listed.join() === expected.join()
+  })
+  await t.resolves(fc.assert(property, { numRuns: 25, includeErrorInReport: true }))
+})

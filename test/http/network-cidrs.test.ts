@@ -1,0 +1,57 @@
+// What generic REST tools expect of /api/v1: DELETE releases, and a CIDR stands wherever a network's id does.
+import { t } from '../support/tap.js'
+import { listed, startScoped } from './scoped.js'
+
+t.test('DELETE releases, and a tool can tell that an allocation is gone', async t => {
+  const { admin, make } = await startScoped(t)
+  await make('allocations', { ip: '10.1.2.1' })
+  const stale = await admin('DELETE allocations/alloc-1', undefined, { 'if-match': '"1"' })
+  t.equal(stale.status, 412)
+  const key = { 'idempotency-key': 'once' }
+  t.equal((await admin('DELETE allocations/alloc-1', undefined, key)).status, 204)
+  t.equal((await admin('DELETE allocations/alloc-1', undefined, key)).status, 204, 'a retry')
+  t.equal((await admin('DELETE allocations/alloc-1')).status, 404)
+  t.match(await admin('GET allocations/alloc-1'), { json: { status: 'released' } })
+})
+
+t.test('a CIDR is taken in a path, a query and a body', async t => {
+  const { admin, make } = await startScoped(t)
+  for (const cidr of ['10.1.2.0/24', '10.1.2.0%2F24'])
+    t.match(await admin(`GET networks/${cidr}`), { json: { id: 'net-3' } })
+  t.equal((await admin('GET networks/10.1.2.0/24/stats')).status, 200)
+  t.match(await make('allocations', { network_id: '10.1.2.0/24' }), { network_id: 'net-3' })
+  t.match(await make('allocations', { network_ids: ['10.2.0.0/24', 'net-3'] }), { ip: '10.2.0.1' })
+  t.same(await listed(admin, 'allocations?network_id=10.2.0.0/24', 'ip'), ['10.2.0.1'])
+  const moved = await make('allocations/alloc-1/move', { network_id: '10.2.0.0/24' })
+  t.match(moved, { ip: '10.2.0.2' })
+  await make('networks', { cidr: '2001:db8::/64' })
+  t.match(await admin('PATCH networks/2001:DB8::/64', { description: 'x' }), { status: 200 })
+  t.equal((await admin('GET networks/10.9.0.0/24')).status, 404)
+  t.equal((await admin('POST allocations', { network_id: '10.9.0.0/24' })).status, 404)
+})
+
+t.test('a CIDR of several VRFs needs `vrf`, unless the caller sees only one', async t => {
+  const { admin, anna, make } = await startScoped(t)
+  await make('vrfs', { name: 'lab' })
+  await make('networks', { cidr: '10.1.2.0/24', vrf: 'lab' })
+  const body = { network_id: '10.1.2.0/24' }
+  const ambiguous = { status: 409, json: { reason: 'network-ambiguous', vrfs: ['default', 'lab'] } }
+  t.match(await admin('GET networks/10.1.2.0/24'), ambiguous)
+  t.match(await admin('POST allocations', body), ambiguous)
+  t.match(await admin('GET networks/10.1.2.0/24?vrf=lab'), { json: { id: 'net-5' } })
+  t.match(await make('allocations?vrf=lab', body), { network_id: 'net-5' })
+  t.match(await make('allocations', { ...body, vrf: 'lab' }), { network_id: 'net-5' })
+  t.equal((await admin('POST allocations?vrf=lab', { network_id: 'net-3' })).status, 400)
+  t.match(await anna('POST allocations', body), { json: { network_id: 'net-3' } })
+  t.equal((await anna('GET networks/10.2.0.0/24')).status, 404)
+})
+
+t.test('a retry is replayed, though the CIDR names no network or another by then', async t => {
+  const { admin, make } = await startScoped(t)
+  const remove = () => admin('DELETE networks/10.2.0.0/24', undefined, { 'idempotency-key': 'k' })
+  t.equal((await remove()).status, 204)
+  t.equal((await remove()).status, 204)
+  const { id } = await make('networks', { cidr: '10.2.0.0/24' })
+  t.equal((await remove()).status, 204)
+  t.equal((await admin(`GET networks/${id}`)).status, 200, 'the new network stays')
+})
