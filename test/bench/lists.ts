@@ -50,8 +50,8 @@ async function run(url: string, size: number): Promise<void> {
   // Every second address, so that none are joined.
   await fill(url, size, n => ({ network_id: id, hostname: `host-${n}`, tags: [`half-${n % 2}`] }))
   const login = { method: 'POST', body: { username: 'admin', password: PASSWORD } } as const
-  const { token } = (await call(url, '/api/auth/login', login)).body as { token: string }
-  const headers = { authorization: `Bearer ${token}` }
+  const session = (await call(url, '/api/auth/login', login)).body as { access_token: string }
+  const headers = { authorization: `Bearer ${session.access_token}` }
   const probe = new Worker(PROBE, { eval: true, workerData: url })
   const longestWait = () =>
     new Promise<number>(resolve => probe.once('message', resolve).postMessage(null))

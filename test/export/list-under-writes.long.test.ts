@@ -33,3 +33,12 @@ t.test('a host that moves between the ends of a list is in it exactly once', asy
   t.ok(moves > 10, 'it moved meanwhile')
   t.same([...counts], [1])
 })
+
+t.test('a node without a majority sends no list', async t => {
+  const [{ url }, ...others] = await startDnsNodes(t, 3)
+  await create(url, 'networks', { cidr: '10.0.0.0/24' })
+  await create(url, 'allocations', { ip: '10.0.0.1' })
+  await Promise.all(others.map(({ daemon }) => daemon.end('SIGKILL')))
+  const headers = { 'request-timeout': '1' }
+  t.equal((await fetch(`${url}/api/v1/export?format=list`, { headers })).status, 503)
+})

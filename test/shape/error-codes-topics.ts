@@ -111,7 +111,10 @@ export const topics: readonly Topic[] = [
   {
     title: 'VRFs and networks',
     refusals: networkRefusals,
-    words: { 'subnet-exists': 'A subnet is a network with the fields that `/api` gives it.' },
+    words: {
+      'subnet-exists': 'A subnet is a network with the fields that `/api` gives it.',
+      'network-ambiguous': 'Several VRFs have a network with this CIDR. Add `?vrf=NAME`.',
+    },
   },
   {
     title: 'Addresses',
