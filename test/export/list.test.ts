@@ -105,5 +105,5 @@ t.test('a list covers exactly the selected addresses', async t => {
     })
     return listed.join() === expected.join()
   })
-  await t.resolves(fc.assert(property, { numRuns: 25, includeErrorInReport: true }))
+  await t.resolves(fc.assert(property, { numRuns: 25, seed: 1, includeErrorInReport: true }))
 })

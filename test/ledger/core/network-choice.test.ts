@@ -104,5 +104,10 @@ t.test('inheriting networks are found by the indexes too, within the same limit'
   const servers = world.network(network('10.3.0.0/24', { tags: ['role=b'] })).id
   t.equal(world.allocation(matching({ site: 'c', role: 'b' })).networkId, servers)
   world.result(grant(MIA, 'allocate', '10.1.0.0/28'))
-  t.equal(new Caller(world, MIA).tries(matching({ site: 'a' })), 'ok')
+  const tries = () => new Caller(world, MIA).tries(matching({ site: 'a' }))
+  t.match(tries(), 'no-network-matches', 'a hidden network passes nothing on')
+  world.network(network('10.4.0.0/16', { tags }))
+  world.network(network('10.4.0.0/24'))
+  world.result(grant(MIA, 'allocate', '10.4.0.0/16'))
+  t.equal(tries(), 'ok', "others' networks do not count")
 })
