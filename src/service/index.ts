@@ -159,12 +159,12 @@ export {
 } from './oidc-sign-in.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export {
+  areOneDevice,
   fullNameOf,
   isLease,
   newNameBudget,
   otherAddressOf,
   otherFamilyNetworksOf,
-  staticOtherAddressOf,
 } from './other-family.js'
 export { isOwnOf, requireManage } from './own-things.js'
 export { type IsOutdated, planAndRetry } from './plan-and-retry.js'

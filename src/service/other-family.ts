@@ -40,13 +40,6 @@ export function otherAddressOf(
   return hasReadAll && other !== null && areOneDevice(host, other) ? other : null
 }
 
-/** Likewise, but the host may have several addresses of a family, and DHCP leases do not count. */
-export function staticOtherAddressOf(host: Allocation, reads: Reads): Allocation | null {
-  for (const other of namesakesOf(host, reads, newNameBudget()))
-    if (other.family !== host.family && !isLease(other) && areOneDevice(host, other)) return other
-  return null
-}
-
 /** Of our DHCP server, or of one whose leases were imported. */
 export function isLease(claim: Allocation): boolean {
   return isDhcpLease(claim) || isImportedLease(claim)
@@ -71,7 +64,7 @@ export function fullNameOf(claim: Allocation, reads: Reads): string | null {
   return fqdnOf(withBothRecords(claim), reads.zones()) ?? dnsNameOf(claim.hostname)
 }
 
-function areOneDevice(one: Allocation, other: Allocation): boolean {
+export function areOneDevice(one: Allocation, other: Allocation): boolean {
   const haveMacs = Boolean(one.details?.mac && other.details?.mac)
   const haveOwners = Boolean(one.owner && other.owner)
   return (!haveMacs || shareMac(one, other)) && (!haveOwners || one.owner === other.owner)

@@ -227,11 +227,12 @@ t.test('every write of the OpenAPI document is replayed', async t => {
       method: 'DELETE',
       path: `/api/v1/ranges/${id}`,
     })
+  const { cidr, vrf } = await retries.read(`/api/v1/networks/${answers.createNetwork.id}`)
   const byCidr = await retries.sendTwice({
     route: 'createAllocation',
     method: 'POST',
     path: '/api/v1/allocations',
-    body: { network_id: answers.createNetwork.cidr, vrf: answers.createNetwork.vrf },
+    body: { network_id: cidr, vrf },
   })
   const sparePath = `/api/v1/allocations/${JSON.parse(byCidr.text).id}`
   await retries.sendTwice({ route: 'deleteAllocation', method: 'DELETE', path: sparePath })

@@ -28,7 +28,7 @@ t.test('each name is one host, and only a static address has one', async t => {
   await make('allocations', { network_id: 'net-3', count: 4, hostname: 'run' })
   await make('allocations', { ip: '10.1.2.5', vrf: 'lab', hostname: 'web' })
   await make('allocations', { ip: '10.2.0.1', hostname: 'db', tags: ['prod'] })
-  await make('allocations', { ip: '10.2.0.2', hostname: 'db' })
+  await make('allocations', { ip: '10.2.0.2', hostname: 'db', tags: ['newer'] })
   const gone = await make('allocations', { ip: '10.2.0.3', hostname: 'gone' })
   await admin(`DELETE allocations/${gone.id}`)
 
@@ -36,6 +36,7 @@ t.test('each name is one host, and only a static address has one', async t => {
   t.same(await namesOf(admin, 'limit=1'), ['web', 'web@lab', 'db'], 'page by page')
   t.same(await namesOf(admin, 'site=berlin'), ['web'])
   t.same(await namesOf(admin, 'tag=prod&has_primary_ip=true&status=active'), ['db'])
+  t.same(await namesOf(admin, 'tag=newer'), [], 'a filter gives a name no other address')
   const [web] = (await admin(`GET ${PATH}`)).json.results
   t.match(web, {
     site: { slug: 'berlin' },
@@ -45,6 +46,9 @@ t.test('each name is one host, and only a static address has one', async t => {
   t.strictSame(web.custom_fields, { rack: 'r4' }, 'Ansible would run a template')
   t.same(await namesOf(anna), ['web'])
   t.match((await anna(`GET ${PATH}`)).json.results, [{ primary_ip6: null }], 'it is hidden')
+  await admin('PATCH allocations/alloc-1', { mac_address: '02:00:00:00:00:01' })
+  await admin('PATCH allocations/alloc-2', { mac_address: '02:00:00:00:00:02' })
+  t.match((await admin(`GET ${PATH}`)).json.results, [{ primary_ip6: null }], 'another device')
 })
 
 t.test("a DHCP client's name neither makes a host nor joins one", async t => {

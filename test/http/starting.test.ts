@@ -68,6 +68,8 @@ t.test('time spent waiting counts against the request timeout', async t => {
     return 0
   }
   const answer = harness.call('GET', '/api/v1/networks', undefined, { 'request-timeout': '5' })
+  // On a busy machine the request takes a while to arrive, and only then does it wait.
+  await harness.call('GET', '/livez')
   await wait(200)
   await harness.serve()
   t.equal((await answer).status, 200)

@@ -43,6 +43,19 @@ export const corrections: readonly Correction[] = [
   },
   {
     release: '1.3.0',
+    step: /^GET \/api\/(dcim\/device-roles|virtualization\/virtual-machines)\/$/,
+    difference: /^body\.(count: 0 is now|results: 0 items are now) \d+/,
+    reason: "These lists were empty, so Ansible's inventory found no host and no role.",
+  },
+  {
+    release: '1.3.0',
+    step: /^GET \/api\/(dcim|virtualization|ipam|extras|tenancy)\/[\w-]+\/ as outsider$/,
+    difference:
+      /^status: 403 is now 200$|^(headers\.(ipam-reason|www-authenticate)|body\.detail): .* is now missing$/,
+    reason: "It refused a member the empty lists that Ansible's inventory asks for.",
+  },
+  {
+    release: '1.3.0',
     step: /^old on new node: ipam (backup \S+|cluster status) -o csv$/,
     difference:
       /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,

@@ -10,7 +10,7 @@ import type { Answer, Route } from '../../route.js'
 import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { invalidBody } from './errors.js'
-import { type Host, hostAt, hostKind, isPrimary } from './hosts.js'
+import { type Host, hostAt, hostKind, hostWithId, withOtherAddress } from './hosts.js'
 import { linkTo, presentSelectedFields } from './lists.js'
 import { schemasOf } from './object-routes.js'
 import {
@@ -27,7 +27,9 @@ const KEPT_MS = 10 * 60_000
 /** The offset that it is for, the last id that was sent, and a name for the list. */
 const CURSOR = /^(\d{1,15})_(\d{1,15})_([\da-f-]{36})$/
 
-type KeptList = { readonly ids: Float64Array; readonly untilMs: number }
+/** The primary addresses in id order, and at the same position each one's IPv6 address, or 0. */
+type HostIds = { readonly ids: Float64Array; readonly otherIds: Float64Array }
+type KeptList = HostIds & { readonly untilMs: number }
 const listsByApp = new WeakMap<App, Map<string, KeptList>>()
 
 export function hostListRoute(): Route {
@@ -60,16 +62,18 @@ async function answerPage(query: ListQuery, context: Context): Promise<Answer> {
     throw invalidBody({ ordering: ['Hosts are listed by id.'] })
   const matches = matcherOf(hostKind, query, context)
   const [, cursorOffset, lastId, name = randomUUID()] = CURSOR.exec(query.after ?? '') ?? []
-  const ids = await keptIds(name, query, context, matches)
+  const { ids, otherIds } = await keptIds(name, query, context, matches)
   // Another node may have made the list a moment later, so a cursor goes by id.
   const firstId = Number(cursorOffset) === offset ? Number(lastId) + 1 : start
   const from = firstId === null ? offset : ids.findLastIndex(id => id < firstId) + 1
   const pageIds = ids.subarray(from, from + limit)
   const results: string[] = []
-  await visitInSlices(context.call.access, pageIds, id => {
-    const host = hostKind.find(id, context)
-    if (host !== null && matches(host))
-      results.push(JSON.stringify(presentSelectedFields(hostKind, host, query.part, context)))
+  await visitInSlices(context.call.access, pageIds.entries(), ([index, id]) => {
+    const host = hostWithId(id, context.reads)
+    if (host === null || !matches(host)) return
+    const otherId = otherIds[from + index]
+    const whole = otherId ? withOtherAddress(host, otherId, context.reads) : host
+    results.push(JSON.stringify(presentSelectedFields(hostKind, whole, query.part, context)))
   })
   const link = (to: number, after: string | null) =>
     linkTo({ query, context }, { offset: to, after, start: null })
@@ -86,7 +90,7 @@ async function keptIds(
   { filters, limit }: ListQuery,
   context: Context,
   matches: (host: Host) => boolean,
-): Promise<Float64Array> {
+): Promise<HostIds> {
   const { call } = context
   const { app } = call
   const lists = listsByApp.get(app) ?? new Map<string, KeptList>()
@@ -94,33 +98,47 @@ async function keptIds(
   const question = JSON.stringify([name, call.access.rights?.visible?.key, [...filters]])
   const key = createHash('sha256').update(question).digest('base64url')
   const kept = lists.get(key)
-  if (kept !== undefined && kept.untilMs > app.clock.monotonicMs()) return kept.ids
-  const ids = await asLongList(call, () => findIds(context, matches))
-  if (ids.length > limit) lists.set(key, { ids, untilMs: app.clock.monotonicMs() + KEPT_MS })
+  if (kept !== undefined && kept.untilMs > app.clock.monotonicMs()) return kept
+  const found = await asLongList(call, () => findIds(context, matches))
+  if (found.ids.length > limit)
+    lists.set(key, { ...found, untilMs: app.clock.monotonicMs() + KEPT_MS })
   const [oldest] = lists.keys()
   if (lists.size > KEPT_LISTS_MAX && oldest !== undefined) lists.delete(oldest)
-  return ids
+  return found
 }
 
-/** Of several with one name, the oldest counts. @throws ApiError 400 */
-function findIds(
-  { call, reads }: Context,
-  matches: (host: Host) => boolean,
-): Promise<Float64Array> {
+/** The oldest address of a family that has a name. */
+type Oldest = { readonly id: number; readonly isMatch: boolean }
+
+/** A name stands for its oldest address of each family, whatever the filter. @throws ApiError 400 */
+async function findIds(context: Context, matches: (host: Host) => boolean): Promise<HostIds> {
+  // The names come first, so that only those of the answer are held in memory.
+  const byName = new Map<string, { 4?: Oldest; 6?: Oldest }>()
+  await visitHosts(context, host => {
+    if (matches(host)) byName.set(host.name, {})
+    if (byName.size > HOSTS_MAX)
+      throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
+  })
+  await visitHosts(context, host => {
+    const oldest = byName.get(host.name)
+    if (oldest !== undefined) oldest[host.family] ??= { id: host.id, isMatch: matches(host) }
+  })
+  const others = new Map<number, number>()
+  await visitInSlices(context.call.access, byName.values(), ({ 4: four, 6: six }) => {
+    const primary = four ?? six
+    if (primary?.isMatch) others.set(primary.id, four && six ? six.id : 0)
+  })
+  const ids = Float64Array.from(others.keys()).sort()
+  return { ids, otherIds: ids.map(id => others.get(id) ?? 0) }
+}
+
+/** In id order. */
+function visitHosts({ call, reads }: Context, visit: (host: Host) => void): Promise<void> {
   return withSignal(call, async signal => {
-    const idsByName = new Map<string, number>()
     for await (const rows of call.view.scans.allocations({ networkId: null, ended: false }, signal))
       await visitInSlices(call.access, rows, address => {
         const host = hostAt(address, reads)
-        if (host === null || idsByName.has(host.name)) return
-        if (matches(host) && isPrimary(host, reads)) idsByName.set(host.name, host.id)
-        if (idsByName.size > HOSTS_MAX)
-          throw new ApiError(
-            400,
-            'invalid',
-            `There are more than ${HOSTS_MAX} hosts: add a filter.`,
-          )
+        if (host !== null) visit(host)
       })
-    return Float64Array.from(idsByName.values())
   })
 }

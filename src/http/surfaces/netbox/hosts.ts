@@ -4,14 +4,13 @@ import { Type } from '@sinclair/typebox'
 import { type Allocation, type CustomFields, DEFAULT_VRF_ID } from '../../../ledger/index.js'
 import { statusOf } from '../../../lib/index.js'
 import {
+  areOneDevice,
   fullNameOf,
   isLease,
   type Reads,
-  staticOtherAddressOf,
   withInheritedTags,
 } from '../../../service/index.js'
 import { claimCommonValues } from './claims.js'
-import type { Context } from './context.js'
 import { presentChoice, readOnlyField } from './fields.js'
 import { absentFilters, byFlag, byText } from './filters.js'
 import { nestedAddress } from './ip-addresses.js'
@@ -19,7 +18,7 @@ import { defineShownKind } from './object-kind.js'
 import { presentReference, referenceFilters } from './tag-references.js'
 
 /** Its primary address: that of IPv4 if it has one. `tags` include the labels that it inherits. */
-export type Host = Allocation & { readonly name: string }
+export type Host = Allocation & { readonly name: string; readonly other?: Allocation }
 
 /** Ansible runs what looks like a template in a host's variables. */
 const TEMPLATE = /\{[{%#]/
@@ -33,8 +32,16 @@ export function hostAt(address: Allocation, reads: Reads): Host | null {
   return { ...address, name: name + vrf, tags: withInheritedTags(address, reads) }
 }
 
-export function isPrimary(host: Host, reads: Reads): boolean {
-  return host.family === 4 || staticOtherAddressOf(host, reads) === null
+/** @returns null if the address is no host's any more */
+export function hostWithId(id: number, reads: Reads): Host | null {
+  const address = reads.allocation(id)
+  return address && hostAt(address, reads)
+}
+
+/** Adds the IPv6 address, unless that has another name, MAC or owner. */
+export function withOtherAddress(host: Host, otherId: number, reads: Reads): Host {
+  const other = hostWithId(otherId, reads)
+  return other?.name === host.name && areOneDevice(host, other) ? { ...host, other } : host
 }
 
 const objectField = readOnlyField(Type.Object({}, { additionalProperties: true, nullable: true }))
@@ -64,17 +71,15 @@ export const hostKind = defineShownKind({
     ...referenceFilters<Host>(['site', 'tenant', 'role']),
     ...absentFilters<Host>(['cluster', 'platform']),
   },
-  find: (id, { reads }) => {
-    const address = reads.allocation(id)
-    return address && hostAt(address, reads)
-  },
+  find: (id, { reads }) => hostWithId(id, reads),
   common: (host: Host, context) => {
     const common = claimCommonValues(host, host.name, context)
     return { ...common, customFields: withoutTemplates(common.customFields) }
   },
   show: (host, context) => {
-    const { name, tags, family } = host
+    const { name, tags, family, other } = host
     const primary = nestedAddress(host, context)
+    const six = family === 6 ? host : other
     return {
       name,
       status: presentChoice(statusOf(tags)),
@@ -85,15 +90,10 @@ export const hostKind = defineShownKind({
       platform: null,
       primary_ip: primary,
       primary_ip4: family === 4 ? primary : null,
-      primary_ip6: family === 6 ? primary : otherAddress(host, context),
+      primary_ip6: six ? nestedAddress(six, context) : null,
     }
   },
 })
-
-function otherAddress(host: Host, context: Context): object | null {
-  const other = staticOtherAddressOf(host, context.reads)
-  return other && nestedAddress(other, context)
-}
 
 function withoutTemplates(fields: CustomFields): CustomFields {
   return Object.fromEntries(
