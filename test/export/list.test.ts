@@ -44,6 +44,8 @@ t.test('what never existed is 404, and what has become empty is sent empty', asy
     t.equal((await admin(`GET ${LIST}&${query}`)).status, 404, query)
   for (const query of ['tags=', 'tags=,', 'site=', 'network=%20'])
     t.equal((await admin(`GET ${LIST}&${query}`)).status, 400, `${query} opens nothing`)
+  t.match(await admin(`GET ${LIST}&state=reserved`), { status: 400, json: { field: 'state' } })
+  t.equal((await linesOf(admin, 'state=used')).length, 3)
   const released = await make('allocations', { ip: '10.2.0.9', tags: ['mail'] })
   const edited = await make('allocations', { ip: '10.1.2.9', tags: ['voice'] })
   await admin(`DELETE allocations/${released.id}`)

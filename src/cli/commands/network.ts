@@ -65,7 +65,7 @@ async function siteOfNew(client: Client, place: Api.NewNetwork): Promise<string 
   // A holder may have its network already.
   const { vrf = 'default', cidr } = created[0] ?? {}
   const around = cidr === undefined ? undefined : await readNetworkAround(client, vrf, cidr)
-  const [parentId] = [place.parent ?? place.parents ?? []].flat()
+  const parentId = place.parent ?? place.parents?.[0]
   const parent =
     around ?? (parentId === undefined ? undefined : await readNetwork(client, parentId))
   return parent === undefined ? place.network_filter?.site : siteOf(parent)

@@ -6,8 +6,14 @@ import { type ChangeQuery, lostLabelKey, lostTagKey, type Reads } from '../../st
 import type { Access } from '../access.js'
 
 const ANY_CHANGE: ChangeQuery = {
-  ...{ userId: null, actions: null, entities: null, address: null },
-  ...{ fromMs: null, beforeMs: null, skip: 0, limit: 1 },
+  userId: null,
+  actions: null,
+  entities: null,
+  address: null,
+  fromMs: null,
+  beforeMs: null,
+  skip: 0,
+  limit: 1,
 }
 
 /** @param tag `key` also stands for `key=value` */

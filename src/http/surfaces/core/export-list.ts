@@ -24,6 +24,7 @@ import { wantedLabelsOf } from './inherited-labels.js'
 const KINDS: readonly EntryKind[] = ['address', 'range', 'block', 'network', 'named-range']
 /** With networks, a site's list would open all of its /16. */
 const DEFAULT_ENTRIES = 'address,range'
+const STATES = ['used', 'conflict', 'block']
 const MEDIA_TYPE = 'text/plain; charset=utf-8'
 
 export function asksForList(call: Call): boolean {
@@ -35,6 +36,9 @@ export function asksForList(call: Call): boolean {
 export async function sendList(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
   if (query.pool !== undefined)
     throw invalidValueError('pool', query.pool, "a list takes the pool's CIDR as network")
+  const neverListed = query.state?.split(',').find(state => !STATES.includes(state))
+  if (neverListed !== undefined)
+    throw invalidValueError('state', neverListed, `a list has only ${STATES.join(', ')}`)
   const select = () => {
     const format = { kinds: KINDS, isSingleVrf: true } as const
     const selection = selectionOf(call, { entries: DEFAULT_ENTRIES, ...query }, cidr, format)
