@@ -4,6 +4,8 @@ import { randomInt } from 'node:crypto'
 import { createWriteStream, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:net'
 import { dirname, join } from 'node:path'
+import type { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
 import { fileURLToPath } from 'node:url'
 import { pollPause } from './poll-pause.js'
 import { claimPort } from './port-claims.js'
@@ -70,6 +72,11 @@ export type DaemonOptions = {
 
 const READY_MS_MAX = 120_000
 
+async function appendTo(file: string | undefined, printed: Readable | null): Promise<void> {
+  if (file === undefined || printed === null) return
+  await pipeline(printed, createWriteStream(file, { flags: 'a' }))
+}
+
 /** One daemon process. */
 export class Daemon {
   readonly options: DaemonOptions
@@ -110,15 +117,16 @@ export class Daemon {
       // Loading extra CA certificates can double the startup time.
       env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...environment },
     })
-    if (outputFile !== undefined) child.stdout?.pipe(createWriteStream(outputFile, { flags: 'a' }))
-    child.stderr?.pipe(createWriteStream(logFile, { flags: 'a' }))
-    this.#child = child
-    this.#exit = new Promise(resolve =>
+    const written = [appendTo(outputFile, child.stdout), appendTo(logFile, child.stderr)]
+    const ended = new Promise<number | string>(resolve =>
       child.once('exit', (code, signal) => resolve(code ?? signal ?? 0)),
     )
+    this.#child = child
+    // A process ends before its last lines have come through the pipe, and tests read those next.
+    this.#exit = Promise.all(written).then(() => ended)
   }
 
-  /** @returns exit code or signal name, once the process has ended. */
+  /** @returns exit code or signal name, once the process has ended and its files have all that it printed. */
   async end(signal: NodeJS.Signals): Promise<number | string> {
     this.signal(signal)
     return this.exited()

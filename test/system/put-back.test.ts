@@ -49,6 +49,11 @@ t.test('disks restored from different moments never make nodes serve conflicting
   await until('the leader logs the conflict', () =>
     /node 3 has committed entries up to \d+ that this cluster lacks/.test(logOf(one) + logOf(two)),
   )
+  // If node 1 is not the leader, it learns of the conflict only once its own link to node 3 is up.
+  await until('node 1 knows of the conflict', async () => {
+    const { body } = await call(one.url, '/api/v1/cluster/status')
+    return JSON.stringify(body).includes('"history_conflict":"another-history"')
+  })
   t.match(await runIpam('cluster', 'status', '--server', one.url), {
     code: 0,
     text: /\n3 .* another history\n/,
