@@ -1,5 +1,6 @@
 // Test helpers that query nodes for their allocations, state hash, applied index and metrics.
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Test } from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { type Allocation, call } from './http.js'
 import { until } from './until.js'
@@ -53,6 +54,18 @@ export async function untilNewestVersion(urls: readonly string[]): Promise<void>
       `${url} uses command version ${COMMAND_VERSION}`,
       async () => (await commandVersionOf(url)) === COMMAND_VERSION,
     )
+}
+
+/** Waits for the nodes' own next comparison of their states, which must find no difference. */
+export async function checkStatesAgree(t: Test, urls: readonly string[]): Promise<void> {
+  const index = Math.max(...(await Promise.all(urls.map(appliedIndexOf))))
+  for (const url of urls)
+    await until(
+      `${url} has compared its state at entry ${index} or later`,
+      async () => (await metricOf(url, 'state_hash_compared_index')) >= index,
+    )
+  for (const url of urls)
+    t.equal(await metricOf(url, 'state_hash_mismatches_total'), 0, 'no mismatch')
 }
 
 /** The value of a metric without labels; the `ipam_` prefix is optional. */

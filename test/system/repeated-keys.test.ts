@@ -4,7 +4,12 @@ import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, logOf, startCluster } from './cluster-of-three.js'
-import { appliedIndexOf, listAllocations, metricOf, untilNewestVersion } from './cluster-queries.js'
+import {
+  checkStatesAgree,
+  listAllocations,
+  metricOf,
+  untilNewestVersion,
+} from './cluster-queries.js'
 import { type Allocation, type Answer, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
@@ -19,7 +24,7 @@ const LOG_ENTRIES = 100
 const ENVIRONMENT = {
   IPAM_RAFT_COMPACT_ENTRIES: String(LOG_ENTRIES),
   IPAM_RAFT_TAIL_ENTRIES: String(LOG_ENTRIES),
-  IPAM_STATE_COMPARE_EVERY: '1s',
+  IPAM_STATE_COMPARE_EVERY: '3s',
 }
 
 t.setTimeout(600_000)
@@ -152,16 +157,10 @@ async function checkAgreement(
 ): Promise<void> {
   for (const { url } of daemons)
     t.equal((await listAllocations(url)).length, made.length, 'one allocation for each key')
-  const index = await appliedIndexOf((daemons[0] as Daemon).url)
-  for (const { url } of daemons)
-    await until(
-      'the states are compared',
-      async () => (await metricOf(url, 'state_hash_compared_index')) >= index,
-    )
-  for (const daemon of daemons) {
-    t.equal(await metricOf(daemon.url, 'state_hash_mismatches_total'), 0, 'no mismatch')
+  const urls = daemons.map(({ url }) => url)
+  await checkStatesAgree(t, urls)
+  for (const daemon of daemons)
     t.notMatch(logOf(daemon), /states differ|differs from that of the majority/)
-  }
 }
 
 async function stopAndCheck(t: Test, daemons: Three, made: readonly Allocation[]): Promise<void> {

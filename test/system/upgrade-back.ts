@@ -10,7 +10,7 @@ import type { Lab, LabNode } from '../dhcp/lab.js'
 import { createScope, LARGE_NETWORK, leasesOf } from '../dhcp/scopes.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { killOnTeardown } from './cluster-of-three.js'
-import { commandVersionOf } from './cluster-queries.js'
+import { checkStatesAgree, commandVersionOf } from './cluster-queries.js'
 import { call } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { callAs } from './signed-in.js'
@@ -68,6 +68,7 @@ export function downgrade(daemon: Daemon, version: string): ReturnType<typeof ru
 export async function goUpAndBack(t: Test, trip: Trip): Promise<void> {
   const { site, nodes } = trip
   const members = nodes.map(node => ({ node, older: node.daemon, held: withHold(node.daemon) }))
+  const urls = nodes.map(({ url }) => url)
   const heldDaemons = members.map(({ held }) => held)
   killOnTeardown(t, heldDaemons)
   const traffic = await Traffic.open(t, trip)
@@ -84,6 +85,7 @@ export async function goUpAndBack(t: Test, trip: Trip): Promise<void> {
   const ofOlder = await writeKeyed(site, traffic.networkId, 'older')
   await traffic.during('one goes up', first, up)
   const ofOne = await writeKeyed(site, traffic.networkId, 'one')
+  await checkStatesAgree(t, urls)
   await traffic.during('one goes back', first, back)
   await traffic.checkNothingLost()
 
@@ -216,6 +218,7 @@ class Traffic {
     const failures = reports.flatMap(report => report.failures)
     t.same(failures, [], `${stage}: no client got an error response`)
     this.#acknowledged.push(...reports.flatMap(({ allocations }) => allocations))
+    await checkStatesAgree(t, this.#urls)
   }
 
   async checkNothingLost(): Promise<void> {

@@ -20,14 +20,15 @@ export function withCurrentVersion({ options: { program: _, ...options } }: Daem
   return new Daemon(options)
 }
 
-/** With a known password, no rate limits, and alerts and comparisons of the states at once. */
+/** With a known password, no rate limits, alerts at once, and frequent comparisons of the states. */
 const TEST_OPTIONS = {
   IPAM_ADMIN_PASSWORD: ADMIN.password,
   IPAM_LIMITS_ENABLED: 'false',
   IPAM_ALERTS_REVIEW_EVERY: '1s',
   // Nobody serves the scope here. On a slow machine, its alert would come between two readings of the lists.
   IPAM_ALERTS_AFTER: '1d',
-  IPAM_STATE_COMPARE_EVERY: '1s',
+  // A comparison is given up when the next is due, so this must leave a busy machine the time to hash the state.
+  IPAM_STATE_COMPARE_EVERY: '15s',
 }
 
 export function withTestOptions({ options }: Daemon): Daemon {

@@ -11,7 +11,7 @@ import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
-import { listAllocations, untilNewestVersion } from './cluster-queries.js'
+import { checkStatesAgree, listAllocations, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { adjustableClock } from './shifted-clock.js'
@@ -107,6 +107,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   if (mixedImport !== null) await checkUndo(t, site, mixedImport)
   await checkImports(t, site, older)
   await checkNothingLost(t, urls, [older.lease])
+  await checkStatesAgree(t, urls)
 
   // The upgraded cluster must detect how long all its nodes were down.
   for (const daemon of upgraded) await daemon.end('SIGTERM')
