@@ -1,22 +1,30 @@
 // Node module loader hooks that apply a mutation (a deliberate bug) to one module's source as it is loaded, so that
 // the product needs no test hooks of its own.
+import type { LoadFnOutput } from 'node:module'
 import type { Edit, Mutation } from './mutations.js'
 
-type Loaded = { readonly format: string; readonly source?: string | ArrayBuffer | Uint8Array }
-type NextLoad = (url: string, context: object) => Promise<Loaded>
+type NextLoad = (url: string, context: object) => Promise<LoadFnOutput>
 
-let mutation: Mutation | null = null
+let registered: Mutation | null = null
 
 /** Called by Node with what was given to `register`. */
 export function initialize(data: Mutation): void {
-  mutation = data
+  registered = data
 }
 
-export async function load(url: string, context: object, nextLoad: NextLoad): Promise<Loaded> {
+export async function load(
+  url: string,
+  context: object,
+  nextLoad: NextLoad,
+): Promise<LoadFnOutput> {
   const loaded = await nextLoad(url, context)
+  return registered === null ? loaded : mutated(loaded, url, registered)
+}
+
+/** The loaded module, with the bug if it belongs there. */
+export function mutated(loaded: LoadFnOutput, url: string, mutation: Mutation): LoadFnOutput {
   const { pathname } = new URL(url)
-  if (mutation === null || !pathname.replace(/\.[jt]s$/, '').endsWith(`/${mutation.module}`))
-    return loaded
+  if (!pathname.replace(/\.[jt]s$/, '').endsWith(`/${mutation.module}`)) return loaded
   const { source } = loaded
   if (source === undefined) throw new Error(`${url} is loaded without its source`)
   const text = typeof source === 'string' ? source : new TextDecoder().decode(source)
