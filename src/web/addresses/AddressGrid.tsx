@@ -101,12 +101,18 @@ export function AddressGrid(props: Props): ReactNode {
   }, [scrollTarget, lines, virtualizer, network, columns])
   useImperativeHandle(handle, () => ({ show }))
 
+  const focusFrame = useRef(0)
   const goTo = (address: bigint): void => {
     setFocus(address)
     virtualizer.scrollToIndex(lineWith(lines, address))
-    requestAnimationFrame(() =>
-      scroller.current?.querySelector<HTMLElement>(`[data-at="${address}"]`)?.focus(),
-    )
+    const focusCell = (): boolean => {
+      const cell = scroller.current?.querySelector<HTMLElement>(`[data-at="${address}"]`)
+      cell?.focus()
+      return cell != null
+    }
+    cancelAnimationFrame(focusFrame.current)
+    // At once if the cell is drawn: by the next frame, a quick Enter may have given the focus to the panel.
+    if (!focusCell()) focusFrame.current = requestAnimationFrame(focusCell)
   }
   const keys = useGridKeys({ network, loaded, lowestFree, columns, selected, onSelect, goTo })
   const pointer = useGridPointer({ selected, onSelect, onFocus: setFocus })
