@@ -137,7 +137,7 @@ export async function testRules(t: Test, { world, page, failures }: Given): Prom
   await t.test('Explain names the rules, and the list names the one that is full', async t => {
     await visit('dhcp/explain')
     await page.getByLabel('MAC or host name').fill('02:00:00:00:06:01')
-    await page.getByLabel('Network', { exact: true }).selectOption('10.0.5.0/24')
+    await page.getByLabel('Network', { exact: true }).selectOption(String(id))
     await page.getByText('What the client sends').click()
     await page.getByLabel('Circuit ID').fill('port8')
     await button('Explain').click()
