@@ -49,6 +49,37 @@ const followLinks = {
   },
 }
 
+// Swagger UI reads the whole document anew for each operation that is opened, which takes seconds.
+const resolveOnlyWhatIsNeeded = ({ fn: { resolveSubtree } }) => ({
+  fn: {
+    resolveSubtree: (whole, path, options) => resolveSubtree(partFor(whole, path), path, options),
+  },
+})
+
+// The document with only that path or component, and all that it refers to.
+function partFor(whole, path) {
+  const part = { ...whole, paths: {}, components: {} }
+  const addComponent = (kind, name) => {
+    const added = (part.components[kind] ??= {})
+    if (name in added) return
+    added[name] = whole.components[kind][name]
+    addReferences(added[name])
+  }
+  const addReferences = value => {
+    const references = JSON.stringify(value).matchAll(/"#\\/components\\/(\\w+)\\/([\\w.-]+)/g)
+    for (const [, kind, name] of references) addComponent(kind, name)
+  }
+  const [section, key, name] = path
+  if (section === 'paths') {
+    part.paths[key] = whole.paths[key]
+    addReferences(part.paths[key])
+  } else if (section === 'components') {
+    for (const each of name === undefined ? Object.keys(whole.components[key] ?? {}) : [name])
+      addComponent(key, each)
+  } else return whole
+  return part
+}
+
 function placeOf(paths, id) {
   for (const [path, operations] of Object.entries(paths))
     for (const [method, { operationId }] of Object.entries(operations))
@@ -62,6 +93,6 @@ SwaggerUIBundle({
   docExpansion: 'none',
   tryItOutEnabled: true,
   validatorUrl: null,
-  plugins: [followLinks],
+  plugins: [followLinks, resolveOnlyWhatIsNeeded],
 })
 `
