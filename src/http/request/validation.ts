@@ -26,8 +26,20 @@ const ajv = new Ajv({
   allowUnionTypes: false,
   meta: false,
   validateSchema: false,
+  // It only shortens the generated code, and takes a third of the time to compile.
+  code: { optimize: false },
 })
 ajv.addVocabulary([ERROR_CLAUSE, FILTERS_KEYWORD])
+
+/** By the schema's JSON. Ajv goes by the object, and many routes have equal schemas. */
+const validators = new Map<string, ValidateFunction>()
+
+function validatorOf(schema: TSchema): ValidateFunction {
+  const json = JSON.stringify(schema)
+  const validate = validators.get(json) ?? ajv.compile(schema)
+  validators.set(json, validate)
+  return validate
+}
 
 /** @throws ApiError 400 */
 export type Check = (value: unknown) => void
@@ -36,7 +48,7 @@ export type Check = (value: unknown) => void
 export function compileCheck(schema: TSchema, rootName: string): Check {
   let validate: ValidateFunction | null = null
   return value => {
-    validate ??= ajv.compile(schema)
+    validate ??= validatorOf(schema)
     if (validate(value)) return
     const errors = validate.errors ?? []
     // For anyOf, only the last error is helpful.
