@@ -55,6 +55,15 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     t.match(await page.locator('.tree-row', { hasText: '192.168.0.0/27' }).textContent(), '53 %')
   })
 
+  await t.test('an arrow key moves the focus before the next key can come', async t => {
+    await open()
+    await page.getByRole('link', { name: '192.168.0.0/27' }).focus()
+    const pressAndLook = `
+      document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowDown', bubbles: true }))
+      document.activeElement.textContent`
+    t.equal(await page.evaluate(pressAndLook), '192.168.0.0/28')
+  })
+
   await t.test('a gap is quiet, and Take asks for the address, VLAN and gateway', async t => {
     const take = button(page, 'Take /16 10.0.0.0/16')
     const colours = await page.evaluate(

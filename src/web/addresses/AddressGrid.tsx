@@ -12,6 +12,7 @@ import {
 } from 'react'
 import { t } from '../look/i18n'
 import type { Network } from '../networks/tree'
+import { useFocusSoon } from '../parts/useFocusSoon'
 import { GapLine, PageLine } from './GridLines'
 import { GridRow, type Range } from './GridRow'
 import { isPaged, type Line, linesOf, lineWith, pageOf } from './lines'
@@ -101,18 +102,11 @@ export function AddressGrid(props: Props): ReactNode {
   }, [scrollTarget, lines, virtualizer, network, columns])
   useImperativeHandle(handle, () => ({ show }))
 
-  const focusFrame = useRef(0)
+  const focusSoon = useFocusSoon()
   const goTo = (address: bigint): void => {
     setFocus(address)
     virtualizer.scrollToIndex(lineWith(lines, address))
-    const focusCell = (): boolean => {
-      const cell = scroller.current?.querySelector<HTMLElement>(`[data-at="${address}"]`)
-      cell?.focus()
-      return cell != null
-    }
-    cancelAnimationFrame(focusFrame.current)
-    // At once if the cell is drawn: by the next frame, a quick Enter may have given the focus to the panel.
-    if (!focusCell()) focusFrame.current = requestAnimationFrame(focusCell)
+    focusSoon(() => scroller.current?.querySelector<HTMLElement>(`[data-at="${address}"]`))
   }
   const keys = useGridKeys({ network, loaded, lowestFree, columns, selected, onSelect, goTo })
   const pointer = useGridPointer({ selected, onSelect, onFocus: setFocus })

@@ -15,6 +15,7 @@ import { t } from '../look/i18n'
 import { navigate, useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
 import { SelectionBar } from '../many/SelectBox'
+import { useFocusSoon } from '../parts/useFocusSoon'
 import { parseAddress } from './cidr'
 import {
   addressWidths,
@@ -81,15 +82,16 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     rememberColumns(next)
     setChosenColumns(next)
   }
+  const focusSoon = useFocusSoon()
   const moveTo = (to: number): void => {
     const rowIndex = Math.min(rows.length - 1, Math.max(0, to))
     setCurrentIndex(rowIndex)
     virtualizer.scrollToIndex(rowIndex)
-    requestAnimationFrame(() => focusRow(rowIndex))
+    focusSoon(() => stopOf(rowIndex))
   }
   // `data-stop` marks the element of a row that takes keyboard focus.
-  const focusRow = (rowIndex: number): void =>
-    scroller.current?.querySelector<HTMLElement>(`[data-row="${rowIndex}"] [data-stop]`)?.focus()
+  const stopOf = (rowIndex: number): HTMLElement | null | undefined =>
+    scroller.current?.querySelector<HTMLElement>(`[data-row="${rowIndex}"] [data-stop]`)
   /** The row index to refocus when the form closes, even if the new network replaces that row a moment later. */
   const refocus = useRef({ row: 0, atMs: Number.NEGATIVE_INFINITY })
   const setCreateForm = (key: string | undefined, rowIndex: number): void => {
@@ -101,7 +103,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     const { row, atMs } = refocus.current
     const isFocusLost = document.activeElement === document.body
     if (creatingKey === undefined && isFocusLost && performance.now() - atMs < REFOCUS_MS)
-      focusRow(row)
+      stopOf(row)?.focus()
   }, [creatingKey, rows])
   // The form needs more room than its row has, and must not cover the rows below.
   const creatingIndex = virtualizer.getVirtualItems().find(({ key }) => key === creatingKey)?.index
