@@ -109,3 +109,9 @@ export async function statusOf(
 export function logOf(daemon: Daemon): string {
   return readFileSync(daemon.options.logFile, 'utf8')
 }
+
+/** A running daemon's line may reach its file after the answer that it belongs to. */
+export async function checkLogged(t: Test, daemon: Daemon, line: RegExp): Promise<void> {
+  await until(`${daemon.url} logs ${line}`, () => line.test(logOf(daemon)))
+  t.match(logOf(daemon), line)
+}

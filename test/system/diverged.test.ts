@@ -5,7 +5,7 @@ import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { leaderAmong, logOf, startCluster } from './cluster-of-three.js'
+import { checkLogged, leaderAmong, logOf, startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { until } from './until.js'
@@ -57,7 +57,7 @@ t.test(
       status: 503,
       body: { reason: 'diverged', error: /ask another node/ },
     })
-    t.match(logOf(leader), /nodes that differ from the majority stop serving/)
+    await checkLogged(t, leader, /nodes that differ from the majority stop serving/)
     t.ok((await metric(leader.url, 'ipam_state_hash_mismatches_total')) >= 1)
     for (const { url } of daemons.filter(daemon => daemon !== divergedNode)) {
       t.equal((await call(url, '/readyz')).status, 200)

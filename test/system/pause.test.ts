@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { t } from '../support/tap.js'
-import { leaderAmong, logOf, startCluster, statusOf } from './cluster-of-three.js'
+import { checkLogged, leaderAmong, startCluster, statusOf } from './cluster-of-three.js'
 import { allocate, call, createNetwork, type Network } from './http.js'
 import { checkNothingLost, startWriters } from './writers.js'
 
@@ -53,7 +53,7 @@ t.test('a frozen leader serves no stale read, steps down and catches up', async 
   const after = await statusOf(frozen.url)
   t.equal(after.role, 'follower', 'it has stepped down')
   t.ok(after.term > before.term, 'in a newer term')
-  t.match(logOf(frozen), /this process stalled/, 'and logs that it stalled')
+  await checkLogged(t, frozen, /this process stalled/)
   const reports = await writers.stop()
   t.same(
     reports.flatMap(report => report.failures),

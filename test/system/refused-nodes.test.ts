@@ -7,6 +7,7 @@ import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import {
   type ClusterOfThree,
+  checkLogged,
   killOnTeardown,
   logOf,
   startCluster,
@@ -95,7 +96,7 @@ async function checkWrongSecret(
   t.equal((await call(misconfigured.url, '/readyz')).status, 503, 'and is not ready')
   for (const { url } of [first, second]) await allocate(url, { network_id: networkId })
   t.equal((await statusOf(first.url)).term, termBefore, 'the others keep their leader')
-  t.match(logOf(first), 'compare secret_file on both nodes', 'the log says what to do')
+  await checkLogged(t, first, /compare secret_file on both nodes/)
   await misconfigured.end('SIGTERM')
   third.start()
   await third.ready()

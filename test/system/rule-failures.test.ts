@@ -5,8 +5,8 @@ import { openDatabase } from '../../src/store/open.js'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import {
+  checkLogged,
   leaderAmong,
-  logOf,
   startCluster,
   statusOf,
   temporaryDirectory,
@@ -63,7 +63,11 @@ t.test('a bug in a rule ends no node, causes no election and loses nothing', asy
   for (const daemon of daemons) {
     t.match(await statusOf(daemon.url), { term, last_failure: { command: 'allocation.update' } })
     t.match((await call(daemon.url, '/metrics')).body, /^ipam_ledger_failures_total 3$/m)
-    t.match(logOf(daemon), /"command":"allocation.update".*updateAllocation.*met a bug in a rule/)
+    await checkLogged(
+      t,
+      daemon,
+      /"command":"allocation.update".*updateAllocation.*met a bug in a rule/,
+    )
   }
   t.match(await runIpam('cluster', 'status', '--server', first), {
     text: /Entry \d+ \(allocation.update\) met a bug/,
@@ -114,5 +118,5 @@ for (const role of ['leader', 'follower'])
       status: 503,
       body: /a command failed on this node/,
     })
-    t.match(logOf(damaged), /UNIQUE constraint failed/)
+    await checkLogged(t, damaged, /UNIQUE constraint failed/)
   })

@@ -6,7 +6,7 @@ import type { Test } from 'tap'
 import { newAuthority, writeCertificates } from '../support/certificates.js'
 import { Daemon, makeCluster } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { killOnTeardown, logOf, temporaryDirectory } from './cluster-of-three.js'
+import { checkLogged, killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { until } from './until.js'
 
 const CLIENTS = 16
@@ -106,7 +106,7 @@ t.test('certificates are rotated under 16 clients without a failed request', asy
     const reply = await send(restarted.url, '/readyz', agent).catch(() => null)
     return reply?.status === 200
   })
-  for (const daemon of others) t.match(logOf(daemon), 'new certificate in use')
+  for (const daemon of others) await checkLogged(t, daemon, /new certificate in use/)
 })
 
 t.test(

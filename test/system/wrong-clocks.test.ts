@@ -4,7 +4,13 @@ import { join } from 'node:path'
 import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { killOnTeardown, logOf, startCluster, temporaryDirectory } from './cluster-of-three.js'
+import {
+  checkLogged,
+  killOnTeardown,
+  logOf,
+  startCluster,
+  temporaryDirectory,
+} from './cluster-of-three.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { type AdjustableClock, adjustableClock } from './shifted-clock.js'
@@ -120,7 +126,11 @@ t.test('leases that expired while the node was down are released by ipam clock c
   await until('the downtime is detected', async () =>
     downtimeMessage.test((await runIpam('clock', '--server', daemon.url)).text),
   )
-  t.match(logOf(daemon), /all nodes were off for 10 h\. 1 lease or reservation expired meanwhile/)
+  await checkLogged(
+    t,
+    daemon,
+    /all nodes were off for 10 h\. 1 lease or reservation expired meanwhile/,
+  )
   t.equal(await statusOf(daemon, short), 'allocated')
   t.match(await runIpam('clock', 'count', '--server', daemon.url), { code: 0 })
   await waitForExpiry(daemon, short)

@@ -55,6 +55,7 @@ t.test('every example of the API page works unmodified', { skip: noBrowser }, as
   t.comment(`${examples.length - failed.length} of ${examples.length} succeed`)
   t.ok(examples.length > 0)
   t.same(failed, [])
+  t.same(await page.locator('.errors-wrapper').allTextContents(), [], 'every reference resolves')
 })
 
 t.test('the page opens on /api/v1, and links to the other APIs', { skip: noBrowser }, async t => {
