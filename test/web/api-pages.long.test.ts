@@ -72,7 +72,12 @@ t.test('the page opens on /api/v1, and links to the other APIs', { skip: noBrows
   ] as const) {
     t.equal(await group(name).count(), 0, name)
     await page.getByRole('navigation', { name: 'APIs' }).getByText(label).click()
-    await group(name).waitFor()
+    await group(name).locator('.expand-operation').click()
+    const block = page.locator('.opblock').first()
+    await block.locator('.opblock-summary-control').click()
+    const example = await block.locator('.responses-wrapper .example').first().textContent()
+    t.match(example, /"(region_)?id"/, `${name}: the example answer has the fields of its schema`)
+    t.same(await page.locator('.errors-wrapper').allTextContents(), [])
   }
 })
 

@@ -62,11 +62,12 @@ function partFor(whole, path) {
   const addComponent = (kind, name) => {
     const added = (part.components[kind] ??= {})
     if (name in added) return
-    added[name] = whole.components[kind][name]
-    addReferences(added[name])
+    added[name] = whole.components[kind]?.[name]
+    // Swagger UI reports one that is missing.
+    addReferences(added[name] ?? null)
   }
   const addReferences = value => {
-    const references = JSON.stringify(value).matchAll(/"#\\/components\\/(\\w+)\\/([\\w.-]+)/g)
+    const references = JSON.stringify(value).matchAll(/"#\\/components\\/(\\w+)\\/([^"/]+)/g)
     for (const [, kind, name] of references) addComponent(kind, name)
   }
   const [section, key, name] = path
