@@ -26,12 +26,12 @@ const ajv = new Ajv({
   allowUnionTypes: false,
   meta: false,
   validateSchema: false,
-  // It only shortens the generated code, and takes a third of the time to compile.
+  // The optimizer only shortens the generated code, and delays each route's first request.
   code: { optimize: false },
 })
 ajv.addVocabulary([ERROR_CLAUSE, FILTERS_KEYWORD])
 
-/** By the schema's JSON. Ajv goes by the object, and many routes have equal schemas. */
+/** Keyed by the schema's JSON: many routes have equal schemas, and Ajv would compile each of them. */
 const validators = new Map<string, ValidateFunction>()
 
 function validatorOf(schema: TSchema): ValidateFunction {
