@@ -35,6 +35,8 @@ export type Choices = {
   readonly oldServer: readonly string[]
   /** Let our own format clear fields, also if it has none of the columns that tell so. */
   readonly clearEmpty: boolean
+  /** Whether the cluster stores DHCP settings of any length in a network's custom fields. */
+  readonly hasLongSettings: boolean
   /** The time against which leases and expiry dates are checked. */
   readonly nowMs: number
 }
@@ -51,5 +53,6 @@ export const noChoices: Choices = {
   fileName: null,
   oldServer: [],
   clearEmpty: false,
+  hasLongSettings: true,
   nowMs: 0,
 }

@@ -1,5 +1,6 @@
 // Cleans and truncates imported text to fit the stored fields, noting what was changed.
 
+import { isDhcpField, withoutDhcpFields } from '../ledger/index.js'
 import { type Clause, clause, uncoded } from './clauses/clause.js'
 import type { Fields, Item, Labelled } from './rows.js'
 
@@ -42,10 +43,15 @@ type Cleaner = (text: string | null) => string | null
 /**
  * A copy of the item whose texts fit the stored fields, with a note for each change.
  * @param isExact only what cannot be stored is changed; otherwise white space is tidied too
+ * @param keepsSettings a network's DHCP settings stay whole, as the ledger has other limits for them
  */
 export function fitToStoredFields<
   ItemType extends Pick<Item, 'type'> & { readonly details?: TextFields },
->(item: ItemType, isExact = false): { readonly item: ItemType; readonly notes: Clause[] } {
+>(
+  item: ItemType,
+  isExact = false,
+  keepsSettings = false,
+): { readonly item: ItemType; readonly notes: Clause[] } {
   const notes: Clause[] = []
   const input = item as TextFields
   const [line, lines] = isExact ? [storableLine, storableLines] : [cleanLine, cleanMultiline]
@@ -73,7 +79,10 @@ export function fitToStoredFields<
   if (input.tags !== undefined) fitted.tags = fitTags(input.tags, line, notes)
   if (input.labels !== undefined) fitted.labels = fitLabels(input.labels, notes)
   if (input.customFields !== undefined)
-    fitted.customFields = fitFields(input.customFields, isExact, notes)
+    fitted.customFields =
+      keepsSettings && item.type === 'network'
+        ? fitBesideSettings(input.customFields, notes)
+        : fitFields(input.customFields, isExact, notes)
   if (typeof input.vrf === 'string') fitted.vrf = truncate('VRF', line(input.vrf), NAME_MAX, notes)
   if (typeof input.holder === 'string')
     fitted.holder = truncate('owner', line(input.holder), OWNER_MAX, notes)
@@ -121,6 +130,11 @@ function fitLabels(labels: object, notes: Clause[]): { [key: string]: string } {
     truncate(key, cleanLine(name), TAG_MAX - `${key}=`.length, notes),
   ])
   return Object.fromEntries(entries.filter(([, name]) => name !== null))
+}
+
+function fitBesideSettings(fields: Fields, notes: Clause[]): Fields {
+  const settings = Object.entries(fields).filter(([name]) => isDhcpField(name))
+  return { ...fitFields(withoutDhcpFields(fields), true, notes), ...Object.fromEntries(settings) }
 }
 
 function fitFields(fields: Fields, isExact: boolean, notes: Clause[]): Fields {

@@ -1,7 +1,14 @@
 // Reads files of other programs, and plans what an import would change.
 export type { Unread } from './accounts.js'
 export { type CellCorrection, type Choices, type ColumnUse, noChoices } from './choices.js'
-export { type Clause, clause, english, type Sentence, uncoded } from './clauses/clause.js'
+export {
+  type Clause,
+  type CodeWith,
+  clause,
+  english,
+  type Sentence,
+  uncoded,
+} from './clauses/clause.js'
 export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
 export { type DayOrder, dayOrders } from './date-cell.js'
 export type { FileColumn } from './file-columns.js'
@@ -15,6 +22,7 @@ export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {
   type PlanNeed,
+  type PlanRequest,
   type RehearsedPlan,
   rehearsedPlan,
 } from './plan/rehearsed-plan.js'

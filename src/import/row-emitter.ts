@@ -167,7 +167,8 @@ export class RowEmitter {
     if (this.#collected !== null) this.#collected.push(row)
     else if (!('item' in row)) this.#push(row)
     else {
-      const { item, notes } = fitToStoredFields(row.item, this.isExact)
+      const keepsSettings = this.isExact && this.choices.hasLongSettings
+      const { item, notes } = fitToStoredFields(row.item, this.isExact, keepsSettings)
       this.#push({ ...row, item, notes: [...row.notes, ...notes] })
     }
   }

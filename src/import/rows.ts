@@ -23,6 +23,7 @@ export const rowTypes = [
   'record',
   'hold',
   'field',
+  'dhcp',
 ] as const
 export type RowType = (typeof rowTypes)[number]
 export type Fields = { readonly [name: string]: string | number | boolean }

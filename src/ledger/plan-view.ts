@@ -28,6 +28,7 @@ import type { Allocation, Network, NumberClaim } from './core/entities.js'
 import type { Change } from './core/history/change.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
+import { firstThingIn } from './features/imports/import-copy.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
 import { prepareSubnet } from './features/networks/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-links.js'
@@ -117,6 +118,11 @@ export class PlanView extends RangeView {
   freeBlocks(networkId: number, limit: number, from = 0n): readonly Cidr[] {
     const node = this.state().space.node(networkId)
     return node === null ? [] : freeBlocksOf(node, from, limit)
+  }
+
+  /** The first network or address in the CIDR that is not free; null if it is empty. */
+  firstThingIn(vrfId: number, cidr: Cidr): string | null {
+    return firstThingIn(this.#context(), { vrfId, cidr })
   }
 
   /** In no fixed order. There are none if the filter names something that does not exist. */

@@ -72,6 +72,8 @@ export { allPages } from './all-pages.js'
 export { startPosition, WHOLE_REVISION } from './changes/position.js'
 export { changeSeenBy, isForEveryone } from './changes/readers.js'
 export type { WatchEnd, WatchSink } from './changes/watcher.js'
+export { resolvePairs } from './copy/places.js'
+export { planCopy, requireTargetsStillEmpty } from './copy/plan-copy.js'
 export {
   type DecisionQuestion,
   type DhcpDecision,
@@ -122,7 +124,13 @@ export { gatewayHostOf, gatewayNameSteps, namingStep } from './gateway-names.js'
 export { freeKept } from './imports/free-kept.js'
 export { readNameAddresses } from './imports/name-addresses.js'
 export type { ListedLoss } from './imports/row-losses.js'
-export { type ImportMetadata, planImport, type StoredPlan } from './imports/store-plan.js'
+export {
+  type ImportMetadata,
+  planImport,
+  planOfEarlierTry,
+  type StoredPlan,
+  type Uploader,
+} from './imports/store-plan.js'
 export { itemsOfList, lengthOfList } from './imports/stored-list.js'
 export { StoredLosses } from './imports/stored-losses.js'
 export {

@@ -319,6 +319,11 @@ const native: Classes = {
 
   listImports: job('GET imports'),
   createImport: job('POST imports', file, 'import'),
+  copyNetworks: manage(
+    'POST networks/copy',
+    { pairs: [{ from: '10.{k}.{n}.0/25', to: '10.{k}.{n}.128/25' }] },
+    newNetwork,
+  ),
   readImport: job('GET imports/{import}'),
   listImportLeftBehind: job('GET imports/{import}/left-behind'),
   listImportRows: job('GET imports/{import}/rows'),

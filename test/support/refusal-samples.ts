@@ -15,6 +15,7 @@ export const refusalSamples: {
   'vrf-fixed': { code: 'vrf-fixed', id: 1 },
   'network-not-found': { code: 'network-not-found', id: 3 },
   'network-exists': { code: 'network-exists', id: 3, cidr: '10.0.0.0/8' },
+  'target-not-empty': { code: 'target-not-empty', cidr: '10.4.0.0/16', taken: '10.4.1.0/24' },
   'network-in-use': { code: 'network-in-use', id: 3, allocations: 2 },
   'subnet-exists': { code: 'subnet-exists', id: 3, cidr: '10.0.0.0/8' },
   'gateway-in-the-way': {

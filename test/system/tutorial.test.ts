@@ -68,6 +68,7 @@ function withoutChance(text: string): string {
     .replace(/^\{"level":"warn".*\n/gm, '')
     .replace(/\d{4}-\d\d-\d\d[T ][\d:]{8}(Z| \S+)/g, 'TIME')
     .replace(/("revision":|process )\d+|^\d+(?= +TIME)/gm, '$1N')
+    .replace(/--undo [\da-f]{12}/, '--undo ID')
     .replace(/password \S+/, 'password')
     .replace(/node \d leads/, 'a node leads')
     .replace(/ +/g, ' ')

@@ -84,6 +84,7 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
   const octets = `${WRITERS_PREFIX}40.0`
   const network = { vrf: 'writers', cidr: `${octets}.0/24` }
   const { id: network_id } = await write(site, '/api/v1/networks', network)
+  const copy = { vrf: 'writers', pairs: [{ from: network.cidr, to: '192.0.2.0/24' }] }
   const meaningless = (field: string, value: string, code: string): NewWrite => {
     const custom_fields = { [field]: value }
     const request = { method: 'POST', body: { network_id, custom_fields } }
@@ -97,6 +98,13 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
   return [
     meaningless('dns_only', 'both', 'dns-only-ignored'),
     meaningless('dns_ttl', '1h', 'dns-ttl-ignored'),
+    {
+      name: 'the preview of a copy',
+      send: ({ token, url }) =>
+        callAs(token, url, '/api/v1/networks/copy', { method: 'POST', body: copy }),
+      mixed: WAITING,
+      upgraded: { status: 201, body: { kind: 'copy' } },
+    },
     {
       name: 'the import of a capped dns_ttl',
       send: site => importCapped(site, `${octets}.200`),

@@ -1,61 +1,27 @@
 // ipam import: previews a file's changes and applies them after confirmation, or undoes an import.
-import { setTimeout as wait } from 'node:timers/promises'
 import { Command, Option } from 'commander'
-import { type Answer, type Client, RefusedError } from '../../client/index.js'
+import { type Client, RefusedError } from '../../client/index.js'
 import { chooseColumns } from '../columns.js'
 import { caForOthers } from '../connection.js'
 import { contextOf, type ProcessIo, withColumnsOption } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
-import { type Column, formatCell, isHumanReadable, type Output, showList } from '../output.js'
+import { formatCell, isHumanReadable, type Output } from '../output.js'
 import { promptLine } from '../password.js'
-import { freeKept, keptText, readKept } from './import-kept.js'
-import {
-  readSource,
-  UPLOAD_TIMEOUT_MS,
-  type UploadOptions,
-  unlistedFilesText,
-  upload,
-} from './import-upload.js'
+import { freeKept } from './import-kept.js'
+import { columns, ROWS_PATH, readLeftBehind, SHOWN_ROWS_MAX, showRows } from './import-rows.js'
+import { runToCompletion, showStatus, throwIfIncomplete } from './import-run.js'
+import { readSource, type UploadOptions, unlistedFilesText, upload } from './import-upload.js'
 import { leftBehindText } from './left-behind.js'
 
-const ROWS_PATH = '/api/v1/imports/{id}/rows'
-const POLL_MS = 200
-/** Row limit for table output; other formats include every row. */
-const SHOWN_ROWS_MAX = 200
-const PROGRESS_BAR_WIDTH = 30
-
-type Import = Answer<'GET', '/api/v1/imports/{id}'>
-type Row = Answer<'GET', typeof ROWS_PATH>[number]
 type Options = UploadOptions & {
   readonly dryRun?: boolean
   readonly yes?: boolean
   readonly undo?: string
+  readonly apply?: string
   readonly free?: string
   readonly fromNetbox?: string
   readonly token?: string
-}
-
-const columns: readonly Column<Row>[] = [
-  { title: 'ROW', value: row => row.row },
-  { title: 'SHEET', value: row => row.sheet, wide: true, text: true },
-  {
-    title: 'RESULT',
-    value: row => row.result,
-    colour: ({ result }) =>
-      result === 'refused' ? 'bad' : result === 'add' || result === 'change' ? 'good' : 'faint',
-  },
-  { title: 'TYPE', value: row => row.type },
-  { title: 'VALUE', value: row => row.value },
-  { title: 'REASON', value: row => row.reason, text: true },
-]
-
-/** In a DHCP server's configuration or a zone file, a row's sheet is the included file. */
-function columnsWithSheet(kind: string, isHuman: boolean): readonly Column<Row>[] {
-  const hasIncludes = /^(?:dhcpd|dnsmasq|kea|zone-file)/.test(kind)
-  if (!hasIncludes && !isHuman) return columns
-  const title = hasIncludes ? 'FILE' : 'SHEET'
-  return columns.map(column => (column.title === 'SHEET' ? { title, value: column.value } : column))
 }
 
 export function importCommand(io: ProcessIo): Command {
@@ -108,6 +74,12 @@ export function importCommand(io: ProcessIo): Command {
     .addOption(
       new Option('--free <id>', 'free the addresses that this import keeps').conflicts('undo'),
     )
+    .addOption(
+      new Option(
+        '--apply <id>',
+        'apply the previewed import or copy with this id, or finish one that stopped',
+      ).conflicts(['undo', 'free', 'dryRun']),
+    )
   return command.action(async (file: string | undefined, options: Options) => {
     const { fromNetbox: url, token = null } = options
     // With --from-netbox, --token is NetBox's token and must not be sent to the ipam server.
@@ -120,6 +92,7 @@ export function importCommand(io: ProcessIo): Command {
       await undoImport(client, io, output, options.undo)
       return
     }
+    if (options.apply !== undefined) return applyImport(client, io, output, options.apply)
     if (options.free !== undefined) return freeKept(client, output, options.free)
     if ((file === undefined) === (url === undefined))
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
@@ -152,6 +125,20 @@ export function importCommand(io: ProcessIo): Command {
       throwIfIncomplete(applied)
     } else throwIfIncomplete(planned)
   })
+}
+
+async function applyImport(
+  client: Client,
+  io: ProcessIo,
+  output: Output,
+  id: string,
+): Promise<void> {
+  const applied = await runToCompletion(client, io, id, 'apply')
+  if (!isHumanReadable(output) || applied.summary.refused > 0)
+    await showRows(client, io, output, applied)
+  if (isHumanReadable(output) && applied.state === 'applied')
+    output.write(`Imported; to undo: ipam import --undo ${id}\n`)
+  throwIfIncomplete(applied)
 }
 
 async function undoImport(
@@ -187,82 +174,6 @@ async function stayingText(client: Client, id: string): Promise<string> {
     .join('')
 }
 
-/** A server of an earlier release has neither the count nor the list. */
-async function readLeftBehind(client: Client, { id, left_behind: count }: Import) {
-  return count > 0 ? client.fetchAllPages('/api/v1/imports/{id}/left-behind', {}, { id }) : []
-}
-
-async function showRows(client: Client, io: ProcessIo, output: Output, shown: Import) {
-  const { id, kind, summary, notes, unread_lines } = shown
-  const isHuman = isHumanReadable(output)
-  const rows = isHuman
-    ? await previewRows(client, id, summary)
-    : await client.call({
-        method: 'GET',
-        path: ROWS_PATH,
-        params: { id },
-        timeoutMs: UPLOAD_TIMEOUT_MS,
-      })
-  const hasSheets = rows.some(({ sheet }) => sheet !== null)
-  const kept_addresses = await readKept(client, shown, isHuman)
-  if (isHuman) output.write(keptText(shown, kept_addresses))
-  const left_behind = await readLeftBehind(client, shown)
-  await showList(output, {
-    answer: { kind, summary, notes, unread_lines, rows, left_behind, kept_addresses },
-    rows,
-    rowsField: 'rows',
-    columns: hasSheets && output.choice === null ? columnsWithSheet(kind, isHuman) : columns,
-    emptyText: 'Nothing in the file is new.',
-  })
-  if (output.format === 'csv')
-    io.stderr(keptText(shown, kept_addresses) + leftBehindText(left_behind))
-  if (!isHuman) return
-  const hiddenCount = RESULTS_BY_PRIORITY.reduce(
-    (sum, result) => sum + summary[result],
-    -rows.length,
-  )
-  if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
-  for (const note of notes) output.write(`${note}\n`)
-  showUnread(output, shown)
-  if (left_behind.length > 0) output.write(`\n${leftBehindText(left_behind)}`)
-  const counts = Object.entries(summary).filter(([, count]) => count !== 0)
-  output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
-}
-
-/** A server of an earlier release sends no `unread_lines`. */
-function showUnread(
-  output: Output,
-  { summary: { unread = 0 }, unread_lines: lines }: Import,
-): void {
-  if (unread === 0) return
-  output.write('Not imported, though these lines or cells may hold addresses:\n')
-  for (const { row, sheet, text } of lines) {
-    const place = [sheet, row === null ? null : `line ${row}`].filter(Boolean).join(', ')
-    output.write(`  ${place === '' ? '' : `${place}: `}${text}\n`)
-  }
-  if (unread > lines.length) output.write(`  … and ${unread - lines.length} more.\n`)
-}
-
-const RESULTS_BY_PRIORITY: readonly Row['result'][] = ['refused', 'change', 'add', 'left-out']
-
-/** Keeps file order for a short file. For a long one, refused rows come first. */
-async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {
-  const request = { method: 'GET', path: ROWS_PATH, params: { id } } as const
-  if (
-    RESULTS_BY_PRIORITY.reduce((sum, result) => sum + summary[result], summary.same) <=
-    SHOWN_ROWS_MAX
-  ) {
-    const all = await client.call(request)
-    return all.filter(({ result }) => result !== 'same')
-  }
-  const rows: Row[] = []
-  for (const result of RESULTS_BY_PRIORITY) {
-    const limit = Math.min(summary[result], SHOWN_ROWS_MAX - rows.length)
-    if (limit > 0) rows.push(...(await client.call({ ...request, query: { result, limit } })))
-  }
-  return rows
-}
-
 async function confirm(io: ProcessIo, steps: number): Promise<boolean> {
   if (!process.stdin.isTTY)
     throw new UsageError(
@@ -270,50 +181,4 @@ async function confirm(io: ProcessIo, steps: number): Promise<boolean> {
     )
   const answer = await promptLine(io, `Make ${steps} changes? yes or no`, 'no')
   return /^y(es)?$/i.test(answer)
-}
-
-/** Starts the apply or undo and polls until it finishes, even across leader changes. */
-async function runToCompletion(
-  client: Client,
-  io: ProcessIo,
-  id: string,
-  action: 'apply' | 'undo',
-): Promise<Import> {
-  const path = '/api/v1/imports/{id}'
-  const params = { id }
-  let current = await client.call({ method: 'POST', path: `${path}/${action}` as const, params })
-  const total = action === 'apply' ? current.steps : current.made
-  while (RUNNING_STATES.has(current.state)) {
-    showProgress(io, action === 'apply' ? current.done : total - current.made, total)
-    await wait(POLL_MS)
-    current = await client.call({ method: 'GET', path, params })
-  }
-  showStatus(io, '')
-  return current
-}
-
-const RUNNING_STATES: ReadonlySet<string> = new Set(['applying', 'undoing'])
-
-function showProgress(io: ProcessIo, done: number, steps: number): void {
-  const filled = Math.floor((done / Math.max(1, steps)) * PROGRESS_BAR_WIDTH)
-  showStatus(io, `[${'#'.repeat(filled).padEnd(PROGRESS_BAR_WIDTH)}] ${done} of ${steps} `)
-}
-
-/** Overwrites the status line, if stderr is a terminal. */
-function showStatus({ isTerminal, stderr }: ProcessIo, text: string): void {
-  if (isTerminal) stderr(`\r\u001b[K${text}`)
-}
-
-/** @throws CommandError if the import stopped early or any row was refused */
-function throwIfIncomplete({ id, state, summary, done, steps }: Import): void {
-  if (state === 'stopped')
-    throw new CommandError(
-      `import ${id} stopped after ${done} of ${steps} changes, because its user no longer has permission or it met a bug in the server (see ipam cluster status); import the file again`,
-      exitCodes.unfinished,
-    )
-  if (summary.refused > 0)
-    throw new CommandError(
-      `${summary.refused} ${summary.refused === 1 ? 'row was' : 'rows were'} refused`,
-      exitCodes.refused,
-    )
 }

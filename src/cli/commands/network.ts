@@ -1,4 +1,4 @@
-// ipam network: add, list, show, stats, edit, delete. `reshapeCommands` adds resize, split, merge and move.
+// ipam network: add, list, show, stats, edit, copy, delete. `reshapeCommands` adds resize, split, merge and move.
 
 import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
@@ -11,6 +11,7 @@ import { isHumanReadable, show } from '../output.js'
 import { requireChange } from './details.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 import { NETWORKS_PATH, withNetworkArgument } from './network-argument.js'
+import { copyCommand } from './network-copy.js'
 import {
   LABELS,
   type NetworkOptions,
@@ -29,6 +30,7 @@ export function networkCommand(io: ProcessIo): Command {
   network.addCommand(showCommand(io))
   network.addCommand(statsCommand(io))
   network.addCommand(editCommand(io))
+  network.addCommand(copyCommand(io))
   for (const command of reshapeCommands(io)) network.addCommand(command)
   return network
 }

@@ -72,6 +72,13 @@ export const networkRefusals = {
     chinese: '网段中仍有已分配或保留的IP地址',
     fields: ({ code: _code, id: _id, ...counts }) => counts,
   },
+  'target-not-empty': {
+    status: 409,
+    english: ({ cidr, taken }) =>
+      `A copy needs an empty place, but ${cidr} has ${taken}; choose another target, or remove that.`,
+    chinese: '复制的目标网段不是空的',
+    fields: ({ cidr, taken }) => ({ cidr, taken }),
+  },
   'subnet-exists': {
     status: 409,
     english: ({ cidr, id }, spell) => `Subnet ${cidr} already exists: ${spell.network(id)}.`,

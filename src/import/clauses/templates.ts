@@ -1,4 +1,5 @@
 // The English of every clause, by its code. Codes and field names are part of the API; `src/web/errors` translates them.
+import { copyTemplates } from './copy-templates.js'
 import { lossTemplates } from './loss-templates.js'
 import { noteTemplates } from './note-templates.js'
 import { planTemplates } from './plan-templates.js'
@@ -13,4 +14,5 @@ export const templates = {
   ...takeOverTemplates,
   ...noteTemplates,
   ...lossTemplates,
+  ...copyTemplates,
 } as const

@@ -68,6 +68,7 @@ export class PlanParts {
       network: parts(),
       address: parts(),
       number: parts(),
+      scope: parts(),
       field: parts(),
     }
   }
@@ -86,10 +87,10 @@ export class PlanParts {
       this.#steps[step.phase].add({ row, command: step.command })
       yield
     }
-    const { tag, vrf, network, address, number, field } = this.#steps
+    const { tag, vrf, network, address, number, scope, field } = this.#steps
     const early = [tag, vrf, number, network].flatMap(parts => parts.finish())
     this.partsWithNetworks = early.length
-    this.#stepParts = [...early, ...address.finish(), ...field.finish()]
+    this.#stepParts = [...early, ...[address, scope, field].flatMap(parts => parts.finish())]
     this.#stepBytes = Object.values(this.#steps).reduce(
       (sum, { bytesInAll }) => sum + bytesInAll,
       0,

@@ -10,7 +10,7 @@ import { makePlan } from './plan.js'
 import { type Correction, PART_ROWS, PlanParts } from './plan-parts.js'
 import { RefusedNetworks } from './refused-networks.js'
 import type { ShownRow } from './shown-rows.js'
-import type { PlanningState, PlanOptions } from './types.js'
+import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 
 export type PlanRequest = {
   readonly rows: PackedRows
@@ -22,6 +22,8 @@ export type PlanRequest = {
   /** A fresh view for each try. */
   readonly state: () => PlanningState
   readonly word: (surprise: Extract<Surprise, { result: 'refused' }>) => Clause
+  /** Changes the planned rows or adds some, before they are rehearsed. */
+  readonly amend?: ((plan: Iterable<PlannedRow | null>) => Iterable<PlannedRow | null>) | undefined
 }
 
 /** What the plan asks of its driver. null is only a chance to let other work run. */
@@ -56,7 +58,7 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     const parts = new PlanParts(rows.roughCount, version)
     const keeping = { mentioned, found: [] as readonly KeptAddress[] }
     const plan = makePlan(rows, request.state(), options, notes, refused, keeping)
-    for (const _ of parts.fill(plan)) yield null
+    for (const _ of parts.fill(request.amend?.(plan) ?? plan)) yield null
     const toKeep = [...keeping.found]
     const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null, toKeep)
     if (isStale) continue

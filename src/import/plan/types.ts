@@ -32,7 +32,7 @@ export type RowResult = (typeof results)[number]
 
 export type Step = {
   /** Phases run in this order, as later ones depend on earlier ones. */
-  readonly phase: 'tag' | 'vrf' | 'number' | 'network' | 'address' | 'field'
+  readonly phase: 'tag' | 'vrf' | 'number' | 'network' | 'address' | 'scope' | 'field'
   /** Order within the phases of tags and networks, lowest first; default 0. */
   readonly rank?: number
   readonly command: ImportCommand

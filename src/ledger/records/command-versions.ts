@@ -113,3 +113,9 @@ export const INHERIT_VERSION = 18
 
 /** From this version, a gateway may be given as `first` or `last`. */
 export const GATEWAY_END_VERSION = 18
+
+/** From this version, an import can be a copy: it stops at a target that is taken, and prepares DHCP scopes. */
+export const COPY_VERSION = 18
+
+/** From this version, the DHCP settings that wait in a network's custom fields have limits of their own. */
+export const LONG_SETTINGS_VERSION = 18

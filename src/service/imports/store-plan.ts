@@ -10,6 +10,7 @@ import {
   type FileColumn,
   type PlanOptions,
   type PlanParts,
+  type PlanRequest,
   type readInProcess,
   type Spans,
   spansOf,
@@ -62,6 +63,8 @@ export type ImportMetadata = {
   readonly dhcp?: StoredDhcp
   /** Of `KeptAddress`. Absent if it keeps none. */
   readonly kept?: StoredList
+  /** Only for a copy: the places that must be empty. */
+  readonly targets?: { readonly vrf: string; readonly cidrs: readonly string[] }
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
   readonly upload?: { readonly key: string; readonly plan: string }
 }
@@ -71,7 +74,7 @@ export type ImportRefusal =
   | { readonly code: 'earlier-import-deleted' }
   | { readonly code: 'no-room-for-import'; readonly nodeId: number }
 
-type Uploader = {
+export type Uploader = {
   readonly access: Access
   /** A node that is shutting down does not try a command again. */
   readonly isClosing: () => boolean
@@ -81,8 +84,9 @@ type Uploader = {
 type Upload = {
   /** The file name. */
   readonly name: string | null
-  readonly file: Awaited<ReturnType<typeof readInProcess>>
+  readonly file: Awaited<ReturnType<typeof readInProcess>> & Pick<ImportMetadata, 'targets'>
   readonly options: PlanOptions
+  readonly amend?: PlanRequest['amend']
 }
 type Plan = Pick<Upload, 'name'> & { readonly about: ImportMetadata; readonly parts: PlanParts }
 /** `replayedFrom` is the revision of the earlier try, if this is its import. */
@@ -94,10 +98,10 @@ export type StoredPlan = { readonly uid: string; readonly replayedFrom: number |
  */
 export async function planImport(
   uploader: Uploader,
-  { name, file: { rows, mentioned, dhcp: read, ...fileInfo }, options }: Upload,
+  { name, file: { rows, mentioned, dhcp: read, ...fileInfo }, options, amend }: Upload,
   key: IdempotencyKey | null,
 ): Promise<StoredPlan> {
-  const request = { rows, mentioned, fileName: name, options, word: uploader.word }
+  const request = { rows, mentioned, fileName: name, options, word: uploader.word, amend }
   const planned = await planAndRehearse(uploader.access, request)
   const { parts, whyNotRehearsed } = planned
   const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
@@ -149,6 +153,15 @@ async function storePlan(
   await submitWithRetry(uploader, { type: 'import.delete', uid: earlier.uid })
   await fill(uploader, create.uid, plan.parts)
   return { uid: create.uid, replayedFrom: null }
+}
+
+/** The whole import that an earlier try with the key has stored, if any. Call `read` first. @throws Refused, ServiceRefused */
+export function planOfEarlierTry(access: Access, key: IdempotencyKey): StoredPlan | null {
+  const outcome = access.storedOutcome(key)
+  if (outcome === null) return null
+  if (!outcome.ok) throw new Refused(outcome.refusal, replayedFrom(outcome))
+  const { uid, state } = importWithKey(access, key.scopeHash)
+  return state === 'filling' ? null : { uid, replayedFrom: outcome.originalRevision }
 }
 
 function createCommand({ name, about, parts }: Plan) {

@@ -61,6 +61,10 @@ export function scopedPlan(sight: Sight): PlanReads {
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),
     freeBlocks: ifShown(sight, plan.freeBlocks.bind(plan), []),
+    firstThingIn: (vrfId, cidr) => {
+      const isSeen = sight.showsSpan(vrfId, { family: cidr.family, ...networkRange(cidr) })
+      return isSeen ? plan.firstThingIn(vrfId, cidr) : null
+    },
     networksMatching: (filter, options) =>
       shown(plan.networksMatching(filter, { ...options, isShown })),
     labelOf: ifShown(sight, (id: number, key: LabelKey) => plan.labelOf(id, key, isShown), null),

@@ -9,6 +9,7 @@ import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { navigate } from '../look/route'
+import { CopyNetwork } from '../networks/CopyNetwork'
 import { EditNetwork } from '../networks/EditNetwork'
 import { Fullness } from '../networks/Fullness'
 import { LabelText } from '../networks/LabelText'
@@ -84,6 +85,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         <Fact name={t('tags')}>{plainTags(tags).join(', ')}</Fact>
         {children}
         <EditNetwork network={branch.network} />
+        <CopyNetwork network={branch.network} />
         {canHaveScope(branch.network) && <DhcpLink network={branch.network} />}
         {isAdmin && <WhoHasAccess network={branch.network} />}
         <Link to={`history?${new URLSearchParams({ network: cidr, vrf })}`} className="other-view">

@@ -61,9 +61,11 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
       <p className="import-file">
         <b>{name ?? kind}</b>
         {kind !== 'table' && <span className="quiet">({kind})</span>}
-        <Link to="import" className="word-button">
-          {t('anotherFile')}
-        </Link>
+        {kind !== 'copy' && (
+          <Link to="import" className="word-button">
+            {t('anotherFile')}
+          </Link>
+        )}
       </p>
       <div className="counts">
         {results
@@ -101,6 +103,7 @@ export function ImportDetails({ id }: { readonly id: string }): ReactNode {
 }
 
 function headlineOf({
+  kind,
   state,
   summary,
   steps,
@@ -126,7 +129,7 @@ function headlineOf({
         ? t('importUndone')
         : t('importPartlyUndone', { n: notUndoneCount })
     default:
-      return t('importStopped')
+      return t(kind === 'copy' ? 'copyStopped' : 'importStopped')
   }
 }
 
@@ -169,7 +172,7 @@ function Progress({ importJob }: { readonly importJob: Import }): ReactNode {
 }
 
 function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
-  const { id, state, steps, made: changeCount, summary } = importJob
+  const { id, kind, state, steps, made: changeCount, summary } = importJob
   // True while the preview is being recomputed after an option was changed.
   const isPlanning = useIsPlanning()
   return (
@@ -180,7 +183,7 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
           isWaiting={isPlanning}
           work={() => runImportAction(id, 'apply')}
         >
-          {t('importN', { n: steps })} <Icon name="to" />
+          {kind === 'copy' ? t('copy') : t('importN', { n: steps })} <Icon name="to" />
         </ActionButton>
       )}
       {state === 'planned' && steps === 0 && importJob.configures_dhcp && (
@@ -192,10 +195,15 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
           {t('useForTakeOver')}
         </ActionButton>
       )}
+      {state === 'stopped' && kind === 'copy' && (
+        <ActionButton variant="filled" work={() => runImportAction(id, 'apply')}>
+          {t('finishCopy')}
+        </ActionButton>
+      )}
       {(state === 'applied' || state === 'stopped') && changeCount > 0 && (
         <UndoImport importJob={importJob} />
       )}
-      {summary.refused > 0 && !isUnderWay(importJob) && (
+      {summary.refused > 0 && kind !== 'copy' && !isUnderWay(importJob) && (
         <ActionButton work={() => saveRefused(importJob)}>
           {t('downloadRefused', { n: summary.refused })}
         </ActionButton>

@@ -264,6 +264,7 @@ const kindLabels: { readonly [type: string]: Parameters<typeof t>[0] } = {
   tag: 'kindTag',
   field: 'kindField',
   hold: 'held',
+  dhcp: 'dhcpPreparedOff',
 }
 
 /** Shows an entry that did not come from a table row. */

@@ -9,6 +9,7 @@ import {
   isDhcpLease,
   isImportedLease,
   isOnlyName,
+  spanText,
   stepText,
 } from '../../../src/ledger/index.js'
 import { IMPORTED_TAG } from '../../../src/lib/index.js'
@@ -70,6 +71,7 @@ const stepGenerators: {
       pool: { name, strategy, description },
       region: { name, owner: null, status: draw.oneOf('Active', 'Reserved') } as const,
       ...vlanLink(draw),
+      isCopyTarget: true as const,
     }
     return { ...addressGenerators['subnet.create'](draw), ...draw.some(extras, 0.3) }
   },
@@ -139,6 +141,14 @@ const stepGenerators: {
     }
   },
   'address.keep': draw => ({ vrf: draw.vrf(), ip: draw.ipIn(draw.network()), reason: 'a file' }),
+  'scope.place': draw => {
+    const range = draw.existing(draw.ranges().filter(({ family }) => family === 4))
+    const network = draw.networks().find(({ id }) => id === range?.networkId) ?? draw.network()
+    const ranges = range === undefined ? [] : [spanText(range)]
+    const rules = JSON.stringify([{ name: 'phones', match: { mac: ['02:*'] }, ranges }])
+    const settings = draw.some({ dhcp_lease_time: draw.rarely(1, 3600), dhcp_rules: rules })
+    return { vrf: draw.vrf(), cidr: formatCidr(network), ranges, settings }
+  },
   'reservation.add': draw => ({
     uid: draw.uid(),
     vrf: draw.vrf(),

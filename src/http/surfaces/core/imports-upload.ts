@@ -75,7 +75,8 @@ export async function idempotencyOfUpload(
 ): Promise<IdempotencyKey | null> {
   if (call.header('idempotency-key') === undefined) return null
   // A node of an earlier release, which knows no zones, must come to the same hash.
-  const { zones, zonesHere: _, fileName: _name, origin, oldServer, clearEmpty, ...others } = choices
+  const { zonesHere: _zones, fileName: _name, hasLongSettings: _long, ...chosen } = choices
+  const { zones, origin, oldServer, clearEmpty, ...others } = chosen
   const file = await hashOf(call, bytes)
   const request = {
     name,

@@ -58,7 +58,11 @@ export class ImportView {
     // Loading outcomes reads every part, so skip it while the import is running or if all went as planned.
     const isUnderWay = stored.state === 'applying' || stored.state === 'undoing'
     // `taken` counts the steps run, `made` those that changed something, and `kept` those that an undo skipped.
-    if (isUnderWay || (stored.taken === stored.made && stored.refused + stored.kept === 0)) return
+    const isAsPlanned =
+      stored.taken === stored.made &&
+      stored.refused + stored.kept === 0 &&
+      stored.state !== 'stopped'
+    if (isUnderWay || isAsPlanned) return
     // `partExceptions` returns, as JSON for each part, the rows that did not go as planned.
     for (const text of reads.imports.partExceptions(stored.uid))
       this.#recordOutcomes(JSON.parse(text) as ImportExceptions)
@@ -142,10 +146,11 @@ export class ImportView {
   }
 
   /** `same`: the entity already existed when its step ran. `kept`: an undo could not revert the row. */
-  #recordOutcomes({ refused, same, kept }: ImportExceptions): void {
+  #recordOutcomes({ refused, same, kept, stopped }: ImportExceptions): void {
     const plannedAs = (type: string) => (type.endsWith('.update') ? 'change' : 'add')
     const hasRow = ([, type]: readonly [number, string, ...unknown[]]) => type !== 'address.keep'
-    for (const [row, type, refusal] of refused.filter(hasRow))
+    const stops = stopped ? [[stopped[0], 'subnet.create', stopped[1]] as const] : []
+    for (const [row, type, refusal] of [...refused.filter(hasRow), ...stops])
       this.#outcomes.set(row, {
         result: 'refused',
         why: reasonOf([wordRefusal(this.access, refusal)]),

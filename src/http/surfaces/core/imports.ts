@@ -4,7 +4,11 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Static, Type } from '@sinclair/typebox'
 import { FileRefused, type RowResult, readInProcess, results } from '../../../import/index.js'
-import { IMPORTS_MAX, type Import as StoredImport } from '../../../ledger/index.js'
+import {
+  IMPORTS_MAX,
+  LONG_SETTINGS_VERSION,
+  type Import as StoredImport,
+} from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import {
   freeKept,
@@ -12,7 +16,9 @@ import {
   planImport,
   Refused,
   readNameAddresses,
+  requireTargetsStillEmpty,
   type StoredPlan,
+  type Uploader,
   zonesSeenBy,
 } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
@@ -60,12 +66,7 @@ const createImport = defineRoute({
     422: { description: 'The file cannot be imported.', schema: ErrorBody },
     507: { description: 'A member is short of disk space.', schema: ErrorBody },
   },
-  handle: async (call, { query }) => {
-    const { uid, replayedFrom } = await withParseSlot(call.app, () => planUpload(call, query))
-    const view = asUploaded(findImport(call, uid))
-    const headers = replayHeaders(replayedFrom)
-    return importAnswer(view, 201, [...headers, 'Location', `/api/v1/imports/${uid}`])
-  },
+  handle: (call, { query }) => answerPlanned(call, () => planUpload(call, query)),
 })
 
 const listImports = defineRoute({
@@ -207,11 +208,16 @@ const applyImport = defineRoute({
   tag,
   summary: 'Apply a planned import',
   description:
-    'Returns at once; read the import for progress. It continues even if this node fails. Rows refused along the way show the reason.',
+    'Returns at once; read the import for progress. It continues even if this node fails. Rows refused along the way show the reason. An import that has stopped goes on from there.',
   permission: 'update',
   scoped: true,
   answers: acceptedAnswers,
-  handle: call => applyOrUndo(call, 'import.apply'),
+  handle: async call => {
+    await call.awaitRead()
+    const stored = call.view.reads.imports.import(call.param('id'))
+    if (stored !== null && isVisible(call, stored)) requireTargetsStillEmpty(call.access, stored)
+    return applyOrUndo(call, 'import.apply')
+  },
 })
 
 const undoImport = defineRoute({
@@ -250,6 +256,13 @@ async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Pr
   return importAnswer(findImport(call), 202, headers)
 }
 
+export async function answerPlanned(call: Call, plan: () => Promise<StoredPlan>): Promise<Answer> {
+  const { uid, replayedFrom } = await withParseSlot(call.app, plan)
+  const view = asUploaded(findImport(call, uid))
+  const headers = replayHeaders(replayedFrom)
+  return importAnswer(view, 201, [...headers, 'Location', `/api/v1/imports/${uid}`])
+}
+
 /** Limits concurrent parsing; `app.importsBeingParsed` counts the files being parsed now. @throws ApiError 422, 429 */
 async function withParseSlot(app: App, work: () => Promise<StoredPlan>): Promise<StoredPlan> {
   if (app.importsBeingParsed >= CONCURRENT_PARSES_MAX)
@@ -282,7 +295,9 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
   const zonesHere = zonesSeenBy(call.access)
     .filter(({ id }) => rights?.allows('manage', { zoneId: id }) ?? true)
     .map(zone => zone.name)
-  const file = await readInProcess(bytes, { ...choices, zonesHere }, whenClientGone(call), {
+  const hasLongSettings = (call.view.reads.cluster()?.commandVersion ?? 1) >= LONG_SETTINGS_VERSION
+  const allChoices = { ...choices, zonesHere, hasLongSettings }
+  const file = await readInProcess(bytes, allChoices, whenClientGone(call), {
     included: upload.included,
     lookUp: async names => {
       await call.awaitRead()
@@ -290,13 +305,15 @@ async function planUpload(call: Call, query: Static<typeof ImportQuery>): Promis
     },
   })
   await call.awaitRead()
-  const { access } = call
-  const uploader: Parameters<typeof planImport>[0] = {
+  return planImport(uploaderOf(call), { name, file, options }, key)
+}
+
+export function uploaderOf({ access, app }: Call): Uploader {
+  return {
     access,
-    isClosing: () => call.app.draining,
+    isClosing: () => app.draining,
     word: ({ refusal, planned }) => wordRefusal(access, refusal, planned),
   }
-  return planImport(uploader, { name, file, options }, key)
 }
 
 /** The import as it was before it was applied, so that a retry of the upload gets the first answer. */

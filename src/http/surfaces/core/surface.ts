@@ -26,6 +26,7 @@ import { importRoutes } from './imports.js'
 import { invitationRoutes } from './invitations.js'
 import { joinRoutes } from './join.js'
 import { memberRoutes } from './members.js'
+import { copyNetworks } from './network-copy.js'
 import { networkReshapeRoutes } from './network-reshape.js'
 import { networkRoutes } from './networks.js'
 import { NUMBER_POOLS_DOCS_TAG, numberPoolRoutes } from './number-pools.js'
@@ -75,6 +76,7 @@ export const coreSurface: Surface = {
     ...holderRoutes,
     ...transactionRoutes,
     ...importRoutes,
+    copyNetworks,
     ...exportRoutes,
     ...undoRoutes,
     ...systemRoutes,

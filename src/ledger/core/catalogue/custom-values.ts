@@ -1,7 +1,11 @@
 // Validates custom field values against their definitions in the catalogue.
 
 import { because, builtInDetails, builtInFields, fieldRoleOf } from '../../../lib/index.js'
-import { MODEL_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
+import {
+  LONG_SETTINGS_VERSION,
+  MODEL_VERSION,
+  RECORD_VERSION,
+} from '../../records/command-versions.js'
 import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
@@ -16,6 +20,9 @@ const FIELDS_MAX = 50
 /** In code points; the same limit as for a field definition's name. */
 const NAME_CHARACTERS_MAX = 100
 const VALUE_CHARACTERS_MAX = 1000
+/** Of the DHCP settings that wait for a take-over, all together. Any scope's fit. */
+const SETTINGS_MAX = 200
+const SETTINGS_CHARACTERS_MAX = 200_000
 /** Many ways of copying a JavaScript object lose a property with this name. */
 const FORBIDDEN_NAME = '__proto__'
 
@@ -76,8 +83,10 @@ export function checkCustomFields(
   old: CustomFields = {},
 ): Refused | null {
   const entries = Object.entries(customFields)
-  if (entries.length > FIELDS_MAX)
-    return invalid('custom_fields', entries.length, because('count-max', { max: FIELDS_MAX }))
+  const isSetting = (name: string) =>
+    entityType === 'subnet' && context.version >= LONG_SETTINGS_VERSION && isDhcpField(name)
+  const tooMuch = checkAmounts(entries, isSetting)
+  if (tooMuch !== null) return tooMuch
   const all = context.isReverting ? [] : context.catalogue.customFields()
   const definitions = definitionsOf(all, entityType, customFields)
   const isNameField = (name: string) =>
@@ -85,10 +94,11 @@ export function checkCustomFields(
   for (const [name, value] of entries) {
     if (Object.hasOwn(old, name) && old[name] === value) continue
     const definition = definitions.get(name) ?? null
+    const charactersMax = isSetting(name) ? SETTINGS_CHARACTERS_MAX : VALUE_CHARACTERS_MAX
     const refused =
       checkFieldName(name) ??
       (isNameField(name) ? checkNameField(context, name, value) : null) ??
-      checkValue(context, `custom_fields.${name}`, value, definition)
+      checkValue(context, `custom_fields.${name}`, value, definition, charactersMax)
     if (refused !== null) return refused
   }
   const isCurrent = context.version >= MODEL_VERSION
@@ -104,6 +114,20 @@ export function checkCustomFields(
   // The definitions are in id order, so all nodes report the same missing field.
   const [missing] = missingRequiredFields(all, role, customFields)
   return missing === undefined ? null : invalid(`custom_fields.${missing}`, '', because('required'))
+}
+
+function checkAmounts(
+  entries: readonly (readonly [name: string, value: Value])[],
+  isSetting: (name: string) => boolean,
+): Refused | null {
+  const settings = entries.filter(([name]) => isSetting(name))
+  const count = entries.length - settings.length
+  if (count > FIELDS_MAX)
+    return invalid('custom_fields', count, because('count-max', { max: FIELDS_MAX }))
+  const characters = settings.reduce((sum, [, value]) => sum + String(value).length, 0)
+  if (settings.length <= SETTINGS_MAX && characters <= SETTINGS_CHARACTERS_MAX) return null
+  const reason = `must have at most ${SETTINGS_MAX} DHCP settings, of ${SETTINGS_CHARACTERS_MAX} characters in all`
+  return invalid('custom_fields', settings.length, reason)
 }
 
 function isUserField(entityType: FieldEntity | null, name: string): boolean {
@@ -170,8 +194,9 @@ export function checkValue(
   field: string,
   value: Value,
   definition: CustomField | null,
+  charactersMax = VALUE_CHARACTERS_MAX,
 ): Refused | null {
-  const refused = checkAnyValue(field, value)
+  const refused = checkAnyValue(field, value, charactersMax)
   if (refused !== null || definition === null) return refused
   return checkType(field, value, definition) ?? checkLimits(context, field, value, definition)
 }
@@ -191,8 +216,8 @@ function checkType(field: string, value: Value, definition: CustomField): Refuse
   }
 }
 
-function checkAnyValue(field: string, value: Value): Refused | null {
-  if (typeof value === 'string') return checkText(field, value, VALUE_CHARACTERS_MAX)
+function checkAnyValue(field: string, value: Value, charactersMax: number): Refused | null {
+  if (typeof value === 'string') return checkText(field, value, charactersMax)
   if (typeof value === 'boolean' || Number.isFinite(value)) return null
   return invalid(field, value, because('finite-scalar'))
 }

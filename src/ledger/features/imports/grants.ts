@@ -10,7 +10,7 @@ import type { Command } from '../../core/commands.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { ofNewReservation } from '../reservations/grants.js'
-import type { BlockStep, ClaimStep, ImportCommand, KeepStep, ReserveStep } from './steps.js'
+import type { BlockStep, ClaimStep, KeepStep, PlainStep, ReserveStep } from './steps.js'
 
 export function ofImportedClaim(context: Guarded, step: ClaimStep): Touches {
   const { vrf, place, outside = false, facts } = step
@@ -41,7 +41,7 @@ function holderOf(step: { readonly type: string; readonly holder?: string }): st
 /** For a step of an import or of its undo, which no `refuseCommand` has seen. */
 export function refuseUngrantedStep(
   context: CommandContext,
-  step: ImportCommand | Command,
+  step: PlainStep | Command,
 ): Refused | null {
   if (context.rights === null) return null
   const guarded = context as Guarded
@@ -61,7 +61,7 @@ function ofKept(context: Guarded, { vrf, ip }: KeepStep): Touches {
 type Placing = ClaimStep | BlockStep | ReserveStep
 
 /** These steps name their network by a VRF and an address. */
-function isPlacing(step: ImportCommand | Command): step is Placing {
+function isPlacing(step: PlainStep | Command): step is Placing {
   return /^(allocation\.create|block\.place|reservation\.add)$/.test(step.type) && 'vrf' in step
 }
 

@@ -78,6 +78,10 @@ export function advanceImport(
       : current.state === 'applying'
         ? apply(context, current, part)
         : undo(context, current, part)
+  if (after.state === 'stopped') {
+    imports.save({ ...after, revision: context.revision })
+    return answer({ type: 'slice', rows: 1, more: false })
+  }
   const isFinished = after.state === 'applying' ? after.part >= after.partCount : after.part <= 0
   const ended = { endedMs: context.timeMs, revision: context.revision }
   const state = after.state === 'applying' ? 'applied' : 'undone'
@@ -119,10 +123,15 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
   const [refused, same] = [[...exceptions.refused], [...exceptions.same]]
   const recordCountBefore = undoRecords.length
   let next = current.step
+  let stopped: ImportExceptions['stopped']
   const last = Math.min(steps.length, next + PART_STEPS_MAX)
   for (; next < last && hasRoom(context); next++) {
     const { row, command } = steps[next] as ImportStep
     const { decision, undoRecord } = runImportStep(context, command, current.uid)
+    if ('isCopyTarget' in command && undoRecord === null && !decision.ok) {
+      stopped = [row, decision.refusal]
+      break
+    }
     if (undoRecord !== null) undoRecords.push({ row, ...undoRecord })
     if (isDoneAlready(decision, undoRecord)) same.push([row, command.type])
     else if (!decision.ok) refused.push([row, command.type, decision.refusal])
@@ -132,11 +141,12 @@ function apply(context: CommandContext, current: Import, part: ImportPart): Impo
     ...part,
     steps: isFinished ? '[]' : part.steps,
     done: undoRecordsText(undoRecords, context.version),
-    news: JSON.stringify({ ...exceptions, refused, same }),
+    news: JSON.stringify({ ...exceptions, refused, same, stopped }),
   })
   return {
     ...current,
     ...(isFinished ? { part: current.part + 1, step: 0 } : { step: next }),
+    ...(stopped && { state: 'stopped' }),
     // `taken` counts the steps run, and `made` the entities created or changed.
     taken: current.taken + next - current.step,
     refused: current.refused + refused.length - exceptions.refused.length,

@@ -10,6 +10,7 @@ import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../records/command-ve
 import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import { createCustomField } from '../catalogue/custom-fields.js'
 import { createTag } from '../catalogue/tag-catalogue.js'
+import { setDhcp } from '../dhcp/dhcp-scopes.js'
 import { createSubnet } from '../networks/subnets.js'
 import { createVrf } from '../networks/vrfs.js'
 import { createNumberPool } from '../numbers/number-pools.js'
@@ -21,6 +22,7 @@ import { createRecord, deleteRecord } from '../zones/dns-records.js'
 import { createZone } from '../zones/zones.js'
 import { refuseUngrantedStep } from './grants.js'
 import { importBlock, importClaim, importReservation } from './import-claims.js'
+import { checkTargetEmpty, scopeCommandOf } from './import-copy.js'
 import { overDiscovered } from './import-discovered.js'
 import { applyEdit, checkHostNotServed } from './import-edits.js'
 import { checkNetworkHolder } from './import-holders.js'
@@ -31,6 +33,8 @@ import {
   type ImportCommand,
   importStepVersion,
   type NetworkStep,
+  type PlainStep,
+  type ScopeStep,
   type UndoRecord,
   type VlanLink,
 } from './steps.js'
@@ -57,11 +61,13 @@ function runStep(context: CommandContext, step: ImportCommand, uid: string): Ste
   const { revision } = context
   if (context.version < importStepVersion(step))
     return { decision: invalid('steps', step.type, 'needs every node upgraded'), undoRecord: null }
+  if (step.type === 'scope.place') return placeScope(context, step)
   const command = withVlanClaim(context, step)
-  const ungranted = refuseUngrantedStep(context, command)
-  if (ungranted !== null) return { decision: ungranted, undoRecord: null }
-  const undoCommand = undoCommandFor(context, command)
   const isNetwork = command.type === 'subnet.create'
+  const refused =
+    refuseUngrantedStep(context, command) ?? (isNetwork ? checkTargetEmpty(context, command) : null)
+  if (refused !== null) return { decision: refused, undoRecord: null }
+  const undoCommand = undoCommandFor(context, command)
   const facet = isNetwork && (command.pool ?? command.region)
   if (undoCommand !== null && facet) {
     const what = `${command.pool ? 'pool' : 'region'} ${facet.name}`
@@ -91,6 +97,14 @@ function runStep(context: CommandContext, step: ImportCommand, uid: string): Ste
   return { decision: refusal ?? decision, undoRecord }
 }
 
+function placeScope(context: CommandContext, step: ScopeStep): StepOutcome {
+  const command = scopeCommandOf(context, step)
+  if (isFailure(command)) return { decision: command, undoRecord: null }
+  const decision = refuseUngrantedStep(context, command) ?? setDhcp(context, command)
+  const made = { revision: context.revision, made: 'scope', id: command.networkId } as const
+  return { decision, undoRecord: decision.ok ? made : null }
+}
+
 function addPool(context: CommandContext, { cidr, pool }: NetworkStep): Decision | null {
   if (pool === undefined) return null
   const command = { type: 'pool.create', cidr, ...pool } as const
@@ -109,7 +123,7 @@ function addRegion(context: CommandContext, { vrf, cidr, region }: NetworkStep):
   return applyEdit(context, { type: 'region.update', id, ifRevision: null, set: region })
 }
 
-function withVlanClaim(context: CommandContext, step: ImportCommand): ImportCommand {
+function withVlanClaim(context: CommandContext, step: PlainStep): PlainStep {
   if (step.type !== 'subnet.create' && step.type !== 'subnet.update') return step
   const vlanClaimId = vlanClaimIdOf(context, step)
   if (vlanClaimId === null) return step
@@ -125,7 +139,7 @@ function vlanClaimIdOf(context: CommandContext, { vlan }: VlanLink): number | nu
   return context.rows.numberClaim(pool.id, vlan.number)?.id ?? null
 }
 
-function applyCommand(context: CommandContext, command: ImportCommand, uid: string): Decision {
+function applyCommand(context: CommandContext, command: PlainStep, uid: string): Decision {
   switch (command.type) {
     case 'address.keep':
       return keepMentioned(context, command, uid)

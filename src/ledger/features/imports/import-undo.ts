@@ -12,6 +12,7 @@ import { formatNumber } from '../../space/numbers/number-format.js'
 import { restoreAllocation } from '../allocations/restoring.js'
 import { deleteCustomField } from '../catalogue/custom-fields.js'
 import { deleteTag } from '../catalogue/tag-catalogue.js'
+import { switchDhcpOff } from '../dhcp/dhcp-scopes.js'
 import { deleteVrf } from '../networks/vrfs.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
@@ -74,6 +75,7 @@ function commandLike(context: CommandContext, undoRecord: RowUndoRecord): Comman
   if (made === 'number-pool') return { type: 'number-pool.delete', name: '', ifRevision }
   if (made === 'zone') return { type: 'zone.delete', name: '', ifRevision }
   if (made === 'record') return recordDeletion(context, undoRecord.id)
+  if (made === 'scope') return { type: 'dhcp.off', networkId: undoRecord.id, ifRevision }
   const target = { id: undoRecord.id, ifRevision }
   if (made === 'allocation' || made === 'hold') return { type: 'allocation.release', ...target }
   if (made === 'reservation' || made === 'kept')
@@ -152,6 +154,12 @@ function decideUndo(
     }
     case 'range':
       return deleteRange(context, { type: 'range.delete', id, ifRevision })
+    case 'scope': {
+      const network = context.space.node(id)?.network
+      if (network?.dhcp === undefined) return null
+      const asLeft = revisionAsLeft(context, network, ifRevision, uid)
+      return switchDhcpOff(context, { type: 'dhcp.off', networkId: id, ifRevision: asLeft })
+    }
     case 'network':
       return undoNetwork(context, undoRecord, uid)
     case 'tag':

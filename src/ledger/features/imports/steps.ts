@@ -7,6 +7,7 @@ import type { RegionFacet } from '../../core/region-facts.js'
 import type { Taken } from '../../core/taken.js'
 import {
   ACCESS_VERSION,
+  COPY_VERSION,
   DHCP_VERSION,
   GIVE_BACK_VERSION,
   HOLDER_VERSION,
@@ -20,6 +21,7 @@ import {
   TTL_RIGHTS_VERSION,
   ZONE_VERSION,
 } from '../../records/command-versions.js'
+import type { CustomFields } from '../../records/image.js'
 import { FIRST_RECORD_TYPES } from '../../records/record-types.js'
 import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
 import type { ReservationChanges } from '../reservations/commands.js'
@@ -91,7 +93,17 @@ export type NetworkStep = Command<'subnet.create'> &
     readonly holder?: string
     readonly pool?: Pick<Command<'pool.create'>, 'name' | 'strategy' | 'description'>
     readonly region?: Pick<RegionFacet, 'name' | 'owner' | 'status'>
+    /** A copy's outermost network. Its place must be empty, and the import stops if it is not made. */
+    readonly isCopyTarget?: true
   }
+/** Gives a copied network its DHCP scope, switched off. `settings` are as in an export, and `ranges` are `first-last`. */
+export type ScopeStep = {
+  readonly type: 'scope.place'
+  readonly vrf: string
+  readonly cidr: string
+  readonly ranges: readonly string[]
+  readonly settings: CustomFields
+}
 /** The edits that came with `IMPORT_EDIT_VERSION`. */
 const laterEdits = [
   'tag.update',
@@ -115,7 +127,9 @@ export type EditStep =
   | ClaimEditStep
   | (Command<'subnet.update'> & VlanLink)
   | Command<'range.update' | 'zone.update' | 'record.update' | (typeof laterEdits)[number]>
-export type ImportCommand =
+export type ImportCommand = PlainStep | ScopeStep
+/** A step whose grants follow from its own fields. */
+export type PlainStep =
   | Command<'tag.create'>
   | Command<'vrf.create'>
   | NetworkStep
@@ -135,6 +149,7 @@ export type ImportCommand =
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
   if (step.type === 'address.keep') return KEPT_VERSION
+  if (step.type === 'scope.place' || 'isCopyTarget' in step) return COPY_VERSION
   if ('aroundNetworks' in step) return GIVE_BACK_VERSION
   if (step.type === 'allocation.release' || factsOf(step)?.nameFrom !== undefined)
     return NAME_SOURCE_VERSION
@@ -241,6 +256,8 @@ export type CreatedEntityKind =
   | 'custom-field'
   | 'hold'
   | 'kept'
+  /** Its id is the network's. */
+  | 'scope'
 /**
  * How to undo one row: delete the entity that it `made`, run the `back` command, or restore the record that it `deleted`
  * or the allocation that it `released`. It applies only while the entity is still at `revision`.
@@ -266,6 +283,8 @@ export type ImportExceptions = {
   readonly same: readonly (readonly [row: number, type: StepType])[]
   /** Rows that could not be undone, with the reason. */
   readonly kept: readonly (readonly [row: number, refusal: Refusal])[]
+  /** The row at which a copy has stopped. It is tried again when the import is applied again. */
+  readonly stopped?: readonly [row: number, refusal: Refusal]
 }
 type StepType = ImportCommand['type']
 

@@ -1,0 +1,111 @@
+// A network's Copy button, and the form that asks for targets and a site. The preview is an import's.
+import { type ReactNode, useCallback, useRef, useState } from 'react'
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import { grantsAt } from '../api/rights'
+import { hasPermission, useSession } from '../api/session'
+import { FormButtons, textOf, useSubmit } from '../look/Form'
+import { FormPopover } from '../look/FormPopover'
+import { t } from '../look/i18n'
+import { navigate } from '../look/route'
+import { Field } from '../parts/Form'
+import type { Network } from './tree'
+import { useNetworkTree } from './tree-query'
+
+/** The form offers this many other networks of the same site. The command line takes more. */
+const COMPANIONS_MAX = 5
+
+export function CopyNetwork({ network }: { readonly network: Network }): ReactNode {
+  const session = useSession()
+  const [isOpen, setOpen] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  const anchor = useCallback(() => button.current, [])
+  const mayMakeSites = hasPermission(session, 'update')
+  const hasGrant = grantsAt(session, 'manage').some(({ scope }) => scope.vrf === network.vrf)
+  if (!mayMakeSites && !hasGrant) return null
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className="other-view"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {t('copy')}
+        <span className="unseen"> {network.cidr}</span>
+      </button>
+      {isOpen && (
+        <FormPopover anchor={anchor} label={t('copy')} onClose={() => setOpen(false)}>
+          <CopyForm network={network} asksForSite={mayMakeSites} onClose={() => setOpen(false)} />
+        </FormPopover>
+      )}
+    </>
+  )
+}
+
+type FormProps = {
+  readonly network: Network
+  readonly asksForSite: boolean
+  readonly onClose: () => void
+}
+
+function CopyForm({ network, asksForSite, onClose }: FormProps): ReactNode {
+  const sources = [network, ...useCompanions(network)]
+  const parent = useNetworkTree()?.byId.get(network.id)?.parent?.network.cidr
+  const { refusal, isBusy, submit } = useSubmit(async data => {
+    const pairs = sources.flatMap(({ id, cidr: from }) => {
+      const to = textOf(data, id).trim()
+      if (to !== '') return { from, to }
+      return id === network.id ? { from, parent } : []
+    })
+    const site = textOf(data, 'site').trim() || undefined
+    const body = { pairs, site, vrf: network.vrf }
+    const planned = await call({ method: 'POST', path: '/api/v1/networks/copy', body })
+    queryClient.setQueryData(['import', planned.id], planned)
+    void queryClient.invalidateQueries({ queryKey: ['imports'] })
+    navigate(`import/${planned.id}`)
+  })
+  const ownHint = parent === undefined ? undefined : t('nextFreeIn', { cidr: parent })
+  return (
+    <form className="new-network" onSubmit={submit}>
+      <div className="pairs">
+        {sources.map(({ id, cidr }) => (
+          <Field
+            key={id}
+            name={id}
+            label={t('copyTo', { cidr })}
+            className="wide"
+            autoFocus={id === network.id}
+            required={id === network.id && parent === undefined}
+            placeholder={id === network.id ? ownHint : t('notCopied')}
+          />
+        ))}
+        {asksForSite && (
+          <Field
+            name="site"
+            label={t('newSite')}
+            className="wide"
+            placeholder={t('noSiteNoVlans')}
+          />
+        )}
+      </div>
+      {refusal && <p className="wrong-word">{refusal.message}</p>}
+      <FormButtons action={t('showEffects')} isBusy={isBusy} onCancel={onClose} />
+    </form>
+  )
+}
+
+/** The other outermost networks of its site, such as the one for IPv6. None if it is only a part of its site. */
+function useCompanions({ id, vrf, labels: { site } }: Network): readonly Network[] {
+  const branches = [...(useNetworkTree()?.byId.values() ?? [])]
+  const outermost = branches.filter(branch => {
+    if (site === undefined || branch.network.vrf !== vrf) return false
+    for (let around = branch.parent; around; around = around.parent)
+      if (around.network.labels.site === site) return false
+    return branch.network.labels.site === site
+  })
+  const others = outermost.filter(({ network }) => network.id !== id)
+  const isOutermost = others.length < outermost.length
+  return isOutermost ? others.slice(0, COMPANIONS_MAX).map(({ network }) => network) : []
+}
