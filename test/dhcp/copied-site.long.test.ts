@@ -47,7 +47,7 @@ t.test('dhclient at a site and at its copy', needsLab('dhclient'), async t => {
 
   const toldOn = async (wire: 'a' | 'b', mac: string): Promise<Partial<Told>> => {
     const running = (await Client.plug(lab, wire, mac)).dhclient(CONFIGURATION)
-    const { expiry: _, ...told } = await running.bound()
+    const { expiry: _expiry, pid: _pid, ...told } = await running.bound()
     await running.stop()
     return told
   }
@@ -57,6 +57,6 @@ t.test('dhclient at a site and at its copy', needsLab('dhclient'), async t => {
     const shifted = JSON.stringify(atSource).replace(/\b10([. ])1[. ]0\b/g, (_, dot) =>
       ['10', '2', '0'].join(dot),
     )
-    t.strictSame(await toldOn('b', mac), JSON.parse(shifted), mac)
+    t.strictSame(JSON.parse(JSON.stringify(await toldOn('b', mac))), JSON.parse(shifted), mac)
   }
 })

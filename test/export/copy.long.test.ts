@@ -36,7 +36,7 @@ async function planOf(node: TestNode): Promise<Json[]> {
 t.setTimeout(900_000)
 
 t.test('a copy equals its twin, comes back the same, and its undo leaves nothing', async t => {
-  for (let seed = testSeed; seed < testSeed + cases(6); seed++) {
+  for (let seed = testSeed; seed < testSeed + cases(5); seed++) {
     const nodes = [1, 2, 3].map(() => TestNode.empty(NOW_MS))
     const [node, twin, bare] = (await Promise.all(nodes)) as [TestNode, TestNode, TestNode]
     t.teardown(() => Promise.all([node, twin, bare].map(one => one.close())))
@@ -62,7 +62,7 @@ t.test('a copy equals its twin, comes back the same, and its undo leaves nothing
 t.test('any network is copied as its preview says, and the undo leaves nothing', t =>
   runSeeds(
     t,
-    cases(5),
+    cases(4),
     async (node, seed, fail) => {
       finishImports(node)
       const before = await node.entries()

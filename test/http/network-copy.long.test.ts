@@ -103,9 +103,9 @@ t.test('the preview counts and names what stays behind', async t => {
   })
   const planned = await make(COPY, toCologne)
   t.strictSame(await rowsOf(planned), [
-    'add number cologne',
-    'add number cologne/10',
-    'add number cologne/30',
+    'add number pool cologne',
+    'add number VLAN cologne/10 (office)',
+    'add number VLAN cologne/30 (storage)',
     'add network 10.4.0.0/16',
     'add network 10.4.10.0/24',
     'add dhcp 10.4.10.0/24',

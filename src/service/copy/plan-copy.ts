@@ -1,4 +1,5 @@
 // Plans the copy of networks: their export, shifted, is stored as an import. Preview, rights and undo are the import's.
+import type { Entry } from '../../export/index.js'
 import { clause, english, noChoices, type PlannedRow, readInProcess } from '../../import/index.js'
 import { formatCidr, type IdempotencyKey, type Import } from '../../ledger/index.js'
 import type { Access } from '../access.js'
@@ -69,7 +70,7 @@ function* asCopy(
     yield {
       ...planned,
       row: 0,
-      value: entry.entry === 'pool' ? String(entry.pool) : planned.value,
+      value: nameOf(entry) ?? planned.value,
       reason: [copyOf(source), ...planned.reason],
       step: isTarget ? targetStep(planned) : planned.step,
     }
@@ -86,6 +87,12 @@ function* asCopy(
       cells: null,
       step: { phase: 'scope', command: step },
     }
+}
+
+/** An import's row has only the number of a VLAN, and the network of a pool. */
+function nameOf({ entry, pool, number, name }: Entry): string | null {
+  if (entry === 'pool') return `pool ${pool}`
+  return entry === 'number' ? `VLAN ${pool}/${number}${name ? ` (${name})` : ''}` : null
 }
 
 function targetStep({ step, value, reason }: PlannedRow): PlannedRow['step'] {
