@@ -114,6 +114,8 @@ function headlineOf({
   const total = results.reduce((sum, result) => sum + summary[result], 0)
   switch (state) {
     case 'planned':
+      // A pool has a row, but is made with its network.
+      if (kind === 'copy') return t('rowsWillChange', { n: summary.add, all: total })
       if (steps > 0) return t('rowsWillChange', { n: steps - keptCount, all: total })
       return summary.same === total && !summary.unread
         ? t('nothingNew')

@@ -72,7 +72,9 @@ export function Rows({ importJob, result, mayChange }: Props): ReactNode {
       <table className="plain-list">
         <thead>
           <tr>
-            <th scope="col">{t('line')}</th>
+            <th scope="col">
+              {importJob.kind === 'copy' ? <span className="unseen">{t('line')}</span> : t('line')}
+            </th>
             <th scope="col">{t(state === 'planned' ? 'result' : 'importState')}</th>
             {isTable ? (
               columns.map(column => (
