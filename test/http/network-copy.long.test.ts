@@ -52,7 +52,7 @@ t.test('a wrong target is refused before anything is written', async t => {
     [[{ from, to: '10.4.0.1/16' }], 400, /pairs\[0\]\.to/],
     [[{ from }], 400, /either a target or a parent/],
     [[{ from, parent: '10.9.0.0/16' }], 400, /no free block/],
-    [[{ from: '10.3.0.0/17', to: '10.4.0.0/17' }], 400, /is no network/],
+    [[{ from: '10.3.0.0/17', to: '10.4.0.0/17' }], 404, /not found/],
     [
       [
         { from, to: '10.4.0.0/16' },
@@ -198,7 +198,7 @@ t.test(
     t.match(await anna(COPY, pair('10.1.2.0/24', '10.9.0.0/24')), { status: 403 })
     t.match(await anna(COPY, pair('10.1.2.0/24', '10.2.0.0/24')), { status: 403 })
     t.match(await anna(COPY, pair('10.0.0.0/8', '11.0.0.0/8')), {
-      json: { error: /is no network/ },
+      json: { error: /not found/ },
     })
     t.match(await anna(COPY, pair('10.2.0.0/24', '10.1.4.0/24')), { status: 201 })
 

@@ -27,12 +27,17 @@ export type CopyPair = ShiftPair & { readonly from: Network }
 
 const BLOCKS_PER_READ = 256
 
-/** @throws Refused */
-export function resolvePairs(access: Access, vrf: Vrf, wanted: readonly WantedPair[]): CopyPair[] {
+/** @param notFound throws the protocol's error for a CIDR that is no network @throws Refused */
+export function resolvePairs(
+  access: Access,
+  vrf: Vrf,
+  wanted: readonly WantedPair[],
+  notFound: (cidr: string) => never,
+): CopyPair[] {
   const { reads } = access.view
-  const sources = wanted.map(({ from }, at) =>
-    requireNetwork(reads, vrf, `pairs[${at}].from`, from),
-  )
+  const requireNetwork = (field: string, text: string): Network =>
+    reads.surroundings(vrf.id, cidrOf(field, text), 0).exact ?? notFound(text)
+  const sources = wanted.map(({ from }, at) => requireNetwork(`pairs[${at}].from`, from))
   for (const [at, source] of sources.entries())
     requireApart(`pairs[${at}].from`, source, sources.slice(0, at), 'the source')
   const named = wanted.map(({ to }, at) =>
@@ -48,7 +53,7 @@ export function resolvePairs(access: Access, vrf: Vrf, wanted: readonly WantedPa
       throw invalid(field, parent ?? '', 'needs either a target or a parent')
     if (to === null) {
       const others = [...sources, ...earlier, ...named.flatMap(cidr => cidr ?? [])]
-      to = nextFreeBlock(reads, requireNetwork(reads, vrf, field, parent ?? ''), from, others)
+      to = nextFreeBlock(reads, requireNetwork(field, parent ?? ''), from, others)
     }
     if (to === null)
       throw invalid(field, parent ?? '', `has no free block like ${formatCidr(from)}`)
@@ -97,12 +102,6 @@ function nextFreeBlock(
     }
     if (blocks.length < BLOCKS_PER_READ) return null
   }
-}
-
-function requireNetwork(reads: Reads, vrf: Vrf, field: string, text: string): Network {
-  const { exact } = reads.surroundings(vrf.id, cidrOf(field, text), 0)
-  if (exact === null) throw invalid(field, text, `is no network of the VRF ${vrf.name}`)
-  return exact
 }
 
 /** Host bits are most likely a slip, and the network that they are cut to is not the one that was meant. */

@@ -57,7 +57,7 @@ export const copyNetworks = defineRoute({
   method: 'POST',
   paths: ['/api/v1/networks/copy'],
   id: 'copyNetworks',
-  tag: 'Imports',
+  tag: 'Networks',
   summary: 'Preview the copy of networks to other addresses',
   description:
     'Answers with an import, which is applied and undone like any other. It brings inner networks, gateways, ranges, reservations, pools, VLANs, tags, custom fields, and DHCP scopes, which are switched off. Its notes say what stays behind.',
@@ -67,6 +67,7 @@ export const copyNetworks = defineRoute({
   example: { pairs: [{ from: '10.0.0.0/24', to: '10.77.0.0/24' }] },
   answers: {
     201: { description: 'What the copy would do.', schema: Import },
+    404: { description: 'A source or parent is no network.', schema: ErrorBody },
     409: { description: 'A target is not empty.', schema: ErrorBody },
     422: { description: 'The sources have too much for one import.', schema: ErrorBody },
     507: { description: 'A member is short of disk space.', schema: ErrorBody },
@@ -90,7 +91,7 @@ async function plan(call: Call, body: Static<typeof NetworkCopy>): Promise<Store
     )
   const { vrf: name = DEFAULT_VRF_NAME } = body
   const vrf = reads.vrfNamed(name) ?? notFound('VRF', name)
-  const pairs = resolvePairs(access, vrf, body.pairs)
+  const pairs = resolvePairs(access, vrf, body.pairs, cidr => notFound('Network', cidr))
   const site = body.site === undefined ? null : storedValue('site', body.site, reads)
   return planCopy(uploaderOf(call), { vrf, pairs, site }, key, whenClientGone(call))
 }
