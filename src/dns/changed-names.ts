@@ -8,7 +8,7 @@ import {
   type ZoneView,
 } from '../ledger/index.js'
 import { type Reads, type View, WHOLE_REVISION } from '../service/index.js'
-import { publisherOf } from './transfer/difference.js'
+import { publisherOf } from './images.js'
 
 /** Names share slots by their hash, which bounds the memory. A clash only costs an answer that was still good. */
 const SLOTS = 1 << 17
@@ -41,12 +41,12 @@ export class ChangedNames {
     return this.#revision
   }
 
-  /** When an allocation last changed a name of this slot, or one below it. */
+  /** When an allocation or record last changed a name of this slot, or one below it. */
   ofSlot(slot: number): number {
     return this.#slots[slot] as number
   }
 
-  /** When any name of the zone may last have changed. Changes of zones and records raise the floor. */
+  /** When any name of the zone may last have changed. Changes of zones raise the floor. */
   ofZone({ id, floor }: Zone): number {
     return Math.max(floor, this.#wholeZones.get(id) ?? 0)
   }
@@ -62,33 +62,50 @@ export class ChangedNames {
     // A PTR is found through the tree of networks.
     else if (changes.some(({ entity }) => entity === 'network'))
       this.#markZones(revision, zone => isReverseName(zone.name))
-    for (const change of changes ?? []) if (change.entity === 'allocation') this.#markNames(change)
+    for (const change of changes ?? [])
+      if (change.entity === 'allocation') this.#markHost(change)
+      else if (change.entity === 'record') this.#markRecord(change)
     this.#revision = revision
     return true
   }
 
   #markZones(revision: number, hasChanged: (zone: Zone) => boolean): void {
-    const revisionOf = (zone: Zone) => (hasChanged(zone) ? revision : this.ofZone(zone))
+    const revisionOf = (zone: Zone) => Math.max(hasChanged(zone) ? revision : 0, this.ofZone(zone))
     this.#wholeZones = new Map(this.#zones.all().map(zone => [zone.id, revisionOf(zone)]))
   }
 
-  #markNames({ before, after, revision }: Change): void {
+  #markHost({ before, after, revision }: Change): void {
     for (const image of [before, after]) {
       const publisher = image && publisherOf(image)
       if (publisher === null) continue
       for (const { name, zone, type } of recordsOf(publisher, this.#zones, () => false)) {
-        this.#slots[slotOf(name)] = revision
-        // The names above it may exist only through it. Those above a PTR, and the zone's own, always exist.
-        if (type === 'PTR') continue
-        for (let rest = parentOf(name); rest.length > zone.name.length; rest = parentOf(rest))
-          this.#slots[slotOf(rest)] = revision
+        // The names above a host's PTR always exist.
+        if (type === 'PTR') this.#slots[slotOf(name)] = revision
+        else this.#markUpwards(name, zone, revision)
       }
     }
+  }
+
+  #markRecord({ before, after, revision }: Change): void {
+    for (const image of [before, after]) {
+      const zone = image && this.#zones.longestFor(String(image.name))
+      if (image === null || zone === null) continue
+      // A delegation changes the answer for every name below it.
+      if (image.type === 'NS') this.#markZones(revision, ({ id }) => id === zone.id)
+      else this.#markUpwards(String(image.name), zone, revision)
+    }
+  }
+
+  /** The names above it may exist only through it. The zone's own always exists. */
+  #markUpwards(name: string, zone: Zone, revision: number): void {
+    this.#slots[slotOf(name)] = revision
+    for (let rest = parentOf(name); rest.length > zone.name.length; rest = parentOf(rest))
+      this.#slots[slotOf(rest)] = revision
   }
 }
 
 function parentOf(name: string): string {
-  return name.slice(name.indexOf('.') + 1)
+  return name.includes('.') ? name.slice(name.indexOf('.') + 1) : ''
 }
 
 /** null if they are too many, or the history cannot tell. */

@@ -57,7 +57,7 @@ export type Reply = {
     readonly glue: readonly ResourceRecord[]
   }
   readonly isStale?: boolean
-  /** If present: no allocation bears on the answer, unless it publishes one of these names or one below them. */
+  /** If present: no allocation or record bears on the answer, unless it has one of these names or one below them, or is an NS. */
   readonly lookedAt?: readonly string[]
 }
 

@@ -16,7 +16,7 @@ import { allocationAt, type Reads } from '../service/index.js'
 import { nsOf, type ResourceRecord, soaOf } from './wire.js'
 
 export class ZoneNames {
-  /** The names at or below which allocations were looked for. */
+  /** The names at or below which allocations or records were looked for. */
   readonly lookedAt: string[] = []
   #candidateCount = 0
 
@@ -32,9 +32,9 @@ export class ZoneNames {
 
   /** Of all types, each once. */
   recordsAt(name: string): ResourceRecord[] {
+    this.#note(name)
     const entered = [...this.reads.names.recordsNamed(keyOfName(name))]
     if (entered[0]?.type === 'CNAME') return entered
-    this.#note(name)
     const records: ResourceRecord[] = [...entered]
     if (name === this.zone.name) records.unshift(...nsOf(this.zone), soaOf(this.zone))
     const hosts = [...this.#published(this.#candidates(name))].filter(
@@ -83,9 +83,9 @@ export class ZoneNames {
     const cidr = isReverseName(name) ? cidrOfReverseName(name) : null
     if (cidr !== null && !isSingleAddress(cidr)) return true
     const [key, suffix] = [keyOfName(name), `.${name}`]
+    this.#note(name)
     const [entered] = this.reads.names.recordsBelow(key)
     if (entered !== undefined) return true
-    this.#note(name)
     for (const record of this.#published(this.reads.names.claimsBelow(key)))
       if (record.name.endsWith(suffix)) return true
     const zones = this.reads.zones().all()

@@ -26,6 +26,7 @@ import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
 import type { Allocation, Network, NumberClaim } from './core/entities.js'
 import type { Change } from './core/history/change.js'
+import { type HostsAt, hostsAt } from './core/names/hosts-at.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import { firstThingIn } from './features/imports/import-copy.js'
@@ -35,6 +36,7 @@ import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-link
 import { isLongPreview, type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
 import { type Fullness, RangeView } from './features/ranges/range-view.js'
 import type { SightingReads } from './features/sightings/entities.js'
+import type { Zone } from './features/zones/entities.js'
 import { TIME_MS_MAX } from './records/iso-time.js'
 import { commandTable } from './registry.js'
 import type { Address } from './space/address/address-text.js'
@@ -118,6 +120,11 @@ export class PlanView extends RangeView {
   freeBlocks(networkId: number, limit: number, from = 0n): readonly Cidr[] {
     const node = this.state().space.node(networkId)
     return node === null ? [] : freeBlocksOf(node, from, limit)
+  }
+
+  /** The hosts that publish a record under that name of the zone. */
+  hostsAt(zone: Zone, name: string): HostsAt {
+    return hostsAt(this.#context(), zone, name)
   }
 
   /** The first network or address in the CIDR that is not free; null if it is empty. */

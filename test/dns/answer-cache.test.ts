@@ -55,7 +55,7 @@ async function start(t: Test, { cache = new AnswerCache(), isOnDisk = false } = 
   let areOk: boolean[] = []
   leader.onApplied(requests => areOk.push(...requests.map(({ outcome }) => outcome.ok)))
   const apply = async (commands: readonly Command[], bySnapshot = false): Promise<void> => {
-    const entries = commands.map(command => log.command(command))
+    const entries = commands.map(command => log.command(command, { version: COMMAND_VERSION }))
     areOk = []
     await leader.apply(entries)
     for (const [n, { type }] of commands.entries()) if (areOk[n]) succeeded.add(type)
@@ -127,7 +127,9 @@ for (let seed = 1; seed <= SEEDS; seed++)
     const seldom: (() => Command)[] = [
       () => record(pick([...labels, '*', '*.q']), 'A', '192.0.2.1'),
       () => record(pick(labels), 'CNAME', `${pick(labels)}.corp.example`),
-      () => deleteRecord(4 + below(4)),
+      () => record(pick([...labels, 'p.q']), pick(['TXT', 'NS']), 'ns.example.'),
+      () => deleteRecord(4 + below(6)),
+      () => deleteRecord(4 + below(6)),
       () => editZone('corp.example', pick([{ ttl: 1 + below(99) }, { serial: below(99) }])),
       () => zone('eu.corp.example', { networks: ['10.0.0.0/29'] }),
       () => deleteZone('eu.corp.example'),
@@ -184,12 +186,15 @@ t.test('what a change forgets', async t => {
   const steps: [string, Command[], (string | number)[]][] = [
     ['a name, its aliases and its PTR', [named('a')], ['a', 'alias', 1]],
     ['the target of a wildcard', [named('b')], ['b', 'n.w', 'n.x.w', 2]],
-    ['a name that hides a wildcard', [named('y.x.w.corp.example')], ['n.x.w']],
+    ['a name that hides a wildcard', [named('y.x.w.corp.example')], ['n.w', 'n.x.w']],
     ['a name above the new one', [named('p.q.corp.example')], ['q']],
     ['no denial, although the serial rises', [named('other')], []],
     ['nothing for an unpublished name', [{ ...named('none'), facts: { unpublished: true } }], []],
     ['the old name and the new', [rename(1, 'none')], ['a', 'alias', 'none', 1]],
-    ['the zone of a record', [record('t', 'TXT', 'x')], forward],
+    ['nothing for the record of another name', [record('t', 'TXT', 'x')], []],
+    ['the name of a record, and its aliases', [record('a', 'TXT', 'x')], ['a', 'alias']],
+    ['a name above a record', [record('p.q', 'TXT', 'x')], ['q']],
+    ['the zone of a delegation', [record('t', 'NS', 'ns.example.')], forward],
     ['reverse zones for a network', [network('10.1.0.0/16')], [1, 2]],
     ['nothing for many changes without names', many(null), []],
     ['the zones of too many changes', [rename(1, 'a'), ...many(null)], all],

@@ -25,6 +25,7 @@ export async function transfer(
   { host, port }: DnsAddress,
   request: Buffer,
   onMessage: (count: number) => unknown = () => {},
+  show: (record: Answer) => string = lineOf,
 ): Promise<Transfer> {
   let [rcode, unread] = ['', Buffer.alloc(0)]
   const [lines, messageSizes]: [string[], number[]] = [[], []]
@@ -36,11 +37,18 @@ export async function transfer(
       const packet = dnsPacket.decode(unread.subarray(2, 2 + size))
       unread = unread.subarray(2 + size)
       rcode = (packet as { rcode?: string }).rcode ?? ''
-      lines.push(...(packet.answers ?? []).map(lineOf))
+      lines.push(...(packet.answers ?? []).map(show))
       await onMessage(messageSizes.push(size))
     }
   }
   return { rcode, lines, messageSizes }
+}
+
+/** Each line but an SOA's ends in its TTL. */
+export function transferWithTtls(server: DnsAddress, request: Buffer): Promise<Transfer> {
+  const show = (record: Answer) =>
+    record.type === 'SOA' || !('ttl' in record) ? lineOf(record) : `${lineOf(record)} ${record.ttl}`
+  return transfer(server, request, undefined, show)
 }
 
 function lineOf(record: Answer): string {

@@ -1,7 +1,7 @@
 // When the history can tell a difference, on a real store.
 
 import { readDifference, revisionOfSerial } from '../../src/dns/transfer/difference.js'
-import type { Zone } from '../../src/ledger/index.js'
+import type { Command, Zone } from '../../src/ledger/index.js'
 import { allocate, network, release } from '../ledger/world.js'
 import { record, rename, zone } from '../ledger/zone-commands.js'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -27,10 +27,34 @@ t.test('a difference ends at the serial of the request, whatever follows', async
   t.same(await difference(), { deleted: [], added })
 })
 
-t.test('there is none if a record was added meanwhile', async t => {
+t.test('a record that hides the host only later does not count', async t => {
   const { gateway, difference } = await zoneWithOneChange()
   gateway.apply(record('a', 'CNAME', 'b'))
-  t.equal(await difference(), null)
+  const added = [{ name: 'a.corp.example', type: 'A', data: '10.0.0.1' }]
+  t.same(await difference(), { deleted: [], added })
+})
+
+t.test('a changed record is a difference, with what it does to hosts', async t => {
+  const { gateway } = await zoneWithOneChange()
+  const { reads } = gateway.store
+  const current = () => reads.zones().byName('corp.example') as Zone
+  const after = async (command: Command): Promise<string[][]> => {
+    const since = current().changed
+    t.match(gateway.apply(command), { ok: true })
+    const difference = await readDifference(current(), since, async () => reads)
+    return [difference?.deleted, difference?.added].map(
+      records =>
+        records?.map(({ type, data, ttl }) => `${type} ${data} ${ttl ?? '-'}`) ?? ['unknown'],
+    )
+  }
+  const remove = (id: number) => ({ type: 'record.delete', zone: 'corp.example', id }) as const
+  t.same(await after(record('a', 'CNAME', 'b')), [['A 10.0.0.1 -'], ['CNAME b.corp.example -']])
+  t.same(await after(remove(1)), [['CNAME b.corp.example -'], ['A 10.0.0.1 -']])
+  t.same(await after(record('a', 'A', '10.0.0.1')), [[], []], 'the host has it already')
+  t.same(await after({ ...record('a', 'A', '10.9.9.9'), ttl: 5 }), [
+    ['A 10.0.0.1 -'],
+    ['A 10.9.9.9 5', 'A 10.0.0.1 5'],
+  ])
 })
 
 t.test('there is none if the history was pruned', async t => {

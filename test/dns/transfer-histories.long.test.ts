@@ -5,7 +5,7 @@ import { t } from '../support/tap.js'
 import { call, createNetwork } from '../system/http.js'
 import { ask } from './ask.js'
 import { create, startDnsNodes } from './nodes.js'
-import { serialOf, type Transfer, transfer, transferRequest } from './transfer-client.js'
+import { serialOf, type Transfer, transferRequest, transferWithTtls } from './transfer-client.js'
 
 const SEEDS = Number(process.env.IPAM_TRANSFER_SEEDS ?? 1)
 const ROUNDS = 60
@@ -74,30 +74,47 @@ for (let seed = 1; seed <= SEEDS; seed++)
       () => allocate(1),
       () => allocate(pick([1, 1, 1, 2])),
       () => send('rename', `allocations/${pick(ids)}`, hostname(), 'PATCH'),
+      () => {
+        const custom_fields = { dns_ttl: pick([null, 30, 90]) }
+        return send('rename', `allocations/${pick(ids)}`, { custom_fields }, 'PATCH')
+      },
       () => send('release', `allocations/${pick(ids)}/release`, {}),
       () => send('release', `allocations/${pick(ids)}/release`, {}),
       () => send('restore', `allocations/${pick(ids)}/restore`, {}),
     ]
     const records = 'zones/corp.example/records'
-    const addRecord = async (type: string, data: string) =>
-      recordIds.push(...(await send(type, records, { name: pick(LABELS), type, data })))
+    const addRecord = async (type: string, data: string, path = records, name = pick(LABELS)) => {
+      const body = { name, type, data, ttl: pick([null, null, 5, 60]) }
+      recordIds.push(...(await send(type, path, body)).map(id => `${path}/${id}`))
+    }
+    const reverse = 'zones/10.in-addr.arpa/records'
+    const ofRecords = [
+      () => addRecord('CNAME', 'elsewhere.example.'),
+      () => addRecord('A', `10.0.0.${pick([1, 2, 3])}`),
+      () => addRecord('PTR', 'other.example.', reverse, `${pick([1, 2, 3])}.0.0`),
+      () => send('retime', pick(recordIds), { ttl: pick([null, 7]) }, 'PATCH'),
+      () => send('delete', `${recordIds.shift()}`, undefined, 'DELETE'),
+      () => send('delete', `${recordIds.pop()}`, undefined, 'DELETE'),
+    ]
     const seldom = [
       () => send('move', `networks/${pick(networks)}/move`, { vrf: pick(['blue', 'default']) }),
       () => send('move', `networks/${pick(networks)}/move`, { vrf: 'default' }),
-      () => addRecord('CNAME', 'elsewhere.example.'),
-      () => addRecord('A', `10.0.0.${pick([1, 2, 3])}`),
-      () => send('delete', `${records}/${recordIds.shift()}`, undefined, 'DELETE'),
     ]
 
     const copies = new Map<string, Copy[]>(ZONES.map(({ name }) => [name, []]))
     const kinds = new Set<string>()
     for (let round = 0; round < ROUNDS; round++) {
       for (let step = 0; step < 5; step++)
-        await pick<() => Promise<unknown>>(random() < 0.12 ? seldom : often)()
+        await pick<() => Promise<unknown>>(
+          random() < 0.05 ? seldom : pick([often, often, ofRecords]),
+        )()
       for (const [name, past] of copies) {
-        const now = wholeCopy(await transfer(node, transferRequest(name)))
+        const now = wholeCopy(await transferWithTtls(node, transferRequest(name)))
         const old = pick([...past.slice(-4), now])
-        const [kind, copy] = follow(old, await transfer(node, transferRequest(name, old.serial)))
+        const [kind, copy] = follow(
+          old,
+          await transferWithTtls(node, transferRequest(name, old.serial)),
+        )
         t.same(copy, { ...now, lines: [...new Set(now.lines)] }, `${name}, round ${round}`)
         kinds.add(kind)
         past.push(now)
@@ -108,10 +125,10 @@ for (let seed = 1; seed <= SEEDS; seed++)
       const answered = addresses.map(address => `${name} A "${address}"`).sort()
       t.same(
         answered,
-        lines.filter(line => line.startsWith(`${name} A `)),
+        lines.filter(line => line.startsWith(`${name} A `)).map(line => line.replace(/ \d+$/, '')),
         `${name}, round ${round}`,
       )
     }
     t.same([...kinds].sort(), ['full', 'incremental', 'soa'])
-    t.equal(succeeded.size, 9, `every kind of change was made: ${[...succeeded]}`)
+    t.equal(succeeded.size, 11, `every kind of change was made: ${[...succeeded]}`)
   })

@@ -119,3 +119,6 @@ export const COPY_VERSION = 18
 
 /** From this version, the DHCP settings that wait in a network's custom fields have limits of their own. */
 export const LONG_SETTINGS_VERSION = 18
+
+/** From this version, the history tells what a changed record did to its zone, so secondaries get only the difference. */
+export const RECORD_DIFFERENCE_VERSION = 18

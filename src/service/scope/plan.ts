@@ -97,10 +97,11 @@ export function scopedPlan(sight: Sight): PlanReads {
     networkChangesOf: closed(sight),
     // Asked only about an allocation that is visible.
     promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
-    // Only the DHCP server asks.
+    // Only the DHCP and DNS servers ask.
     claimsOfClient: closed(sight),
     isServerOfHost: closed(sight),
     isKnownMac: closed(sight),
+    hostsAt: closed(sight),
     takenOver: closed(sight),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(sight),

@@ -7,6 +7,7 @@ import {
   type Command,
   formatAddress,
   type Outcome,
+  RECORD_DIFFERENCE_VERSION,
   recordsOf,
   TTL_RIGHTS_VERSION,
   type Zone,
@@ -24,7 +25,12 @@ type Line = {
   readonly ttl?: number
   readonly strings?: string
 }
-type Seen = { readonly zone: Zone; readonly byHand: string; readonly all: string }
+type Seen = {
+  readonly zone: Zone
+  /** `records` is null once the history tells of them. */
+  readonly byHand: { readonly settings: string; readonly records: string | null }
+  readonly all: string
+}
 
 export class NameJudge {
   /** Whether the last step changed what allocations publish. */
@@ -73,8 +79,10 @@ export class NameJudge {
         throw new Error(
           `${command.type} changed a zone and not its serial\n  was: ${old?.all}\n  is: ${all}`,
         )
-      if (byHand !== old?.byHand && zone.floor !== revision)
-        throw new Error(`${command.type} changed what no allocation tells, and not the floor`)
+      const hasOtherRecords = byHand.records !== null && byHand.records !== old?.byHand.records
+      const isUntold = byHand.settings !== old?.byHand.settings || hasOtherRecords
+      if (isUntold && zone.floor !== revision)
+        throw new Error(`${command.type} changed what the history does not tell, and not the floor`)
       if (hasRisen && command.type === 'allocation.renew') throw new Error('a renewal set a serial')
       if (hasRisen && zone.floor !== revision) this.hasPublished = true
     }
@@ -130,11 +138,13 @@ export class NameJudge {
         if (lines[0] && lines[0].type !== 'PTR') this.#named.push({ claim, name: lines[0].name })
         return lines
       })
+    const hasDifferences = (this.reads.cluster()?.commandVersion ?? 1) >= RECORD_DIFFERENCE_VERSION
     return new Map(
       zones.map(zone => {
         const own = records.filter(({ zoneId }) => zoneId === zone.id)
-        const byHand = `${[zone.ttl, zone.nsTtl, zone.contact, zone.ns]}; ${textOf(own)}`
-        const all = `${byHand}; ${textOf(this.published.filter(line => line.zone === zone))}`
+        const settings = String([zone.ttl, zone.nsTtl, zone.contact, zone.ns])
+        const byHand = { settings, records: hasDifferences ? null : textOf(own) }
+        const all = `${settings}; ${textOf(own)}; ${textOf(this.published.filter(line => line.zone === zone))}`
         return [zone.id, { zone, byHand, all }]
       }),
     )

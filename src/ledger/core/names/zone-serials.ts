@@ -14,7 +14,7 @@ export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
   state.zones.put(zone)
 }
 
-/** After a change that no difference of allocations describes: secondaries must fetch these zones whole. */
+/** After a change that the history does not describe: secondaries must fetch these zones whole. */
 export function restartSerials(context: CommandContext, zones: readonly Zone[]): void {
   const { revision } = context
   for (const zone of zones)
@@ -27,6 +27,13 @@ export function restartGlue(context: CommandContext, name: string): void {
   if (context.version < RECORD_VERSION) return
   for (const upper of zones.namesWithGlue(name))
     restartSerials(context, [zones.byName(upper) as Zone])
+}
+
+/** After a change that the history describes. */
+export function advanceSerial({ rows, state, revision }: CommandContext, zone: Zone): void {
+  if (state.zones.byName(zone.name)?.changed === revision) return
+  rows.saveZoneChanged(zone.id, revision)
+  state.zones.put({ ...zone, changed: revision })
 }
 
 /** Sets `changed` of the zones in which the allocation publishes something else than before. */
@@ -46,10 +53,7 @@ export function advanceSerials(
   if (before === null || before.vrfId === after.vrfId)
     for (const record of begun) warnIfOverruled(context, after, record)
   for (const { zone, name } of [...missingFrom(now, old), ...begun]) {
-    if (zones.byName(zone.name)?.changed !== context.revision) {
-      context.rows.saveZoneChanged(zone.id, context.revision)
-      zones.put({ ...zone, changed: context.revision })
-    }
+    advanceSerial(context, zone)
     restartGlue(context, name)
   }
 }

@@ -9,7 +9,8 @@ import { warnOfHostsAt } from '../../core/names/answer-warnings.js'
 import { displaceClientsAt } from '../../core/names/lease-names.js'
 import { drawsTraffic } from '../../core/names/name-rule.js'
 import { warnOfHostsBelow } from '../../core/names/overruled-names.js'
-import { restartGlue, restartSerials } from '../../core/names/zone-serials.js'
+import { advanceSerial, restartGlue, restartSerials } from '../../core/names/zone-serials.js'
+import { RECORD_DIFFERENCE_VERSION } from '../../records/command-versions.js'
 import { CHANGES_PER_REVISION } from '../../records/limits.js'
 import { imageOf } from '../../records/record.js'
 import { recordText, stringsOfTexts, textsOfStrings, withFinalDot } from './data/record-data.js'
@@ -173,6 +174,8 @@ function save(context: CommandContext, old: DnsRecord | null, record: DnsRecord)
 function noteChange(context: CommandContext, { name }: Zone, record: DnsRecord): void {
   const { zones } = context.state
   zones.forgetRecords()
-  restartSerials(context, [zones.byName(name) as Zone])
+  const zone = zones.byName(name) as Zone
+  if (context.version < RECORD_DIFFERENCE_VERSION) restartSerials(context, [zone])
+  else advanceSerial(context, zone)
   restartGlue(context, record.name)
 }

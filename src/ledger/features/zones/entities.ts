@@ -46,7 +46,7 @@ export const Zone = record({
   tsig: secret(maybe(part(record({ name: text, secret: text })))),
   /** The last revision that changed what the zone publishes. */
   changed: notInHistory(count),
-  /** From this revision on, the changes of allocations tell all that changed. floor <= changed. */
+  /** From this revision on, the changes of allocations and records tell all that changed. floor <= changed. */
   floor: notInHistory(count),
   createdMs: time,
   updatedMs: time,

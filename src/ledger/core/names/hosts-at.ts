@@ -1,0 +1,35 @@
+// The hosts that publish a record under one name of a zone.
+import type { Zone } from '../../features/zones/entities.js'
+import { isSingleAddress } from '../../space/address/range.js'
+import { useOfAddress } from '../../space/networks/address-use.js'
+import type { CommandContext } from '../command-context.js'
+import type { Allocation } from '../entities.js'
+import { keysOf } from './name-rule.js'
+import { cidrOfReverseName, isReverseName } from './names.js'
+import { NAMESAKES_MAX, type PublishedRecord, recordsOf } from './published.js'
+
+export type HostsAt = {
+  /** As they would be without any record that hides them. */
+  readonly records: readonly (PublishedRecord & { readonly host: Allocation })[]
+  /** If not, allocations with the name were left unread. */
+  readonly isComplete: boolean
+}
+
+export function hostsAt(context: CommandContext, zone: Zone, name: string): HostsAt {
+  const candidates = isReverseName(zone.name)
+    ? atAddress(context, zone, name)
+    : context.rows.names.otherClaimsNamed(keysOf(name), 0)
+  const records = candidates.flatMap(host =>
+    recordsOf(host, context.state.zones, () => false)
+      .filter(record => record.name === name && record.zone.id === zone.id)
+      .map(record => ({ host, ...record })),
+  )
+  return { records, isComplete: candidates.length < NAMESAKES_MAX }
+}
+
+function atAddress(context: CommandContext, { vrfId }: Zone, name: string): Allocation[] {
+  const cidr = cidrOfReverseName(name)
+  if (cidr === null || !isSingleAddress(cidr)) return []
+  const { occupant } = useOfAddress(context, vrfId, { family: cidr.family, value: cidr.first })
+  return occupant?.kind === 'allocation' ? [occupant.allocation] : []
+}
