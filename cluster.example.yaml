@@ -201,6 +201,7 @@ dns:
   allow: 127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7
   # How long a node that is cut off from the majority answers for the names it has; 0s means never.
   stale_for: 6h
+  updates_per_minute: 15000
 
 # dhcp:
 #   # Interfaces on which this node serves DHCP, such as eth0: up to 64, each on another wire and with an IPv4 address.

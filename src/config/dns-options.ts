@@ -25,6 +25,14 @@ export const dnsOptions = [
     min: 0,
     help: 'How long a node that is cut off from the majority answers for the names it has; 0s means never',
   },
+  {
+    key: 'dns.updates_per_minute',
+    type: 'integer',
+    default: 15_000,
+    min: 1,
+    unknownTo: '1.3.0',
+    help: 'How many DNS updates this node takes from one key in a minute. Further ones get SERVFAIL',
+  },
 ] as const satisfies readonly OptionSpec[]
 
 export type DnsConfig = {
@@ -32,6 +40,7 @@ export type DnsConfig = {
   readonly listen: readonly HostPort[]
   readonly allow: readonly string[]
   readonly staleForMs: number
+  readonly updatesPerMinute: number
 }
 
 /** @throws ConfigError */
@@ -43,7 +52,8 @@ export function dnsOf(values: OptionValues): DnsConfig {
       throw new ConfigError(`dns.listen cannot be ${formatHostPort(address)}: ${problem}`)
   }
   const allow = values['dns.allow'] as readonly string[]
-  return { listen, allow, staleForMs: values['dns.stale_for'] as number }
+  const staleForMs = values['dns.stale_for'] as number
+  return { listen, allow, staleForMs, updatesPerMinute: values['dns.updates_per_minute'] as number }
 }
 
 function problemOf({ host, port }: HostPort): string | null {

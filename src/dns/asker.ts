@@ -1,9 +1,14 @@
 // The other end of one question, whichever transport brought it.
+import type { ZoneKey } from '../ledger/index.js'
 
 export type Asker = {
   readonly address: string
   /** What signing adds to each message, if the question was signed. */
   readonly signatureBytes?: number
+  /** Whether it signed rightly with the zone's key for transfers. */
+  readonly hasTransferKey?: boolean
+  /** The key for updates with which it signed rightly. */
+  readonly updateKey?: ZoneKey | null
   /**
    * Sends one of several messages; null over UDP. Resolves once it is written, and not in this event loop turn.
    * @throws when the connection is gone

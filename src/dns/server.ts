@@ -8,13 +8,16 @@ import { AnswerCache } from './answer-cache.js'
 import { type Asker, type DropReason, dropReasons, type Receiver } from './asker.js'
 import { type Address, Listeners } from './listeners.js'
 import { resolve } from './resolve.js'
-import { isSigned } from './transfer/authenticate.js'
+import { type Authenticated, authenticate, isSigned } from './transfer/authenticate.js'
 import { Notifier } from './transfer/notifier.js'
 import { Transfers, transferKinds } from './transfer/transfers.js'
+import { readUpdateHead } from './update/read-update.js'
+import { Updates } from './update/updates.js'
 import {
   encodeReply,
   isNameError,
   isQuestion,
+  isUpdate,
   MESSAGE_BYTES_MAX,
   type Query,
   type Rcode,
@@ -28,6 +31,7 @@ export type DnsOptions = {
   readonly listen: readonly Address[]
   readonly allow: readonly string[]
   readonly staleForMs: number
+  readonly updatesPerMinute: number
 }
 export type DnsDependencies = { readonly log: Log; readonly registry: Registry }
 
@@ -47,8 +51,11 @@ export class DnsServer implements Receiver {
   readonly #answered: (value: string) => void
   readonly #dropped: (value: string) => void
   readonly #transferred: (value: string) => void
+  readonly #updated: (value: string) => void
   readonly #cache = new AnswerCache()
+  #service: Service | null = null
   #transfers: Transfers | null = null
+  #updates: Updates | null = null
   #queue: ReadQueue<Question> | null = null
   #hasLoggedBug = false
 
@@ -64,6 +71,7 @@ export class DnsServer implements Receiver {
     this.#dropped = counter('ipam_dns_dropped_total', dropped, 'reason', dropReasons)
     const transfers = 'Requests for AXFR and IXFR'
     this.#transferred = counter('ipam_dns_transfers_total', transfers, 'kind', transferKinds)
+    this.#updated = counter('ipam_dns_updates_total', 'DNS updates', 'rcode', Object.keys(rcodes))
     addGauge(registry, 'ipam_dns_cut_off', '1 while DNS answers without a majority', () =>
       Number(this.#queue?.isCutOff ?? false),
     )
@@ -88,7 +96,12 @@ export class DnsServer implements Receiver {
       () => transfers.close(),
       () => notifier.close(),
     )
+    this.#service = service
     this.#transfers = transfers
+    this.#updates = new Updates(this.#options.updatesPerMinute, {
+      ...dependencies,
+      count: this.#updated,
+    })
     this.#queue = new ReadQueue(service, QUEUE, (question, reading) =>
       this.#handle(question, reading),
     )
@@ -116,7 +129,8 @@ export class DnsServer implements Receiver {
   }
 
   #handle(question: Question, reading: Reading): void {
-    const query = readQuery(question.bytes)
+    const { bytes } = question
+    const query = isUpdate(bytes) ? readUpdateHead(bytes) : readQuery(bytes)
     let { asker } = question
     const onBug = (error: unknown): void => {
       // Anybody may ask, so a question that meets a bug must neither end the node nor fill its log.
@@ -133,14 +147,32 @@ export class DnsServer implements Receiver {
         return
       }
       const signed =
-        view && isSigned(query) ? this.#transfers?.authenticate(query, asker, view) : null
+        isUpdate(bytes) || isSigned(query) ? this.#authenticate(query, asker, reading) : null
       asker = signed?.asker ?? asker
-      const reply = signed?.fault ? { rcode: signed.fault } : this.#replyTo(query, asker, reading)
+      let reply: Reply | Promise<Reply>
+      if (isUpdate(bytes)) reply = this.#replyToUpdate(query, signed, reading)
+      else reply = signed?.fault ? { rcode: signed.fault } : this.#replyTo(query, asker, reading)
       if (reply instanceof Promise) reply.then(last => this.#send(query, asker, last)).catch(onBug)
       else this.#send(query, asker, reply)
     } catch (error) {
       onBug(error)
     }
+  }
+
+  /** null while the state cannot be used. */
+  #authenticate(query: Query, asker: Asker, { view }: Reading): Authenticated | null {
+    const service = this.#service
+    return view && service && authenticate(query, asker, { service, zones: view.reads.zones() })
+  }
+
+  async #replyToUpdate(
+    head: Query,
+    signed: Authenticated | null,
+    { view, cutOffMs }: Reading,
+  ): Promise<Reply> {
+    if (signed === null || this.#updates === null) return { rcode: 'SERVFAIL' }
+    const reads = cutOffMs === null ? (view?.reads ?? null) : null
+    return { rcode: await this.#updates.answer(head, signed, reads) }
   }
 
   #replyTo(query: Query, asker: Asker, { view, cutOffMs }: Reading): Reply | Promise<Reply> {

@@ -3,11 +3,13 @@
 import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
 import type { Receiver } from './asker.js'
+import { isUpdate } from './wire.js'
 
 const CONNECTIONS_MAX = 256
 const IDLE_MS = 10_000
 const QUESTION_BYTES_MAX = 4096
 const LENGTH_BYTES = 2
+const ID_AND_FLAGS_BYTES = 4
 
 /** @returns a function that closes the listener and its connections @throws the system's error if it cannot listen */
 export async function listenTcp(
@@ -51,7 +53,7 @@ async function converse(socket: Socket, receiver: Receiver, onProgress: () => vo
     unread = Buffer.concat([unread, chunk])
     while (unread.length >= LENGTH_BYTES) {
       const end = LENGTH_BYTES + unread.readUInt16BE()
-      if (end > LENGTH_BYTES + QUESTION_BYTES_MAX) return receiver.countDrop('too-long')
+      if (isTooLong(unread)) return receiver.countDrop('too-long')
       if (end > unread.length) break
       const question = unread.subarray(LENGTH_BYTES, end)
       unread = unread.subarray(end)
@@ -62,6 +64,14 @@ async function converse(socket: Socket, receiver: Receiver, onProgress: () => vo
       await stream(last)
     }
   }
+}
+
+/** Only an update may have all that two bytes of length allow. @param frame its length, and what has come of the message */
+function isTooLong(frame: Buffer): boolean {
+  const hasFlags = frame.length >= LENGTH_BYTES + ID_AND_FLAGS_BYTES
+  return (
+    frame.readUInt16BE() > QUESTION_BYTES_MAX && hasFlags && !isUpdate(frame.subarray(LENGTH_BYTES))
+  )
 }
 
 function write(socket: Socket, message: Buffer): Promise<void> {

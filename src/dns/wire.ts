@@ -19,12 +19,16 @@ export const rcodes = {
   NXDOMAIN: 3,
   NOTIMP: 4,
   REFUSED: 5,
+  YXDOMAIN: 6,
+  YXRRSET: 7,
+  NXRRSET: 8,
   NOTAUTH: 9,
+  NOTZONE: 10,
   BADVERS: 16,
 } as const
 export type Rcode = keyof typeof rcodes
 
-type Edns = Pick<OptAnswer, 'udpPayloadSize' | 'flags'>
+export type Edns = Pick<OptAnswer, 'udpPayloadSize' | 'flags'>
 
 export type Query = {
   readonly bytes: Buffer
@@ -74,6 +78,7 @@ const EXTRA_RECORDS_MAX = 8
 const DOT = 0x2e
 const RESPONSE = 0x8000
 const OPCODE = 0x7800
+const OPCODE_UPDATE = 5 << 11
 const POINTER_TO_QUESTION = 0xc000 | HEADER_BYTES
 /** Extended error 3 (RFC 8914). */
 const STALE_ANSWER = { code: 15, data: Buffer.from([0, 3]) }
@@ -89,6 +94,11 @@ const { answer: recordCodec } = dnsPacket as unknown as {
 /** Answering a response could start an endless exchange. */
 export function isQuestion(bytes: Buffer): boolean {
   return bytes.length >= HEADER_BYTES && (bytes.readUInt16BE(2) & RESPONSE) === 0
+}
+
+/** @param bytes at least the header's first four */
+export function isUpdate(bytes: Buffer): boolean {
+  return (bytes.readUInt16BE(2) & OPCODE) === OPCODE_UPDATE
 }
 
 export function isNameError(answer: Buffer): boolean {

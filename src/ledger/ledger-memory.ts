@@ -45,6 +45,7 @@ export function* loadState(
   state.cluster = image.cluster
   for (const vrf of image.vrfs) state.vrfs.put(vrf)
   for (const zone of image.zones) state.zones.put(zone)
+  for (const key of image.zoneKeys) state.zones.putKey(key)
   state.identities.load(image.identity)
   state.catalogue.load(image.catalogue)
   state.countries.load(image.countries)

@@ -38,6 +38,7 @@ export type SealedReport = {
 const purposes: { readonly [Kind in SealedKind]: string } = {
   webhook: WEBHOOK_SECRET_PURPOSE,
   tsig: TSIG_SECRET_PURPOSE,
+  updateKey: TSIG_SECRET_PURPOSE,
   smtp: SMTP_PASSWORD_PURPOSE,
 }
 
@@ -109,5 +110,10 @@ function unopenedBy(secrets: readonly string[], values: readonly SealedValue[]):
 
 function countsOf(values: readonly SealedValue[]): SealedCounts {
   const count = (kind: SealedKind) => values.filter(value => value.kind === kind).length
-  return { webhook: count('webhook'), tsig: count('tsig'), smtp: count('smtp') }
+  return {
+    webhook: count('webhook'),
+    tsig: count('tsig'),
+    updateKey: count('updateKey'),
+    smtp: count('smtp'),
+  }
 }

@@ -186,9 +186,13 @@ export class Access {
    * @param actor the name recorded in history; default: the caller
    * @throws GatewayError
    */
-  async submitUnchecked(command: Command, actor?: string): Promise<Outcome> {
+  async submitUnchecked(
+    command: Command,
+    actor?: string,
+    idempotency: IdempotencyKey | null = null,
+  ): Promise<Outcome> {
     const { timeoutMs } = this
-    const context = { origin: this.#origin(actor), principal: null, idempotency: null, timeoutMs }
+    const context = { origin: this.#origin(actor), principal: null, idempotency, timeoutMs }
     return this.#note(await this.service.internal.gateway.submit(command, context))
   }
 

@@ -246,6 +246,7 @@ export { mayBeUndone } from './undo/steps.js'
 export { undoRevision } from './undo/undo.js'
 export type { View } from './view.js'
 export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './who-had.js'
+export { newKeySecret, standingOfKey } from './zone-keys.js'
 export {
   type PublishedName,
   readPublishedNames,

@@ -70,7 +70,8 @@ export class ChangeScope {
     if (entity === 'number-pool') return visible.poolIds.has(entityId)
     if (entity === 'number') return visible.poolIds.has(Number(image.pool_id))
     if (entity === 'zone') return visible.zoneIds.has(entityId)
-    if (entity === 'record') return visible.zoneIds.has(Number(image.zone_id))
+    if (entity === 'record' || entity === 'zone-key')
+      return visible.zoneIds.has(Number(image.zone_id))
     if (entity === 'network') return covers(visible, siteOf(image), image)
     if (entity !== 'allocation' && entity !== 'range' && entity !== 'reservation') return false
     // A reservation's images name no VRF. For the others, their own addresses rule out most.

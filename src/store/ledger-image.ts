@@ -40,6 +40,7 @@ export function readLedgerImage(db: Database): LedgerImage {
     outsideNetworks: readAll(db, storedTables.outsideNetworks),
     ranges: readAll(db, storedTables.ranges),
     zones: readAll(db, storedTables.zones),
+    zoneKeys: readAll(db, storedTables.zoneKeys),
     sessions: readSessions(db),
     identity: readIdentity(db),
     catalogue: readCatalogue(db),

@@ -7,6 +7,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['cli', () => import('./command-line.js')],
   ['dhcp', () => import('./dhcp.js')],
   ['dns', () => import('./dns.js')],
+  ['dns-updates', () => import('./dns-updates.js')],
   ['dns-once', () => import('./dns-once.js')],
   ['etcd', () => import('./bench.js')],
   ['export', () => import('./export.js')],

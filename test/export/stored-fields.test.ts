@@ -18,7 +18,7 @@ const tables: Fates = {
     'vrfs networks outside_networks claims ranges reservations number_pools number_claims holders other_macs host_servers tags custom_fields zones dns_records',
   history: 'changes change_blocks network_changes past_allocations past_numbers past_reservations',
   scans: 'sightings scans',
-  access: 'users api_tokens signing_keys revocations login_failures teams grants',
+  access: 'users api_tokens signing_keys revocations login_failures teams grants zone_keys',
   'personal things':
     'preferences saved_filters notifications notification_rules crossings comments shares',
   settings: 'settings webhooks pending_deliveries delivery_attempts countries',

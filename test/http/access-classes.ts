@@ -41,6 +41,7 @@ const reservation = { cidr: '10.{k}.{n}.8/30', reason: 'Later' }
 const pool = { name: '{side}-{n}', pool_type: 'ipv4', cidr: '10.{k}.{n}.0/24' }
 const newVlan = ask('POST number-pools/{side}-vlans/allocate', { value: '4000' })
 const record = { name: 'note-{n}', type: 'TXT', data: 'web' }
+const zoneKey = { name: '{side}-{n}', names: ['*'], types: ['TXT'] }
 const webhook = { url: 'https://example.com/{n}', vrf: 'default', cidr: '10.{k}.0.0/16' }
 const file = 'IP address,Hostname\n10.{k}.3.{n},imported-{n}\n'
 
@@ -258,6 +259,13 @@ const native: Classes = {
     ask('POST zones', { name: 'new-{k}{n}.example' }),
   ),
   listPublishedNames: view('zones/{side}.example/names'),
+  listZoneKeys: view('zones/{side}.example/keys'),
+  createZoneKey: manage('POST zones/{side}.example/keys', zoneKey),
+  deleteZoneKey: manage(
+    'DELETE zones/{side}.example/keys/{side}-{n}',
+    undefined,
+    ask('POST zones/{side}.example/keys', zoneKey),
+  ),
   listRecords: view('zones/{side}.example/records'),
   createRecord: manage('POST zones/{side}.example/records', record),
   readRecord: view('zones/{side}.example/records/record-{record}'),

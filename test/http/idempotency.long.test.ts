@@ -75,6 +75,7 @@ const goneWhenLate: Reasons = {
     'createShare',
     'createWebhook',
     'createChangeWebhook',
+    'createZoneKey',
   ]),
 }
 
@@ -301,6 +302,7 @@ function writesWithoutBody(
     deleteRtrdPool: `/api/v1/rtrd-pools/${made.createRtrdPool.name}`,
     deleteNumberPool: `/api/v1/number-pools/${made.createNumberPool.name}`,
     deleteIpPool: `/api/v1/ip-pools/${made.createIpPool.name}`,
+    deleteZoneKey: `/api/v1/zones/${made.createZone.name}/keys/${made.createZoneKey.name}`,
     deleteRecord: `/api/v1/zones/${made.createZone.name}/records/${made.createRecord.id}`,
     deleteZone: `/api/v1/zones/${made.createZone.name}`,
     deleteDhcpScope: `/api/v1/networks/${made.createNetwork.id}/dhcp`,

@@ -10,7 +10,7 @@ const patterns: readonly (readonly [need: Need, types: RegExp])[] = [
     /^(genesis|sweep|expire|prune|clock\.(set|move)|member\.(update|forget)|invitation\.(use|end))$/,
   ],
   ['cluster', /^(login|provider|signing-key|secret|shares|deliveries|alerts?|row|allocations)\./],
-  ['cluster', /^dhcp\.(lease|end|promise|give-up|wires)$|^sightings\.sweep$/],
+  ['cluster', /^dhcp\.(lease|end|promise|give-up|wires)$|^sightings\.sweep$|^record\.apply$/],
   ['cluster', /\.(bootstrap|tidy|review|advance|stop)$/],
   [
     'admin',

@@ -149,7 +149,10 @@ t.test(
     addWebhookGauge(registry, () => 0)
     new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
     new Probes({ registry } as ConstructorParameters<typeof Probes>[0])
-    new DnsServer({ listen: [], allow: [], staleForMs: 0 }, { log: silentLog, registry })
+    new DnsServer(
+      { listen: [], allow: [], staleForMs: 0, updatesPerMinute: 1 },
+      { log: silentLog, registry },
+    )
     const metrics = registry.getMetricsAsArray()
     const names = metrics.map(({ name }) => name)
     for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)

@@ -5,8 +5,10 @@ import type { ApplyEntry } from '../../src/raft/index.js'
 import { access } from './golden-chapters/access.js'
 import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
+import { copies } from './golden-chapters/copies.js'
 import { crowdedImport } from './golden-chapters/crowded-import.js'
 import { dhcp } from './golden-chapters/dhcp.js'
+import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { growth } from './golden-chapters/growth.js'
 import { holders } from './golden-chapters/holders.js'
 import { hostServers } from './golden-chapters/host-servers.js'
@@ -73,6 +75,8 @@ function record(): readonly ApplyEntry[] {
   optionTexts(script)
   transferable(script)
   keptAddresses(script)
+  copies(script)
+  dnsUpdates(script)
   return script.entries
 }
 

@@ -344,6 +344,7 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
       outsideNetworks: this.outsideNetworks.all(),
       ranges: this.ranges.all(),
       zones: this.zones.all(),
+      zoneKeys: this.zoneKeys.all(),
       sessions: [...sessions].map(sessionState),
       identity: this.identity(),
       catalogue: this.catalogue(),

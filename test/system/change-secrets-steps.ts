@@ -1,6 +1,7 @@
 // The lines of the manual's page on changing the secret and the CA, and the sealed values that must outlast them.
 import { userInfo } from 'node:os'
 import type { Test } from 'tap'
+import { KEY_BODY, sendUpdate, signed, updateOf } from '../dns/update-client.js'
 import { MailServer } from '../support/mail-server.js'
 import { freePorts } from '../support/processes.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'
@@ -40,9 +41,14 @@ export async function runStep(
   await shell(script, home)
 }
 
-export const ALL_WORKS = { isSigned: true, mail: { error_message: null }, isTransferred: true }
+export const ALL_WORKS = {
+  isSigned: true,
+  mail: { error_message: null },
+  isTransferred: true,
+  update: 'NOERROR',
+}
 
-/** Stores a webhook, a TSIG key and a mail password. @returns a function that has one node use them all */
+/** Stores a webhook, two kinds of TSIG key and a mail password. @returns a function that has one node use them all */
 export async function storeSealedValues(
   t: Test,
   cluster: ServedCluster,
@@ -65,6 +71,7 @@ export async function storeSealedValues(
   const secondaries = (await freePorts(1)).map(port => `127.0.0.1:${port}`)
   const zone = { name: 'signed.example', secondaries, tsig: TSIG }
   await cluster.json('/api/v1/zones', { method: 'POST', body: zone })
+  await cluster.json(`/api/v1/zones/${zone.name}/keys`, { method: 'POST', body: KEY_BODY })
   const mailSettings = {
     smtp_host: '127.0.0.1',
     smtp_port: mailServer.port,
@@ -85,7 +92,13 @@ export async function storeSealedValues(
       if (printed.includes('XFR size')) return printed
       throw new Error(printed)
     })
+    const server = { host: '127.0.0.1', port: at.dnsPort }
+    const update = await until('the update is decided', async () => {
+      const rcode = await sendUpdate(server, signed(updateOf(zone.name, [])))
+      return rcode !== 'SERVFAIL' && rcode
+    })
     return {
+      update,
       isSigned: receiver.received.every(event => event.signatureIsGood),
       mail,
       isTransferred:

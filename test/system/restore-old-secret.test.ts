@@ -6,6 +6,7 @@ import dnsPacket from 'dns-packet'
 import { signRequest } from '../../src/dns/transfer/tsig.js'
 import { exchange } from '../dns/ask.js'
 import { create } from '../dns/nodes.js'
+import { addKey, sendUpdate, signed, updateOf } from '../dns/update-client.js'
 import { MailServer } from '../support/mail-server.js'
 import { Daemon, freePorts, projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
@@ -90,9 +91,18 @@ async function whatWorks(token: string): Promise<object> {
     signed: receiver.received.filter(event => event.signatureIsGood).map(event => event.path),
     mail: mail.body,
     tsig: (answer as { rcode?: string }).rcode,
+    update: await sendUpdate(
+      { host: '127.0.0.1', port: dnsPort },
+      signed(updateOf('signed.example', [])),
+    ),
   }
 }
-const EVERYTHING = { signed: ['/first', '/second'], mail: { error_message: null }, tsig: 'NOERROR' }
+const EVERYTHING = {
+  signed: ['/first', '/second'],
+  mail: { error_message: null },
+  tsig: 'NOERROR',
+  update: 'NOERROR',
+}
 
 t.test('a backup is taken with values under two secrets', async t => {
   const directory = join(folder, 'original')
@@ -101,6 +111,7 @@ t.test('a backup is taken with values under two secrets', async t => {
     await addWebhook('/second')
     const tsig = { name: TSIG.name, secret: TSIG.secret.toString('base64') }
     await create(url, 'zones', { name: 'signed.example', secondaries: ['127.0.0.1:9'], tsig })
+    await addKey(url, 'signed.example')
     const body = {
       smtp_host: '127.0.0.1',
       smtp_port: mailServer.port,
@@ -119,7 +130,7 @@ t.test('everything works with the new secret_file, and the old secrets are nowhe
   const directory = join(folder, 'configured')
   t.match(await restore(directory, ...configOf('new'), ...oldSecrets('first', 'second')), {
     code: 0,
-    text: /^sealed: .* 4 values \(2 webhook secrets, 1 TSIG key, the mail password\)\n\n/m,
+    text: /^sealed: .* 5 values \(2 webhook secrets, 1 TSIG key, 1 update key, the mail password\)\n\n/m,
   })
   t.notOk(existsSync(join(directory, 'secret')))
   for (const entry of readdirSync(directory, { recursive: true, withFileTypes: true })) {

@@ -15,6 +15,7 @@ import {
 } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
+import { keyCommand } from './zone-key.js'
 
 const PATH = '/api/v1/zones'
 export const ZONE_HELP = 'such as lab.example, or a CIDR for its reverse zone'
@@ -45,7 +46,7 @@ const columns: readonly Column<Api.Zone>[] = [
 
 export function zoneCommand(io: ProcessIo): Command {
   const group = new Command('zone')
-  for (const make of [addCommand, listCommand, showCommand, setCommand, deleteCommand])
+  for (const make of [addCommand, listCommand, showCommand, setCommand, deleteCommand, keyCommand])
     group.addCommand(make(io))
   return group
 }
@@ -155,7 +156,9 @@ function setCommand(io: ProcessIo): Command {
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = withConfirmOptions(newCommand('delete', 'delete a zone that has no records'))
+  const command = withConfirmOptions(
+    newCommand('delete', 'delete a zone that has no records or keys'),
+  )
   return command.action(async (name: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const target = { path: `${PATH}/{name}`, params: { name } } as const

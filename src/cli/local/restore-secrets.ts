@@ -68,7 +68,7 @@ function sealedAnewLine(sealedAnew: SealedCounts): string {
   return `sealed:   anew with this node's secret, ${inWords(sealedAnew)}`
 }
 
-/** A value that does not open causes no error at the start, but mail, webhooks and zone transfers fail later. */
+/** A value that does not open causes no error at the start, but mail, webhooks, zone transfers and updates fail later. */
 function unopenedLines({ unopened, nodeSecret }: SealedReport, directory: string): string[] {
   if (totalOf(unopened) === 0) return []
   const values = inWords(unopened)
@@ -97,11 +97,12 @@ function inWords(counts: SealedCounts): string {
   const kinds = [
     ...(counts.webhook === 0 ? [] : [counted(counts.webhook, 'webhook secret')]),
     ...(counts.tsig === 0 ? [] : [counted(counts.tsig, 'TSIG key')]),
+    ...(counts.updateKey === 0 ? [] : [counted(counts.updateKey, 'update key')]),
     ...(counts.smtp === 0 ? [] : ['the mail password']),
   ]
   return `${counted(totalOf(counts), 'value')} (${kinds.join(', ')})`
 }
 
-function totalOf({ webhook, tsig, smtp }: SealedCounts): number {
-  return webhook + tsig + smtp
+function totalOf({ webhook, tsig, updateKey, smtp }: SealedCounts): number {
+  return webhook + tsig + updateKey + smtp
 }

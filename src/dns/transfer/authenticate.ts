@@ -1,23 +1,34 @@
-// Checks a signed question against its zone's key, and has its answers signed.
-import type { Zone } from '../../ledger/index.js'
+// Checks a signed message against its zone's key for transfers and the keys for updates, and has its answers signed.
+import type { Zone, ZoneKey, ZoneView } from '../../ledger/index.js'
 import type { Service } from '../../service/index.js'
 import type { Asker } from '../asker.js'
+import { nameOfWire } from '../cursor.js'
 import type { Query, Rcode } from '../wire.js'
 import {
   answerSigner,
   errorSigner,
   hasImpossibleMac,
   type Sign,
+  type TsigError,
   type TsigKey,
   tsigErrorOf,
 } from './tsig.js'
-import { readTsig } from './tsig-record.js'
+import { readTsig, type Signed } from './tsig-record.js'
 
-/** With a `fault`, that is the answer. */
-export type Authenticated = { readonly asker: Asker; readonly fault: Rcode | null }
+export type Authenticated = {
+  readonly asker: Asker
+  /** If there is one, that is the answer. */
+  readonly fault: Rcode | null
+  /** null if the message has no signature that can be read. */
+  readonly signature: Signed | null
+  readonly error: TsigError | null
+}
 
-/** A TSIG record without its two names: the fixed fields, the MAC and the time in a BADTIME. */
-const SIGNATURE_BYTES = 64
+/** A TSIG record without its two names: the fixed fields, the longest MAC and the time in a BADTIME. */
+const SIGNATURE_BYTES = 96
+
+/** Opened once, as each update needs it. A key that is sealed anew is another object. */
+const openedKeys = new WeakMap<ZoneKey, TsigKey>()
 
 export function isSigned({ packet }: Query): boolean {
   return packet?.additionals?.some(({ type }) => (type as string) === 'TSIG') === true
@@ -30,23 +41,51 @@ export function keyOf({ secrets }: Service, zone: Zone | null): TsigKey | null {
   return secret === null ? null : { name: zone.tsig.name, secret: Buffer.from(secret, 'base64') }
 }
 
-/** @param query one that `isSigned` */
-export function authenticate(query: Query, asker: Asker, key: TsigKey | null): Authenticated {
-  const signed = readTsig(query.bytes)
-  if (signed === null || signed === 'damaged' || hasImpossibleMac(signed))
-    return { asker, fault: 'FORMERR' }
+/** null if this node cannot decrypt it. */
+export function openUpdateKey({ secrets }: Service, key: ZoneKey): TsigKey | null {
+  const known = openedKeys.get(key)
+  if (known !== undefined) return known
+  const secret = secrets.open(key.secret, 'tsig')
+  if (secret === null) return null
+  const opened = { name: key.name, secret: Buffer.from(secret, 'base64'), takesAnyAlgorithm: true }
+  openedKeys.set(key, opened)
+  return opened
+}
+
+/** A zone's key for transfers and a key for updates may have one name, and even one secret. Then it counts as both. */
+export function authenticate(
+  { bytes, name }: Pick<Query, 'bytes' | 'name'>,
+  asker: Asker,
+  { service, zones }: { readonly service: Service; readonly zones: ZoneView },
+): Authenticated {
+  const signature = readTsig(bytes)
+  if (signature === null) return { asker, fault: null, signature, error: null }
+  if (signature === 'damaged' || hasImpossibleMac(signature))
+    return { asker, fault: 'FORMERR', signature: null, error: null }
   const nowMs = Date.now()
-  const error = tsigErrorOf(signed, key, nowMs)
+  const updateKey = zones.keyNamed(nameOfWire(signature.keyName))
+  const verdictOf = (key: TsigKey | null) => ({ key, error: tsigErrorOf(signature, key, nowMs) })
+  const forTransfers = verdictOf(keyOf(service, zones.longestFor(name)))
+  const forUpdates = verdictOf(updateKey && openUpdateKey(service, updateKey))
+  const { key, error } =
+    rankOf(forUpdates.error) > rankOf(forTransfers.error) ? forUpdates : forTransfers
   const sign: Sign =
     key !== null && error === null
-      ? answerSigner(signed, key, Date.now)
-      : errorSigner(signed, key, error ?? 'BADKEY', nowMs)
+      ? answerSigner(signature, key, Date.now)
+      : errorSigner(signature, key, error ?? 'BADKEY', nowMs)
   const { address, stream } = asker
   const signing: Asker = {
     address,
-    signatureBytes: signed.keyName.length + signed.algorithm.length + SIGNATURE_BYTES,
+    signatureBytes: signature.keyName.length + signature.algorithm.length + SIGNATURE_BYTES,
+    hasTransferKey: forTransfers.error === null,
+    updateKey: forUpdates.error === null ? updateKey : null,
     stream: stream && (message => stream(sign(message))),
     finish: message => asker.finish(message && sign(message)),
   }
-  return { asker: signing, fault: error === null ? null : 'NOTAUTH' }
+  return { asker: signing, fault: error === null ? null : 'NOTAUTH', signature, error }
+}
+
+/** How far the check got. */
+function rankOf(error: TsigError | null): number {
+  return ['BADKEY', 'BADSIG', 'BADTIME', 'BADTRUNC', null].indexOf(error)
 }

@@ -1,10 +1,9 @@
 // Answers AXFR (RFC 5936) and IXFR (RFC 1995), a few at a time and one message per event loop turn.
-import { serialOf, type Zone } from '../../ledger/index.js'
+import { lossOfKey, serialOf, type Zone } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
-import { type Access, AS_IT_IS, NOBODY, type Service, type View } from '../../service/index.js'
+import { type Access, AS_IT_IS, NOBODY, type Service } from '../../service/index.js'
 import type { Asker } from '../asker.js'
 import { encodeReply, nsOf, type Query, type Reply, type ResourceRecord, soaOf } from '../wire.js'
-import { type Authenticated, authenticate, isSigned, keyOf } from './authenticate.js'
 import { readDifference, revisionOfSerial } from './difference.js'
 import { Turns } from './turns.js'
 import { WholeFirst } from './whole-first.js'
@@ -45,12 +44,6 @@ export class Transfers {
     this.#closing.abort()
   }
 
-  /** Any signed question needs the key of the zone that it asks about. */
-  authenticate(query: Query, asker: Asker, { reads }: View): Authenticated {
-    const zone = reads.zones().longestFor(query.name)
-    return authenticate(query, asker, keyOf(this.#dependencies.service, zone))
-  }
-
   /**
    * Call it after a linearizable read, and for a signed question only once `authenticate` has found no fault.
    * @returns the last message of the answer; the others have been streamed. Never rejects.
@@ -72,7 +65,7 @@ export class Transfers {
 
   async #decide(query: Query, asker: Asker, zone: Zone): Promise<[TransferKind, Reply]> {
     const { stream } = asker
-    if (!mayTransfer(query, asker, zone)) return ['refused', { rcode: 'REFUSED' }]
+    if (!this.#mayTransfer(query, asker, zone)) return ['refused', { rcode: 'REFUSED' }]
     const soa = query.type === 'IXFR' ? query.packet?.authorities?.[0] : null
     const serial = soa?.type === 'SOA' ? soa.data.serial : undefined
     if (soa !== null && serial === undefined) return ['refused', { rcode: 'FORMERR' }]
@@ -99,6 +92,18 @@ export class Transfers {
     })
   }
 
+  #mayTransfer(query: Query, asker: Asker, zone: Zone): boolean {
+    const { address, stream, hasTransferKey, updateKey: key } = asker
+    if (query.name !== zone.name || (stream === null && query.type !== 'IXFR')) return false
+    // A link-local source comes with its interface: fe80::1%eth0.
+    const [source] = address.split('%')
+    const isListed = zone.secondaries.some(secondary => secondary.address === source)
+    if (isListed && (zone.tsig === null || hasTransferKey)) return true
+    if (!key?.mayTransfer || key.zoneId !== zone.id) return false
+    const nowMs = this.#dependencies.service.nowMs()
+    return lossOfKey(this.#access.view.reads.identities(), key, nowMs, 'transfer') === null
+  }
+
   async *#wholeZone({ id }: Zone): AsyncGenerator<Part> {
     let isFirst = true
     for await (const part of this.#access.view.scans.zone(id, this.#closing.signal)) {
@@ -108,17 +113,6 @@ export class Transfers {
       yield part
     }
   }
-}
-
-function mayTransfer(query: Query, { address, stream }: Asker, zone: Zone): boolean {
-  // A link-local source comes with its interface: fe80::1%eth0.
-  const [source] = address.split('%')
-  return (
-    query.name === zone.name &&
-    zone.secondaries.some(secondary => secondary.address === source) &&
-    (zone.tsig === null || isSigned(query)) &&
-    (stream !== null || query.type === 'IXFR')
-  )
 }
 
 /** Adds the closing SOA. @returns the last message, which is not sent */

@@ -1,14 +1,12 @@
 // Reads and writes the TSIG record at the end of a message (RFC 8945 §4.2), which dns-packet does not know.
 import { nameBytesOf } from '../../ledger/index.js'
+import { Cursor } from '../cursor.js'
 
 export const HEADER_BYTES = 12
 const ADDITIONAL_COUNT_AT = 10
 const TYPE_TSIG = 250
 /** Class ANY and TTL 0. */
 export const CLASS_AND_TTL = Buffer.from([0, 255, 0, 0, 0, 0])
-const NAME_BYTES_MAX = 255
-const LABEL_BYTES_MAX = 63
-const POINTER = 0xc0
 
 /** Names are in canonical wire form: lower case, without compression. */
 export type Tsig = {
@@ -89,52 +87,4 @@ export function bytesOf(value: number, size: number): Buffer {
 function addToCount(message: Buffer, count: number): Buffer {
   message.writeUInt16BE(message.readUInt16BE(ADDITIONAL_COUNT_AT) + count, ADDITIONAL_COUNT_AT)
   return message
-}
-
-/** Every read throws a RangeError if the bytes are not there, or are no name. */
-class Cursor {
-  constructor(
-    readonly message: Buffer,
-    public at: number,
-  ) {}
-
-  take(size: number): Buffer {
-    if (this.at + size > this.message.length) throw new RangeError('The message ends too early.')
-    this.at += size
-    return this.message.subarray(this.at - size, this.at)
-  }
-
-  number(size: number): number {
-    this.at += size
-    return this.message.readUIntBE(this.at - size, size)
-  }
-
-  sized(): Buffer {
-    return this.take(this.number(2))
-  }
-
-  /** Follows no pointer, so that a message of many names costs no more than its length. */
-  skipName(): this {
-    let size = this.number(1)
-    for (; size > 0 && size < POINTER; size = this.number(1)) this.at += size
-    if (size > 0) this.at += 1
-    return this
-  }
-
-  name(): Buffer {
-    const reader = new Cursor(this.message, this.at)
-    let [text, lowest] = ['', this.at]
-    for (let size = reader.number(1); size > 0; size = reader.number(1)) {
-      if (size >= POINTER) {
-        // Each pointer leads further back than the one before, so there is no circle.
-        reader.at = (size - POINTER) * 256 + reader.number(1)
-        if (reader.at >= lowest) throw new RangeError('A name points forward.')
-        lowest = reader.at
-      } else text += String.fromCharCode(size) + reader.take(size).toString('latin1')
-      if ((size > LABEL_BYTES_MAX && size < POINTER) || text.length >= NAME_BYTES_MAX)
-        throw new RangeError('A name is too long.')
-    }
-    this.skipName()
-    return Buffer.from(`${text.replace(/[A-Z]/g, letter => letter.toLowerCase())}\0`, 'latin1')
-  }
 }

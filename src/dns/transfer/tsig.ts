@@ -1,4 +1,4 @@
-// Signs and verifies messages with a shared key: TSIG with HMAC-SHA256 (RFC 8945).
+// Signs and verifies messages with a shared key: TSIG (RFC 8945).
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import {
   appendTsig,
@@ -11,7 +11,12 @@ import {
   wireName,
 } from './tsig-record.js'
 
-export type TsigKey = { readonly name: string; readonly secret: Buffer }
+/** A zone's key for transfers is of HMAC-SHA256 alone. */
+export type TsigKey = {
+  readonly name: string
+  readonly secret: Buffer
+  readonly takesAnyAlgorithm?: boolean
+}
 /** Gives the message with its TSIG record. Call it for each message of an answer, in order. */
 export type Sign = (message: Buffer) => Buffer
 
@@ -19,15 +24,24 @@ export type Sign = (message: Buffer) => Buffer
 const errors = { BADSIG: 16, BADKEY: 17, BADTIME: 18, BADTRUNC: 22 } as const
 export type TsigError = keyof typeof errors
 
-const ALGORITHM = wireName('hmac-sha256')
-const MAC_BYTES = 32
+const USUAL_ALGORITHM = wireName('hmac-sha256')
+/** MD5 is left out, as the RFC says that it must not be used. */
+const hashes = Object.entries({ sha1: 20, sha224: 28, sha256: 32, sha384: 48, sha512: 64 }).map(
+  ([name, macBytes]) => ({ algorithm: wireName(`hmac-${name}`), name, macBytes }),
+)
+const hashOf = (algorithm: Buffer) => hashes.find(hash => hash.algorithm.equals(algorithm))
 /** How far the two clocks may differ. */
 const FUDGE_SECONDS = 300
 const NOTHING = Buffer.alloc(0)
 
 /** Whether the MAC has a size that its algorithm cannot have, which is a FORMERR (§5.2.2.1). */
 export function hasImpossibleMac({ algorithm, mac }: Tsig): boolean {
-  return algorithm.equals(ALGORITHM) && (mac.length > MAC_BYTES || mac.length < MAC_BYTES / 2)
+  const { macBytes } = hashOf(algorithm) ?? {}
+  return macBytes !== undefined && (mac.length > macBytes || mac.length < macBytes / 2)
+}
+
+export function hasKnownAlgorithm({ algorithm }: Tsig): boolean {
+  return hashOf(algorithm) !== undefined
 }
 
 /**
@@ -41,13 +55,16 @@ export function tsigErrorOf(
   requestMac: Buffer | null = null,
 ): TsigError | null {
   const { keyName, algorithm, mac, unsigned } = signed
-  if (key === null || !keyName.equals(wireName(key.name)) || !algorithm.equals(ALGORITHM))
-    return 'BADKEY'
-  const expected = macOf(key, requestMac, unsigned, variablesOf(signed)).subarray(0, mac.length)
-  if (hasImpossibleMac(signed) || !timingSafeEqual(mac, expected)) return 'BADSIG'
+  const isTaken = key?.takesAnyAlgorithm
+    ? hasKnownAlgorithm(signed)
+    : algorithm.equals(USUAL_ALGORITHM)
+  if (key === null || !keyName.equals(wireName(key.name)) || !isTaken) return 'BADKEY'
+  const expected = macOf(key, signed, requestMac, unsigned, variablesOf(signed))
+  if (hasImpossibleMac(signed) || !timingSafeEqual(mac, expected.subarray(0, mac.length)))
+    return 'BADSIG'
   const differenceSeconds = Math.abs(secondsOf(nowMs) - signed.signedSeconds)
   if (differenceSeconds > Math.min(signed.fudgeSeconds, FUDGE_SECONDS)) return 'BADTIME'
-  return mac.length < MAC_BYTES ? 'BADTRUNC' : null
+  return mac.length < expected.length ? 'BADTRUNC' : null
 }
 
 /** `mac` is needed to verify the answer. */
@@ -55,9 +72,10 @@ export function signRequest(
   message: Buffer,
   key: TsigKey,
   nowMs: number,
+  algorithm = USUAL_ALGORITHM,
 ): { readonly message: Buffer; readonly mac: Buffer } {
-  const tsig = newTsig(key, nowMs)
-  const mac = macOf(key, null, message, variablesOf(tsig))
+  const tsig = newTsig(key, algorithm, nowMs)
+  const mac = macOf(key, tsig, null, message, variablesOf(tsig))
   return { message: appendTsig(message, { ...tsig, mac }), mac }
 }
 
@@ -65,8 +83,8 @@ export function signRequest(
 export function answerSigner(request: Signed, key: TsigKey, nowMs: () => number): Sign {
   let mac = request.mac
   return message => {
-    const tsig = newTsig(key, nowMs())
-    mac = macOf(key, mac, message, mac === request.mac ? variablesOf(tsig) : timersOf(tsig))
+    const tsig = newTsig(key, request.algorithm, nowMs())
+    mac = macOf(key, tsig, mac, message, mac === request.mac ? variablesOf(tsig) : timersOf(tsig))
     return appendTsig(message, { ...tsig, mac })
   }
 }
@@ -83,15 +101,15 @@ export function errorSigner(
   const tsig = { ...request, error: errors[error], other }
   const isSigned = key !== null && error !== 'BADKEY' && error !== 'BADSIG'
   return message => {
-    const mac = isSigned ? macOf(key, request.mac, message, variablesOf(tsig)) : NOTHING
+    const mac = isSigned ? macOf(key, tsig, request.mac, message, variablesOf(tsig)) : NOTHING
     return appendTsig(message, { ...tsig, mac })
   }
 }
 
-function newTsig({ name }: TsigKey, nowMs: number): Tsig {
+function newTsig({ name }: TsigKey, algorithm: Buffer, nowMs: number): Tsig {
   const timers = { signedSeconds: secondsOf(nowMs), fudgeSeconds: FUDGE_SECONDS }
   const empty = { mac: NOTHING, error: 0, other: NOTHING }
-  return { keyName: wireName(name), algorithm: ALGORITHM, ...timers, ...empty }
+  return { keyName: wireName(name), algorithm, ...timers, ...empty }
 }
 
 function variablesOf(tsig: Tsig): Buffer {
@@ -100,8 +118,14 @@ function variablesOf(tsig: Tsig): Buffer {
   return Buffer.concat([keyName, CLASS_AND_TTL, algorithm, ...rest])
 }
 
-function macOf(key: TsigKey, previous: Buffer | null, message: Buffer, variables: Buffer): Buffer {
-  const hmac = createHmac('sha256', key.secret)
+function macOf(
+  key: TsigKey,
+  { algorithm }: Tsig,
+  previous: Buffer | null,
+  message: Buffer,
+  variables: Buffer,
+): Buffer {
+  const hmac = createHmac(hashOf(algorithm)?.name ?? '', key.secret)
   if (previous !== null) hmac.update(sized(previous))
   return hmac.update(message).update(variables).digest()
 }

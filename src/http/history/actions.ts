@@ -351,6 +351,7 @@ export const officeEntityNames: { readonly [Kind in EntityKind]: string } = {
   grant: 'grant',
   zone: 'zone',
   record: 'record',
+  'zone-key': 'zone_key',
   tag: 'tag',
   'custom-field': 'custom_field',
   settings: 'system_config',

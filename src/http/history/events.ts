@@ -100,6 +100,7 @@ function subjectOf({ entity, entityId, before, after }: Change) {
     case 'number-pool':
     case 'zone':
     case 'record':
+    case 'zone-key':
       return { ...noSubject, subject: image.name }
     default:
       return noSubject

@@ -4,6 +4,7 @@ import type { Image } from '../../ledger/index.js'
 const zone = (verb: string) => (image: Image) => `${verb} zone ${image.name}`
 const record = (verb: string) => (image: Image) =>
   `${verb} record ${image.name} ${image.type} ${image.data}`
+const key = (verb: string) => (image: Image) => `${verb} update key ${image.name}`
 
 export const zoneActionNames = {
   'zone.created': { office: 'CREATE', event: 'zone_created', details: zone('Created') },
@@ -12,4 +13,6 @@ export const zoneActionNames = {
   'record.created': { office: 'CREATE', event: 'record_created', details: record('Created') },
   'record.updated': { office: 'UPDATE', event: 'record_updated', details: record('Updated') },
   'record.deleted': { office: 'DELETE', event: 'record_deleted', details: record('Deleted') },
+  'zone-key.created': { office: 'CREATE', event: 'zone_key_created', details: key('Created') },
+  'zone-key.deleted': { office: 'DELETE', event: 'zone_key_deleted', details: key('Deleted') },
 }

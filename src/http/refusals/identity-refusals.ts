@@ -81,8 +81,8 @@ export const identityRefusals = {
     status: 403,
     english: ({ kind }) =>
       kind === 'narrowed'
-        ? 'A narrowed token cannot make tokens, revoke others or change a user; sign in to do this.'
-        : 'The token of a workload cannot make tokens.',
+        ? 'A narrowed token cannot make tokens or keys, revoke other tokens or change a user; sign in to do this.'
+        : 'The token of a workload cannot make tokens or keys.',
     chinese: '此令牌不能执行该操作',
   },
   'not-signed-in': {

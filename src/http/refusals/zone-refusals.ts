@@ -17,6 +17,38 @@ export const zoneRefusals = {
     english: ({ name }) => `The zone ${name} still has records; delete them first.`,
     chinese: 'DNS区域中仍有记录',
   },
+  'zone-has-keys': {
+    status: 409,
+    english: ({ name }) => `The zone ${name} still has keys for updates; delete them first.`,
+    chinese: 'DNS区域中仍有更新密钥',
+  },
+  'zone-key-not-found': {
+    status: 404,
+    english: ({ name }) => `The zone has no key ${name}.`,
+    chinese: '更新密钥不存在',
+  },
+  'zone-key-exists': {
+    status: 409,
+    english: ({ name }) => `A key of this or another zone is named ${name}; choose another name.`,
+    chinese: '更新密钥已存在',
+  },
+  'too-many-zone-keys': {
+    status: 409,
+    english: ({ max }) => `There are ${max} keys for updates, which is the limit.`,
+    chinese: '更新密钥数量已达上限',
+  },
+  'dns-update-refused': {
+    status: 403,
+    english: ({ name, type, obstacle }) =>
+      `The DNS update of ${name} ${type} is refused: ${obstacle}.`,
+    chinese: 'DNS更新被拒绝',
+  },
+  'dns-prerequisite-failed': {
+    status: 409,
+    english: ({ name, type, kind }) =>
+      `The prerequisite ${kind} of a DNS update does not hold for ${name} ${type}.`,
+    chinese: 'DNS更新的前提条件不成立',
+  },
   'zone-network-taken': {
     status: 409,
     english: ({ name, cidr }) => `${cidr} belongs to the zone ${name} already.`,

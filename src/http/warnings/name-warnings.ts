@@ -1,5 +1,5 @@
 // Sentences for the warnings about names in DNS.
-import type { NameObstacle, NameWarning } from '../../ledger/index.js'
+import type { NameObstacle, NameWarning, UpdateWarning } from '../../ledger/index.js'
 import type { Sentences } from './sentences.js'
 
 const reasons: { readonly [Reason in NameObstacle]: string } = {
@@ -9,7 +9,9 @@ const reasons: { readonly [Reason in NameObstacle]: string } = {
   crowded: 'too many addresses or records have that name',
 }
 
-export const nameWarnings: Sentences<NameWarning> = {
+export const nameWarnings: Sentences<NameWarning | UpdateWarning> = {
+  'update-server-unnamed': ({ name }) =>
+    `The first name server of ${name} is localhost, and a client that is given no server sends its updates there. Give it a node's address, or give the zone the nodes' names as its NS.`,
   'name-not-published': ({ name, reason }) =>
     `${name} is not published in DNS, as ${reasons[reason]}. Choose another name, or have somebody who manages the zone set this one.`,
   'record-points-here': ({ name, ip }) =>

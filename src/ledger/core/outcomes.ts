@@ -16,6 +16,7 @@ import type { RegionRefusal, RegionResult } from '../features/regions/outcomes.j
 import type { ReservationRefusal, ReservationResult } from '../features/reservations/outcomes.js'
 import type { SightingsResult } from '../features/sightings/commands.js'
 import type { ZoneRefusal } from '../features/zones/entities.js'
+import type { UpdateRefusal } from '../features/zones/updates/entities.js'
 import type { GrantRefusal } from './access/grant-refusals.js'
 import type { ChoiceRefusal } from './choice/terms.js'
 import type { HolderRefusal, HoldersResult } from './claims/holder.js'
@@ -43,6 +44,7 @@ export type Refusal =
   | ChoiceRefusal
   | HolderRefusal
   | ZoneRefusal
+  | UpdateRefusal
   | DhcpRefusal
   | {
       readonly code: 'invalid'

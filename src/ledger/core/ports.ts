@@ -19,6 +19,7 @@ import type { SightingRows } from '../features/sightings/entities.js'
 import type { PruneScanRange } from '../features/upkeep/commands.js'
 import type { WebhookRows } from '../features/webhooks/rows.js'
 import type { NameRows, Zone } from '../features/zones/entities.js'
+import type { ZoneKey } from '../features/zones/updates/entities.js'
 import type { EndedClaim } from '../space/free-space/block-choice.js'
 import type { ClaimGroup } from './access/holdings.js'
 import type { StoredIdentities } from './access/identity.js'
@@ -238,6 +239,7 @@ export interface LedgerImage {
   readonly outsideNetworks: readonly OutsideNetwork[]
   readonly ranges: readonly Range[]
   readonly zones: readonly Zone[]
+  readonly zoneKeys: readonly ZoneKey[]
   readonly sessions: readonly SessionState[]
   /** Users, tokens and signing keys. */
   readonly identity: StoredIdentities

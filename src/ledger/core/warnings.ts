@@ -3,6 +3,7 @@
 
 import type { MoveWarning } from '../features/allocations/moving.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
+import type { UpdateWarning } from '../features/zones/updates/entities.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { HostWarning } from './dhcp/host-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
@@ -27,6 +28,7 @@ export type Warning =
   | PromiseWarning
   | ScopeWarning
   | NameWarning
+  | UpdateWarning
   | AllocationWarning
   | MoveWarning
   | ReshapeWarning

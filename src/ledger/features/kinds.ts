@@ -22,6 +22,7 @@ import { Comment, Country } from './regions/entities.js'
 import { Scan } from './sightings/entities.js'
 import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
 import { DnsRecord, Zone } from './zones/entities.js'
+import { ZoneKey } from './zones/updates/entities.js'
 
 /**
  * The entity kinds that need only generic storage, keyed by table name: `rows.tags.save(tag)`. A row's primary key is
@@ -49,6 +50,7 @@ export const genericEntityKinds = {
   zones: Zone,
   dnsRecords: DnsRecord,
   scans: Scan,
+  zoneKeys: ZoneKey,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */
@@ -103,6 +105,7 @@ export const answers = {
   grant: [81, 'grant', Grant],
   zone: [100, 'zone', Zone],
   record: [101, 'record', DnsRecord],
+  'zone-key': [102, 'key', ZoneKey],
 } as const
 type Answers = typeof answers
 
@@ -141,6 +144,7 @@ export const sequences = [
   'grant',
   'zone',
   'record',
+  'zone-key',
 ] as const
 export type Sequence = (typeof sequences)[number]
 
@@ -173,6 +177,7 @@ export type EntityKind =
   | 'job'
   | 'zone'
   | 'record'
+  | 'zone-key'
 
 export type ChangeAction =
   | 'cluster.created'
@@ -286,6 +291,8 @@ export type ChangeAction =
   | 'record.created'
   | 'record.updated'
   | 'record.deleted'
+  | 'zone-key.created'
+  | 'zone-key.deleted'
   | 'alert.raised'
   | 'alert.changed'
   | 'alert.resolved'

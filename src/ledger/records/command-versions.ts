@@ -122,3 +122,6 @@ export const LONG_SETTINGS_VERSION = 18
 
 /** From this version, the history tells what a changed record did to its zone, so secondaries get only the difference. */
 export const RECORD_DIFFERENCE_VERSION = 18
+
+/** From this version, a zone has keys, with which programs update its records (RFC 2136). */
+export const DNS_UPDATE_VERSION = 18

@@ -162,3 +162,20 @@ export const secretKinds = new NameCodes('kind of secret', [
 
 /** What can follow a reshaped network. */
 export const carriedKinds = new NameCodes('thing to carry', ['zones', 'grants'])
+
+/** What a DNS update asks of a name, or of its records of one type (RFC 2136, section 2.4). */
+export const prerequisiteKinds = new NameCodes('kind of prerequisite', [
+  'name-exists',
+  'name-absent',
+  'set-exists',
+  'set-absent',
+  'set-has',
+])
+
+/** What a DNS update does (RFC 2136, section 2.5). */
+export const updateKinds = new NameCodes('kind of DNS change', [
+  'add',
+  'delete',
+  'delete-set',
+  'delete-name',
+])

@@ -30,6 +30,8 @@ export function* sealedSettings(reads: Reads, afterWebhookId = 0): Generator<Sea
         text: tsig.secret,
         purpose: TSIG_SECRET_PURPOSE,
       }
+  for (const { id, secret } of reads.zones().keys())
+    yield { what: 'tsig', id: `key ${id}`, text: secret, purpose: TSIG_SECRET_PURPOSE }
   const { smtpPassword: text, smtpPasswordRevision } = reads.catalogue().settings()
   if (text !== null)
     yield {

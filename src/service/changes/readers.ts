@@ -17,6 +17,7 @@ const readersOf: { readonly [Kind in EntityKind]: Readers } = {
   number: 'everyone',
   zone: 'everyone',
   record: 'everyone',
+  'zone-key': 'everyone',
   tag: 'everyone',
   'custom-field': 'everyone',
   alert: 'everyone',

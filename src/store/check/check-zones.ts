@@ -10,6 +10,7 @@ type NamedRow = { id: number; name: string; key: string | null }
 
 const zones = { table: 'zones', noun: 'Zone', key: 'name' }
 const records = { table: 'dns_records', noun: 'Record' }
+const keys = { table: 'zone_keys', noun: 'Update key', key: 'name' }
 
 /** What decoding relies on. */
 export const zoneColumns: readonly ColumnRule[] = [
@@ -30,9 +31,20 @@ export const zoneColumns: readonly ColumnRule[] = [
     violation: `NOT ${recordTypes.isCodeSql('type')}`,
     message: 'has an unknown type',
   },
+  {
+    ...keys,
+    violation: ['names', 'types'].map(list => invalidJsonSql(list, 'array')).join(' OR '),
+    message: 'has names or types that are not a list',
+  },
 ]
 
 export const zoneConsistencyRules: readonly ColumnRule[] = [
+  {
+    ...keys,
+    violation:
+      'zone_id NOT IN (SELECT id FROM zones) OR id NOT IN (SELECT min(id) FROM zone_keys GROUP BY name)',
+    message: 'has no zone, or the name of another key',
+  },
   {
     ...zones,
     violation:

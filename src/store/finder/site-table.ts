@@ -31,7 +31,7 @@ function siteOf({ entity, entityId, action }: Change, image: Image): Site | null
   if (entity === 'number-pool') return startOf(poolSpace(entityId))
   if (entity === 'number') return startOf(poolSpace(Number(image.pool_id)))
   if (entity === 'zone') return startOf(zoneSpace(entityId))
-  if (entity === 'record') return startOf(zoneSpace(Number(image.zone_id)))
+  if (entity === 'record' || entity === 'zone-key') return startOf(zoneSpace(Number(image.zone_id)))
   if (entity !== 'network' && entity !== 'range' && action !== 'allocation.moved') return null
   const span = spanOfImage(image)
   return span && [Number(image.vrf_id), listingKey(span.family, span.first)]

@@ -9,6 +9,7 @@ const CACHE_BYTES = 1 << 20
 const places = {
   webhook: { table: 'webhooks', column: 'secret' },
   tsig: { table: 'zones', column: 'tsig_secret' },
+  updateKey: { table: 'zone_keys', column: 'secret' },
   smtp: { table: 'settings', column: 'smtp_password' },
 } as const
 

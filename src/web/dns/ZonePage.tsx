@@ -26,6 +26,7 @@ import {
   sortRecords,
 } from './records'
 import { ServerNote } from './ServerNote'
+import { KeyPanel, NewKeyPanel, ZoneKeys } from './ZoneKeys'
 import { EditZone } from './ZonePanel'
 import { recordsKey, type Zone, zonesKey } from './zones'
 
@@ -38,8 +39,9 @@ type Props = { readonly zone: Zone; readonly listening: readonly string[] }
 
 export function ZonePage({ zone, listening }: Props): ReactNode {
   const [mayEdit, mayManage] = [useHasPermission('update'), useMay('manage', { zone: zone.name })]
-  const [task, setTask] = useState<'edit' | 'record' | DnsRecord>()
-  const edited = typeof task === 'object' ? task : undefined
+  const [task, setTask] = useState<'edit' | 'record' | 'key' | DnsRecord | Api.ZoneKey>()
+  const edited = typeof task === 'object' && 'data' in task ? task : undefined
+  const openKey = typeof task === 'object' && 'types' in task ? task : undefined
   const endMarker = useRef<HTMLDivElement>(null)
   const [typed, setTyped] = useQueryParam('q')
   const filter = useDebounced(typed.trim().slice(0, FILTER_LENGTH_MAX), DEBOUNCE_MS)
@@ -64,6 +66,10 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
       headline={zone.name}
       panel={
         (task === 'edit' && mayEdit && <EditZone zone={zone} onClose={close} />) ||
+        (task === 'key' && mayManage && <NewKeyPanel zone={zone} onClose={close} />) ||
+        (openKey && mayManage && (
+          <KeyPanel key={openKey.id} zone={zone} name={openKey.name} onClose={close} />
+        )) ||
         ((task === 'record' || edited) && mayManage && (
           <RecordPanel
             key={`${edited?.id} ${edited?.revision}`}
@@ -127,6 +133,10 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
         />
       )}
       {showAllButton}
+      <ZoneKeys
+        zone={zone}
+        open={mayManage ? key => setTask(key === 'new' ? 'key' : key) : undefined}
+      />
       <div className="dns-heading">
         <h2>{t('dnsNames')}</h2>
       </div>

@@ -40,6 +40,7 @@ const kindsForReaders = new Set([
   'vrf',
   'zone',
   'record',
+  'zone_key',
   'cluster',
 ])
 

@@ -142,6 +142,7 @@ export const kinds = {
   vrf: 'kindVrf',
   zone: 'kindZone',
   record: 'kindRecord',
+  zone_key: 'kindZoneKey',
   user: 'kindUser',
   token: 'kindToken',
   team: 'kindTeam',

@@ -104,6 +104,7 @@ export class Mix {
     this.#moves = moves.flatMap(move => Array<Move>(weightOf(move)).fill(move))
     if (hasVlans) this.#opening.push('number-pool.create', 'number-pool.create', 'number.allocate')
     if (hasZones) this.#opening.push('zone.create', 'zone.create')
+    if (hasZones && types.includes('zone-key.create')) this.#opening.push('zone-key.create')
     if (hasDevices) this.#opening.push('network.create', 'range.create', 'dhcp.set')
     this.#storyRate = hasDevices ? draw.oneOf(0, 0.03, 0.08) : 0
     this.#reshapeRate = types === commandTypes ? draw.oneOf(0, 0, 0, 0.01, 0.2) : 0

@@ -6,6 +6,7 @@ import {
   type Allocation,
   type Command,
   formatAddress,
+  isClientNamed,
   type Outcome,
   RECORD_DIFFERENCE_VERSION,
   recordsOf,
@@ -38,6 +39,7 @@ export class NameJudge {
   /** What allocations publish now. */
   published: readonly Line[] = []
   #seen = new Map<number, Seen>()
+  #lastRecordId = 0
 
   /** The allocations with an address record. */
   #named: { readonly claim: Allocation; readonly name: string }[] = []
@@ -59,6 +61,11 @@ export class NameJudge {
     // The episode checks that a refusal changes no row.
     if (!outcome.ok) return
     const [before, namedBefore] = [this.#seen, this.#named]
+    const lastRecordId = this.#lastRecordId
+    this.#lastRecordId = Math.max(
+      lastRecordId,
+      ...this.reads.rows.dnsRecords.all().map(({ id }) => id),
+    )
     this.#named = []
     this.published = []
     this.#seen = this.#look()
@@ -69,6 +76,7 @@ export class NameJudge {
       if (owners.some(owner => this.scopes.isOutOfReach(owner)))
         throw new Error(`${command.type} took a name from beyond the caller's grants\n  ${name}`)
     }
+    if (command.type === 'record.apply') this.#checkHostsAnswer(namedBefore, lastRecordId)
     this.#checkTtl(command, outcome, namedBefore)
     for (const [id, { zone, byHand, all }] of this.#seen) {
       const old = before.get(id)
@@ -85,6 +93,16 @@ export class NameJudge {
         throw new Error(`${command.type} changed what the history does not tell, and not the floor`)
       if (hasRisen && command.type === 'allocation.renew') throw new Error('a renewal set a serial')
       if (hasRisen && zone.floor !== revision) this.hasPublished = true
+    }
+  }
+
+  /** A DNS update leaves the answer for a host's name alone. Only a DHCP client's name yields. */
+  #checkHostsAnswer(before: readonly { claim: Allocation; name: string }[], lastId: number): void {
+    const added = this.reads.rows.dnsRecords.all().filter(({ id }) => id > lastId)
+    for (const { claim, name } of before.filter(one => !isClientNamed(one.claim))) {
+      const hasRival = added.some(one => one.name === name && /^(A|AAAA|CNAME|NS)$/.test(one.type))
+      if (hasRival || !this.#named.some(one => one.claim.id === claim.id && one.name === name))
+        throw new Error(`an update changed the answer for a host\n  ${name}`)
     }
   }
 

@@ -3,10 +3,12 @@ import {
   type AllocationFacts,
   type Command,
   type CustomFieldChanges,
+  dataInZoneFile,
   formatCidr,
   isReverseName,
   PROMISE_VERSION,
   RECORD_VERSION,
+  recordsOf,
   TTL_RIGHTS_VERSION,
   ZONE_VERSION,
 } from '../../../src/ledger/index.js'
@@ -45,6 +47,22 @@ export const zoneGenerators = {
     return { ...recordTarget(draw), ifRevision: draw.ifRevision(), set }
   },
   'record.delete': recordTarget,
+  'zone-key.create': draw => ({
+    zone: zone(draw),
+    name: draw.oneOf('certs', 'K8s.', 'ddns'),
+    names: [draw.rarely('*.*', draw.oneOf('*', '*', '*', 'web*'))],
+    types: draw.oneOf(['ANY'], ['ANY'], ['TXT', 'PTR', 'CNAME']),
+    mayTransfer: draw.chance(0.2),
+    secret: 'sealed.1.a.b',
+  }),
+  'zone-key.delete': draw => {
+    const key = draw.existing(draw.reads.zones().keys())
+    return {
+      zone: draw.reads.zones().byId(key?.zoneId ?? 0)?.name ?? zone(draw),
+      name: key?.name ?? 'none',
+    }
+  },
+  'record.apply': dnsUpdate,
 } satisfies Partial<Generators>
 
 const hasNewRecords = (draw: Draw) => (draw.reads.cluster()?.commandVersion ?? 1) >= RECORD_VERSION
@@ -53,6 +71,37 @@ function recordTarget(draw: Draw) {
   const id = draw.id(draw.reads.rows.dnsRecords.all())
   const owner = draw.reads.zones().byId(draw.reads.rows.dnsRecords.byKey(id)?.zoneId ?? 0)
   return { zone: draw.rarely(undefined, owner?.name) ?? zone(draw), id }
+}
+
+function dnsUpdate(draw: Draw): Omit<Command<'record.apply'>, 'type'> {
+  const zones = draw.reads.zones()
+  const { name: key = 'none', id: keyId = 0, zoneId = 0 } = draw.existing(zones.keys()) ?? {}
+  const top = zones.byId(zoneId)?.name ?? 'corp.example'
+  const ofHosts = draw.liveAllocations().flatMap(host => recordsOf(host, zones, () => false))
+  const entered = draw.reads.rows.dnsRecords.all().filter(one => one.zoneId === zoneId)
+  const subject = () => {
+    const known = draw.pick([...ofHosts.filter(({ zone }) => zone.id === zoneId), ...entered])
+    const name =
+      known && draw.chance(0.6) ? known.name : draw.oneOf(top, `web.${top}`, `lab.${top}`)
+    if (known && draw.chance(0.3))
+      return { name, recordType: known.type, data: dataInZoneFile(known) }
+    const [recordType, data] = draw.oneOf(
+      ['A', '192.0.2.1'],
+      ['AAAA', '2001:db8::1'],
+      ['TXT', '"one" "two"'],
+      [draw.oneOf('CNAME', 'NS', 'PTR'), 'web.other.test.'],
+    )
+    return { name, recordType, data }
+  }
+  const prerequisites = draw.list(0, 1, () => {
+    const kind = draw.oneOf('set-exists', 'set-absent', 'set-absent', 'set-has')
+    return { kind, ...subject() }
+  })
+  const changes = draw.list(1, 3, () => {
+    const kind = draw.oneOf('add', 'add', 'add', 'delete', 'delete-set', 'delete-name')
+    return { kind, ...subject(), ttl: draw.oneOf(0, 60) }
+  })
+  return { key, keyId, prerequisites, changes }
 }
 
 function recordTerms(draw: Draw): Omit<Command<'record.create'>, 'type' | 'zone'> {

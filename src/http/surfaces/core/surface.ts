@@ -47,6 +47,7 @@ import { undoRoutes } from './undo.js'
 import { vrfRoutes } from './vrfs.js'
 import { watchRoutes } from './watch.js'
 import { webhookLimits, webhookRoutes } from './webhooks.js'
+import { zoneKeyRoutes } from './zone-keys.js'
 import { zoneRecordRoutes } from './zone-records.js'
 import { zoneRoutes } from './zones.js'
 
@@ -100,6 +101,7 @@ export const coreSurface: Surface = {
     ...vrfRoutes,
     ...zoneRoutes,
     ...zoneRecordRoutes,
+    ...zoneKeyRoutes,
     ...dhcpRoutes,
     ...dhcpHostRoutes,
     ...dhcpResumeRoutes,

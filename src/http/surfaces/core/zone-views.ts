@@ -36,12 +36,13 @@ import { networkId, networkVrf, vrfNameOf } from './views.js'
 
 export type ShownZone = Omit<ZoneRow, 'tsig'>
 
-const word = (description: string) => Type.String({ ...singleLineOptions(1, 256), description })
-const words = (description: string) =>
+export const word = (description: string) =>
+  Type.String({ ...singleLineOptions(1, 256), description })
+export const words = (description: string) =>
   Type.Array(Type.String(singleLineOptions(1, 256)), { maxItems: 1000, description })
 const strings = listOf(Type.String())
 
-const secret = Type.String({
+export const secret = Type.String({
   minLength: 24,
   maxLength: 1024,
   pattern: '^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$',

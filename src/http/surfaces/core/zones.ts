@@ -112,7 +112,7 @@ const deleteZone = defineRoute({
   paths: [`${PATH}/:name`],
   id: 'deleteZone',
   tag,
-  summary: 'Delete a zone that has no records, and the grants on it',
+  summary: 'Delete a zone that has no records or keys, and the grants on it',
   permission: 'update',
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },

@@ -44,6 +44,8 @@ function placesOf(context: CommandContext, result: Result): readonly Place[] {
       return [{ zoneId: result.zone.id }]
     case 'record':
       return [{ zoneId: result.record.zoneId }]
+    case 'zone-key':
+      return [{ zoneId: result.key.zoneId }]
     default:
       return []
   }

@@ -38,10 +38,11 @@ export function refuseByToken(
   command: Command,
 ): IdentityRefusal | null {
   if (principal.kind === 'access') return null
+  const makesCredential = command.type === 'api-token.create' || command.type === 'zone-key.create'
   if (principal.kind === 'workload')
-    return command.type === 'api-token.create' ? { code: 'token-limited', kind: 'workload' } : null
+    return makesCredential ? { code: 'token-limited', kind: 'workload' } : null
   const isAboutUser =
-    command.type === 'api-token.create' ||
+    makesCredential ||
     command.type === 'user.update' ||
     (command.type === 'api-token.revoke' && command.id !== principal.apiTokenId)
   return isAboutUser && narrowingOf(identities, principal) !== null

@@ -1,11 +1,12 @@
 // The hosts that publish a record under one name of a zone.
 import type { Zone } from '../../features/zones/entities.js'
-import { isSingleAddress } from '../../space/address/range.js'
+import { isSingleAddress, networkRange } from '../../space/address/range.js'
 import { useOfAddress } from '../../space/networks/address-use.js'
+import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
 import { keysOf } from './name-rule.js'
-import { cidrOfReverseName, isReverseName } from './names.js'
+import { cidrOfReverseName, isReverseName, keyOfName } from './names.js'
 import { NAMESAKES_MAX, type PublishedRecord, recordsOf } from './published.js'
 
 export type HostsAt = {
@@ -25,6 +26,30 @@ export function hostsAt(context: CommandContext, zone: Zone, name: string): Host
       .map(record => ({ host, ...record })),
   )
   return { records, isComplete: candidates.length < NAMESAKES_MAX }
+}
+
+/** Whether hosts publish in the zone below that name. In a reverse zone, any allocation there counts. */
+export function hostsBelow(
+  context: CommandContext,
+  zone: Zone,
+  name: string,
+): 'none' | 'some' | 'unknown' {
+  const { rows, state, space } = context
+  const cidr = isReverseName(zone.name) ? cidrOfReverseName(name) : null
+  if (cidr !== null) {
+    const { exact, parent } = space.locate(zone.vrfId, cidr)
+    const around = exact ?? parent ?? space.outside.of(zone.vrfId, cidr.family)
+    const { first, last } = networkRange(cidr)
+    if (around !== null && rows.claimsIn(around.network.id, first, last, 1).length > 0)
+      return 'some'
+    return relatedNetworksOf(space, zone.vrfId, cidr, 1).inside.length > 0 ? 'unknown' : 'none'
+  }
+  let readCount = 0
+  for (const host of rows.names.claimsBelow(keyOfName(name))) {
+    if (recordsOf(host, state.zones, () => false)[0]?.zone.id === zone.id) return 'some'
+    if (++readCount === NAMESAKES_MAX) return 'unknown'
+  }
+  return 'none'
 }
 
 function atAddress(context: CommandContext, { vrfId }: Zone, name: string): Allocation[] {

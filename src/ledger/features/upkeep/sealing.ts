@@ -4,6 +4,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done } from '../../core/decision.js'
 import { saveZone } from '../../core/names/zone-serials.js'
+import { saveZoneKey } from '../zones/updates/zone-keys.js'
 
 /** Does nothing if the value was deleted or replaced in the meantime. */
 export function sealSecret(context: CommandContext, command: Command<'secret.seal'>): Decision {
@@ -23,6 +24,8 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
     case 'tsig': {
       const zone = context.state.zones.all().find(one => `${one.id} ${one.revision}` === id)
       if (zone?.tsig) saveZone(context, { ...zone, tsig: { ...zone.tsig, secret } })
+      const key = context.state.zones.keys().find(one => `key ${one.id}` === id)
+      if (key !== undefined) saveZoneKey(context, { ...key, secret })
       break
     }
     case 'smtp-password': {

@@ -1,10 +1,15 @@
 // Commands for zones and records. A zone is given by its name, or a reverse zone by its CIDR (`zoneNameOf`).
 
 import { byValue, command, since } from '../../records/command.js'
-import { PROMISE_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
-import { count, maybe, number, oneOf, optional, text, texts } from '../../records/field.js'
-import { changes } from '../../records/record.js'
+import {
+  DNS_UPDATE_VERSION,
+  PROMISE_VERSION,
+  RECORD_VERSION,
+} from '../../records/command-versions.js'
+import { count, flag, maybe, number, oneOf, optional, text, texts } from '../../records/field.js'
+import { changes, listOf } from '../../records/record.js'
 import { FIRST_RECORD_TYPES, recordTypes } from '../../records/record-types.js'
+import { Prerequisite, RecordChange } from './updates/entities.js'
 
 const set = changes({
   vrf: text,
@@ -58,4 +63,21 @@ export const zoneCommands = {
     }),
   }).asStep(RECORD_VERSION),
   'record.delete': command(244, 11, 'update', { zone: text, id: count }).asStep(11),
+  /** `names` are patterns, and `types` may have ANY. `secret` is sealed. */
+  'zone-key.create': command(292, DNS_UPDATE_VERSION, 'update', {
+    zone: text,
+    name: text,
+    names: texts,
+    types: texts,
+    mayTransfer: flag,
+    secret: text,
+  }),
+  'zone-key.delete': command(293, DNS_UPDATE_VERSION, 'update', { zone: text, name: text }),
+  /** A DNS update, which a node has found to be signed with the key of that name and id. */
+  'record.apply': command(294, DNS_UPDATE_VERSION, 'cluster', {
+    key: text,
+    keyId: count,
+    prerequisites: listOf(Prerequisite),
+    changes: listOf(RecordChange),
+  }),
 }

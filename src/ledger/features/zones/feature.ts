@@ -4,6 +4,8 @@ import type { Feature } from '../../core/feature.js'
 import { zoneCommands } from './commands.js'
 import { createRecord, deleteRecord, updateRecord } from './dns-records.js'
 import { ofZone } from './grants.js'
+import { applyUpdate } from './updates/apply-update.js'
+import { createZoneKey, deleteZoneKey } from './updates/zone-keys.js'
 import { createZone, deleteZone, updateZone } from './zones.js'
 
 export const zones: Feature<typeof zoneCommands> = {
@@ -15,5 +17,8 @@ export const zones: Feature<typeof zoneCommands> = {
     'record.create': [createRecord, 'manage', ofZone],
     'record.update': [updateRecord, 'manage', ofZone],
     'record.delete': [deleteRecord, 'manage', ofZone],
+    'zone-key.create': [createZoneKey, 'manage', ofZone],
+    'zone-key.delete': [deleteZoneKey, 'manage', ofZone],
+    'record.apply': [applyUpdate],
   },
 }

@@ -18,6 +18,11 @@ export class NamedRecords {
     return this.#byText.get(recordText(terms)) ?? null
   }
 
+  /** In id order. */
+  all(): RecordBrief[] {
+    return [...this.#byText.values()].sort((a, b) => a.id - b.id)
+  }
+
   /** Any record but that of the id; of the type, if one is given. */
   other(exceptId: number, type?: string): RecordBrief | null {
     const records = type === undefined ? this.#byText : this.#sets.get(type)

@@ -85,7 +85,7 @@ function readName(
     : invalid('name', text, because('other-zone', { zone: owner.name }))
 }
 
-function whyNotTaken(zone: Zone, type: string, isOld: boolean): Why | null {
+export function whyNotTaken(zone: Zone, type: string, isOld: boolean): Why | null {
   if (isReverseName(zone.name) && isOld && type !== 'TXT')
     return 'must be TXT in a reverse zone, whose names come from allocations'
   if (isReverseName(zone.name) && (type === 'A' || type === 'AAAA'))

@@ -8,10 +8,11 @@ import { hostBits } from '../../space/address/range.js'
 import { UndoList } from '../../space/undo-list.js'
 import { UndoableMap } from '../../space/undoable-map.js'
 import type { NameRows, Zone } from './entities.js'
+import type { ZoneKey } from './updates/entities.js'
 
 export type ZoneView = Omit<
   ZoneTable,
-  'put' | 'delete' | 'hasType' | 'hasAddressRecords' | 'forgetRecords'
+  'put' | 'delete' | 'putKey' | 'deleteKey' | 'hasType' | 'hasAddressRecords' | 'forgetRecords'
 >
 
 /** `${vrfId} ${family}` → count of host bits, ascending → the other bits of the CIDR → name of the zone. */
@@ -19,6 +20,8 @@ type NetworkIndex = Map<string, Map<number, Map<bigint, string>>>
 
 export class ZoneTable {
   readonly #byName: Map<string, Zone>
+  /** Their commands are no steps, so nothing has to take them back. */
+  readonly #keysByName = new Map<string, ZoneKey>()
   /** Built on demand and cleared on every change. */
   #list: readonly Zone[] | null = null
   /** Built on demand. A new serial leaves it alone. */
@@ -89,6 +92,23 @@ export class ZoneTable {
   namesWithGlue(name: string): readonly string[] {
     this.#glue ??= indexGlue(this)
     return this.#glue.get(name) ?? []
+  }
+
+  /** The keys for updates, of all zones, in id order. */
+  keys(): ZoneKey[] {
+    return [...this.#keysByName.values()].sort((a, b) => a.id - b.id)
+  }
+
+  keyNamed(name: string): ZoneKey | null {
+    return this.#keysByName.get(name) ?? null
+  }
+
+  putKey(key: ZoneKey): void {
+    this.#keysByName.set(key.name, key)
+  }
+
+  deleteKey({ name }: ZoneKey): void {
+    this.#keysByName.delete(name)
   }
 
   put(zone: Zone): void {

@@ -30,7 +30,7 @@ export const ZONE_LIST_LIMITS = { networks: 100, ns: 8, secondaries: 16 }
 /** A week, before `RECORD_VERSION`. */
 const FIRST_TTL_MAX = 604_800
 /** As base64 text. */
-const TSIG_SECRET_BYTES_MAX = 1024
+export const TSIG_SECRET_BYTES_MAX = 1024
 
 export function changedZone(context: ZoneContext, old: Zone, set: ZoneChanges): Zone | Refused {
   const { vrf, ttl = old.ttl, contact: mailbox = old.contact } = set

@@ -83,6 +83,8 @@ export function deleteZone(context: CommandContext, command: Command<'zone.delet
   if (refused !== null) return refused
   if (rows.names.recordCount(old.id) > 0)
     return refuse({ code: 'zone-has-records', name: old.name })
+  if (state.zones.keys().some(({ zoneId }) => zoneId === old.id))
+    return refuse({ code: 'zone-has-keys', name: old.name })
   context.identities.access.deleteGrantsOn('zone', old.id)
   rows.zones.delete(old.id)
   state.zones.delete(old)

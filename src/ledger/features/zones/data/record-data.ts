@@ -132,6 +132,29 @@ export function textsOfStrings(strings: string): string[] {
   return stringsOf({ data: '', strings }).map(textOfBytes)
 }
 
+/**
+ * The data of a message as in a zone file; null if it is malformed. Not for A, AAAA and SOA.
+ * @param nameAt gives the name that begins there without compression, and how many bytes it takes there
+ */
+export function dataOfBytes(
+  type: string,
+  bytes: Bytes,
+  nameAt: (at: number) => { readonly name: Bytes; readonly size: number },
+): string | null {
+  if (type === 'TXT') return parts.strings.show(bytes)
+  const { parts: all } = layoutOf(type)
+  let plain = ''
+  let at = 0
+  for (const part of all) {
+    const compressed = part === parts.name && at < bytes.length ? nameAt(at) : null
+    const size = compressed?.size ?? part.lengthIn?.(bytes.slice(at)) ?? bytes.length - at
+    plain += compressed?.name ?? bytes.slice(at, at + size)
+    at += size
+  }
+  const data = at === bytes.length ? parts.showParts(all, plain) : null
+  return data === null ? null : withFinalDot(type, data)
+}
+
 /** As a message has it. Not for A and AAAA. */
 export function bytesOfData(record: RecordData): Bytes {
   const { type, data } = record

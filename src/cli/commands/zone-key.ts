@@ -1,0 +1,127 @@
+// ipam zone key: the keys with which programs such as certbot and nsupdate change a zone's records.
+import { readFileSync } from 'node:fs'
+import { Command } from 'commander'
+import type { Api } from '../../client/index.js'
+import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
+import { CommandError, exitCodes, UsageError } from '../errors.js'
+import { named } from '../named-argument.js'
+import { type Column, isHumanReadable, show, showList } from '../output.js'
+import { commaSeparated } from '../parse.js'
+
+const PATH = '/api/v1/zones/{name}/keys'
+const KEY_STATEMENT = /\bkey\s+"?([^\s"{]+)"?\s*\{[^}]*?\bsecret\s+"([^"]*)"/g
+
+type AddOptions = {
+  readonly names: readonly string[]
+  readonly types: readonly string[]
+  readonly transfer?: true
+  readonly secretFile?: string
+}
+
+const columns: readonly Column<Api.ZoneKey>[] = [
+  { title: 'NAME', value: key => key.name },
+  { title: 'NAMES', value: key => key.names, text: true },
+  { title: 'TYPES', value: key => key.types, text: true },
+  { title: 'TRANSFER', value: key => key.transfer, optional: true },
+  { title: 'OWNER', value: key => key.owner, optional: true },
+  { title: 'STOPPED', value: key => key.stopped_reason },
+]
+
+export function keyCommand(io: ProcessIo): Command {
+  const group = new Command('key').description('keys with which programs update records (RFC 2136)')
+  for (const make of [addCommand, listCommand, deleteCommand]) group.addCommand(make(io))
+  return group
+}
+
+const zoneArgument = () => named('<zone>', 'zones', 'such as lab.example')
+
+function addCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('add'))
+    .description('make a key, and show its secret once, as nsupdate -k reads it')
+    .addArgument(zoneArgument())
+    .addArgument(named('<name>', null, 'unique among the keys of all zones'))
+    .requiredOption(
+      '--names <patterns...>',
+      "what it may change, such as '_acme-challenge.*', '*.apps' or '*'",
+    )
+    .requiredOption('--types <types...>', 'such as TXT, or ANY')
+    .option('--transfer', 'it may also transfer the whole zone, as external-dns needs')
+    .option(
+      '--secret-file <file>',
+      "take the secret that clients have: BIND's key statement, or base64",
+    )
+  return command.action(async (zone: string, name: string, options: AddOptions) => {
+    const { client, output } = contextOf(command, io)
+    const body = {
+      name,
+      names: options.names.flatMap(text => commaSeparated(text)),
+      types: options.types.flatMap(text => commaSeparated(text)),
+      transfer: options.transfer,
+      secret: options.secretFile === undefined ? undefined : readSecret(options.secretFile, name),
+    }
+    const key = await client.call({ method: 'POST', path: PATH, params: { name: zone }, body })
+    await show(output, key, statementOf)
+    if (isHumanReadable(output))
+      io.stderr(`Key ${key.name} added. Its secret is not shown again.\n`)
+  })
+}
+
+function statementOf({ name, algorithm, secret }: Api.MadeZoneKey): string {
+  return `key "${name}" {\n\talgorithm ${algorithm};\n\tsecret "${secret}";\n};`
+}
+
+/** A file of BIND's may have several keys. @throws UsageError */
+function readSecret(file: string, name: string): string {
+  let text: string
+  try {
+    text = readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new UsageError(`cannot read --secret-file ${file}: ${(error as Error).message}`)
+  }
+  const withoutComments = text.replace(/("[^"]*")|\/\*.*?\*\/|(?:#|(?<=^|\s)\/\/)[^\n]*/gs, '$1')
+  const statements = [...withoutComments.matchAll(KEY_STATEMENT)]
+  if (statements.length === 0) return text.trim()
+  const plain = (keyName = '') => keyName.toLowerCase().replace(/\.$/, '')
+  const own = statements.filter(([, keyName]) => plain(keyName) === plain(name))
+  const [, , secret] = own[0] ?? []
+  if (own.length === 1 && secret !== undefined) return secret.replace(/\s/g, '')
+  const names = statements.map(([, keyName]) => keyName).join(', ')
+  throw new UsageError(
+    `${file} must have one key named ${name}, as its clients sign with that name; it has ${names}`,
+  )
+}
+
+function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list'))
+    .description("list a zone's keys")
+    .addArgument(zoneArgument())
+  return command.action(async (name: string) => {
+    const { client, output } = contextOf(command, io)
+    const rows = await client.call({ method: 'GET', path: PATH, params: { name } })
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No keys found.' })
+  })
+}
+
+function deleteCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(withClientOptions(new Command('delete')))
+    .description('delete a key; the records that it made stay')
+    .addArgument(zoneArgument())
+    .argument('<name>', "the key's name")
+  return command.action(async (name: string, key: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const preview = async () => {
+      const keys = await client.call({ method: 'GET', path: PATH, params: { name } })
+      const deleted = keys.find(one => one.name === key.toLowerCase().replace(/\.$/, ''))
+      if (deleted === undefined)
+        throw new CommandError(`${name} has no key ${key}`, exitCodes.refused)
+      return {
+        answer: { deleted },
+        lines: [`This would delete key ${key}, and its updates would be refused.`],
+      }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.call({ method: 'DELETE', path: `${PATH}/{key}`, params: { name, key } })
+    await show(output, { deleted: key }, () => `Key ${key} deleted.`)
+  })
+}

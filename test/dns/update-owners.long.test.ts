@@ -1,0 +1,71 @@
+// A key has no more rights than its owner has at the time of the update.
+import { ipam } from '../support/command-line.js'
+import { t } from '../support/tap.js'
+import { checkLogged, temporaryDirectory } from '../system/cluster-of-three.js'
+import { startDnsNodes } from './nodes.js'
+import { sendUpdate, signed, updateOf } from './update-client.js'
+
+const PASSWORD = 'correct horse battery'
+const ZONE = 'corp.example'
+
+t.test("a member's key stops and goes on with her grant", async t => {
+  const [node] = await startDnsNodes(t, 1, {
+    IPAM_ADMIN_PASSWORD: PASSWORD,
+    IPAM_AUTH_CORE: 'required',
+  })
+  const as = (more: object = {}) => {
+    const environment = {
+      IPAM_SERVER: node.url,
+      IPAM_PASSWORD: PASSWORD,
+      HOME: temporaryDirectory(t),
+      ...more,
+    }
+    return (line: string) => ipam(line.split(' '), environment)
+  }
+  const admin = as()
+  const must = async (line: string): Promise<string> => {
+    const { code, out, err } = await admin(line)
+    if (code !== 0) throw new Error(`ipam ${line}: ${err}`)
+    return out
+  }
+  const withToken = async (flags: string) =>
+    as({ IPAM_API_TOKEN: /ipam_\w{30,}/.exec(await must(`token create ${flags}`))?.[0] })
+  await must(`login --server ${node.url} --user admin`)
+  await must(`zone add ${ZONE}`)
+  await must('user add robot --service --role member')
+  const robot = await withToken('--user robot')
+  const add = `zone key add ${ZONE} certs --names * --types TXT --json`
+  t.match(await robot(add), { code: 1, err: /grant|not found/ })
+  const grant = async () =>
+    JSON.parse(await must(`grant add zone:${ZONE} --user robot --level manage --json`))
+  const { id: grantId } = await grant()
+  t.match(await robot(`${add} --transfer`), { err: /read the whole plan/ })
+  const narrowed = await withToken(`--user admin --scope zone:${ZONE} --level manage`)
+  t.match(await narrowed(add), { code: 1, err: /narrowed token cannot make tokens or keys/ })
+
+  const made = await robot(add)
+  t.match(made.err, /first name server of corp\.example is localhost/)
+  const { name, algorithm, secret } = JSON.parse(made.out)
+  const key = { name, secret: Buffer.from(secret, 'base64') }
+  const update = () => sendUpdate(node, signed(updateOf(ZONE, ['add a 5 TXT "a"']), key, algorithm))
+  const listed = async () => JSON.parse(await must(`zone key list ${ZONE} --json`))
+  t.equal(await update(), 'NOERROR')
+  t.match(await listed(), [
+    { name: 'certs', owner: 'robot', stopped_reason: null, secret: undefined },
+  ])
+  t.match(await robot('history --json'), { out: /zone_key_created/ })
+
+  await must(`grant delete ${grantId}`)
+  t.equal(await update(), 'REFUSED')
+  t.match(await listed(), [{ stopped_reason: 'right-lost' }])
+  await checkLogged(t, node.daemon, /"cause":"right-lost"/)
+  await grant()
+  t.equal(await update(), 'NOERROR')
+  await must('user delete robot')
+  t.equal(await update(), 'REFUSED')
+
+  await must(`record delete ${ZONE} a`)
+  t.match(await admin(`zone delete ${ZONE}`), { code: 1, err: /still has keys/ })
+  await must(`zone key delete ${ZONE} certs`)
+  t.match(await admin(`zone delete ${ZONE}`), { code: 0 })
+})
