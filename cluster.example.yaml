@@ -201,6 +201,7 @@ dns:
   allow: 127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7
   # How long a node that is cut off from the majority answers for the names it has; 0s means never.
   stale_for: 6h
+  # How many DNS updates this node takes from one key in a minute. Further ones get SERVFAIL.
   updates_per_minute: 15000
 
 # dhcp:

@@ -163,6 +163,7 @@ function masked(text: string): string {
     .replace(/ipam_\w{49}/g, 'TOKEN')
     .replace(/\bipam_\w{4}\b/g, 'HINT')
     .replace(/whsec_[\w+/=-]+/g, 'SECRET')
+    .replace(/[\w+/]{43}=/g, 'SECRET')
     .replace(/127\.0\.0\.1:\d+/g, 'SERVER')
     .replace(/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UUID')
     .replace(/\b[\da-f]{64}\b/g, 'HASH')

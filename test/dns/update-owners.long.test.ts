@@ -29,18 +29,20 @@ t.test("a member's key stops and goes on with her grant", async t => {
     return out
   }
   const withToken = async (flags: string) =>
-    as({ IPAM_API_TOKEN: /ipam_\w{30,}/.exec(await must(`token create ${flags}`))?.[0] })
+    as({
+      IPAM_API_TOKEN: /ipam_\w{30,}/.exec(await must(`token create --user admin ${flags}`))?.[0],
+    })
   await must(`login --server ${node.url} --user admin`)
   await must(`zone add ${ZONE}`)
   await must('user add robot --service --role member')
-  const robot = await withToken('--user robot')
+  const robot = await withToken('--for robot')
   const add = `zone key add ${ZONE} certs --names * --types TXT --json`
   t.match(await robot(add), { code: 1, err: /grant|not found/ })
   const grant = async () =>
     JSON.parse(await must(`grant add zone:${ZONE} --user robot --level manage --json`))
   const { id: grantId } = await grant()
   t.match(await robot(`${add} --transfer`), { err: /read the whole plan/ })
-  const narrowed = await withToken(`--user admin --scope zone:${ZONE} --level manage`)
+  const narrowed = await withToken(`--scope zone:${ZONE} --level manage`)
   t.match(await narrowed(add), { code: 1, err: /narrowed token cannot make tokens or keys/ })
 
   const made = await robot(add)

@@ -37,6 +37,9 @@ const laterRoutes = [
   'setDhcpHost',
   'updateDhcpHost',
   'deleteDhcpHost',
+  'copyNetworks',
+  'createZoneKey',
+  'deleteZoneKey',
 ]
 
 export async function askEverything(world: World): Promise<void> {
@@ -72,6 +75,12 @@ async function askLaterRoutes(world: World): Promise<void> {
   await world.ask(`PUT ${host}`, { dns_servers: [], router: 'none' })
   await world.ask(`PATCH ${host}`, { lease_time: 600, router: null })
   await world.ask(`DELETE ${host}`)
+  const pairs = [{ from: '198.19.0.0/24', to: '198.19.1.0/24' }]
+  await world.ask('POST /api/v1/networks/copy', { pairs })
+  const keys = '/api/v1/zones/keys.example/keys'
+  await make('POST /api/v1/zones', { name: 'keys.example' })
+  await world.ask(`POST ${keys}`, { name: 'certs', names: ['*'], types: ['TXT'] })
+  await world.ask(`DELETE ${keys}/certs`)
 }
 
 function withIds(path: string, ids: Ids): string {

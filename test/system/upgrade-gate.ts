@@ -98,6 +98,7 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
   return [
     meaningless('dns_only', 'both', 'dns-only-ignored'),
     meaningless('dns_ttl', '1h', 'dns-ttl-ignored'),
+    waiting('POST', `${ZONE}/keys`, { name: 'certs', names: ['*'], types: ['TXT'] }),
     {
       name: 'the preview of a copy',
       send: ({ token, url }) =>

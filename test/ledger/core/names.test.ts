@@ -207,3 +207,21 @@ t.test('the rule reads a bounded number of rows, and publishes nothing past them
   world.result(host('iphone'))
   t.equal(readCount, 2 * NAMESAKES_MAX)
 })
+
+t.test("a DHCP client's name yields to a DNS update, and its lease stays", async t => {
+  const world = mirrorToSqlite(t, new World(false))
+  world.apply(world.request(GENESIS))
+  const terms = { names: ['*'], types: ['ANY'], mayTransfer: false, secret: 'sealed.1.a.b' }
+  after(world, [
+    ZONE,
+    calls(1, A, 'www'),
+    { type: 'zone-key.create', zone: CORP, name: 'k', ...terms },
+  ])
+  t.same(addressesOf(world, 'www'), [A])
+  const changes = [
+    { kind: 'add', name: `www.${CORP}`, recordType: 'A', data: SERVER, ttl: 60 },
+  ] as const
+  world.result({ type: 'record.apply', key: 'k', keyId: 1, prerequisites: [], changes })
+  t.same(addressesOf(world, 'www'), [])
+  t.match(world.refusal(allocate(1, { ip: A })), { code: 'address-taken' })
+})
