@@ -1,5 +1,6 @@
 // npm run bench -- dns-updates: signed updates a second over TCP, to BIND with its journal, one node, and a follower of three.
 // Each update replaces the TXT of one of 1,000 names. Environment: DNS_SECONDS (4), DNS_ROUNDS (3).
+// DNS_PROFILE=1 adds where the single node's time goes.
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,25 +9,28 @@ import { create, type DnsAddress, type DnsNode, makeDnsNodes } from '../dns/node
 import { addKey, connectTo, signed, updateOf } from '../dns/update-client.js'
 import { freePorts } from '../support/processes.js'
 import { leaderAmong } from '../system/cluster-of-three.js'
+import { report } from './profile-report.js'
+import { Profiler } from './profiler.js'
 import { formatRatio, median, print } from './statistics.js'
 
 const ZONE = 'corp.example'
 const NAMES = 1000
 const SECONDS = Number(process.env.DNS_SECONDS ?? 4)
 const ROUNDS = Number(process.env.DNS_ROUNDS ?? 3)
+const PROFILES = process.env.DNS_PROFILE === '1'
 
 const directory = mkdtempSync(join(tmpdir(), 'ipam-updates-'))
 const started: DnsNode[] = []
 let sentCount = 0
 
 /** @returns a node that does not lead, if there is one */
-async function startCluster(count: number): Promise<DnsNode> {
+async function startCluster(count: number, nodeOptions: string[] = []): Promise<DnsNode> {
   const folder = join(directory, `cluster-${count}`)
   mkdirSync(folder)
   const nodes = await makeDnsNodes(folder, count, { IPAM_DNS_UPDATES_PER_MINUTE: '10000000' })
   const daemons = nodes.map(({ daemon }) => daemon)
   started.push(...nodes)
-  for (const daemon of daemons) daemon.start()
+  for (const daemon of daemons) daemon.start(nodeOptions)
   await Promise.all(daemons.map(daemon => daemon.ready()))
   const leader = await leaderAmong(daemons)
   await create(leader.url, 'zones', { name: ZONE })
@@ -51,13 +55,13 @@ async function perSecond(server: DnsAddress, clients: number): Promise<number> {
   return (sentCount - before) / SECONDS
 }
 
-const [port = 0] = await freePorts(1)
+const [port = 0, inspectorPort = 0] = await freePorts(2)
 const bind = { host: '127.0.0.1', port }
 const stopBind = await startBindPrimary(directory, bind, ZONE)
 try {
   const servers = {
     BIND: bind,
-    'one node': await startCluster(1),
+    'one node': await startCluster(1, PROFILES ? [`--inspect=127.0.0.1:${inspectorPort}`] : []),
     'a follower of three': await startCluster(3),
   }
   for (const server of Object.values(servers)) await perSecond(server, 16)
@@ -69,6 +73,11 @@ try {
     print(`updates a second; clients: ${clients}`)
     for (const [name, all] of rates)
       print(`  ${name}: ${Math.round(median(all))}, ${formatRatio(all, rates.get('BIND') ?? [])}`)
+  }
+  if (PROFILES) {
+    const profiler = await Profiler.start(inspectorPort)
+    const rate = await perSecond(servers['one node'], 16)
+    report([await profiler.stop()], rate * SECONDS)
   }
 } finally {
   await Promise.all([stopBind(), ...started.map(({ daemon }) => daemon.end('SIGKILL'))])

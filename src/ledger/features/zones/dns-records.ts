@@ -38,7 +38,7 @@ export function createRecord(
   if (isFailure(terms)) return terms
   const set = readSet(context, terms, 0)
   if (isFailure(set)) return set
-  if (RecordSets.of(context).countIn(zone.id) >= RECORDS_OF_ZONE_MAX)
+  if (!RecordSets.of(context).hasRoomIn(zone.id, RECORDS_OF_ZONE_MAX))
     return refuse({ code: 'too-many-records', name: zone.name, max: RECORDS_OF_ZONE_MAX })
   const ttl = terms.ttl ?? set.sample?.ttl
   const refused = checkSetSize(context, set, ttl)

@@ -55,6 +55,7 @@ export class NamedRecords {
 export class RecordSets {
   readonly #byNameKey = new Map<string, NamedRecords>()
   readonly #countByZone = new Map<number, number>()
+  readonly #growthByZone = new Map<number, number>()
 
   private constructor(private readonly context: CommandContext) {}
 
@@ -73,10 +74,12 @@ export class RecordSets {
     return named
   }
 
-  countIn(zoneId: number): number {
+  /** Counting reads an index entry for each record, which a record that replaces another can do without. */
+  hasRoomIn(zoneId: number, max: number): boolean {
+    if ((this.#growthByZone.get(zoneId) ?? 0) < 0) return true
     const count = this.#countByZone.get(zoneId) ?? this.context.rows.names.recordCount(zoneId)
     this.#countByZone.set(zoneId, count)
-    return count
+    return count < max
   }
 
   save(old: DnsRecord | null, record: DnsRecord): void {
@@ -97,7 +100,9 @@ export class RecordSets {
     else named?.remove(record)
     const count = this.#countByZone.get(record.zoneId)
     if (count !== undefined) this.#countByZone.set(record.zoneId, count + difference)
+    this.#growthByZone.set(record.zoneId, (this.#growthByZone.get(record.zoneId) ?? 0) + difference)
     this.context.state.undo.push(() => {
+      this.#growthByZone.clear()
       this.#byNameKey.clear()
       this.#countByZone.clear()
     })
