@@ -1,5 +1,5 @@
 // Damaged updates, most of them signed afterwards, go to a real node. Each is answered, and the zone stays sound.
-// IPAM_FUZZ_MESSAGES sets how many, and IPAM_TEST_SEED which.
+// IPAM_FUZZ_MINUTES makes it go on for that long, and IPAM_TEST_SEED chooses other messages.
 import { testSeed } from '../support/depth.js'
 import { seededRandom } from '../support/seeded-random.js'
 import { t } from '../support/tap.js'
@@ -11,7 +11,8 @@ import { randomUpdate } from './random-updates.js'
 import { addKey, connectTo, signed, updateOf } from './update-client.js'
 
 const ZONE = 'corp.example'
-const MESSAGES = Number(process.env.IPAM_FUZZ_MESSAGES ?? 4000)
+const MESSAGES = 4000
+const MINUTES = Number(process.env.IPAM_FUZZ_MINUTES ?? 0)
 const CLIENTS = 4
 
 t.setTimeout(3_600_000)
@@ -22,10 +23,11 @@ t.test('no update ends or stalls a node', needs('dig'), async t => {
   await addKey(node.url, ZONE)
   const counts: { [rcode: string]: number } = {}
   let longestMs = 0
+  const endMs = performance.now() + MINUTES * 60_000
   const fuzz = async (client: number): Promise<void> => {
     const random = seededRandom(CLIENTS * testSeed + client)
     const connection = await connectTo(node)
-    for (let n = client; n < MESSAGES; n += CLIENTS) {
+    for (let n = client; n < MESSAGES || performance.now() < endMs; n += CLIENTS) {
       const update = updateOf(ZONE, randomUpdate(random))
       const message =
         n % 10 === 0 ? damaged(signed(update), random) : signedIfPossible(damaged(update, random))
