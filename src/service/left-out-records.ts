@@ -4,7 +4,7 @@ import type { Reads } from '../store/index.js'
 import { allPages } from './all-pages.js'
 
 export type LeftOutRecord = Pick<DnsRecord, 'id' | 'name' | 'type'> & { readonly reason: string }
-type Found = { readonly floor: number; readonly records: readonly LeftOutRecord[] }
+type Found = Pick<Zone, 'floor' | 'changed'> & { readonly records: readonly LeftOutRecord[] }
 
 export const LEFT_OUT_SHOWN_MAX = 100
 
@@ -14,16 +14,19 @@ const kept = new WeakMap<ZoneView, Map<number, Found>>()
 /** The first `LEFT_OUT_SHOWN_MAX`, in id order. */
 export function leftOutRecordsOf(reads: Reads, { id }: Pick<Zone, 'id'>): readonly LeftOutRecord[] {
   const zones = reads.zones()
-  const floor = zones.byId(id)?.floor
+  const zone = zones.byId(id)
   // Also for a caller who does not see the zone, and so must neither get nor fill what is kept.
   const isEmpty = reads.names.recordPage(id, { afterId: 0, limit: 1 }).length === 0
-  if (floor === undefined || isEmpty) return []
+  if (zone === null || isEmpty) return []
   const byZone = kept.get(zones) ?? new Map<number, Found>()
   const found = byZone.get(id)
-  // Each change of a record raises the floor.
-  if (found?.floor === floor) return found.records
+  const { floor, changed } = zone
+  // Only a command version that raises the floor with each record can store such a record. So none stays none.
+  const isCurrent =
+    found?.floor === floor && (found.records.length === 0 || found.changed === changed)
+  if (isCurrent) return found.records
   const records = readLeftOut(reads, id)
-  kept.set(zones, byZone.set(id, { floor, records }))
+  kept.set(zones, byZone.set(id, { floor, changed, records }))
   return records
 }
 

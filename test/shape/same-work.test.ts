@@ -53,6 +53,7 @@ const rules: readonly Rule[] = [
     exceptions: {
       'dhcp/crowd.long.test.ts': 'a flood must outlast the election timeout',
       'dhcp/restore/judge.test.ts': 'only with RESTORE_SECONDS',
+      'dns/updates-fuzz.long.test.ts': 'only with IPAM_FUZZ_MINUTES',
       'export/properties/run.ts': 'only with EXPORT_SECONDS or PREVIEW_SECONDS',
       'http/conflict-check.test.ts': 'stands for work of one millisecond',
       'import/every-cell.test.ts': 'only with CELL_SECONDS',
