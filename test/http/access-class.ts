@@ -12,7 +12,12 @@ export type AccessClass =
   /** Everybody gets an answer, cut to what they may see. */
   | { readonly kind: 'list'; readonly one: Case }
   /** About an object, which is 404 outside the scope; or about a place, which is 403 or 404 there. */
-  | { readonly kind: 'object' | 'place'; readonly level: Level; readonly one: Case }
+  | {
+      readonly kind: 'object' | 'place'
+      readonly level: Level
+      readonly one: Case
+      readonly makesKey?: true
+    }
   /** Imports and webhooks: they need `manage` somewhere, and belong to their maker. */
   | { readonly kind: 'job'; readonly isChange: boolean; readonly one: Case }
 
@@ -38,6 +43,13 @@ export const about =
   })
 export const view = (path: string) => about('object', 'view')(`GET ${path}`)
 export const [allocate, manage] = [about('object', 'allocate'), about('object', 'manage')]
+/** A narrowed token makes no key, which would outlive it. */
+export const makeKey = (line: string, body: unknown): AccessClass => ({
+  kind: 'object',
+  level: 'manage',
+  one: { request: ask(line, body) },
+  makesKey: true,
+})
 export const manageAt = about('place', 'manage')
 export const ungranted = (line: string, body?: unknown, ...given: Request[]): AccessClass => ({
   kind: 'closed',

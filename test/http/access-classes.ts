@@ -8,6 +8,7 @@ import {
   ask,
   type Classes,
   list,
+  makeKey,
   manage,
   manageAt,
   newNetwork,
@@ -260,7 +261,7 @@ const native: Classes = {
   ),
   listPublishedNames: view('zones/{side}.example/names'),
   listZoneKeys: view('zones/{side}.example/keys'),
-  createZoneKey: manage('POST zones/{side}.example/keys', zoneKey),
+  createZoneKey: makeKey('POST zones/{side}.example/keys', zoneKey),
   deleteZoneKey: manage(
     'DELETE zones/{side}.example/keys/{side}-{n}',
     undefined,

@@ -68,6 +68,7 @@ function expectedOf(
       return isConfined ? [200, 403] : 'ok'
     case 'object':
     case 'place': {
+      if (accessClass.makesKey && narrowing !== undefined) return [403]
       if (hasRole(accessClass.level === 'view' ? 'user' : 'manager')) return 'ok'
       if (side === 'blue' && hasLevel(accessClass.level)) return 'ok'
       if (side === 'blue' || !isConfined) return [403]

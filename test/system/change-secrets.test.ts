@@ -93,7 +93,7 @@ t.test('the secret and the CA change, and no request fails', { skip }, async t =
     await statusSays('swap', [3])
     t.match(
       await cluster.ipam(second, 'cluster', 'status').catch(String),
-      /Next, step 2: on node 3, .* sealed with the old secret: 4\./,
+      /Next, step 2: on node 3, .* sealed with the old secret: 5\./,
     )
     t.strictSame(await whatWorks(second), ALL_WORKS, 'in the middle of step 2')
     await runStep(use, third)

@@ -150,7 +150,7 @@ t.test('a single node gets a secret of its own, also after an interrupted restor
   for (const name of ['restoring', 'restoring.db', 'secret.new'])
     writeFileSync(join(directory, name), '')
   const { text } = await restore(directory, '--json', ...oldSecrets('first', 'second'))
-  t.has(JSON.parse(text), { sealed_anew: 4, sealed_unreadable: 0 })
+  t.has(JSON.parse(text), { sealed_anew: 5, sealed_unreadable: 0 })
   const secret = readFileSync(join(directory, 'secret'), 'utf8')
   t.notMatch(secret, secretOf(''))
 
@@ -183,9 +183,9 @@ t.test('a file that is of no use is refused, and nothing is left', async t => {
 t.test('a restore says which values the node will not open', async t => {
   for (const [name, flags, text] of [
     ['one', configOf('second'), /cannot open 1 value \(1 webhook secret\)\n.*--old-secret-file/],
-    ['some', oldSecrets('first'), /anew .* 1 value .*\n.*cannot open 3 values/],
-    ['none', [], /old secret is needed to open 4 values .*\n.*--old-secret-file/],
-    ['unknown', configOf('missing'), /cannot tell .* 4 values .*cannot read secret_file/],
+    ['some', oldSecrets('first'), /anew .* 1 value .*\n.*cannot open 4 values/],
+    ['none', [], /old secret is needed to open 5 values .*\n.*--old-secret-file/],
+    ['unknown', configOf('missing'), /cannot tell .* 5 values .*cannot read secret_file/],
   ] as const)
     t.match(await restore(join(folder, name), ...flags), { code: 0, text }, name)
 
