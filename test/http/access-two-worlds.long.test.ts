@@ -310,8 +310,11 @@ const script = [
 
 /** What is random, and ids and revisions, which count hidden things too. Whether there is one is still compared. */
 const counters: readonly (readonly [RegExp, string])[] = [
-  [/\b[\da-f]{8}-[\da-f-]{27}\b|(?<=[/"])[\da-f]{12}(?=")|whsec_[\w-]+/g, '#'],
-  [/\b(net|alloc|range|reservation|num|pool|vrf|webhook|grant|team|zone|record)-\d+/g, '$1-#'],
+  [/\b[\da-f]{8}-[\da-f-]{27}\b|(?<=[/"])[\da-f]{12}(?=")|whsec_[\w-]+|(?<="secret":")[^"]+/g, '#'],
+  [
+    /\b(net|alloc|range|reservation|num|pool|vrf|webhook|grant|team|zone|zone-key|record)-\d+/g,
+    '$1-#',
+  ],
   [/("(?:\w+_)?(?:id|revision|serial)(?<!vlan_id)":)"?\d[\d.:-]*"?/g, '$1#'],
   [/(\/api\/[a-z/-]+\/)\d+/g, '$1#'],
   [/\b(id:?|revision|found at|hostmaster\.localhost\.) \d[\d.:-]*/gi, '$1 #'],
