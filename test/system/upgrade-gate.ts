@@ -38,6 +38,16 @@ export async function newWritesOf(site: Site): Promise<NewWrite[]> {
   throw new Error(`no writes are listed for command version ${COMMAND_VERSION}`)
 }
 
+/** Stores what the older release has of these writes. */
+export async function storeReleasedWrites(site: Site): Promise<void> {
+  const olderVersion = await commandVersionOf(site.url)
+  for (const [version, prepare] of WRITES_BY_VERSION)
+    for (const { name, send } of version <= olderVersion ? await prepare(site) : []) {
+      const { status } = (await send(site)) as { status: number }
+      if (status >= 300) throw new Error(`the older release answered ${status} to ${name}`)
+    }
+}
+
 /** @param site an upgraded node */
 export async function checkNewWrites(
   t: Test,
@@ -56,6 +66,8 @@ async function recordsAndRules({ url }: Site): Promise<NewWrite[]> {
   const networks = (await call(url, '/api/v1/networks')).body as { id: string; cidr: string }[]
   const alias = `${ZONE}/records/${records.find(({ type }) => type === 'CNAME')?.id}`
   const scope = `/api/v1/networks/${networks.find(({ cidr }) => cidr === SCOPE_CIDR)?.id}/dhcp`
+  const hosts = (await call(url, '/api/v1/allocations')).body as { id: string; hostname: string }[]
+  const host = `/api/v1/allocations/${hosts.find(({ hostname }) => hostname === 'printer')?.id}/dhcp`
   const add = (body: object): NewWrite => waiting('POST', `${ZONE}/records`, body)
   const rules = [{ name: 'phones', match: { mac: ['00:04:f2:*'] }, deny: true }]
   return [
@@ -67,6 +79,8 @@ async function recordsAndRules({ url }: Site): Promise<NewWrite[]> {
     waiting('PATCH', alias, { data: 'note.lab.example' }),
     waiting('PATCH', ZONE, { ns_ttl: 86_400 }),
     waiting('PATCH', scope, { rules }),
+    waiting('PATCH', scope, { shares_wire_with: ['192.168.7.0/24'], router: '192.168.5.2' }),
+    waiting('PATCH', host, { lease_time: 600, other_macs: ['52:54:00:05:00:03'] }),
   ]
 }
 

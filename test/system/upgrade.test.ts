@@ -27,7 +27,7 @@ import {
   withTestOptions,
 } from './upgrade-daemons.js'
 import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
-import { checkNewWrites, type NewWrite, newWritesOf } from './upgrade-gate.js'
+import { checkNewWrites, type NewWrite, newWritesOf, storeReleasedWrites } from './upgrade-gate.js'
 import {
   differences,
   emptyLists,
@@ -167,6 +167,7 @@ async function prepareOlder(site: Site): Promise<Older> {
   const paths = await listPathsOf(url)
   const hasZones = paths.includes('/api/v1/zones')
   if (hasZones) paths.push(...(await fillFeatures(site)))
+  if (hasZones) await storeReleasedWrites(site)
   const newWrites = hasZones ? await newWritesOf(site) : []
   const imports = paths.includes('/api/v1/imports') ? await prepareImports(site) : null
   if (imports) paths.push(...Object.values(imports).map(each => `/api/v1/imports/${each}/rows`))
