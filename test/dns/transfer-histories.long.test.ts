@@ -97,6 +97,7 @@ for (let seed = 1; seed <= SEEDS; seed++)
       () => send('delete', `${recordIds.pop()}`, undefined, 'DELETE'),
     ]
     const seldom = [
+      () => send('zone', 'zones/blue.example', { ttl: pick([30, 60, 90]) }, 'PATCH'),
       () => send('move', `networks/${pick(networks)}/move`, { vrf: pick(['blue', 'default']) }),
       () => send('move', `networks/${pick(networks)}/move`, { vrf: 'default' }),
     ]
@@ -130,5 +131,5 @@ for (let seed = 1; seed <= SEEDS; seed++)
       )
     }
     t.same([...kinds].sort(), ['full', 'incremental', 'soa'])
-    t.equal(succeeded.size, 11, `every kind of change was made: ${[...succeeded]}`)
+    t.equal(succeeded.size, 12, `every kind of change was made: ${[...succeeded]}`)
   })

@@ -12,6 +12,7 @@ const VARYING_FIELDS = [
   /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes)$/,
   // The build, and the sizes of its files.
   /(\b|_)(version|commit|commandVersion|program|bytes|stateBytes|headerBytes)$/,
+  /ipam version .*\| out\.(rows\.0\.)?server$/,
 ]
 
 const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [

@@ -80,4 +80,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(16, record, { isReleased: false })
+await writeGoldenFixture(16, record)
