@@ -1,5 +1,7 @@
 // Makes a stopped node's directory one that an earlier release can start on. This program can start on it at every point.
+
 import { join, resolve } from 'node:path'
+import { COMMAND_VERSION } from '../ledger/index.js'
 import { oldestWayBack, type Release } from '../lib/index.js'
 import {
   type DirectoryIdentity,
@@ -131,7 +133,8 @@ function versionOf({ kind, data }: Entry): number {
 }
 
 function tooNew(subject: string, commandVersion: number, release: Release): DowngradeRefusal {
-  const possible = oldestWayBack(commandVersion)
+  // This program's own release is no way back.
+  const possible = commandVersion < COMMAND_VERSION ? oldestWayBack(commandVersion) : null
   const remedy =
     possible === null
       ? `The upgrade was not held, or the hold was lifted. ${RESTORE}`
