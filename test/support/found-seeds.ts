@@ -11,7 +11,8 @@ export type SoakKind =
 
 /** Add a seed together with the fix, and say in a comment what it found. */
 export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
-  walk: [],
+  // A member deletes a key for updates, which the judge of grants did not know.
+  walk: [261951754],
   model: [],
   simulator: [],
   kill: [],

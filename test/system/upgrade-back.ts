@@ -1,6 +1,6 @@
 // Takes a cluster of the older release up with `upgrade.hold`, and back with `ipam downgrade`, while it is in use.
 import { deepStrictEqual } from 'node:assert'
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Test } from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
@@ -55,7 +55,10 @@ type Written = {
 
 /** @returns that program's release, or null unless a hold keeps a way back to it */
 export function wayBackTo(program: string): string | null {
-  const [, version] = execFileSync(process.execPath, [program, '--version']).toString().split(/\s/)
+  // The first release has no such flag, and prints nothing here.
+  const [, version] = spawnSync(process.execPath, [program, '--version'])
+    .stdout.toString()
+    .split(/\s/)
   const release = RELEASES.findLast(each => each.version === version)
   return release?.isWayBack && release.commandVersion < COMMAND_VERSION ? release.version : null
 }

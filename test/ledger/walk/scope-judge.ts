@@ -109,12 +109,13 @@ export class ScopeJudge {
 
   #judge({ id, terms, narrowing }: Caller, change: Change): void {
     const { action, entity, entityId, before, after } = change
-    const level = LEVELS.indexOf(/^(network|range|record)$/.test(entity) ? 'manage' : 'allocate')
+    const hasNoCreator = /^(range|record|zone-key)$/.test(entity)
+    const level = LEVELS.indexOf(entity === 'network' || hasNoCreator ? 'manage' : 'allocate')
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
-    // A split's parts are their source's, and ranges and records have no creator. What was discovered or kept is anybody's.
+    // A split's parts are their source's. What was discovered or kept is anybody's.
     const isNobodys = after?.discovered || after?.kept
-    const isOwn = creator === id || entity === 'range' || entity === 'record' || isNobodys
+    const isOwn = creator === id || hasNoCreator || isNobodys
     const spots = [before, after].flatMap(image => (image ? this.#spotOf(change, image) : []))
     for (const spot of [...spots, ...placesNewlyShared(change)]) {
       const allows = (term: Term) =>
@@ -134,7 +135,7 @@ export class ScopeJudge {
   #spotOf({ action, entity, entityId }: Change, image: Image): Spot {
     if (entity === 'network') return spotOfNetwork(image)
     if (entity === 'number') return { pool: Number(image.pool_id) }
-    if (entity === 'record') return { zone: Number(image.zone_id) }
+    if (entity === 'record' || entity === 'zone-key') return { zone: Number(image.zone_id) }
     if (!/^(allocation|range|reservation)$/.test(entity))
       throw new Error(`no grant allows ${action}`)
     const vrf = Number(image.vrf_id ?? this.rows.reservation(entityId)?.vrfId)
