@@ -2,7 +2,7 @@
 // and can be stopped and restarted on the same port.
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { freePorts } from './processes.js'
 
 export type ReceivedEvent = {
   /** The path it was sent to. */
@@ -30,12 +30,13 @@ export class WebhookReceiver {
 
   /** Starts listening; on the same port as before when reopened. */
   async open(): Promise<this> {
+    // The system could give a port of its own choice to another program while this is closed.
+    this.#port ||= (await freePorts(1))[0] ?? 0
     const server = createServer((request, response) => this.#receive(request, response))
     await new Promise<void>((ready, failed) => {
       server.once('error', failed)
       server.listen(this.#port, '127.0.0.1', ready)
     })
-    this.#port = (server.address() as AddressInfo).port
     this.#server = server
     return this
   }
