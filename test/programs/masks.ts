@@ -20,10 +20,10 @@ const VARYING_TEXTS: readonly (readonly [RegExp, string])[] = [
   [/\/[\w/.-]*ipam-programs-\w+/g, 'DIRECTORY'],
   [/\bipam_\w{49}\b|\beyJ[\w-]+\.[\w-]+\.[\w-]+/g, 'TOKEN'],
   [/\bipam_\w{4}\b/g, 'HINT'],
-  [/\bwhsec_[\w+/=-]+/g, 'SECRET'],
+  [/\bwhsec_[\w+/=-]+|^[\w+/]{43}=$/g, 'SECRET'],
   // The first digits of these are the thing's id, and the last come from the cluster's random one.
   [/(0000[\da-f]{4}-[\da-f]{4}-8[\da-f]{3})-[\da-f]{4}-[\da-f]{12}\b/g, '$1'],
-  [/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UUID'],
+  [/(\b|(?<=_))[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, 'UUID'],
   [/\b[\da-z]{26}\b/g, 'SHARE'],
   [/\b[\da-f]{64}\b|-[\da-f]{54}-[\da-f]{5}\b|^[\da-f]{5}-[\da-f]{5}$/g, 'HASH'],
   [/(?<=changes\/|audit-logs\/)\d+/g, 'REVISION'],
