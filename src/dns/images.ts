@@ -14,7 +14,8 @@ export function publisherOf(image: Image): Publisher | null {
   const address = parseAddress(String(image.ip))
   if (address === null || image.end_ip !== null || image.status !== 'allocated') return null
   if (image.unpublished === true) return null
-  const [vrfId, hostname] = [image.vrf_id as number, image.hostname as string | null]
+  const vrfId = image.vrf_id as number
+  const hostname = image.hostname as string | null
   const { family, value: first } = address
   const details = {
     customFields: (image.custom_fields ?? {}) as CustomFields,

@@ -67,7 +67,8 @@ t.test("a member's key stops and goes on with her grant", async t => {
   t.equal(await update(), 'REFUSED')
 
   await must(`record delete ${ZONE} a`)
-  t.match(await admin(`zone delete ${ZONE}`), { code: 1, err: /still has keys/ })
+  for (const flag of ['--dry-run', '--yes'])
+    t.match(await admin(`zone delete ${ZONE} ${flag}`), { code: 1, err: /still has keys/ })
   await must(`zone key delete ${ZONE} certs`)
   t.match(await admin(`zone delete ${ZONE}`), { code: 0 })
 })

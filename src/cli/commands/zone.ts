@@ -15,7 +15,7 @@ import {
 } from '../output.js'
 import { commaSeparated, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
-import { keyCommand } from './zone-key.js'
+import { keyCommand, requireNoKeys } from './zone-key.js'
 
 const PATH = '/api/v1/zones'
 export const ZONE_HELP = 'such as lab.example, or a CIDR for its reverse zone'
@@ -169,6 +169,7 @@ function deleteCommand(io: ProcessIo): Command {
           409,
           `zone ${zone.name} still has ${counted(zone.record_count, 'record')}; see ipam record list ${zone.name}`,
         )
+      await requireNoKeys(client, zone.name)
       const lines = [`This would delete zone ${zone.name}, and its names would no longer resolve.`]
       return { answer: { deleted: zone }, lines }
     }
