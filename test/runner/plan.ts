@@ -14,6 +14,7 @@ const ALONE = ['dhcp/crowd.long', 'dns/flood.long', 'system/kill']
 /** A real DHCP client gives up after seconds. So these run in a round of their own, where nothing hogs a processor. */
 const WITH_DHCP_CLIENTS = [
   'dhcp/clients.long',
+  'dhcp/copied-site.long',
   'dhcp/growth.long',
   'dhcp/interfaces.long',
   'dhcp/probing.long',
