@@ -72,6 +72,7 @@ const aimed: readonly Command[] = [
 type Work = {
   readonly reads: ReadonlyMap<string, number>
   readonly writes: number
+  readonly isAccepted: boolean
   readonly isBlocked: boolean
 }
 
@@ -108,15 +109,59 @@ function measure(state: CountedLedger, command: Command, userId: number | null):
   const isBlocked = code === 'claim-in-the-way' || code === 'too-many-rows'
   buildRights()
   measured = null
-  return { reads: state.counter?.take() ?? new Map(), writes: written() - before, isBlocked }
+  const reads = state.counter?.take() ?? new Map()
+  return { reads, writes: written() - before, isAccepted: outcome.ok, isBlocked }
+}
+
+/**
+ * The smaller and the larger state, with the same plan. A command that only one of them accepts, such as a merge that
+ * is too large for the other, is taken back. Otherwise a network's id would name two things from then on.
+ */
+class StatePair {
+  readonly #images: readonly Uint8Array[]
+  readonly #states: CountedLedger[]
+  readonly #kept: { command: Command; userId: number | null; revision: number }[] = []
+
+  constructor(images: readonly Uint8Array[]) {
+    this.#images = images
+    this.#states = images.map(CountedLedger.of)
+  }
+
+  get small(): CountedLedger {
+    return this.#states[0] as CountedLedger
+  }
+
+  measure(command: Command, userId: number | null): [small: Work, large: Work] {
+    const { revision } = this.small
+    const [small, large] = this.#states.map(one => measure(one, command, userId)) as [Work, Work]
+    if (small.isAccepted === large.isAccepted) this.#kept.push({ command, userId, revision })
+    else this.#replayKept(small.isAccepted ? 0 : 1)
+    return [small, large]
+  }
+
+  close(): void {
+    for (const { db } of this.#states) db.close()
+  }
+
+  #replayKept(index: number): void {
+    const former = this.#states[index] as CountedLedger
+    former.db.close()
+    const state = CountedLedger.of(this.#images[index] as Uint8Array)
+    for (const { command, userId, revision } of this.#kept) {
+      state.revision = revision
+      state.execute(command, userId)
+    }
+    state.revision = former.revision
+    this.#states[index] = state
+  }
 }
 
 t.test('no command reads more on a larger state, unless it changes more', async t => {
   const images = await Promise.all(SIZES.map(lopsidedState))
   const grown = new Map<string, string>()
   const usedCaps = new Set<unknown>()
-  const run = (states: readonly CountedLedger[], command: Command, userId: number | null) => {
-    const [small, large] = states.map(state => measure(state, command, userId)) as [Work, Work]
+  const run = (states: StatePair, command: Command, userId: number | null) => {
+    const [small, large] = states.measure(command, userId)
     const allowed = SLACK_ROWS + READS_PER_WRITE * Math.max(0, large.writes - small.writes)
     for (const [source, rows] of large.reads) {
       const fewer = small.reads.get(source) ?? 0
@@ -128,10 +173,10 @@ t.test('no command reads more on a larger state, unless it changes more', async 
       else grown.set(`${command.type}: ${source}`, `${fewer} to ${rows} rows, as user ${userId}`)
     }
   }
-  const inRound = (play: (states: [CountedLedger, CountedLedger]) => void) => {
-    const states = images.map(CountedLedger.of) as [CountedLedger, CountedLedger]
+  const inRound = (play: (states: StatePair) => void) => {
+    const states = new StatePair(images)
     play(states)
-    for (const { db } of states) db.close()
+    states.close()
   }
   for (const userId of [MEMBER, ADMIN, null])
     inRound(states => {
@@ -145,7 +190,8 @@ t.test('no command reads more on a larger state, unless it changes more', async 
       const order = commandTypes.map(type => ({ type, rank: rank(type) }))
       for (const { type } of order.sort((a, b) => a.rank - b.rank))
         for (const userId of [MEMBER, ADMIN, null]) {
-          const draw = new Draw(random, states[0].reads, START_MS + states[0].revision, 0, false)
+          const { reads, revision } = states.small
+          const draw = new Draw(random, reads, START_MS + revision, 0, false)
           run(
             states,
             draw.sensible(() => drawCommand(draw, type)),
