@@ -41,7 +41,7 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     '65,536 contents',
   ],
   [
-    /^(network\.|pool\.|dhcp\.set|transaction)/,
+    /^(network\.|pool\.|subnet\.create|dhcp\.set|transaction)/,
     /^claims .* first BETWEEN/,
     '65,536 under own_only',
   ],
