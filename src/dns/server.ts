@@ -32,6 +32,8 @@ export type DnsOptions = {
   readonly allow: readonly string[]
   readonly staleForMs: number
   readonly updatesPerMinute: number
+  /** The node needs no sign-in, so keys without an owner work. */
+  readonly isOpen: boolean
 }
 export type DnsDependencies = { readonly log: Log; readonly registry: Registry }
 
@@ -88,7 +90,7 @@ export class DnsServer implements Receiver {
   }
 
   serve(service: Service): void {
-    const dependencies = { service, log: this.#log }
+    const dependencies = { service, log: this.#log, isOpen: this.#options.isOpen }
     const transfers = new Transfers({ ...dependencies, count: this.#transferred })
     const hosts = (): string[] => this.#listeners.listening().map(({ host }) => host)
     const notifier = new Notifier(hosts, dependencies)

@@ -27,6 +27,7 @@ export type DirectoryContents =
       readonly clusterId: number
       readonly own: Member
       readonly ownerlessWebhookUrls: readonly string[]
+      readonly ownerlessKeyNames: readonly string[]
     }
   /** One of several members. `own` is its entry in the member list, if it has received that. */
   | { readonly kind: 'member'; readonly nodeId: number; readonly own: Member | null }
@@ -49,10 +50,12 @@ export async function readDirectoryContents(directory: string): Promise<Director
   const { members, clusterId } = state.cluster
   const own = members.find(member => member.nodeId === nodeId) ?? null
   if (own === null || members.length > 1) return { kind: 'member', nodeId, own }
-  const { isUntouched, ownerlessWebhookUrls } = readStateUsage(state.databasePath)
+  const { isUntouched, ownerlessWebhookUrls, ownerlessKeyNames } = readStateUsage(
+    state.databasePath,
+  )
   if (isUntouched && !(await hasUnappliedWork(directory, identity, state)))
     return { kind: 'untouched', nodeId, isFounded: true }
-  return { kind: 'single', nodeId, clusterId, own, ownerlessWebhookUrls }
+  return { kind: 'single', nodeId, clusterId, own, ownerlessWebhookUrls, ownerlessKeyNames }
 }
 
 async function contentsWithoutState(

@@ -145,12 +145,13 @@ export async function openNode(
 
 /** DNS and DHCP, where switched on. They listen before the cluster is joined, so that a port in use is reported at once. */
 async function openServers(
-  { dns, dhcp }: Config,
+  { dns, dhcp, coreAuthMode }: Config,
   dependencies: Pick<NodeResources, 'log' | 'registry'>,
   closing: CleanupStack,
 ): Promise<readonly Server[]> {
   const servers: Server[] = []
-  if (dns.listen.length > 0) servers.push(new DnsServer(dns, dependencies))
+  const isOpen = coreAuthMode === 'open'
+  if (dns.listen.length > 0) servers.push(new DnsServer({ ...dns, isOpen }, dependencies))
   if (dhcp.interfaces.length > 0) servers.push(new DhcpServer(dhcp, dependencies))
   for (const server of servers) {
     closing.add('sockets of DNS or DHCP', () => server.close())

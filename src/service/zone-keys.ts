@@ -10,10 +10,11 @@ export type KeyStanding = { readonly owner: string | null; readonly loss: Loss |
 export function standingOfKey(
   { service }: Access,
   key: Pick<ZoneKey, 'userId' | 'zoneId'>,
+  isOpen: boolean,
 ): KeyStanding {
   const identities = service.nodeView.reads.identities()
   const owner = key.userId === null ? null : (identities.user(key.userId)?.username ?? null)
-  return { owner, loss: lossOfKey(identities, key, service.nowMs()) }
+  return { owner, loss: lossOfKey(identities, key, { timeMs: service.nowMs(), isOpen }) }
 }
 
 /** In base64. */

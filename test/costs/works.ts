@@ -157,7 +157,13 @@ async function measureAnswers({ meter, directory }: Bench): Promise<Costs> {
   // A node at rest has no open transaction.
   await filled.close()
   const store = await open(directory)
-  const options = { listen: [], allow: ['127.0.0.1/32'], staleForMs: 0, updatesPerMinute: 1 }
+  const options = {
+    listen: [],
+    allow: ['127.0.0.1/32'],
+    staleForMs: 0,
+    updatesPerMinute: 1,
+    isOpen: true,
+  }
   const server = new DnsServer(options, { log: silentLog, registry: new Registry() })
   server.serve(serviceOf(store))
   await askAll(server, 0)

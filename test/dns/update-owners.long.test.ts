@@ -1,9 +1,14 @@
 // A key has no more rights than its owner has at the time of the update.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { sized } from '../../src/dns/transfer/tsig-record.js'
 import { ipam } from '../support/command-line.js'
+import { Daemon } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { checkLogged, temporaryDirectory } from '../system/cluster-of-three.js'
-import { startDnsNodes } from './nodes.js'
-import { sendUpdate, signed, updateOf } from './update-client.js'
+import { checkLogged, killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
+import { create, startDnsNodes } from './nodes.js'
+import { transfer, transferRequest } from './transfer-client.js'
+import { addKey, KEY, KEY_BODY, sendUpdate, signed, updateOf } from './update-client.js'
 
 const PASSWORD = 'correct horse battery'
 const ZONE = 'corp.example'
@@ -71,4 +76,41 @@ t.test("a member's key stops and goes on with her grant", async t => {
     t.match(await admin(`zone delete ${ZONE} ${flag}`), { code: 1, err: /still has keys/ })
   await must(`zone key delete ${ZONE} certs`)
   t.match(await admin(`zone delete ${ZONE}`), { code: 0 })
+})
+
+t.test('a key that was made without sign-in stops once sign-in is required', async t => {
+  const [node] = await startDnsNodes(t, 1, { IPAM_ADMIN_PASSWORD: PASSWORD })
+  await create(node.url, 'zones', { name: ZONE })
+  await addKey(node.url, ZONE, { transfer: true })
+  const useKey = async () => [
+    await sendUpdate(node, signed(updateOf(ZONE, ['add a 5 TXT "a"']))),
+    (await transfer(node, sized(signed(transferRequest(ZONE).subarray(2))))).rcode,
+  ]
+  t.same(await useKey(), ['NOERROR', 'NOERROR'])
+
+  await checkLogged(t, node.daemon, /the first admin was created/)
+  await node.daemon.end('SIGTERM')
+  const { options } = node.daemon
+  const environment = { ...options.environment, IPAM_AUTH_CORE: 'required' }
+  const closed = new Daemon({ ...options, environment })
+  killOnTeardown(t, [closed])
+  closed.start()
+  await closed.ready()
+  t.same(await useKey(), ['REFUSED', 'REFUSED'])
+  await checkLogged(t, closed, /"cause":"no-owner".*--secret-file/)
+
+  const home = temporaryDirectory(t)
+  const admin = (line: string) =>
+    ipam(line.split(' '), { IPAM_SERVER: node.url, IPAM_PASSWORD: PASSWORD, HOME: home })
+  await admin(`login --server ${node.url} --user admin`)
+  const { out } = await admin(`zone key list ${ZONE} --json`)
+  t.match(JSON.parse(out), [{ owner: null, stopped_reason: 'right-lost' }])
+
+  const secretFile = join(home, 'secret')
+  writeFileSync(secretFile, KEY_BODY.secret)
+  await admin(`zone key delete ${ZONE} ${KEY.name}`)
+  await admin(
+    `zone key add ${ZONE} ${KEY.name} --names * --types TXT --transfer --secret-file ${secretFile}`,
+  )
+  t.same(await useKey(), ['NOERROR', 'NOERROR'], 'the cure in the log works')
 })

@@ -150,7 +150,7 @@ t.test(
     new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
     new Probes({ registry } as ConstructorParameters<typeof Probes>[0])
     new DnsServer(
-      { listen: [], allow: [], staleForMs: 0, updatesPerMinute: 1 },
+      { listen: [], allow: [], staleForMs: 0, updatesPerMinute: 1, isOpen: true },
       { log: silentLog, registry },
     )
     const metrics = registry.getMetricsAsArray()

@@ -5,6 +5,8 @@ import { existsSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } f
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { Test } from 'tap'
+import { create } from '../dns/nodes.js'
+import { addKey } from '../dns/update-client.js'
 import { Daemon, freePorts, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { runPiped, Terminal } from '../support/terminal.js'
@@ -101,6 +103,8 @@ t.test('a single node keeps its data, its password and its webhook', async t => 
   const body = { url: `${receiver.url}/hook` }
   const hook = await call(single.url, '/api/v1/webhooks', { method: 'POST', body })
   receiver.secrets.set('/hook', (hook.body as { secret_key: string }).secret_key)
+  await create(single.url, 'zones', { name: 'lab.example' })
+  await addKey(single.url, 'lab.example')
   // A node is ready while it still hashes the password.
   await until('admin exists', () =>
     readFileSync(logFile, 'utf8').includes('the first admin was created'),
@@ -109,7 +113,10 @@ t.test('a single node keeps its data, its password and its webhook', async t => 
 
   const terminal = new Terminal(init, { environment: { HOME: home } })
   await terminal.answer('Go on?', 'no\n')
-  t.match(await terminal.ended(), { code: 1, out: /Every request needs a token[\s\S]*\/hook/ })
+  t.match(await terminal.ended(), {
+    code: 1,
+    out: /Every request needs a token[\s\S]*\/hook[\s\S]*DNS key updater .* stops/,
+  })
   t.same(readdirSync(dir), ['data'])
 
   t.match(await ipam(init), { code: 0, out: /keeps all its data/ })

@@ -120,7 +120,10 @@ async function grow(growth: Growth, io: ProcessIo): Promise<string> {
   })
 }
 
-function changesForClients(machine: Machine, { ownerlessWebhookUrls }: SingleNode): string[] {
+function changesForClients(
+  machine: Machine,
+  { ownerlessWebhookUrls, ownerlessKeyNames }: SingleNode,
+): string[] {
   const hasOwnCertificate = machine.given['http.tls.cert'] !== undefined
   const trust = hasOwnCertificate
     ? 'The certificate of http.tls stays.'
@@ -136,6 +139,10 @@ function changesForClients(machine: Machine, { ownerlessWebhookUrls }: SingleNod
     ...(wasOpen(machine) ? [signIn] : []),
     ...ownerlessWebhookUrls.map(
       url => `- This webhook was made without sign-in, and ${webhookFate}: ${escapeControls(url)}`,
+    ),
+    ...ownerlessKeyNames.map(
+      name =>
+        `- The DNS key ${name} was made without sign-in, and stops. Sign in, delete it, and add it again; --secret-file keeps its secret.`,
     ),
   ]
 }

@@ -14,6 +14,7 @@ type TransferKind = (typeof transferKinds)[number]
 export type TransferDependencies = {
   readonly service: Service
   readonly log: Log
+  readonly isOpen: boolean
   readonly count: (kind: TransferKind) => void
 }
 /** `zone` is the row that the records belong to. */
@@ -100,8 +101,9 @@ export class Transfers {
     const isListed = zone.secondaries.some(secondary => secondary.address === source)
     if (isListed && (zone.tsig === null || hasTransferKey)) return true
     if (!key?.mayTransfer || key.zoneId !== zone.id) return false
-    const nowMs = this.#dependencies.service.nowMs()
-    return lossOfKey(this.#access.view.reads.identities(), key, nowMs, 'transfer') === null
+    const { service, isOpen } = this.#dependencies
+    const now = { timeMs: service.nowMs(), isOpen }
+    return lossOfKey(this.#access.view.reads.identities(), key, now, 'transfer') === null
   }
 
   async *#wholeZone({ id }: Zone): AsyncGenerator<Part> {

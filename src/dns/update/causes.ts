@@ -65,6 +65,7 @@ export const causes = {
     'REFUSED',
     'Only updates with a TSIG signature are taken. Make a key with ipam zone key add.',
   ],
+  'no-owner': ['REFUSED', `The key was made without sign-in, which is now required. ${NEW_OWNER}`],
   'unknown-key': [
     'NOTAUTH',
     'No key for updates has this name. Compare it with ipam zone key list.',

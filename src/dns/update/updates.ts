@@ -21,6 +21,7 @@ import { readUpdate } from './read-update.js'
 type Dependencies = {
   readonly service: Service
   readonly log: Log
+  readonly isOpen: boolean
   readonly count: (rcode: Rcode) => void
 }
 
@@ -88,8 +89,9 @@ export class Updates {
     if (zone === null) return { cause: 'no-such-zone' }
     if (!key) return { cause: 'transfer-key' }
     if (key.zoneId !== zone.id) return { cause: 'other-zone' }
-    const loss = lossOfKey(reads.identities(), key, this.dependencies.service.nowMs())
-    if (loss !== null) return { cause: loss }
+    const { service, isOpen } = this.dependencies
+    const loss = lossOfKey(reads.identities(), key, { timeMs: service.nowMs(), isOpen })
+    if (loss !== null) return { cause: key.userId === null ? 'no-owner' : loss }
     // UDP repeats, and a signature holds for five minutes.
     const hash = sha256(`DNS update\n${key.id}\n${signature.mac.toString('hex')}`)
     const idempotency = { scopeHash: hash, requestHash: hash }

@@ -12,6 +12,8 @@ export type StateUsage = {
   readonly hasUsers: boolean
   /** Of the webhooks that were made without sign-in. */
   readonly ownerlessWebhookUrls: readonly string[]
+  /** Of the keys for DNS updates that were made without sign-in. */
+  readonly ownerlessKeyNames: readonly string[]
 }
 
 const CACHE_BYTES = 1 << 20
@@ -28,13 +30,15 @@ export function readStateUsage(databasePath: string): StateUsage {
     // One transaction, as a running node moves lines into blocks.
     db.exec('BEGIN')
     const state = readState(db)
-    const { user, webhook } = state.sequences
+    const { user, webhook, 'zone-key': zoneKey } = state.sequences
     const urls = 'SELECT url FROM webhooks WHERE user_id = ? ORDER BY id'
+    const keyNames = 'SELECT name FROM zone_keys WHERE user_id IS NULL ORDER BY id'
     return {
       isUntouched: isUntouched(db, state),
       hasUsers: user > 0,
       ownerlessWebhookUrls:
         webhook > 0 ? db.prepare<[number], string>(urls).pluck().all(NO_OWNER) : [],
+      ownerlessKeyNames: zoneKey > 0 ? db.prepare<[], string>(keyNames).pluck().all() : [],
     }
   } finally {
     db.close()

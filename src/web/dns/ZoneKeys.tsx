@@ -73,7 +73,12 @@ const columnsOf = (open: ListProps['open']): Column<Api.ZoneKey>[] => [
     title: t('owner'),
     cell: ({ owner, stopped_reason: reason }) => (
       <>
-        {owner} {reason !== null && <span className="wrong-word">{t('dnsKeyStopped')}</span>}
+        {owner}{' '}
+        {reason !== null && (
+          <span className="wrong-word">
+            {t(owner === null ? 'dnsKeyNoOwner' : 'dnsKeyStopped')}
+          </span>
+        )}
       </>
     ),
   },

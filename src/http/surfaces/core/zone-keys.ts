@@ -51,14 +51,15 @@ const ZoneKey = view<Omit<KeyRow, 'secret'>, Call>('ZoneKey', {
   names: [strings, ({ names }) => names],
   types: [strings, ({ types }) => types],
   transfer: [Type.Boolean(), ({ mayTransfer }) => mayTransfer],
-  owner: [stringOrNull, (key, call) => standingOfKey(call.access, key).owner],
+  owner: [stringOrNull, (key, call) => standingOf(key, call).owner],
   stopped_reason: [
     Type.String({
       nullable: true,
       enum: [...losses, null],
-      description: 'What its owner has lost; null while its updates are taken.',
+      description:
+        'What its owner has lost; null while its updates are taken. A key without an owner has `right-lost` while sign-in is required.',
     }),
-    (key, call) => standingOfKey(call.access, key).loss,
+    (key, call) => standingOf(key, call).loss,
   ],
   created_at: timestampField(({ createdMs }) => createdMs),
 })
@@ -125,6 +126,10 @@ const deleteZoneKey = defineRoute({
     return { status: 204, body: null, headers }
   },
 })
+
+function standingOf(key: Omit<KeyRow, 'secret'>, { access, app }: Call) {
+  return standingOfKey(access, key, app.options.auth === 'open')
+}
 
 /** A retry gets the secret of the first try. @throws ApiError 409 */
 function storedSecretOf({ app, view }: Call, { id, name }: Pick<KeyRow, 'id' | 'name'>): string {

@@ -52,7 +52,8 @@ function checkRights(
   const most = Math.max(prerequisites.length, changes.length)
   if (most > UPDATE_ITEMS_MAX)
     return invalid('changes', most, because('count-max', { max: UPDATE_ITEMS_MAX }))
-  const loss = lossOfKey(context.identities, key, context.timeMs)
+  // Sign-in is an option of each node, so the node that took the update has judged a key without an owner.
+  const loss = lossOfKey(context.identities, key, { timeMs: context.timeMs, isOpen: true })
   if (loss !== null) return refuseUpdate(loss, { name: zone.name, recordType: 'SOA' })
   const isOutside = ({ name }: { readonly name: string }) =>
     context.state.zones.longestFor(name)?.id !== zone.id

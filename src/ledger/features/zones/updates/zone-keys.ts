@@ -87,14 +87,18 @@ export function saveZoneKey({ rows, state }: CommandContext, key: ZoneKey): void
   state.zones.putKey(key)
 }
 
+/** `isOpen`: the node needs no sign-in. */
+type KeyMoment = { readonly timeMs: number; readonly isOpen: boolean }
+
 /** Why the key may not be used now, for updates or for a transfer; null if it may. */
 export function lossOfKey(
   identities: Pick<IdentityView, 'user' | 'rightsOf'>,
   { userId, zoneId }: Pick<ZoneKey, 'userId' | 'zoneId'>,
-  timeMs: number,
+  { timeMs, isOpen }: KeyMoment,
   use: 'update' | 'transfer' = 'update',
 ): Loss | null {
-  if (userId === null) return null
+  // Anybody could have made it, so it may do only what anybody may.
+  if (userId === null) return isOpen ? null : 'right-lost'
   const loss = lossOf(identities.user(userId), { timeMs })
   if (loss !== null) return loss
   const rights = identities.rightsOf(userId, null)
