@@ -11,8 +11,12 @@ export type SoakKind =
 
 /** Add a seed together with the fix, and say in a comment what it found. */
 export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
-  // A member deletes a key for updates, which the judge of grants did not know.
-  walk: [261951754],
+  walk: [
+    // A member deletes a key for updates, which the judge of grants did not know.
+    261951754,
+    // A merge ends a kept address, which the judge of previews expected to be handed over.
+    240033465,
+  ],
   model: [],
   simulator: [],
   kill: [],

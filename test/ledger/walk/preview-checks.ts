@@ -19,6 +19,8 @@ type Contents = {
   readonly networks: readonly Network[]
   /** For each kind, from a thing's id to that of the network that it lies directly in; 0 for none. */
   readonly homes: Readonly<Record<Kind, ReadonlyMap<number, number>>>
+  /** Of the reservations that an import keeps. */
+  readonly keptIds: ReadonlySet<number>
 }
 type Preview = { readonly said: ReturnType<Ledger['plan']['preview']>; readonly before: Contents }
 
@@ -79,7 +81,12 @@ export function checkPreview(ledger: Ledger, { said, before }: Preview, outcome:
     const orphans = [...before.homes[kind]].filter(([, home]) =>
       deleted.some(({ id }) => id === home),
     )
-    const heirs = orphans.map(([id]) => after.homes[kind].get(id))
+    // A kept address gives way if it becomes the network's own. Nothing else may end.
+    const hasGivenWay = (id: number) =>
+      kind === 'reservations' && before.keptIds.has(id) && !after.keptIds.has(id)
+    const heirs = orphans
+      .filter(([id]) => !hasGivenWay(id))
+      .map(([id]) => after.homes[kind].get(id))
     deepStrictEqual(
       heirs,
       Array(handedOver).fill(said.changed[0]?.id),
@@ -124,5 +131,8 @@ function contentsOf(ledger: Ledger): Contents {
     ranges: inEach(id => ledger.plan.rangesOf(id)),
     networks: new Map(networks.map((one, index) => [one.id, parentOf(one, index)?.id ?? 0])),
   }
-  return { networks, homes }
+  const kept = inEach((...place) =>
+    ledger.rows.reservationsIn(...place, ALL).filter(({ isKept }) => isKept),
+  )
+  return { networks, homes, keptIds: new Set(kept.keys()) }
 }
