@@ -19,6 +19,7 @@ import {
   UsageError,
 } from './errors.js'
 import { headingOf, inHelpOrder } from './help-groups.js'
+import { warnOfIgnoredOptions } from './ignored-options.js'
 import { findLocalNode } from './local-node.js'
 import { paintFor } from './terminal.js'
 
@@ -77,6 +78,7 @@ export async function runProgram(
       invoked,
     )
     configure(root, io)
+    root.hook('preAction', (_, command) => warnOfIgnoredOptions(command, io))
     await root.parseAsync(args, { from: 'user' })
     return exitCodes.done
   } catch (error) {

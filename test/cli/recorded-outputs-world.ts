@@ -11,7 +11,7 @@ import { makeAuthority } from '../../src/lib/index.js'
 import { systemClock } from '../../src/raft/index.js'
 import { openDatabase } from '../../src/store/open.js'
 import { lease } from '../http/dhcp-leases.js'
-import { Harness } from '../http/harness.js'
+import { Harness, type Reply } from '../http/harness.js'
 import { PASSWORD, startOffice } from '../http/office.js'
 import { foundAtVersion } from '../support/held-directory.js'
 import { StoreGateway } from '../support/store-gateway.js'
@@ -22,6 +22,10 @@ export type World = {
   /** `DIR` in a word stands for the world's directory, `INVITATION` for the id last printed. */
   readonly run: (words: readonly string[]) => Promise<Result & { readonly err: string }>
   readonly happen: (event: string) => Promise<void>
+  readonly directory: string
+  readonly gateway: StoreGateway
+  /** Sends a request as the admin. */
+  readonly call: (method: string, path: string, body?: object) => Promise<Reply>
 }
 
 const SHEET = 'network,ip,hostname\n10.50.0.0/24,10.50.0.5,old-1\nfd00:50::/64,fd00:50::5,old-2\n'
@@ -112,6 +116,9 @@ export async function startWorld(t: Test): Promise<World> {
   }
   let invitation = ''
   return {
+    directory,
+    gateway,
+    call: (method, path, body) => office.callWithToken(token, method, path, body),
     run: async words => {
       const args = words.map(word =>
         word.replace('DIR', directory).replace('INVITATION', invitation),

@@ -12,7 +12,7 @@ export const ROWS_PATH = '/api/v1/imports/{id}/rows'
 /** Row limit for table output; other formats include every row. */
 export const SHOWN_ROWS_MAX = 200
 
-type Row = Answer<'GET', typeof ROWS_PATH>[number]
+export type Row = Answer<'GET', typeof ROWS_PATH>[number]
 
 export const columns: readonly Column<Row>[] = [
   { title: 'ROW', value: row => row.row },

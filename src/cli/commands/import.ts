@@ -8,6 +8,7 @@ import { CommandError, exitCodes, UsageError } from '../errors.js'
 import { readNetBox } from '../netbox.js'
 import { formatCell, isHumanReadable, type Output } from '../output.js'
 import { promptLine } from '../password.js'
+import { previewFree, previewUndo } from './import-dry-run.js'
 import { freeKept } from './import-kept.js'
 import { columns, ROWS_PATH, readLeftBehind, SHOWN_ROWS_MAX, showRows } from './import-rows.js'
 import { runToCompletion, showStatus, throwIfIncomplete } from './import-run.js'
@@ -88,12 +89,15 @@ export function importCommand(io: ProcessIo): Command {
     // With --yes the rows are printed last, which is too late to refuse a column.
     if (output.choice !== null)
       chooseColumns(output.choice, [{} as never], isHumanReadable(output) ? columns : [])
-    if (options.undo !== undefined) {
-      await undoImport(client, io, output, options.undo)
-      return
-    }
-    if (options.apply !== undefined) return applyImport(client, io, output, options.apply)
-    if (options.free !== undefined) return freeKept(client, output, options.free)
+    const { undo, apply, free } = options
+    const isPreview = options.dryRun === true
+    if (file !== undefined && (undo ?? apply ?? free) !== undefined)
+      io.stderr('warning: the file is ignored with --undo, --apply and --free\n')
+    if (undo !== undefined)
+      return isPreview ? previewUndo(client, output, undo) : undoImport(client, io, output, undo)
+    if (apply !== undefined) return applyImport(client, io, output, apply)
+    if (free !== undefined)
+      return isPreview ? previewFree(client, output, free) : freeKept(client, output, free)
     if ((file === undefined) === (url === undefined))
       throw new UsageError('name a file, or --from-netbox, or an import with --undo')
     const source =
@@ -104,7 +108,6 @@ export function importCommand(io: ProcessIo): Command {
           )
     const planned = await upload(client, source, options, io)
     io.stderr(unlistedFilesText(source, output.format === 'csv' ? [] : planned.note_parts))
-    const isPreview = options.dryRun === true
     const showsPlan = options.yes !== true || isPreview || planned.steps === 0
     if (showsPlan) await showRows(client, io, output, planned)
     // A corrected file may change nothing but the list that the take-over shows.
