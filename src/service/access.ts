@@ -23,6 +23,7 @@ import {
 import type { ChangePosition, Reads } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
 import type { OpenSink } from './changes/watch-hub.js'
+import { MemberWrites } from './hosts/member-writes.js'
 import { Refused, replayedFrom } from './refusals.js'
 import { refusalSeenBy } from './scope/refusals.js'
 import { Sight } from './scope/sight.js'
@@ -138,12 +139,20 @@ export class Access {
     return store.isLoading ? gateway.read({ ...AS_IT_IS, timeoutMs: this.timeoutMs }) : null
   }
 
-  /** @param version the lowest command version to apply it under @throws GatewayError */
+  /** @param version the lowest command version to apply it under @throws GatewayError, Refused */
   async submit(
     command: Command,
     idempotency: IdempotencyKey | null,
     version = 1,
   ): Promise<Outcome> {
+    const writes = MemberWrites.of(this)
+    if (writes?.needsCheck(command)) {
+      await this.read()
+      const isRetry = idempotency !== null && this.storedOutcome(idempotency) !== null
+      const refusal = isRetry ? null : await writes.checkCommand(command)
+      const { revision } = this
+      if (refusal !== null) return { ok: false, refusal, revision, originalRevision: revision }
+    }
     const { timeoutMs } = this
     const permission = this.#namedPermission()
     const [origin, principal] = [this.#origin(), this.#principal(permission)]

@@ -121,6 +121,7 @@ export {
   POINTS_MIN,
 } from './forecast.js'
 export { gatewayHostOf, gatewayNameSteps, namingStep } from './gateway-names.js'
+export { asNamesake, fullNameOf, HostNameRule, isLease, type Namesake } from './hosts/host-names.js'
 export { freeKept } from './imports/free-kept.js'
 export { readNameAddresses } from './imports/name-addresses.js'
 export type { ListedLoss } from './imports/row-losses.js'
@@ -168,8 +169,6 @@ export {
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export {
   areOneDevice,
-  fullNameOf,
-  isLease,
   newNameBudget,
   otherAddressOf,
   otherFamilyNetworksOf,

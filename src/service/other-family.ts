@@ -2,20 +2,15 @@
 import {
   type Allocation,
   ANY_NETWORK,
-  dnsNameOf,
-  fqdnOf,
-  isClientNamed,
-  isDhcpLease,
-  isImportedLease,
-  isUnpublished,
   keysOf,
   type Network,
   PUBLISHERS_MAX,
   shareMac,
-  withBothRecords,
 } from '../ledger/index.js'
 import { tagValue } from '../lib/index.js'
 import type { Reads } from '../store/index.js'
+import type { Access } from './access.js'
+import { asNamesake, fullNameOf, HostNameRule } from './hosts/host-names.js'
 
 /** How many more rows may be read. The addresses of one request share it, as thousands may be called `gateway`. */
 export type NameBudget = { rows: number }
@@ -23,45 +18,38 @@ export type NameBudget = { rows: number }
 export const newNameBudget = (): NameBudget => ({ rows: PUBLISHERS_MAX })
 
 /**
- * The host's address of the other family. The two must be the only ones with their full name in their VRF, and must
- * not differ in MAC or owner.
+ * The host's address of the other family. The two must be the only ones that represent their full name in their VRF,
+ * and must not differ in MAC or owner.
  */
 export function otherAddressOf(
   host: Allocation,
-  reads: Reads,
+  access: Access,
   budget = newNameBudget(),
 ): Allocation | null {
-  let other: Allocation | null = null
-  for (const namesake of namesakesOf(host, reads, budget)) {
-    if (namesake.family === host.family || other !== null) return null
-    other = namesake
-  }
-  const hasReadAll = budget.rows >= 0
-  return hasReadAll && other !== null && areOneDevice(host, other) ? other : null
-}
-
-/** Of our DHCP server, or of one whose leases were imported. */
-export function isLease(claim: Allocation): boolean {
-  return isDhcpLease(claim) || isImportedLease(claim)
+  const { reads } = access.view
+  const name = fullNameOf(host, reads)
+  if (name === null) return null
+  const addresses = [host, ...namesakesOf(host, name, reads, budget)]
+  if (budget.rows < 0) return null
+  const namesakes = addresses.map(address => ({ ...asNamesake(address, reads), address }))
+  const [first, other, third] = new HostNameRule(access).representatives(name, namesakes)
+  if (first?.id !== host.id || other === undefined || third !== undefined) return null
+  return other.family !== host.family && areOneDevice(host, other.address) ? other.address : null
 }
 
 /** The other addresses with its full name in its VRF, until the budget is spent. */
-function* namesakesOf(host: Allocation, reads: Reads, budget: NameBudget): Generator<Allocation> {
-  const name = fullNameOf(host, reads)
-  for (const key of name === null ? [] : keysOf(name))
+function* namesakesOf(
+  host: Allocation,
+  name: string,
+  reads: Reads,
+  budget: NameBudget,
+): Generator<Allocation> {
+  for (const key of keysOf(name))
     for (const namesake of reads.names.claimsNamed(key)) {
       if (--budget.rows < 0) return
       const isOther = namesake.id !== host.id && namesake.vrfId === host.vrfId
       if (isOther && fullNameOf(namesake, reads) === name) yield namesake
     }
-}
-
-/** null unless somebody gave this single, live address a name that may be published. */
-export function fullNameOf(claim: Allocation, reads: Reads): string | null {
-  if (claim.hostname === null || claim.kind !== 'address' || claim.status !== 'allocated')
-    return null
-  if (isUnpublished(claim) || isClientNamed(claim) || isImportedLease(claim)) return null
-  return fqdnOf(withBothRecords(claim), reads.zones()) ?? dnsNameOf(claim.hostname)
 }
 
 export function areOneDevice(one: Allocation, other: Allocation): boolean {

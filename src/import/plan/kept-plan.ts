@@ -59,7 +59,10 @@ export function* planKept(
 }
 
 /** The addresses that a refused step would have taken. */
-export function addressesOfRefused(command: ImportCommand, shown: () => ShownRow): KeptAddress[] {
+export function addressesOfRefused(
+  command: ImportCommand,
+  shown: () => Pick<ShownRow, 'row' | 'sheet' | 'value' | 'cells'>,
+): KeptAddress[] {
   const isPlacing = command.type === 'allocation.create' || command.type === 'reservation.add'
   if (!isPlacing || isOfDhcp(command) || 'isHold' in command || 'outside' in command) return []
   const { row, sheet, value, cells } = shown()

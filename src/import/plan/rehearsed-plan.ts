@@ -1,5 +1,5 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
-import type { ImportCommand, Surprise } from '../../ledger/index.js'
+import type { ImportCommand, Refusal, Surprise } from '../../ledger/index.js'
 import type { Clause, Sentence } from '../clauses/clause.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { Mentioned } from '../mentioned.js'
@@ -22,6 +22,8 @@ export type PlanRequest = {
   /** A fresh view for each try. */
   readonly state: () => PlanningState
   readonly word: (surprise: Extract<Surprise, { result: 'refused' }>) => Clause
+  /** A check that the ledger does not make. A row that fails it is refused, and loses its step. */
+  readonly checkStep?: (step: ImportCommand) => Refusal | null
   /** Changes the planned rows or adds some, before they are rehearsed. */
   readonly amend?: ((plan: Iterable<PlannedRow | null>) => Iterable<PlannedRow | null>) | undefined
 }
@@ -58,13 +60,35 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     const parts = new PlanParts(rows.roughCount, version)
     const keeping = { mentioned, found: [] as readonly KeptAddress[] }
     const plan = makePlan(rows, request.state(), options, notes, refused, keeping)
-    for (const _ of parts.fill(request.amend?.(plan) ?? plan)) yield null
-    const toKeep = [...keeping.found]
+    const refusedAddresses: KeptAddress[] = []
+    const checked = checkRows(request, request.amend?.(plan) ?? plan, refusedAddresses)
+    for (const _ of parts.fill(checked)) yield null
+    const toKeep = [...keeping.found, ...refusedAddresses]
     const isStale = yield* rehearse(request, parts, tries < TRIES_MAX ? refused : null, toKeep)
     if (isStale) continue
     const last = yield* planKept(request, parts, toKeep)
     for (const _ of parts.seal()) yield null
     return { parts, notes: [...notes, ...last.notes], kept: last.kept }
+  }
+}
+
+/** @param toKeep gets the addresses of the rows that `checkStep` refuses */
+function* checkRows(
+  { checkStep, word }: PlanRequest,
+  plan: Iterable<PlannedRow | null>,
+  toKeep: KeptAddress[],
+): Generator<PlannedRow | null> {
+  const planned = { vrfs: [], networks: [], allocations: [] }
+  for (const row of plan) {
+    const refusal = row?.step && checkStep?.(row.step.command)
+    if (!row?.step || !refusal) {
+      yield row
+      continue
+    }
+    if (toKeep.length < OTHER_ROWS_MAX)
+      toKeep.push(...addressesOfRefused(row.step.command, () => row))
+    const reason = [word({ row: row.row, result: 'refused', refusal, planned })]
+    yield { ...row, result: 'refused', reason, changes: [], step: null }
   }
 }
 

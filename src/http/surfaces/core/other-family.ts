@@ -31,7 +31,7 @@ const otherAddress = defineRoute({
     const { reads } = call.view
     const text = call.param('id')
     const host = reads.allocation(requireId('Allocation', text)) ?? notFound('Allocation', text)
-    const other = otherAddressOf(host, reads)
+    const other = otherAddressOf(host, call.access)
     return { status: 200, body: `[${other === null ? '' : views.Allocation.toJson(other, reads)}]` }
   },
 })
@@ -71,14 +71,14 @@ export async function submitForHosts(
   return submitted
 }
 
-function otherFamilyWarnings({ view }: Call, steps: readonly TransactionStep[]): Warning[] {
+function otherFamilyWarnings({ view, access }: Call, steps: readonly TransactionStep[]): Warning[] {
   const ids = new Set(steps.flatMap(addressIdOf))
   const budget = newNameBudget()
   const warnings: Warning[] = []
   for (const id of ids) {
     if (warnings.length === WARNINGS_MAX || budget.rows <= 0) break
     const host = view.reads.allocation(id)
-    const other = host && otherAddressOf(host, view.reads, budget)
+    const other = host && otherAddressOf(host, access, budget)
     if (other === null || ids.has(other.id)) continue
     const ip = formatAddress(other.family, other.first)
     warnings.push({ code: 'other-family-stays', name: other.hostname ?? '', ip })

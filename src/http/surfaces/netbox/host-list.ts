@@ -1,7 +1,7 @@
 // Pages the hosts of the inventory. Which address stands for a name follows from all addresses, so the first page
 // finds the ids, and the node keeps them for the pages that follow. Each page reads its hosts again.
 import { createHash, randomUUID } from 'node:crypto'
-import { visitInSlices } from '../../../service/index.js'
+import { asNamesake, HostNameRule, type Namesake, visitInSlices } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import { withSignal } from '../../call-signal.js'
@@ -10,7 +10,14 @@ import type { Answer, Route } from '../../route.js'
 import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { invalidBody } from './errors.js'
-import { type Host, hostAt, hostKind, hostWithId, withOtherAddress } from './hosts.js'
+import {
+  breakTemplates,
+  type Host,
+  hostAt,
+  hostKind,
+  hostWithId,
+  withOtherAddress,
+} from './hosts.js'
 import { linkTo, presentSelectedFields } from './lists.js'
 import { schemasOf } from './object-routes.js'
 import {
@@ -73,7 +80,8 @@ async function answerPage(query: ListQuery, context: Context): Promise<Answer> {
     if (host === null || !matches(host)) return
     const otherId = otherIds[from + index]
     const whole = otherId ? withOtherAddress(host, otherId, context.reads) : host
-    results.push(JSON.stringify(presentSelectedFields(hostKind, whole, query.part, context)))
+    const shown = presentSelectedFields(hostKind, whole, query.part, context)
+    results.push(breakTemplates(JSON.stringify(shown)))
   })
   const link = (to: number, after: string | null) =>
     linkTo({ query, context }, { offset: to, after, start: null })
@@ -107,24 +115,27 @@ async function keptIds(
   return found
 }
 
-/** The oldest address of a family that has a name. */
-type Oldest = { readonly id: number; readonly isMatch: boolean }
+type Candidate = Namesake & { readonly isMatch: boolean }
 
-/** A name stands for its oldest address of each family, whatever the filter. @throws ApiError 400 */
+/** A name stands for its oldest representative of each family, whatever the filter. @throws ApiError 400 */
 async function findIds(context: Context, matches: (host: Host) => boolean): Promise<HostIds> {
   // The names come first, so that only those of the answer are held in memory.
-  const byName = new Map<string, { 4?: Oldest; 6?: Oldest }>()
+  const byName = new Map<string, { fullName: string; candidates: Candidate[] }>()
   await visitHosts(context, host => {
-    if (matches(host)) byName.set(host.name, {})
+    if (matches(host)) byName.set(host.name, { fullName: host.fullName, candidates: [] })
     if (byName.size > HOSTS_MAX)
       throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
   })
   await visitHosts(context, host => {
-    const oldest = byName.get(host.name)
-    if (oldest !== undefined) oldest[host.family] ??= { id: host.id, isMatch: matches(host) }
+    const candidates = byName.get(host.name)?.candidates
+    candidates?.push({ isMatch: matches(host), ...asNamesake(host, context.reads) })
   })
+  const rule = new HostNameRule(context.call.access)
   const others = new Map<number, number>()
-  await visitInSlices(context.call.access, byName.values(), ({ 4: four, 6: six }) => {
+  await visitInSlices(context.call.access, byName.values(), ({ fullName, candidates }) => {
+    const addresses = rule.representatives(fullName, candidates)
+    const four = addresses.find(({ family }) => family === 4)
+    const six = addresses.find(({ family }) => family === 6)
     const primary = four ?? six
     if (primary?.isMatch) others.set(primary.id, four && six ? six.id : 0)
   })

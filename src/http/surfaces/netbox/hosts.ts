@@ -18,10 +18,15 @@ import { defineShownKind } from './object-kind.js'
 import { presentReference, referenceFilters } from './tag-references.js'
 
 /** Its primary address: that of IPv4 if it has one. `tags` include the labels that it inherits. */
-export type Host = Allocation & { readonly name: string; readonly other?: Allocation }
+export type Host = Allocation & {
+  readonly fullName: string
+  /** The full name, followed by the VRF unless that is the default. */
+  readonly name: string
+  readonly other?: Allocation
+}
 
 /** Ansible runs what looks like a template in a host's variables. */
-const TEMPLATE = /\{[{%#]/
+const TEMPLATE = /\{(?=[{%#])|#(?=jinja2:)/g
 
 /** @returns null unless somebody gave this static address a name, so that a DHCP client cannot pose as a host */
 export function hostAt(address: Allocation, reads: Reads): Host | null {
@@ -29,7 +34,7 @@ export function hostAt(address: Allocation, reads: Reads): Host | null {
   if (name === null) return null
   // Ansible merges hosts of one name.
   const vrf = address.vrfId === DEFAULT_VRF_ID ? '' : `@${reads.vrf(address.vrfId)?.name}`
-  return { ...address, name: name + vrf, tags: withInheritedTags(address, reads) }
+  return { ...address, fullName: name, name: name + vrf, tags: withInheritedTags(address, reads) }
 }
 
 /** @returns null if the address is no host's any more */
@@ -95,8 +100,16 @@ export const hostKind = defineShownKind({
   },
 })
 
+/**
+ * Puts a space into each template marker, as in `{ {`, because Ansible's `compose` can turn any text of a host into a
+ * variable. JSON's own syntax has no such marker, so only strings change.
+ */
+export function breakTemplates(json: string): string {
+  return json.replaceAll(TEMPLATE, '$& ')
+}
+
 function withoutTemplates(fields: CustomFields): CustomFields {
   return Object.fromEntries(
-    Object.entries(fields).filter(([name, value]) => !TEMPLATE.test(`${name} ${value}`)),
+    Object.entries(fields).filter(([name, value]) => !`${name} ${value}`.match(TEMPLATE)),
   )
 }

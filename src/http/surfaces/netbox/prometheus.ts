@@ -2,8 +2,17 @@
 // with the same labels as NetBox's prometheus-sd plugin.
 
 import { Type } from '@sinclair/typebox'
-import { type Allocation, formatAddress, fqdnOf } from '../../../ledger/index.js'
-import { visitInSlices, withInheritedTags } from '../../../service/index.js'
+import { type Allocation, dnsNameOf, formatAddress, fqdnOf, keysOf } from '../../../ledger/index.js'
+import { valueAt } from '../../../lib/index.js'
+import {
+  asNamesake,
+  fullNameOf,
+  HostNameRule,
+  isLease,
+  type Namesake,
+  visitInSlices,
+  withInheritedTags,
+} from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { entryNamed } from '../../commands/catalogue-entries.js'
 import type { Route } from '../../route.js'
@@ -44,22 +53,76 @@ export const prometheusRoutes: readonly Route[] = [
       await call.awaitRead()
       const context = contextOf(call)
       const matches = matcherOf(addressKind, listQuery, context)
-      const targets: string[] = []
+      const listed: Allocation[] = []
       await visitInSlices(call.access, await addressKind.all(context, listQuery.filters), item => {
         const allocation = item as unknown as Allocation
         if (item === null || allocation.hostname === null || !matches(item)) return
-        if (targets.length === TARGETS_MAX)
+        if (listed.length === TARGETS_MAX)
           throw new ApiError(
             400,
             'invalid',
             `There are more than ${TARGETS_MAX} targets: add a filter.`,
           )
-        targets.push(JSON.stringify(targetOf(allocation, context)))
+        listed.push(allocation)
+      })
+      const impostors = await findImpostors(listed, context)
+      const targets: string[] = []
+      await visitInSlices(call.access, listed, allocation => {
+        const { id, family, first } = allocation
+        const target = targetOf(allocation, context)
+        // It stays a target, so that a name conflict never ends its monitoring.
+        if (impostors.has(id)) {
+          const ip = formatAddress(family, first)
+          target.targets = [family === 6 ? `[${ip}]` : ip]
+          target.labels[`${LABEL_PREFIX}full_name`] = ip
+        }
+        targets.push(JSON.stringify(target))
       })
       return { status: 200, body: `[${targets}]` }
     },
   },
 ]
+
+/** The ids of the listed addresses whose name belongs to another host. All VRFs count, as no label tells them apart. */
+async function findImpostors(
+  listed: readonly Allocation[],
+  { call: { access }, reads }: Context,
+): Promise<Set<number>> {
+  const byName = new Map<string, { targets: Allocation[]; hosts: Namesake[] }>()
+  const keys = new Set<string>()
+  await visitInSlices(access, listed, target => {
+    const name =
+      fullNameOf(target, reads) ?? fqdnOf(target, reads.zones()) ?? dnsNameOf(target.hostname ?? '')
+    if (name === null) return
+    valueAt(byName, name, { targets: [], hosts: [] }).targets.push(target)
+    for (const key of keysOf(name)) keys.add(key)
+  })
+  await visitInSlices(access, addressesWithKeys(keys, reads), address => {
+    const name = address === null || isLease(address) ? null : fullNameOf(address, reads)
+    if (address !== null && name !== null) byName.get(name)?.hosts.push(asNamesake(address, reads))
+  })
+  const rule = new HostNameRule(access)
+  const impostors = new Set<number>()
+  await visitInSlices(access, byName, ([name, { targets, hosts }]) => {
+    if (hosts.length === 0) return
+    const ids = new Set(rule.representatives(name, hosts).map(({ id }) => id))
+    // A lease is no host, but keeps a name that DNS publishes for it.
+    for (const target of targets)
+      if (!ids.has(target.id) && fqdnOf(target, reads.zones()) === null) impostors.add(target.id)
+  })
+  return impostors
+}
+
+/** Yields null after each key, so that the caller can also pause between keys that have no address. */
+function* addressesWithKeys(
+  keys: Iterable<string>,
+  reads: Context['reads'],
+): Generator<Allocation | null> {
+  for (const key of keys) {
+    yield* reads.names.claimsNamed(key)
+    yield null
+  }
+}
 
 function targetOf(allocation: Allocation, context: Context) {
   const { id, family, first, hostname, tags, description, details } = allocation
