@@ -55,3 +55,32 @@ t.test('a retry is replayed, though the CIDR names no network or another by then
   t.equal((await remove()).status, 204)
   t.equal((await admin(`GET networks/${id}`)).status, 200, 'the new network stays')
 })
+
+t.test('a mistyped CIDR in every step is looked up once, and so is the key', async t => {
+  const { admin, gateway } = await startScoped(t)
+  const { reads } = gateway.store
+  const searches = t.capture(reads, 'surroundings', reads.surroundings)
+  const keyLookups = t.capture(reads.plan, 'storedOutcome', reads.plan.storedOutcome)
+  const steps = Array(50).fill({ allocate: { network_id: '10.9.0.0/24' } })
+  t.equal((await admin('POST transactions', { steps }, { 'idempotency-key': 'k' })).status, 404)
+  t.equal(searches().length, 1)
+  t.equal(keyLookups().length, 1)
+})
+
+t.test('many CIDRs are found without searching every VRF for each', async t => {
+  const { admin, make, gateway } = await startScoped(t)
+  for (let n = 0; n < 50; n++) await make('vrfs', { name: `vrf-${n}` })
+  const cidrs = Array.from({ length: 400 }, (_, n) => `2001:DB8:${n}::/64`)
+  await make('transactions', { steps: cidrs.map(cidr => ({ create_network: { cidr } })) })
+  const { reads } = gateway.store
+  const searches = t.capture(reads, 'surroundings', reads.surroundings)
+  const steps = cidrs.map(network_id => ({ allocate: { network_id } }))
+  await make('transactions', { steps })
+  t.equal(searches().length, 0)
+  t.equal(new Set(await listed(admin, 'allocations', 'network_id')).size, cidrs.length)
+  await make('networks', { cidr: cidrs[7], vrf: 'vrf-3' })
+  t.match(await admin('POST transactions', { steps }), {
+    status: 409,
+    json: { vrfs: ['default', 'vrf-3'] },
+  })
+})

@@ -1,12 +1,12 @@
 // /api/v1 takes a CIDR wherever it takes a network's id. This puts the id in its place before a handler sees the request.
 import { type TSchema, Type } from '@sinclair/typebox'
-import { parseCidr } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
-import { ApiError, invalidValueError } from '../answer/api-error.js'
+import { visitInSlices } from '../../service/index.js'
+import { invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { storedOutcome } from '../commands/submit.js'
 import type { Route } from '../route.js'
-import { formatId, notFound } from './ids.js'
+import { findNetworkIds } from './cidr-lookup.js'
+import { formatId } from './ids.js'
 
 type Json = { [name: string]: unknown }
 
@@ -51,8 +51,11 @@ export class NetworkCidrs {
   /** Call it before the body is read, whose check may read the network. @returns null if there is nothing to await */
   replaceInPath(call: Call, query: Json): Promise<void> | null {
     if (!this.#isCidrInPath(call)) return null
-    return this.#read(call).then(() => {
-      call.request.params.id = idOf(call, call.param('id'), query.vrf)
+    return this.#read(call).then(async () => {
+      const text = call.param('id')
+      const vrfName = vrfNameOf(query.vrf)
+      const ids = await findNetworkIds(call, new Map([[vrfName, new Set([text])]]))
+      call.request.params.id = ids.get(vrfName)?.get(text) ?? text
       call.sentInPlaceOfIds = { vrf: query.vrf }
     })
   }
@@ -76,21 +79,34 @@ export class NetworkCidrs {
     // A retry must be the same request, though its CIDRs may name other networks by then.
     call.sentInPlaceOfIds = { vrf, body: structuredClone(body) }
     if (found.length > 0) await this.#read(call)
-    const vrfs = found.map(({ holder }) => holder.vrf ?? vrf)
-    const isGone = (text: string) =>
-      isCidr(text) && this.route.method !== 'GET' && storedOutcome(call, body, 0) !== null
-    const orNone = (text: string) => (isGone(text) ? NO_NETWORK : text)
-    for (const [index, { holder, name }] of found.entries()) {
+    const fields = found.map(field => ({ vrfName: vrfNameOf(field.holder.vrf ?? vrf), ...field }))
+    const cidrs = new Map<string | null, Set<string>>()
+    await visitInSlices(call.access, fields, ({ holder, name, vrfName }) => {
+      const texts = cidrs.get(vrfName) ?? new Set<string>()
+      const parts = [holder[name] as string | string[]].flat().flatMap(text => text.split(','))
+      for (const part of parts.filter(isCidr)) texts.add(part)
+      cidrs.set(vrfName, texts)
+    })
+    const ids = await findNetworkIds(call, cidrs)
+    let isRetry: boolean | undefined
+    // Unless the request is a retry, an unknown CIDR stays as it is, and the route reports it.
+    const orNone = (text: string): string => {
+      if (!isCidr(text) || this.route.method === 'GET') return text
+      // This hashes the whole body, so it must not run for each CIDR.
+      isRetry ??= storedOutcome(call, body, 0) !== null
+      return isRetry ? NO_NETWORK : text
+    }
+    await visitInSlices(call.access, fields, ({ holder, name, vrfName }) => {
       const replaced = (text: string) =>
         text
           .split(',')
-          .map(part => orNone(idOf(call, part, vrfs[index])))
+          .map(part => ids.get(vrfName)?.get(part) ?? orNone(part))
           .join(',')
       const value = holder[name] as string | string[]
       holder[name] = Array.isArray(value) ? value.map(replaced) : replaced(value)
       // The id says which VRF is meant, and a route refuses to be told twice.
       delete holder.vrf
-    }
+    })
     if (this.#isCidrInPath(call)) call.request.params.id = orNone(call.param('id'))
   }
 
@@ -140,25 +156,6 @@ function isCidr(value: unknown): boolean {
   return typeof value === 'string' && value.includes('/')
 }
 
-/**
- * Any other text stays as it is, and so does a CIDR that no network has: the route knows what to answer then.
- * @throws ApiError 404 for an unknown VRF, 409
- */
-function idOf({ view: { reads } }: Call, text: string, vrfName: unknown): string {
-  const cidr = isCidr(text) ? parseCidr(text.trim()) : null
-  if (cidr === null || isFailure(cidr)) return text
-  const vrfs =
-    typeof vrfName === 'string'
-      ? [reads.vrfNamed(vrfName) ?? notFound('VRF', vrfName)]
-      : reads.vrfs()
-  const [network, ...others] = vrfs.flatMap(({ id }) => reads.surroundings(id, cidr, 0).exact ?? [])
-  if (network === undefined) return text
-  if (others.length === 0) return formatId.network(network.id)
-  const names = [network, ...others].slice(0, 10).map(({ vrfId }) => reads.vrf(vrfId)?.name)
-  throw new ApiError(
-    409,
-    'network-ambiguous',
-    `Several VRFs have the network ${text}, such as ${names.join(', ')}; add ?vrf=NAME, or give its id.`,
-    { vrfs: names },
-  )
+function vrfNameOf(value: unknown): string | null {
+  return typeof value === 'string' ? value : null
 }
