@@ -74,6 +74,8 @@ export class Responder {
   readonly #parts: Parts
   /** By network. */
   readonly #selections = new Map<number, { readonly link: number; readonly giaddr: number }>()
+  /** Cached until a selection changes, because a scrape reads the list once for every scope. */
+  #selectionTexts: readonly string[] | null = null
 
   constructor(private readonly dependencies: ResponderDependencies) {
     const { log, now, registry, prober = NO_PROBER } = dependencies
@@ -105,11 +107,12 @@ export class Responder {
   }
 
   /** As in `MemberDhcp`, since the node started. */
-  get selections(): string[] {
-    return Array.from(
+  get selections(): readonly string[] {
+    this.#selectionTexts ??= Array.from(
       this.#selections.values(),
       ({ link, giaddr }) => `${formatIpv4(link)} ${formatIpv4(giaddr)}`,
     )
+    return this.#selectionTexts
   }
 
   /** Since the node started. */
@@ -182,7 +185,10 @@ export class Responder {
     const { request, network } = exchange
     const { giaddr, link } = request
     if (giaddr === 0 || link === 0 || isInNetwork(exchange, giaddr)) return
+    const known = this.#selections.get(network.id)
+    if (known?.link === link && known.giaddr === giaddr) return
     this.#selections.set(network.id, { link, giaddr })
+    this.#selectionTexts = null
   }
 }
 

@@ -10,7 +10,6 @@ import {
 } from '../observe/index.js'
 import type { RaftDriver, RaftMetrics } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
-import { addScopeGauges } from './scope-metrics.js'
 
 /** Capped because the rows are counted one by one on every scrape. */
 const MAILS_COUNTED_MAX = 1000
@@ -166,7 +165,6 @@ export function addNodeGauges(
   },
 ): void {
   const { raft, store, pendingCount } = parts
-  addScopeGauges(registry, store)
   addGauge(registry, 'raft_term', 'Current term', () => raft.status().term)
   addGauge(registry, 'raft_leader', '1 when this node leads', () =>
     raft.status().role === 'leader' ? 1 : 0,

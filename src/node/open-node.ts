@@ -36,7 +36,7 @@ import { httpOptions, serviceOptions } from './options.js'
 import { deleteCopyOfSecret } from './own-secret.js'
 import { readinessChecks } from './readiness.js'
 import { startMember, versionViewOf } from './running-member.js'
-import { addServedGauge } from './scope-metrics.js'
+import { addScopeGauges } from './scope-metrics.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
 import { findStopReason, type Sideline, serveNothing, whenSidelined } from './serve-nothing.js'
 import { notingFirstWrite } from './sibling-stop.js'
@@ -218,7 +218,7 @@ async function run(
   }
   closing.add('report of DHCP interfaces', startDhcpReport(dependencies.service, opened.dhcp, log))
   closing.add('alerts about health', startHealthJobs(opened, member, dependencies.service))
-  addServedGauge(member.registry, dependencies.service)
+  addScopeGauges(member.registry, opened.state.store, dependencies.service)
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
   // Added last, and so closed first, so that requests finish before the parts they use are closed.

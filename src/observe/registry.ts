@@ -1,7 +1,8 @@
 // The process's prom-client registry. It starts with Node's default metrics, and each module adds its own.
-import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from 'prom-client'
+import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from 'prom-client'
 import { FastHistogram, type HistogramSeries } from '../lib/index.js'
 import { standardError, standardOutput } from './line-output.js'
+import { SlicedRegistry } from './sliced-registry.js'
 
 /** Bucket bounds in seconds for things that take from 50 µs to seconds. */
 export const secondsBuckets = [
@@ -12,8 +13,8 @@ export const secondsBuckets = [
 /** prom-client's sampling of event loop lag cannot be turned off, only slowed. `addLoopLag` takes its place. */
 const UNUSED_SAMPLING_MS = 86_400_000
 
-export function createRegistry(): Registry {
-  const registry = new Registry()
+export function createRegistry(): SlicedRegistry {
+  const registry = new SlicedRegistry()
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: UNUSED_SAMPLING_MS })
   const name = 'ipam_log_lines_dropped_total'
   const help = 'Lines that could not be written to standard error or standard output'

@@ -137,21 +137,28 @@ export function answeringIdAt(service: Service, address: number): number | null 
 function reportsOf({ nodeView, cluster, internal }: Service): Reported[] {
   return (nodeView.reads.cluster()?.members ?? []).flatMap(({ nodeId, dhcp }) => {
     const report = nodeId === cluster.nodeId && internal.dhcp ? internal.dhcp.wires() : dhcp
-    const links = [dhcp, report === dhcp ? null : report].flatMap(one => linksOf(one?.selections))
+    const links = linksOf(dhcp?.selections).concat(
+      report === dhcp ? [] : linksOf(report?.selections),
+    )
     return report ? [{ ...report, nodeId, links }] : []
   })
 }
 
-/** A list of scopes asks for each. */
-const parsedLinks = new WeakMap<readonly string[], readonly number[]>()
-
-function linksOf(selections: readonly string[] | undefined): readonly number[] {
-  if (selections === undefined) return []
-  const links =
-    parsedLinks.get(selections) ?? selections.map(pair => parseIpv4(pair.replace(/ .*/, '')))
-  parsedLinks.set(selections, links)
-  return links
+/** Every scope is compared with the same lists, so each list is parsed only once. A list that changes is replaced. */
+function cachedParser<Item>(
+  parse: (text: string) => Item | Item[],
+): (texts: readonly string[] | undefined) => readonly Item[] {
+  const cache = new WeakMap<readonly string[], readonly Item[]>()
+  return texts => {
+    if (texts === undefined) return []
+    const items = cache.get(texts) ?? texts.flatMap(parse)
+    cache.set(texts, items)
+    return items
+  }
 }
+
+const linksOf = cachedParser<number>(pair => parseIpv4(pair.replace(/ .*/, '')))
+const relaySpansOf = cachedParser<Span>(relay => (relay.includes(':') ? [] : spanOfRelay(relay)))
 
 function serverOf(access: Asker, network: Network, report: Reported): ScopeServer | null {
   const { service, sight } = access
@@ -169,7 +176,12 @@ function serverOf(access: Asker, network: Network, report: Reported): ScopeServe
     const isShown = sight === null || scopeIdAt(service, parseIpv4(onWire)) === network.id
     return { nodeId, address: isShown ? onWire : null, via: 'wire', canProbe }
   }
-  const relays = report.relays.flatMap(relay => (relay.includes(':') ? [] : spanOfRelay(relay)))
+  // Comparing plain numbers first keeps a long list of relays cheap.
+  const lowest = Math.min(...spans.map(({ first }) => first))
+  const highest = Math.max(...spans.map(({ last }) => last))
+  const relays = relaySpansOf(report.relays).filter(
+    ({ first, last }) => first <= highest && lowest <= last,
+  )
   const isRelayed =
     report.links.some(isOnWire) ||
     relays.some(

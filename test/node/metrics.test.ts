@@ -1,6 +1,7 @@
 // Node metrics: per-peer series appear and disappear with the peer, and every metric in docs/operate/monitoring.md exists.
 
 import { readFileSync } from 'node:fs'
+import type { Registry } from 'prom-client'
 import { DhcpServer } from '../../src/dhcp/index.js'
 import { Probes } from '../../src/dhcp/probes.js'
 import { DnsServer } from '../../src/dns/index.js'
@@ -17,7 +18,7 @@ import {
 } from '../../src/node/node-metrics.js'
 import { addOtherClusterGauge } from '../../src/node/other-clusters.js'
 import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metrics.js'
-import { addServedGauge } from '../../src/node/scope-metrics.js'
+import { addScopeGauges } from '../../src/node/scope-metrics.js'
 import { createRegistry } from '../../src/observe/index.js'
 import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
 import { silentLog } from '../store/support.js'
@@ -137,7 +138,7 @@ t.test(
     raftMetrics(registry)
     const raft = {} as Parameters<typeof addNodeGauges>[1]['raft'] & PeerMetricsParts['raft']
     addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
-    addServedGauge(registry, {} as Parameters<typeof addServedGauge>[1])
+    addScopeGauges(registry, store, {} as Parameters<typeof addScopeGauges>[2])
     addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
     new HttpMetrics(registry)
     comparisonMetrics(registry)
@@ -148,12 +149,12 @@ t.test(
     webhookMetrics(registry)
     addWebhookGauge(registry, () => 0)
     new DhcpServer({ interfaces: [], relays: [] }, { log: silentLog, registry })
-    new Probes({ registry } as ConstructorParameters<typeof Probes>[0])
+    new Probes({ registry: registry as Registry } as ConstructorParameters<typeof Probes>[0])
     new DnsServer(
       { listen: [], allow: [], staleForMs: 0, updatesPerMinute: 1, isOpen: true },
       { log: silentLog, registry },
     )
-    const metrics = registry.getMetricsAsArray()
+    const metrics = [...registry.getMetricsAsArray(), ...registry.slicedGauges]
     const names = metrics.map(({ name }) => name)
     for (const { name, help } of metrics) t.match(help, /\w+ \w+/, name)
     const page = readFileSync('docs/operate/monitoring.md', 'utf8')
