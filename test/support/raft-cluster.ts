@@ -23,6 +23,8 @@ export class ClusterNode {
   readonly record = new NodeDiagnostics()
   /** How far the node's wall clock is off. */
   wallOffsetMs = 0
+  /** How long a write to this node's log takes; null = as long as the cluster's options say. */
+  diskMs: number | null = null
   alive = false
   /** The current run of the node, from start to crash. */
   #life!: RaftInstance
@@ -73,7 +75,7 @@ export class ClusterNode {
   async start(): Promise<void> {
     const { nodeId, wallOffsetMs, world, disk, state, record } = this
     this.#life = new RaftInstance(
-      { nodeId, wallOffsetMs, core: {} },
+      { nodeId, wallOffsetMs, core: {}, diskMs: () => this.diskMs ?? world.options.diskMs },
       { world, disk, stateMachine: state, record },
     )
     this.alive = true

@@ -9,6 +9,9 @@ import { ForwardedReads, ReadRounds } from './read-index.js'
 import type { EntryId, Index, Membership, NodeId, Role, Term } from './types.js'
 import { Writes } from './writes.js'
 
+/** The election timeout grows to at most 16 times its configured value. */
+const ELECTION_DOUBLINGS_MAX = 4
+
 export class NodeState {
   readonly nodeId: NodeId
   readonly log: RaftLog
@@ -42,6 +45,8 @@ export class NodeState {
   electionElapsed = 0
   /** Drawn anew at every change of role, so that candidates do not stay in step. */
   electionTimeout = 0
+  /** How many terms this node has entered, as a candidate or a voter, since it last knew a leader. */
+  leaderlessTerms = 0
   heartbeatElapsed = 0
   /** Ticks since forwarded reads were last swept. */
   sweepElapsed = 0
@@ -88,9 +93,22 @@ export class NodeState {
     this.drawElectionTimeout()
   }
 
+  /**
+   * Each failed election doubles the timeout. A vote takes three fsyncs at the candidate and then three at the voter.
+   * At 150 ms each that is 900 ms, so with a fixed timeout of 400 to 800 ms every election would be abandoned.
+   *
+   * Voters back off too, or they would interrupt the candidate with elections of their own. Failed pre-votes do not
+   * count, so a node that was partitioned returns with its normal timeout.
+   */
   drawElectionTimeout(): void {
-    const { electionTicks } = this.options
-    this.electionTimeout = electionTicks + Math.floor(this.random() * electionTicks)
+    const doublings = Math.min(this.failedElections, ELECTION_DOUBLINGS_MAX)
+    const ticks = this.options.electionTicks << doublings
+    this.electionTimeout = ticks + Math.floor(this.random() * ticks)
+  }
+
+  /** The election of the current term is not counted, because it may still succeed. */
+  get failedElections(): number {
+    return Math.max(0, this.leaderlessTerms - 1)
   }
 
   /** Whether this node could lead: a voter that may vote, whose disk answers and whose log is not being replaced. */

@@ -15,7 +15,7 @@ export type RaftNodeOptions = {
   readonly nodeId: NodeId
   /** Ticks between a leader's heartbeats. */
   readonly heartbeatTicks: number
-  /** Election timeouts are drawn from [electionTicks, 2 × electionTicks). */
+  /** Election timeouts are drawn from [electionTicks, 2 × electionTicks), and back off while elections fail. */
   readonly electionTicks: number
   /** Bounds of one append message and of what is under way to one follower. */
   readonly appendBytesMax: number

@@ -55,6 +55,14 @@ export function followLeader(node: NodeState, leaderId: NodeId): void {
   if (node.leaderId === leaderId) return
   node.leaderId = leaderId
   for (const context of node.forwarded.drop()) node.outbox.answerRead({ context, index: 0 })
+  if (leaderId !== 0) endElectionBackoff(node)
+}
+
+/** The failure of the new leader must be noticed within the normal timeout, however long its election took. */
+function endElectionBackoff(node: NodeState): void {
+  const wasBackedOff = node.failedElections > 0
+  node.leaderlessTerms = 0
+  if (wasBackedOff) node.drawElectionTimeout()
 }
 
 /** Appends at the leader, each entry stamped no earlier than the one before it. */
@@ -97,6 +105,7 @@ function leaveRole(node: NodeState, term: Term): void {
     assert(term > node.term, 'terms only grow')
     node.term = term
     node.vote = 0
+    node.leaderlessTerms++
     node.outbox.dropPromises()
   }
   for (const read of node.reads.drop()) answerRead(node, { ...read, index: 0 })
