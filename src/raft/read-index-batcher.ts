@@ -7,7 +7,7 @@ import { RaftError } from './driver.js'
 import type { Clock, Random } from './ports.js'
 
 export type ReadIndexBatcherOptions = {
-  /** An unanswered request is retried under a new id after this long. */
+  /** An unanswered request is retried under a new id after this long. A late reply to it still counts. */
   readonly retryMs: number
   /** Maximum number of waiting callers. */
   readonly callersMax: number
@@ -22,21 +22,20 @@ export type ReadIndexBatcherDependencies = {
   readonly random: Random
 }
 
-type Caller = Deferred<Index> & { readonly deadlineMs: number }
-type ReadRequest = {
-  readonly callers: Caller[]
-  readonly sentMs: number
-  readonly queue: ReadQueue
+type Caller = Deferred<Index> & {
+  readonly deadlineMs: number
+  /** The id of the first request that is sent after this caller arrived. */
+  readonly firstContext: number
 }
 
-/**
- * The queue for one kind of read: with or without a quorum check. A response is valid only for callers that arrived
- * before the request was sent.
- */
+/** The callers and requests of one kind of read: with or without a quorum check. */
 type ReadQueue = {
   readonly quorum: boolean
-  queued: Caller[]
-  inFlight: number
+  /** In order of arrival, and therefore sorted by `firstContext`. */
+  callers: Caller[]
+  /** When each request was sent, by id. A request is removed once it is answered, refused or due for a retry. */
+  readonly inFlight: Map<number, number>
+  nextContext: number
   /** After a refusal, no request is sent before this time. */
   notBeforeMs: number
 }
@@ -47,113 +46,120 @@ type ReadQueue = {
  */
 const CONTEXTS_PER_RUN = 2 ** 32
 const CONTEXT_RANGES = 2 ** 20
+/**
+ * Requests with a quorum check have odd ids and the others even ids. The id alone thus tells which callers a reply may
+ * release, and nothing has to be remembered about a request that was retried.
+ */
+const CONTEXT_STEP = 2
 
 export class ReadIndexBatcher {
   readonly #options: ReadIndexBatcherOptions
   readonly #dependencies: ReadIndexBatcherDependencies
   readonly #queues: readonly [ReadQueue, ReadQueue]
-  readonly #requests = new Map<number, ReadRequest>()
   readonly #deadlines = new Deadlines()
   /** 0 while no leader is known. */
   #leaderId: NodeId = 0
-  #nextContext: number
-  #callerCount = 0
 
   constructor(options: ReadIndexBatcherOptions, dependencies: ReadIndexBatcherDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#queues = [newQueue(false), newQueue(true)]
-    this.#nextContext = 1 + Math.floor(dependencies.random() * CONTEXT_RANGES) * CONTEXTS_PER_RUN
+    const base = Math.floor(dependencies.random() * CONTEXT_RANGES) * CONTEXTS_PER_RUN
+    this.#queues = [newQueue(false, base + 2), newQueue(true, base + 1)]
   }
 
   /** @throws RaftError overloaded, deadline, no-leader, stopped */
   wait(quorum: boolean, deadlineMs: number): Promise<Index> {
-    if (this.#callerCount >= this.#options.callersMax)
+    const callerCount = this.#queues[0].callers.length + this.#queues[1].callers.length
+    if (callerCount >= this.#options.callersMax)
       return Promise.reject(
         new RaftError('overloaded', 'too many reads are waiting for the leader'),
       )
     const { promise, resolve, reject } = deferred<Index>()
-    this.#queues[quorum ? 1 : 0].queued.push({ promise, resolve, reject, deadlineMs })
-    this.#callerCount += 1
+    const queue = this.#queueOf(quorum)
+    queue.callers.push({ promise, resolve, reject, deadlineMs, firstContext: queue.nextContext })
     this.#deadlines.add(deadlineMs)
     return promise
   }
 
-  /** Sends a request for all callers that arrived since the last one. Called once per event loop turn. */
+  /** Sends a request for the callers that no request in flight covers. Called once per event loop turn. */
   flush(): void {
+    if (this.#leaderId === 0) return
     const nowMs = this.#dependencies.clock.monotonicMs()
     for (const queue of this.#queues) {
-      const due = queue.queued.length > 0 && nowMs >= queue.notBeforeMs && this.#leaderId !== 0
-      if (!due || queue.inFlight >= this.#options.requestsMax) continue
-      const context = this.#nextContext++
-      this.#requests.set(context, { callers: queue.queued, sentMs: nowMs, queue })
-      queue.queued = []
-      queue.inFlight += 1
+      const maySend = nowMs >= queue.notBeforeMs && queue.inFlight.size < this.#options.requestsMax
+      if (!maySend || !needsRequest(queue)) continue
+      const context = queue.nextContext
+      queue.nextContext += CONTEXT_STEP
+      queue.inFlight.set(context, nowMs)
       this.#dependencies.requestReadIndex(context, queue.quorum)
     }
   }
 
-  /** Handles the core's response, where index 0 means refused. Responses to abandoned requests are ignored. */
+  /**
+   * Handles the core's reply, where index 0 means refused.
+   *
+   * However late a reply is, it releases the callers who were waiting when its request was sent, and no others. For
+   * example, A arrives and request 1 is sent; B arrives, and request 3 is sent. The reply to 3 releases both. The reply
+   * to 1 releases only A, because a write may have been acknowledged after the leader replied and before B arrived.
+   */
   handleReadState({ context, index }: ReadState): void {
-    const request = this.#requests.get(context)
-    if (request === undefined) return
+    const queue = this.#queueOf(context % CONTEXT_STEP === 1)
+    // This process has not sent such an id, so the reply is to a request from before a restart.
+    if (context >= queue.nextContext) return
+    const wasInFlight = queue.inFlight.delete(context)
     if (index === 0) {
-      this.#requeue(context, request)
-      request.queue.notBeforeMs = this.#dependencies.clock.monotonicMs() + this.#options.retryMs
+      if (wasInFlight)
+        queue.notBeforeMs = this.#dependencies.clock.monotonicMs() + this.#options.retryMs
       return
     }
-    this.#remove(context, request)
-    this.#callerCount -= request.callers.length
-    for (const caller of request.callers) caller.resolve(index)
+    const coveredCount = queue.callers.findLastIndex(caller => caller.firstContext <= context) + 1
+    for (const caller of queue.callers.splice(0, coveredCount)) caller.resolve(index)
   }
 
-  /** Requeues the requests in flight for the new leader. */
+  /** Makes the next flush ask the new leader on behalf of all waiting callers. */
   leaderChanged(leaderId: NodeId): void {
     this.#leaderId = leaderId
-    for (const [context, request] of this.#requests) this.#requeue(context, request)
-    for (const queue of this.#queues) queue.notBeforeMs = 0
+    for (const queue of this.#queues) {
+      queue.inFlight.clear()
+      queue.notBeforeMs = 0
+    }
   }
 
-  /** Requeues unanswered requests, and rejects callers whose deadline has passed. */
+  /** Makes unanswered requests due for a retry, and rejects callers whose deadline has passed. */
   expire(nowMs: number): void {
-    for (const [context, request] of this.#requests)
-      if (nowMs - request.sentMs >= this.#options.retryMs) this.#requeue(context, request)
+    for (const { inFlight } of this.#queues)
+      for (const [context, sentMs] of inFlight)
+        if (nowMs - sentMs >= this.#options.retryMs) inFlight.delete(context)
     if (!this.#deadlines.isDue(nowMs)) return
     this.#deadlines.reset()
     const error = () =>
       this.#leaderId === 0
         ? new RaftError('no-leader', 'the cluster had no leader before the deadline')
         : new RaftError('deadline', 'the leader gave no read index before the deadline')
-    for (const queue of this.#queues) {
-      const countBefore = queue.queued.length
-      queue.queued = this.#deadlines.expire(queue.queued, nowMs, error)
-      this.#callerCount -= countBefore - queue.queued.length
-    }
-    for (const [context, request] of this.#requests) {
-      const callers = this.#deadlines.expire(request.callers, nowMs, error)
-      this.#callerCount -= request.callers.length - callers.length
-      this.#requests.set(context, { ...request, callers })
-    }
+    for (const queue of this.#queues)
+      queue.callers = this.#deadlines.expire(queue.callers, nowMs, error)
   }
 
   rejectAll(error: Error): void {
-    for (const [context, request] of this.#requests) this.#requeue(context, request)
-    for (const queue of this.#queues)
-      for (const caller of queue.queued.splice(0)) caller.reject(error)
-    this.#callerCount = 0
+    for (const queue of this.#queues) {
+      queue.inFlight.clear()
+      for (const caller of queue.callers.splice(0)) caller.reject(error)
+    }
   }
 
-  #requeue(context: number, request: ReadRequest): void {
-    this.#remove(context, request)
-    request.queue.queued.unshift(...request.callers)
-  }
-
-  #remove(context: number, request: ReadRequest): void {
-    this.#requests.delete(context)
-    request.queue.inFlight -= 1
+  #queueOf(quorum: boolean): ReadQueue {
+    return this.#queues[quorum ? 1 : 0]
   }
 }
 
-function newQueue(quorum: boolean): ReadQueue {
-  return { quorum, queued: [], inFlight: 0, notBeforeMs: 0 }
+function newQueue(quorum: boolean, nextContext: number): ReadQueue {
+  return { quorum, callers: [], inFlight: new Map(), nextContext, notBeforeMs: 0 }
+}
+
+/** A request that covers the newest caller also covers all earlier ones. */
+function needsRequest({ callers, inFlight }: ReadQueue): boolean {
+  const newest = callers.at(-1)
+  if (newest === undefined) return false
+  for (const context of inFlight.keys()) if (context >= newest.firstContext) return false
+  return true
 }

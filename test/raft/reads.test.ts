@@ -92,22 +92,43 @@ t.test('a refused request is retried after a delay', async t => {
   t.same(await states([waiting]), ['3'])
 })
 
-t.test('a lost request is retried, and a late answer to the first is ignored', async t => {
-  const { clock, requests, reads, contextAt } = createReads()
-  reads.leaderChanged(2)
-  const waiting = reads.wait(true, 1_000)
-  reads.flush()
-  await clock.run(199)
-  reads.expire(199)
-  reads.flush()
-  t.equal(requests.length, 1)
-  reads.expire(200)
-  reads.flush()
-  t.equal(requests.length, 2)
-  reads.handleReadState({ context: contextAt(0), index: 3 })
-  t.same(await states([waiting]), ['waits'])
-  reads.handleReadState({ context: contextAt(1), index: 4 })
-  t.same(await states([waiting]), ['4'])
+t.test(
+  'an unanswered request is retried, and its late reply releases only its own callers',
+  async t => {
+    const { clock, requests, reads, contextAt } = createReads()
+    reads.leaderChanged(2)
+    const waiting = reads.wait(true, 1_000)
+    reads.flush()
+    await clock.run(199)
+    reads.expire(199)
+    reads.flush()
+    t.equal(requests.length, 1)
+    reads.expire(200)
+    reads.flush()
+    t.equal(requests.length, 2)
+    const later = reads.wait(true, 1_000)
+    reads.flush()
+    reads.handleReadState({ context: contextAt(0), index: 3 })
+    t.same(await states([waiting, later]), ['3', 'waits'])
+    reads.handleReadState({ context: contextAt(1), index: 4 })
+    t.same(await states([later]), ['waits'], 'the retry was also sent before this caller arrived')
+    reads.handleReadState({ context: contextAt(2), index: 5 })
+    t.same(await states([later]), ['5'])
+  },
+)
+
+t.test('a reply to a request from before a restart releases nobody', async t => {
+  const runs = [0.1, 0.5, 0.9].map(random => {
+    const run = createReads({ random })
+    run.reads.leaderChanged(2)
+    const waiting = run.reads.wait(true, 1_000)
+    run.reads.flush()
+    return { waiting, ...run }
+  })
+  for (const run of runs)
+    for (const other of runs)
+      if (other !== run) run.reads.handleReadState({ context: other.contextAt(0), index: 3 })
+  t.same(await states(runs.map(run => run.waiting)), ['waits', 'waits', 'waits'])
 })
 
 t.test('pending and refused requests go to a new leader at once', async t => {
@@ -142,7 +163,7 @@ t.test('requests in flight are limited, and later callers share the next', async
   reads.flush()
   t.equal(requests.length, 3)
   reads.handleReadState({ context: contextAt(2), index: 3 })
-  t.same(await states(waiting), ['1', 'waits', '3', '3', '3'])
+  t.same(await states(waiting), ['1', '3', '3', '3', '3'], 'a reply also covers earlier callers')
 })
 
 t.test('callers wait no longer than their deadlines, and are told why', async t => {

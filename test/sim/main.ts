@@ -1,6 +1,6 @@
 // npm run simulate -- --seeds N [--from BASE] [--seconds S] [--jobs J] runs new seeds, one per processor at a time,
 // until one violates an invariant. --seed S replays one and prints its whole trace, with --scenario NAME only one of its
-// five parts. --mutation NAME plants a bug first.
+// parts. --mutation NAME plants a bug first.
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { installMutation } from './mutations/install-mutation.js'

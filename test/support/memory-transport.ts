@@ -27,6 +27,8 @@ export class MemoryNetwork {
   onSendApplication: (from: NodeId, to: NodeId, frame: Uint8Array) => void = () => {}
   /** Like `onSend`, for the reports with which nodes compare their histories. */
   onSendReport: (from: NodeId, to: NodeId, frame: Uint8Array) => void = () => {}
+  /** How long a Raft message is held back before it is sent. Later messages overtake it. */
+  holdMs: (message: Message) => number = () => 0
   options: NetworkOptions
   /** How many frames were randomly lost or duplicated so far. */
   readonly counts = { lost: 0, doubled: 0 }
@@ -191,6 +193,16 @@ export class MemoryTransport implements Transport {
 
   send(to: NodeId, messages: readonly Message[]): void {
     this.network.onSend(this.nodeId, to, messages)
+    const prompt: Message[] = []
+    for (const message of messages) {
+      const holdMs = this.network.holdMs(message)
+      if (holdMs === 0) prompt.push(message)
+      else this.process.clock.at(holdMs, () => this.#carry(to, [message]))
+    }
+    if (prompt.length > 0) this.#carry(to, prompt)
+  }
+
+  #carry(to: NodeId, messages: readonly Message[]): void {
     const { duplicateRate } = this.network.options
     this.network.carry(this.nodeId, to, duplicateRate, handlers =>
       handlers.onMessages(this.nodeId, messages),

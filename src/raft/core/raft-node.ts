@@ -124,6 +124,7 @@ export class RaftNode {
   /**
    * Asks for a read index; the answer comes as a ReadState with the same context. Index 0 refuses: no leader is known,
    * leadership was lost, too many reads wait, or the answer got lost. `quorum: false` is answered at once by the leader.
+   * A late or duplicated reply gives a further ReadState for the same context, and its index is valid too.
    */
   readIndex(context: number, quorum: boolean): void {
     askReadIndex(this.#node, context, quorum)

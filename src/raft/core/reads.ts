@@ -30,9 +30,14 @@ export function handleReadIndex(node: NodeState, message: ReadIndexMessage): voi
   else answerRead(node, { from, context, index: 0 })
 }
 
+/**
+ * An index is passed on even if the read was already given up as lost. On a link whose round trip is longer than the
+ * election timeout, every reply is that late.
+ */
 export function handleReadIndexResponse(node: NodeState, message: ReadIndexResponseMessage): void {
   const { context, index } = message
-  if (node.forwarded.answered(context)) node.outbox.answerRead({ context, index })
+  const wasAwaited = node.forwarded.answered(context)
+  if (wasAwaited || index > 0) node.outbox.answerRead({ context, index })
 }
 
 function addRead(node: NodeState, read: WaitingRead, quorum: boolean): void {

@@ -195,7 +195,11 @@ t.test(
     } as const
     unanswered.core.step(lateAnswer)
     drain(unanswered)
-    t.same(unanswered.readStates, refused, 'a late answer is ignored')
+    t.same(
+      unanswered.readStates,
+      [...refused, { context: 1, index: 9 }],
+      'a late answer is passed on',
+    )
   },
 )
 

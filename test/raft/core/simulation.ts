@@ -197,12 +197,11 @@ export class Simulation {
   #checkReads(node: CoreNode): void {
     for (const { context, index } of node.readStates) {
       const minIndex = this.#commitAtRead.get(context)
-      check(minIndex !== undefined, `read ${context} is answered twice`)
+      check(minIndex !== undefined, `read ${context} was never requested`)
       check(
         index === 0 || index >= (minIndex ?? 0),
         `read ${context} got ${index}, after ${minIndex}`,
       )
-      this.#commitAtRead.delete(context)
     }
     node.readStates = []
   }

@@ -75,6 +75,26 @@ export const mutations: readonly Mutation[] = [
     edits: [{ find: 'if (answered < reads.round)', replace: 'if (answered < 0)' }],
   },
   {
+    name: 'release-a-reader-too-early',
+    foundAt: 1,
+    foundIn: 'raft',
+    module: 'src/raft/read-index-batcher',
+    // Only a late reply has the bug: it also releases the callers of the retry.
+    edits: [
+      {
+        find: 'caller.firstContext <= context',
+        replace: 'caller.firstContext <= context + (wasInFlight ? 0 : CONTEXT_STEP)',
+      },
+    ],
+  },
+  {
+    name: 'discard-a-late-read-index',
+    foundAt: 1,
+    foundIn: 'raft',
+    module: 'src/raft/core/reads',
+    edits: [{ find: 'wasAwaited || index > 0', replace: 'wasAwaited' }],
+  },
+  {
     name: 'reuse-a-request-id',
     foundAt: 1,
     module: 'src/gateway/gateway',
