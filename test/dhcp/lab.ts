@@ -104,6 +104,7 @@ export class Lab {
     environment = SERVING,
     count = 3,
     program = ipamProgram(),
+    nodeArgs: readonly string[] = [],
   ): Promise<[LabNode, ...LabNode[]]> {
     const members = (await freePorts(count)).map((port, position) => ({
       id: position + 1,
@@ -139,6 +140,7 @@ export class Lab {
         },
         wrapper: host.wrapper,
         program,
+        nodeArgs,
       })
       this.#daemons.push(daemon)
       nodes.push({ host, daemon, url: daemon.url, address })

@@ -1,10 +1,11 @@
 // Tests that this build gives programs all that an older one gave them. IPAM_OLDER_PROGRAM is that one's dist/bin/ipam.js.
+// IPAM_LAST_RELEASE_PROGRAM takes precedence, for runs in which the upgrade tests start from an earlier release.
 import { ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { judge } from './judge.js'
 
-const old = process.env.IPAM_OLDER_PROGRAM ?? ''
+const old = process.env.IPAM_LAST_RELEASE_PROGRAM ?? process.env.IPAM_OLDER_PROGRAM ?? ''
 const skip = old === '' && 'IPAM_OLDER_PROGRAM names no older program'
 /** One changed id changes many later answers. */
 const BREAKS_SHOWN = 40

@@ -53,14 +53,18 @@ type Written = {
   readonly keyed: readonly KeyedWrite[]
 }
 
-/** @returns that program's release, or null unless a hold keeps a way back to it */
+/** @returns that program's release, or null if it is too old for `ipam downgrade` */
 export function wayBackTo(program: string): string | null {
   // The first release has no such flag, and prints nothing here.
   const [, version] = spawnSync(process.execPath, [program, '--version'])
     .stdout.toString()
     .split(/\s/)
   const release = RELEASES.findLast(each => each.version === version)
-  return release?.isWayBack && release.commandVersion < COMMAND_VERSION ? release.version : null
+  if (release !== undefined && release.commandVersion >= COMMAND_VERSION)
+    throw new Error(
+      `${version} has the current command version, so the rollback cannot run. Use the program from \`node bin/build-release.mjs --for-upgrade\`.`,
+    )
+  return release?.isWayBack ? release.version : null
 }
 
 export function downgrade(daemon: Daemon, version: string): ReturnType<typeof runIpam> {

@@ -3,6 +3,7 @@ import type { Test } from 'tap'
 import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
 import { Daemon } from '../support/processes.js'
 import { type ClusterOfThree, startCluster } from './cluster-of-three.js'
+import { shiftedClockArgs, withClockShifted } from './shifted-clock.js'
 import { type Trip, wayBackTo } from './upgrade-back.js'
 
 export const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
@@ -40,17 +41,30 @@ type OlderCluster = ClusterOfThree & {
   readonly wayBack: Pick<Trip, 'lab' | 'nodes' | 'program' | 'version'> | null
 }
 
-export async function startOlderCluster(t: Test, program: string): Promise<OlderCluster> {
+export async function startOlderCluster(
+  t: Test,
+  program: string,
+  clockShiftMs: number,
+): Promise<OlderCluster> {
   const version = wayBackTo(program)
-  if (version === null || needsLab().skip) {
-    t.comment('the round with the hold and the way back is left out')
-    const cluster = await startCluster(t, daemon => withOlderVersion(withTestOptions(daemon)))
+  const skip = version === null ? 'the older release supports no rollback' : needsLab().skip
+  if (version === null || skip) {
+    // CI does not allow this skip, so it fails if the rollback is left out.
+    await t.test('the upgrade is held and rolled back', { skip }, async () => undefined)
+    const cluster = await startCluster(t, daemon =>
+      withOlderVersion(withTestOptions(withClockShifted(daemon, clockShiftMs))),
+    )
     return { ...cluster, wayBack: null }
   }
   const lab = await openLab(t)
   // The list of zones would name each node's own address for DNS.
   lab.answersDns = false
-  const nodes = await lab.startNodes({ ...SERVING, ...TEST_OPTIONS }, 3, program)
+  const nodes = await lab.startNodes(
+    { ...SERVING, ...TEST_OPTIONS },
+    3,
+    program,
+    shiftedClockArgs(clockShiftMs),
+  )
   return {
     directory: lab.directory,
     daemons: nodes.map(({ daemon }) => daemon),

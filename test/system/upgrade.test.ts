@@ -1,20 +1,19 @@
 // Tests upgrading from an older version. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, which
-// bin/build-release.mjs prints.
+// `node bin/build-release.mjs --for-upgrade` prints.
 import { execFileSync } from 'node:child_process'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
-import { Daemon, dataDirectoryOf, freePorts } from '../support/processes.js'
+import { Daemon, dataDirectoryOf, freePorts, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { checkStatesAgree, listAllocations, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
-import { adjustableClock } from './shifted-clock.js'
+import { adjustableClock, shiftedClockArgs, withClockShifted } from './shifted-clock.js'
 import { signIn } from './signed-in.js'
 import { until } from './until.js'
 import { downgrade, goUpAndBack, type Trip } from './upgrade-back.js'
@@ -52,7 +51,8 @@ import { checkNothingLost, startWriters } from './writers.js'
 
 const skip = olderProgram === undefined ? 'IPAM_OLDER_PROGRAM names no older program' : false
 const HOUR_MS = 3_600_000
-const YEAR_MS = 365 * 24 * HOUR_MS
+const DAY_MS = 24 * HOUR_MS
+const YEAR_MS = 365 * DAY_MS
 const TOLERANCE_MS = 10 * 60_000
 const CLIENTS = 6
 /** Before the first node is replaced, and after each. */
@@ -77,19 +77,14 @@ type Older = {
   readonly history: History
 }
 
-/** Reports of the last 30 days are compared before and after the upgrade, so both must fall on one day in UTC. */
-async function waitIfMidnightIsNear(): Promise<void> {
-  const [dayMs, neededMs] = [86_400_000, 600_000]
-  const leftMs = dayMs - (Date.now() % dayMs)
-  if (leftMs < neededMs) await sleep(leftMs)
-}
-
 t.test('three nodes are upgraded one by one while clients write', { skip }, async t => {
-  await waitIfMidnightIsNear()
+  // Reports of the last 30 days are compared before and after the upgrade, so both readings must fall on one day in UTC.
+  // The nodes' clocks therefore start at 01:00 tomorrow.
+  const shiftMs = DAY_MS - (Date.now() % DAY_MS) + HOUR_MS
   const directory = temporaryDirectory(t)
   // A fake wall clock: `applyTo` gives it to a daemon, and `shift` sets its offset from the real time.
-  const clock = adjustableClock(join(directory, 'clock'))
-  const cluster = await startOlderCluster(t, olderProgram ?? '')
+  const clock = adjustableClock(join(directory, 'clock'), shiftMs)
+  const cluster = await startOlderCluster(t, olderProgram ?? '', shiftMs)
   const { daemons, urls, wayBack } = cluster
   const [url = ''] = urls
   const site = { url, token: await createToken(url) }
@@ -111,7 +106,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
 
   // The upgraded cluster must detect how long all its nodes were down.
   for (const daemon of upgraded) await daemon.end('SIGTERM')
-  clock.shift(10 * HOUR_MS)
+  clock.shift(shiftMs + 10 * HOUR_MS)
   for (const daemon of upgraded) daemon.start()
   for (const daemon of upgraded) await daemon.ready()
   await until('the 10 hours of downtime are detected', async () => {
@@ -132,9 +127,13 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
   }
 
   await t.test('the backup of the older version restores', async t => {
-    const restored = withTestOptions(await standalone(directory, 'restored'))
-    const restore = await runIpam('restore', backup, '--data-dir', dataDirectoryOf(restored))
-    t.match(restore, { code: 0 })
+    const restored = withTestOptions(
+      withClockShifted(await standalone(directory, 'restored'), shiftMs),
+    )
+    const restore = ['restore', backup, '--data-dir', dataDirectoryOf(restored)]
+    execFileSync(process.execPath, [...shiftedClockArgs(shiftMs), ipamProgram(), ...restore], {
+      stdio: 'pipe',
+    })
     // The manual says to keep the secret.
     copyFileSync(join(cluster.directory, 'secret'), join(dataDirectoryOf(restored), 'secret'))
     killOnTeardown(t, [restored])
