@@ -9,8 +9,7 @@ import {
 } from '../ledger/index.js'
 import { tagValue } from '../lib/index.js'
 import type { Reads } from '../store/index.js'
-import type { Access } from './access.js'
-import { asNamesake, fullNameOf, HostNameRule } from './hosts/host-names.js'
+import { asNamesake, fullNameOf, type HostNameRule } from './hosts/host-names.js'
 
 /** How many more rows may be read. The addresses of one request share it, as thousands may be called `gateway`. */
 export type NameBudget = { rows: number }
@@ -23,16 +22,16 @@ export const newNameBudget = (): NameBudget => ({ rows: PUBLISHERS_MAX })
  */
 export function otherAddressOf(
   host: Allocation,
-  access: Access,
+  reads: Reads,
+  rule: HostNameRule,
   budget = newNameBudget(),
 ): Allocation | null {
-  const { reads } = access.view
   const name = fullNameOf(host, reads)
   if (name === null) return null
   const addresses = [host, ...namesakesOf(host, name, reads, budget)]
   if (budget.rows < 0) return null
   const namesakes = addresses.map(address => ({ ...asNamesake(address, reads), address }))
-  const [first, other, third] = new HostNameRule(access).representatives(name, namesakes)
+  const [first, other, third] = rule.representatives(name, namesakes)
   if (first?.id !== host.id || other === undefined || third !== undefined) return null
   return other.family !== host.family && areOneDevice(host, other.address) ? other.address : null
 }

@@ -46,7 +46,11 @@ export function asNamesake(address: Allocation, reads: Reads): Namesake {
 export class HostNameRule {
   readonly #trustByUser = new Map<number, boolean>()
 
-  constructor(private readonly access: Access) {}
+  constructor(
+    private readonly access: Access,
+    /** Where anybody may write without signing in, roles and grants limit nobody. */
+    private readonly isOpenToAll = false,
+  ) {}
 
   /** Those of the addresses with this full name that may represent it, in the given order. */
   representatives<Address extends Namesake>(
@@ -96,6 +100,7 @@ export class HostNameRule {
   }
 
   #isTrusted(userId: number): boolean {
+    if (this.isOpenToAll) return true
     const known = this.#trustByUser.get(userId)
     if (known !== undefined) return known
     const identities = this.#reads.identities()

@@ -6,6 +6,7 @@ import {
   type Warning,
 } from '../../../ledger/index.js'
 import { newNameBudget, otherAddressOf, otherFamilyNetworksOf } from '../../../service/index.js'
+import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { type CommandResult, submit } from '../../commands/submit.js'
@@ -31,7 +32,7 @@ const otherAddress = defineRoute({
     const { reads } = call.view
     const text = call.param('id')
     const host = reads.allocation(requireId('Allocation', text)) ?? notFound('Allocation', text)
-    const other = otherAddressOf(host, call.access)
+    const other = otherAddressOf(host, reads, hostNameRuleOf(call))
     return { status: 200, body: `[${other === null ? '' : views.Allocation.toJson(other, reads)}]` }
   },
 })
@@ -71,14 +72,16 @@ export async function submitForHosts(
   return submitted
 }
 
-function otherFamilyWarnings({ view, access }: Call, steps: readonly TransactionStep[]): Warning[] {
+function otherFamilyWarnings(call: Call, steps: readonly TransactionStep[]): Warning[] {
   const ids = new Set(steps.flatMap(addressIdOf))
+  const { view } = call
+  const rule = hostNameRuleOf(call)
   const budget = newNameBudget()
   const warnings: Warning[] = []
   for (const id of ids) {
     if (warnings.length === WARNINGS_MAX || budget.rows <= 0) break
     const host = view.reads.allocation(id)
-    const other = host && otherAddressOf(host, access, budget)
+    const other = host && otherAddressOf(host, view.reads, rule, budget)
     if (other === null || ids.has(other.id)) continue
     const ip = formatAddress(other.family, other.first)
     warnings.push({ code: 'other-family-stays', name: other.hostname ?? '', ip })

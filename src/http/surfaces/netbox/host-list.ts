@@ -1,7 +1,8 @@
 // Pages the hosts of the inventory. Which address stands for a name follows from all addresses, so the first page
 // finds the ids, and the node keeps them for the pages that follow. Each page reads its hosts again.
 import { createHash, randomUUID } from 'node:crypto'
-import { asNamesake, HostNameRule, type Namesake, visitInSlices } from '../../../service/index.js'
+import { asNamesake, type Namesake, visitInSlices } from '../../../service/index.js'
+import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import { withSignal } from '../../call-signal.js'
@@ -130,7 +131,7 @@ async function findIds(context: Context, matches: (host: Host) => boolean): Prom
     const candidates = byName.get(host.name)?.candidates
     candidates?.push({ isMatch: matches(host), ...asNamesake(host, context.reads) })
   })
-  const rule = new HostNameRule(context.call.access)
+  const rule = hostNameRuleOf(context.call)
   const others = new Map<number, number>()
   await visitInSlices(context.call.access, byName.values(), ({ fullName, candidates }) => {
     const addresses = rule.representatives(fullName, candidates)

@@ -7,12 +7,12 @@ import { valueAt } from '../../../lib/index.js'
 import {
   asNamesake,
   fullNameOf,
-  HostNameRule,
   isLease,
   type Namesake,
   visitInSlices,
   withInheritedTags,
 } from '../../../service/index.js'
+import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { ApiError } from '../../answer/api-error.js'
 import { entryNamed } from '../../commands/catalogue-entries.js'
 import type { Route } from '../../route.js'
@@ -86,8 +86,9 @@ export const prometheusRoutes: readonly Route[] = [
 /** The ids of the listed addresses whose name belongs to another host. All VRFs count, as no label tells them apart. */
 async function findImpostors(
   listed: readonly Allocation[],
-  { call: { access }, reads }: Context,
+  { call, reads }: Context,
 ): Promise<Set<number>> {
+  const { access } = call
   const byName = new Map<string, { targets: Allocation[]; hosts: Namesake[] }>()
   const keys = new Set<string>()
   await visitInSlices(access, listed, target => {
@@ -101,7 +102,7 @@ async function findImpostors(
     const name = address === null || isLease(address) ? null : fullNameOf(address, reads)
     if (address !== null && name !== null) byName.get(name)?.hosts.push(asNamesake(address, reads))
   })
-  const rule = new HostNameRule(access)
+  const rule = hostNameRuleOf(call)
   const impostors = new Set<number>()
   await visitInSlices(access, byName, ([name, { targets, hosts }]) => {
     if (hosts.length === 0) return
