@@ -1,5 +1,5 @@
 // Builds dist/client, which the package exports as `ipam/client`. The compiler is not needed: the declarations of
-// client.ts are committed (test/client/generated.test.ts), and types/ holds only types.
+// client.ts are committed (test/client/generated.long.test.ts), and types/ holds only types.
 import { copyFileSync, mkdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-// The data and the command lines of dry-run.test.ts. IMPORT stands for the id of an applied import.
+// The data and the command lines of dry-run.long.test.ts. IMPORT stands for the id of an applied import.
 
 export const SHEET =
   'Subnet,IP Address,Hostname,Notes\n10.7.1.0/24,10.7.1.1,db-1,Console at 10.7.1.2\n'

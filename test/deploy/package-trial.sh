@@ -1,4 +1,4 @@
-# Runs as a service under a real systemd (see systemd-boot.sh). package.long.test.ts compares each line that it prints.
+# Runs as a service under a real systemd (see systemd-boot.sh). package.release.test.ts compares each line that it prints.
 export DEBIAN_FRONTEND=noninteractive HOME=/root IPAM_SERVER=http://127.0.0.1:8080
 state() { systemctl show ipam --property="$1" --value; }
 # Prints the exit code, then what the package's scripts said. Without apt's lists, which take seconds to read.

@@ -1,4 +1,4 @@
-# Runs as a service under a real systemd (see systemd-boot.sh). systemd.long.test.ts compares each line that it prints.
+# Runs as a service under a real systemd (see systemd-boot.sh). systemd.release.test.ts compares each line that it prints.
 url=https://127.0.0.1:24001
 serial() { openssl s_client -connect 127.0.0.1:24001 </dev/null 2>/dev/null | openssl x509 -noout -serial; }
 certificate() {

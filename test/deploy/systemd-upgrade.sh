@@ -1,5 +1,5 @@
 # Runs as a service under a real systemd: three nodes restart one at a time while a client writes. If /older has an
-# older checkout, the nodes start on that version. systemd.long.test.ts compares each line that this script prints.
+# older checkout, the nodes start on that version. systemd.release.test.ts compares each line that this script prints.
 new=/opt/ipam/dist/bin/ipam.js
 older=/older/dist/bin/ipam.js
 [ -e $older ] || older=

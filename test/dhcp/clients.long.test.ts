@@ -1,3 +1,4 @@
+// Runs alone: a real DHCP client gives up after a few seconds.
 // Real clients and relays get their addresses from three real nodes.
 
 import { create } from '../dns/nodes.js'

@@ -33,16 +33,16 @@ const notReplayed: Reasons = {
   ipam_ip_ranges_available_ips_create: 'it is always refused: a range has all its addresses',
   reportSightings: 'a report is compared with what is known, so a retry has nothing new to write',
   freeImportKeptAddresses:
-    'it frees what is still kept, so a retry has nothing new to write: kept-meetings.test.ts retries it',
+    'it frees what is still kept, so a retry has nothing new to write: kept-meetings.long.test.ts retries it',
   releaseSighting:
     'it needs a day of silence: sightings.long.test.ts, which can set the clock, retries it',
-  ...named("it needs the cluster's own CA: invitations.test.ts retries it", [
+  ...named("it needs the cluster's own CA: invitations.long.test.ts retries it", [
     'createInvitations',
     'revokeInvitation',
     'joinCluster',
   ]),
   noteCheckedBackup:
-    'it needs a backup of this cluster, and a second report changes nothing: see cluster-alerts.test.ts',
+    'it needs a backup of this cluster, and a second report changes nothing: see cluster-alerts.long.test.ts',
   ...named('it only reads', [
     'validateSubnet',
     'checkIpConflicts',

@@ -1,56 +1,78 @@
-// npm test: the quick test files. npm run test:all: all of them. `npm test -- ledger` runs one folder.
+// npm test runs the quick tier. `npm test -- ledger` runs every tier of one folder. CONTRIBUTING.md has the options.
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
-import { chooseFiles, findTestFiles, planRounds } from './plan.js'
+import { chooseFiles, findTestFiles, planRounds, shardOf } from './plan.js'
 import { Report } from './report.js'
 import { type Listener, work } from './test-process.js'
+import { GROUPS, TIERS } from './tiers.js'
 
-const { values, positionals } = parseArgs({
+const { values, positionals: paths } = parseArgs({
   options: {
-    all: { type: 'boolean' },
-    'without-quick': { type: 'boolean' },
+    // Tiers and groups, separated by commas.
+    only: { type: 'string' },
     // A prefix of the files to leave out.
     except: { type: 'string', multiple: true, default: [] },
-    'with-recordings': { type: 'boolean' },
+    shard: { type: 'string', default: '1/1' },
     // Runs only the tests that compare with a recording, which write it first.
-    record: { type: 'boolean' },
-    // Prints the time that each file took.
-    costs: { type: 'boolean' },
+    record: { type: 'boolean', default: false },
+    // Prints the CPU time and wall time of each file.
+    costs: { type: 'boolean', default: false },
+    // After this long, the run fails and names the unfinished files.
+    'seconds-max': { type: 'string' },
   },
   allowPositionals: true,
 })
-const files = chooseFiles(findTestFiles(), {
-  quick: !values['without-quick'] && !values.record,
-  long: values.all ?? false,
-  recordings: values.record ?? values['with-recordings'] ?? false,
-  paths: positionals,
-  except: values.except,
-})
-if (files.length === 0) {
-  console.error(`no test file begins with ${positionals.join(' or ')}`)
+
+function refuse(message: string): never {
+  console.error(message)
   process.exit(2)
 }
 
+const only = values.only?.split(',') ?? (paths.length > 0 || values.record ? [] : ['quick'])
+const known = new Set([...TIERS, ...GROUPS.map(({ name }) => name)])
+if (!only.every(name => known.has(name))) refuse(`--only takes ${[...known].join(', ')}`)
+const all = findTestFiles()
+for (const path of paths)
+  if (chooseFiles(all, { paths: [path] }).length === 0) refuse(`no test file begins with ${path}`)
+const recordings = values.record && paths.length === 0
+const chosen = chooseFiles(all, { only, paths, except: values.except, recordings })
+if (chosen.length === 0) refuse('no test file matches all of these options')
+const files = shardOf(chosen, values.shard) ?? refuse('--shard takes a value such as 1/3')
+
 if (values.record) process.env.RECORD ||= '1'
-if (values.all) process.env.IPAM_TEST_DEPTH = 'full'
+if (only.includes('release')) process.env.IPAM_TEST_DEPTH = 'full'
 
 // Exit explicitly on a signal, so that the 'exit' listeners run and kill the test processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1))
 
 const report = new Report(process.stdout, {
   fileCount: files.length,
-  isCi: process.env.CI === 'true',
+  forbidsSkips: process.env.IPAM_TEST_FORBID_SKIPS === '1',
 })
+const unfinished = new Set(files.map(({ path }) => path))
 const listener: Listener = {
   onResult: result => report.result(result),
   onFileEnd: () => report.fileEnded(),
-  onCost: (file, ms) => report.cost(file, ms),
+  onCost: cost => {
+    unfinished.delete(cost.file)
+    report.cost(cost)
+  },
   onFault: (fault, given) => report.broken(given, fault),
 }
+
+function giveUp(): void {
+  report.broken([...unfinished], `the time limit left ${unfinished.size} files unfinished`)
+  report.end(values)
+  process.stdout.write('', () => process.exit(1))
+}
+
+const secondsMax = values['seconds-max']
+if (secondsMax !== undefined) setTimeout(giveUp, Number(secondsMax) * 1000).unref()
+
 for (const round of planRounds(files, availableParallelism())) {
   const waiting = [...round.files]
   const length = Math.min(round.workerCount, waiting.length)
   await Promise.all(Array.from({ length }, () => work(waiting, listener)))
 }
-report.end({ costs: values.costs ?? false })
+report.end(values)
 process.exitCode = report.ok ? 0 : 1

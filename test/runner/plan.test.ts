@@ -1,51 +1,41 @@
-// The choice of test files, and their rounds. Quick, so that a new file that a list lacks shows in `npm test`.
-import { readFileSync } from 'node:fs'
+// The choice of test files, their shards and their rounds.
 import { t } from '../support/tap.js'
-import { chooseFiles, findTestFiles, planRounds } from './plan.js'
+import { type Choice, chooseFiles, planRounds, shardOf, type TestFile } from './plan.js'
+import { nameOf } from './tiers.js'
 
-t.test('files are chosen by length or by path, and long ones start first', async t => {
-  const files = ['ledger/a', 'ledger/b', 'raft/core/c', 'raft/d.long', 'system/e'].map(
-    name => `dist/test/${name}.test.js`,
-  )
-  const choose = (quick: boolean, long: boolean, ...paths: string[]) =>
-    chooseFiles(files, { quick, long, paths })
-  t.same(choose(true, false), files.slice(0, 3))
-  t.same(choose(false, true), files.slice(3))
+const files: readonly TestFile[] = Object.entries({
+  'ledger/a': '',
+  'ledger/b': "import { runs } from '../support/depth.js'",
+  'raft/c.long': '',
+  'system/d.long': '// Runs alone: it floods a cluster.',
+  'system/e.release': '// Starts first: it takes minutes.',
+}).map(([name, source]) => ({ path: `dist/test/${name}.test.js`, source }))
+
+const chosen = (choice: Choice): string[] =>
+  chooseFiles(files, choice).map(({ path }) => nameOf(path))
+
+t.test('files are chosen by tier, group and path', async t => {
+  t.same(chosen({ only: ['quick'] }), ['ledger/a', 'ledger/b'])
+  t.same(chosen({ only: ['long'] }), ['raft/c.long', 'system/d.long'])
+  t.same(chosen({ only: ['release'] }), ['ledger/b', 'system/e.release'], 'with full depth')
+  t.same(chosen({ only: ['integration'] }), ['raft/c.long'])
+  t.same(chosen({ paths: ['system'] }), ['system/d.long', 'system/e.release'])
+  t.same(chosen({ paths: ['test/raft/c.long.test.ts'] }), ['raft/c.long'])
+  t.same(chosen({ only: ['quick'], except: ['ledger/a'] }), ['ledger/b'])
+})
+
+t.test('each file is in exactly one shard', async t => {
+  const sharded = ['1/3', '2/3', '3/3'].flatMap(shard => shardOf(files, shard) ?? [])
+  t.same(sharded.map(({ path }) => nameOf(path)).sort(), chosen({}))
+  for (const shard of ['0/3', '4/3', '3', 'a/b']) t.equal(shardOf(files, shard), null, shard)
+})
+
+t.test('the first line of a file can make it run alone or start first', async t => {
   t.same(
-    choose(true, false, 'test/system/e.test.ts'),
-    files.slice(4),
-    'a named file runs even if it is long',
+    planRounds(files, 2).map(round => [round.workerCount, ...round.files.map(nameOf)]),
+    [
+      [1, 'system/d.long'],
+      [3, 'system/e.release', 'raft/c.long', 'ledger/a', 'ledger/b'],
+    ],
   )
-  t.same(choose(true, false, 'ledger'), files.slice(0, 2))
-  const except = ['ledger/a', 'raft']
-  t.same(chooseFiles(files, { quick: true, long: false, paths: [], except }), [files[1]])
-  t.same(planRounds(files, 2), [
-    { files: [...files.slice(3), ...files.slice(0, 3)], workerCount: 3 },
-  ])
-})
-
-t.test('floods and DHCP clients have rounds of their own, and every file runs once', async t => {
-  const files = findTestFiles()
-  const rounds = planRounds(files, 2)
-  t.same(rounds[0], {
-    files: ['dhcp/crowd.long', 'dns/flood.long', 'system/kill'].map(
-      name => `dist/test/${name}.test.js`,
-    ),
-    workerCount: 1,
-  })
-  const hasDhcpClients = (file: string): boolean => {
-    const source = readFileSync(file, 'utf8')
-    return /lab\.js'/.test(source) && /'(?:dhclient|dhcpcd|busybox)'/.test(source)
-  }
-  const others = files.filter(file => !file.includes('/runner/'))
-  t.same(rounds[1], { files: others.filter(hasDhcpClients), workerCount: 2 })
-  t.same(rounds.flatMap(round => round.files).sort(), files)
-})
-
-t.test('npm run record runs every test that can write a recording, and no other', async t => {
-  const files = findTestFiles()
-  const canRecord = (file: string): boolean =>
-    /support\/(recording|generated-page)\.js/.test(readFileSync(file, 'utf8'))
-  const choice = { quick: false, long: false, recordings: true, paths: [] }
-  t.same(chooseFiles(files, choice), files.filter(canRecord))
 })

@@ -1,110 +1,86 @@
-// Which test files run, and which of them side by side.
-import { readdirSync } from 'node:fs'
+// Chooses the test files of a run, and decides which of them run in parallel.
+import { readdirSync, readFileSync } from 'node:fs'
+import { groupOf, nameOf, tierOf } from './tiers.js'
 
-/** Slow by nature: simulations, large data, real processes and browsers, and acceptance tests of the API documents. */
-const LONG = /^(acceptance|sim|system)\/|\.long$/
-/** These take longest, so they start first: otherwise one would run alone at the end. */
-const LONGEST =
-  /^(sim\/|system\/(install|prepare|snapshot|upgrade)|web\/(addresses|api-pages|console)\.long)/
-/**
- * These flood three nodes, and expect no election or no late answer. Beside other tests, a node waits longer for a
- * processor than that allows.
- */
-const ALONE = ['dhcp/crowd.long', 'dns/flood.long', 'system/kill']
-/** A real DHCP client gives up after seconds. So these run in a round of their own, where nothing hogs a processor. */
-const WITH_DHCP_CLIENTS = [
-  'dhcp/clients.long',
-  'dhcp/copied-site.long',
-  'dhcp/growth.long',
-  'dhcp/interfaces.long',
-  'dhcp/probing.long',
-  'dhcp/slow-clients.long',
-  'dhcp/upgrade.long',
-  'dhcp/wires.long',
-  'import/dhcp-migration.long',
-  'web/dhcp-page.long',
-  'web/growing.long',
-]
-/** Quick tests that run with the long ones too. CI runs those on another Node, which has another SQLite. */
-const ON_BOTH_NODES = [
-  'store/compiled-once',
-  'store/finder/journals',
-  'store/plans',
-  'cli/tune-heap',
-]
-/** The tests that compare with a recording, a generated page or generated types. */
-export const RECORDINGS: readonly string[] = [
-  'cli/recorded-outputs.long',
-  'cli/transcript',
-  'client/generated',
-  'config/example',
-  'config/options-page',
-  'costs/costs.long',
-  'costs/package-size.long',
-  'dhcp/sites/sites.long',
-  'http/recorded-answers.long',
-  'ledger/command-table',
-  'shape/error-codes',
-  'store/golden-log.long',
-]
+export type TestFile = {
+  /** The path of the compiled file. */
+  readonly path: string
+  readonly source: string
+}
 
-/** Which tests to run: the quick ones, the long ones, or those under `paths`. */
+/** A file runs if it passes every filter. An empty list filters nothing. */
 export type Choice = {
-  readonly quick: boolean
-  readonly long: boolean
-  /** Those of `RECORDINGS`, however long. */
-  readonly recordings?: boolean
-  /** Path prefixes from the command line. They select long tests too. */
-  readonly paths: readonly string[]
-  /** Prefixes of the files to leave out. */
+  /** Names of tiers and groups. */
+  readonly only?: readonly string[]
+  /** Path prefixes, such as `ledger/core`. */
+  readonly paths?: readonly string[]
+  /** Path prefixes of the files to leave out. */
   readonly except?: readonly string[]
-}
-
-/** `dist/test/ledger/pools.test.js` and `test/ledger/features/pools/pools.test.ts` are both `ledger/pools`. */
-export const nameOf = (path: string) =>
-  path.replace(/^(\.\/)?(dist\/)?test(\/|$)/, '').replace(/\.test(\.[jt]s)?$/, '')
-
-export const isLong = (file: string): boolean => LONG.test(nameOf(file))
-
-/** Sorted paths of the compiled test files. Derived from test/, as dist/ may still hold deleted ones. */
-export function findTestFiles(): string[] {
-  return readdirSync('test', { recursive: true, encoding: 'utf8' })
-    .filter(path => path.endsWith('.test.ts'))
-    .map(path => `dist/test/${path.replace(/ts$/, 'js')}`)
-    .sort()
-}
-
-export function chooseFiles(
-  files: readonly string[],
-  { quick, long, recordings, paths, except = [] }: Choice,
-): string[] {
-  const wanted = paths.map(nameOf)
-  return files.filter(file => {
-    const name = nameOf(file)
-    if (except.some(part => name.startsWith(nameOf(part)))) return false
-    if (wanted.length > 0) return wanted.some(part => name.startsWith(part))
-    if (recordings && RECORDINGS.includes(name)) return true
-    if (ON_BOTH_NODES.includes(name)) return quick || long
-    return isLong(file) ? long : quick
-  })
+  /** Only the files that compare with a recording, a generated page or generated types. */
+  readonly recordings?: boolean
 }
 
 /** Its workers take the files in this order. A round begins when the one before it has ended. */
 export type Round = { readonly files: readonly string[]; readonly workerCount: number }
 
-export function planRounds(files: readonly string[], processorCount: number): Round[] {
-  const alone = files.filter(file => ALONE.includes(nameOf(file)))
-  const withClients = files.filter(file => WITH_DHCP_CLIENTS.includes(nameOf(file)))
-  const others = files.filter(file => !alone.includes(file) && !withClients.includes(file))
-  const rankOf = (file: string) => (LONGEST.test(nameOf(file)) ? 0 : isLong(file) ? 1 : 2)
+/** First line of a test that fails if it has to wait for a CPU, such as one that floods a cluster. */
+const RUNS_ALONE = '// Runs alone: '
+/** First line of a test that takes minutes, and would otherwise run on its own at the end. */
+const STARTS_FIRST = '// Starts first: '
+const CAN_RECORD = /support\/(recording|generated-page)\.js/
+const HAS_FULL_DEPTH = /\b(cases|runs|isDeep)\b.* from '.*\/depth\.js'/
+
+/** Sorted by path. Derived from test/, as dist/ may still hold deleted files. */
+export function findTestFiles(): TestFile[] {
+  return readdirSync('test', { recursive: true, encoding: 'utf8' })
+    .filter(path => path.endsWith('.test.ts'))
+    .sort()
+    .map(path => ({
+      path: `dist/test/${path.replace(/ts$/, 'js')}`,
+      source: readFileSync(`test/${path}`, 'utf8'),
+    }))
+}
+
+/** The release tier also repeats the files of other tiers that have more cases at full depth. */
+export function chooseFiles(
+  files: readonly TestFile[],
+  { only = [], paths = [], except = [], recordings = false }: Choice,
+): TestFile[] {
+  return files.filter(({ path, source }) => {
+    const isUnder = (prefix: string): boolean => nameOf(path).startsWith(nameOf(prefix))
+    if (except.some(isUnder)) return false
+    if (paths.length > 0 && !paths.some(isUnder)) return false
+    if (recordings && !CAN_RECORD.test(source)) return false
+    if (only.includes('release') && HAS_FULL_DEPTH.test(source)) return true
+    return only.length === 0 || only.includes(tierOf(path)) || only.includes(groupOf(path))
+  })
+}
+
+/**
+ * Files are dealt out in turn, so that each shard gets a part of the slow folders.
+ * @param shard such as `1/3`
+ * @returns null if `shard` is invalid
+ */
+export function shardOf(files: readonly TestFile[], shard: string): TestFile[] | null {
+  const [number = 0, count = 0] = /^\d+\/\d+$/.test(shard) ? shard.split('/').map(Number) : []
+  if (number < 1 || number > count) return null
+  return files.filter((_, position) => position % count === number - 1)
+}
+
+export function planRounds(files: readonly TestFile[], cpuCount: number): Round[] {
+  const alone = files.filter(({ source }) => source.startsWith(RUNS_ALONE))
+  const others = files.filter(file => !alone.includes(file)).sort((a, b) => rankOf(a) - rankOf(b))
   const rounds = [
-    { files: alone, workerCount: 1 },
-    { files: withClients, workerCount: processorCount },
-    {
-      files: others.toSorted((a, b) => rankOf(a) - rankOf(b)),
-      // Tests wait for timers, disks and other processes, so there are more workers than processors.
-      workerCount: processorCount + 1,
-    },
+    { files: alone.map(({ path }) => path), workerCount: 1 },
+    // Tests wait for timers, disks and other processes, so there are more workers than CPUs.
+    { files: others.map(({ path }) => path), workerCount: cpuCount + 1 },
   ]
   return rounds.filter(round => round.files.length > 0)
+}
+
+/** Short files come last, so that all workers finish at about the same time. */
+function rankOf({ path, source }: TestFile): number {
+  if (source.startsWith(STARTS_FIRST)) return 0
+  if (groupOf(path) === 'quick') return 3
+  return groupOf(path) === 'integration' ? 2 : 1
 }

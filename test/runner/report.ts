@@ -1,13 +1,13 @@
 // The output of a test run: a progress line, then each failure with its location and a command that reruns it.
 import type { Result } from 'tap-parser'
-import { nameOf } from './plan.js'
+import { type Cost, fileCostLines, groupCostLines } from './costs.js'
 import { isAllowedInCi, type Skip } from './skips.js'
+import { nameOf } from './tiers.js'
 
 const LOG_LINE_EVERY_MS = 30_000
 const TERMINAL_LINE_EVERY_MS = 100
-const DEAREST_FILES_SHOWN = 10
 
-type Run = { readonly fileCount: number; readonly isCi: boolean }
+type Run = { readonly fileCount: number; readonly forbidsSkips: boolean }
 type Output = { readonly isTTY?: boolean; write(text: string): unknown }
 
 /** tap's diagnostics for a failed assertion. */
@@ -26,7 +26,7 @@ export class Report {
   private failed = 0
   private readonly failures: string[] = []
   private readonly skipped: Skip[] = []
-  private readonly durations: { readonly file: string; readonly ms: number }[] = []
+  private readonly costs: Cost[] = []
 
   constructor(
     private readonly out: Output,
@@ -49,9 +49,8 @@ export class Report {
     this.progress()
   }
 
-  /** Records how long a file took. */
-  cost(file: string, ms: number): void {
-    this.durations.push({ file, ms })
+  cost(cost: Cost): void {
+    this.costs.push(cost)
   }
 
   /** Records a test process that crashed, and so did not report all its results. */
@@ -59,10 +58,14 @@ export class Report {
     this.failure(why, `  again: node dist/test/runner/run-files.js ${files.join(' ')}\n`)
   }
 
-  /** Prints the summary; with `costs`, also how long each file took. In CI, it names the dearest. */
+  /** Prints the summary; with `costs`, also how long each file took. */
   end({ costs }: { readonly costs: boolean }): void {
     this.write('')
-    if (costs || this.run.isCi) this.writeDurations(costs ? Infinity : DEAREST_FILES_SHOWN)
+    const lines = [
+      ...(costs ? fileCostLines(this.costs) : []),
+      ...groupCostLines(this.costs, process.env.IPAM_TEST_DEPTH === 'full'),
+    ]
+    this.write(`\n${lines.join('\n')}\n`)
     for (const failure of this.failures) this.write(failure)
     this.writeSkips()
     this.write(`\n${this.filesEnded} files in ${this.elapsedText()}\n`)
@@ -76,7 +79,7 @@ export class Report {
     const [path = ''] = fullname.split(' > ')
     const given = skip || todo
     const skipped = { file: nameOf(path), reason: typeof given === 'string' ? given : name }
-    if (!this.run.isCi || isAllowedInCi(skipped)) return void this.skipped.push(skipped)
+    if (!this.run.forbidsSkips || isAllowedInCi(skipped)) return void this.skipped.push(skipped)
     const cure = 'CI skips only what test/runner/skips.ts lists.'
     this.failure(`${name}: skipped, as ${skipped.reason}`, `  at ${path}\n    ${cure}\n`)
   }
@@ -87,13 +90,6 @@ export class Report {
     for (const reason of new Set(this.skipped.map(skip => skip.reason))) {
       const files = this.skipped.filter(skip => skip.reason === reason).map(({ file }) => file)
       this.write(`skipped, as ${reason}: ${[...new Set(files)].join(', ')}\n`)
-    }
-  }
-
-  private writeDurations(count: number): void {
-    this.write('\nseconds by file\n')
-    for (const { file, ms } of this.durations.sort((a, b) => b.ms - a.ms).slice(0, count)) {
-      this.write(`${(ms / 1000).toFixed(2).padStart(8)}  ${file}\n`)
     }
   }
 
@@ -134,5 +130,5 @@ function describeFailure(fullname: string, diagnostics: Diagnostics | null): [st
   const details = (diff ?? [...facts, stack ?? ''].join('\n'))
     .replace(/^(?=.)/gm, '    ')
     .replace(/\n*$/, '\n')
-  return [names.join(' > '), `  at ${place}\n${details}  alone: npx tap ${file}\n`]
+  return [names.join(' > '), `  at ${place}\n${details}  alone: npm test -- ${nameOf(file)}\n`]
 }

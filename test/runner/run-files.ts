@@ -6,6 +6,7 @@ import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import type { Test } from 'tap'
+import { cpuTimeMs } from './cpu-time.js'
 import { withoutAsyncHook } from './without-async-hook.js'
 
 /** Far above what any file takes, also on a busy machine: only a hanging test reaches it. */
@@ -59,12 +60,15 @@ function restoreEnvironment(): void {
 root.setTimeout(0) // No overall timeout; each file has its own.
 for await (const file of givenFiles.length > 0 ? givenFiles : filesOfRunner()) {
   const startedMs = performance.now()
+  const cpuBeforeMs = cpuTimeMs()
   await root.test(file, { timeout: FILE_MS_MAX }, async t => {
     setTest(t)
     await import(pathToFileURL(resolve(file)).href)
   })
   restoreEnvironment()
-  root.comment(`took: ${Math.round(performance.now() - startedMs)} ms, ${file}`)
+  const wallMs = Math.round(performance.now() - startedMs)
+  const cpuMs = Math.round(cpuTimeMs() - cpuBeforeMs)
+  root.comment(`took: ${wallMs} ms, ${cpuMs} ms of CPU, ${file}`)
 }
 
 // This timer does not keep the process alive, so it fires only if a test left something open.

@@ -10,11 +10,11 @@ const OUTSIDE = 'It reads files that are not part of the repository.'
 
 const ALLOWED: readonly (Skip & { readonly why: string })[] = [
   {
-    file: 'dhcp/slow-clients.long',
+    file: 'dhcp/slow-clients.release',
     reason: 'DHCP_SLOW is not set',
     why: 'Real clients wait for minutes before they renew.',
   },
-  { file: 'import/every-cell', reason: 'the sample files are not available', why: OUTSIDE },
+  { file: 'import/every-cell.long', reason: 'the sample files are not available', why: OUTSIDE },
   { file: 'import/samples', reason: 'the sample files are not available', why: OUTSIDE },
   {
     file: 'raft/core/conformance',
@@ -22,7 +22,7 @@ const ALLOWED: readonly (Skip & { readonly why: string })[] = [
     why: OUTSIDE,
   },
   {
-    file: 'system/first-minute',
+    file: 'system/first-minute.release',
     reason: 'the specification is not available to compare with',
     why: OUTSIDE,
   },

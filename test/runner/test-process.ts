@@ -4,7 +4,8 @@ import type { Duplex, Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 import { hideExtraCertificates } from '../support/extra-certificates.js'
-import { isLong } from './plan.js'
+import type { Cost } from './costs.js'
+import { tierOf } from './tiers.js'
 
 const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
 /** Catches endless loops, which the 20-minute timeout per file in run-files.ts cannot interrupt. */
@@ -24,7 +25,7 @@ export type Listener = {
   readonly onResult: (result: Result) => void
   readonly onFileEnd: () => void
   /** How long a file took. */
-  readonly onCost: (file: string, ms: number) => void
+  readonly onCost: (cost: Cost) => void
   /** Something went wrong with a process itself, apart from failed assertions. @param files those that it was given */
   readonly onFault: (fault: string, files: readonly string[]) => void
 }
@@ -47,7 +48,7 @@ function runProcess(
   files: string[],
   listener: Listener,
 ): Promise<string | null> {
-  const flags = waiting.some(isLong) ? NODE_FLAGS : QUICK_NODE_FLAGS
+  const flags = waiting.every(file => tierOf(file) === 'quick') ? QUICK_NODE_FLAGS : NODE_FLAGS
   const child = spawn(process.execPath, [...flags, program], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     env: hideExtraCertificates(process.env),
@@ -82,8 +83,8 @@ function runProcess(
     listener.onFileEnd()
   })
   parser.on('comment', (comment: string) => {
-    const [, ms, file] = /^# took: (\d+) ms, (.*)/.exec(comment) ?? []
-    if (file) listener.onCost(file, Number(ms))
+    const [, wallMs, cpuMs, file] = /^# took: (\d+) ms, (\d+) ms of CPU, (.*)/.exec(comment) ?? []
+    if (file) listener.onCost({ file, wallMs: Number(wallMs), cpuMs: Number(cpuMs) })
   })
 
   let stderrTail = ''

@@ -19,12 +19,17 @@ const worker = fileURLToPath(
 
 export class ProcessRunner implements SeedRunner {
   readonly #mutation: string | null
+  readonly #scenario: string | undefined
   #process: ChildProcess | null = null
   #stderr = ''
 
-  /** @param mutation the name of a deliberate bug to inject, or null */
-  constructor(mutation: string | null) {
+  /**
+   * @param mutation the name of a deliberate bug to inject, or null
+   * @param scenario the only scenario to run; by default all run
+   */
+  constructor(mutation: string | null, scenario?: string) {
     this.#mutation = mutation
+    this.#scenario = scenario
   }
 
   /** If the child exits during a seed, that is reported as a failure (a "finding"). The next seed gets a new child. */
@@ -44,7 +49,7 @@ export class ProcessRunner implements SeedRunner {
       const timer = setTimeout(() => fail('the simulation did not finish'), SEED_MS_MAX)
       child.once('message', message => end(message as SeedReport))
       child.once('exit', (code, signal) => fail(`its process ended with ${signal ?? code}`))
-      child.send(seed)
+      child.send({ seed, scenario: this.#scenario })
     })
   }
 

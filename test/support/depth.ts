@@ -1,5 +1,5 @@
-// Walks and properties run the first tenth of their cases, and all of them with IPAM_TEST_DEPTH=full, as in CI. The
-// seeds are the same, so that the shallow run cannot fail where the deep one passes.
+// Walks and properties run the first tenth of their cases, and all of them with IPAM_TEST_DEPTH=full, as in the release
+// tier. The seeds are the same, so that the shallow run cannot fail where the deep one passes.
 const { IPAM_TEST_DEPTH: depth = '', IPAM_TEST_SEED: seed = '1' } = process.env
 if (depth !== '' && depth !== 'full')
   throw new Error(`IPAM_TEST_DEPTH is full or unset, not ${depth}`)

@@ -1,4 +1,4 @@
-// Tests a scope's rules and its shared wire in the console. It is a part of dhcp.long.test.ts, whose browser it uses.
+// Tests a scope's rules and its shared wire in the console. It is a part of dhcp.release.test.ts, whose browser it uses.
 import type { Page } from 'playwright-core'
 import type { Test } from 'tap'
 import type { Api } from '../../src/client/index.js'

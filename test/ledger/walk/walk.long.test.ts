@@ -1,4 +1,4 @@
-// Walks further than the quick test does, and shows on the rules of earlier versions that the walk finds bugs.
+// Walks further than episodes.long.test.ts does, and shows on the rules of earlier versions that the walk finds bugs.
 
 import type { Test } from 'tap'
 import { COMMAND_VERSION, PROMISE_VERSION } from '../../../src/ledger/index.js'
@@ -8,7 +8,7 @@ import { t } from '../../support/tap.js'
 import { walk } from './walk.js'
 
 const EPISODES = 40
-/** Each test seed has episodes of its own, beyond those of the quick test. */
+/** Each test seed has episodes of its own, beyond those of episodes.long.test.ts. */
 const FIRST_SEED = 1000 * testSeed
 
 // The limit is for a busy machine.

@@ -1,4 +1,4 @@
-// Child process of log.test.ts, with fail-call.c preloaded: fails every call that opening a log makes, one after the
+// Child process of log.long.test.ts, with fail-call.c preloaded: fails every call that opening a log makes, one after the
 // other, and opens the log again on a healthy disk. Prints the number of trials.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'

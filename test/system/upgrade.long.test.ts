@@ -1,3 +1,4 @@
+// Starts first: it takes minutes.
 // Tests upgrading from an older version. IPAM_OLDER_PROGRAM is the path of its dist/bin/ipam.js, which
 // `node bin/build-release.mjs --for-upgrade` prints.
 import { execFileSync } from 'node:child_process'

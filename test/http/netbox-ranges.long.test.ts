@@ -1,4 +1,4 @@
-// IP ranges in the NetBox API. netbox-range-addresses.test.ts covers the addresses inside them.
+// IP ranges in the NetBox API. netbox-range-addresses.long.test.ts covers the addresses inside them.
 import { t } from '../support/tap.js'
 import { startNetBox } from './netbox.js'
 

@@ -1,3 +1,4 @@
+// Runs alone: a real DHCP client gives up after a few seconds.
 // Follows docs/use/moving.md with real servers and clients.
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'

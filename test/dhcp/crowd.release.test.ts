@@ -1,5 +1,6 @@
+// Runs alone: a flooded node must not also have to wait for a CPU.
 // Many clients on the wire: while leaders die, when they renew, and as a flood.
-// Full size: DHCP_CLIENTS=10000 DHCP_FLOOD_SECONDS=30 TAP_TIMEOUT=600 node --import tsx test/dhcp/crowd.long.test.ts
+// Full size: DHCP_CLIENTS=10000 DHCP_FLOOD_SECONDS=30 TAP_TIMEOUT=600 node --import tsx test/dhcp/crowd.release.test.ts
 import { setImmediate } from 'node:timers/promises'
 import { create, metricOf } from '../dns/nodes.js'
 import { dataDirectoryOf } from '../support/processes.js'

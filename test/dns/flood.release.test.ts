@@ -1,5 +1,6 @@
+// Runs alone: a flooded node must not also have to wait for a CPU.
 // Floods the leader with more questions than it can answer.
-// Full size: DNS_FLOOD_SECONDS=30 TAP_TIMEOUT=300 node --import tsx test/dns/flood.long.test.ts
+// Full size: DNS_FLOOD_SECONDS=30 TAP_TIMEOUT=300 node --import tsx test/dns/flood.release.test.ts
 import { join } from 'node:path'
 import { formatStatistics, SteadyLoad } from '../bench/steady-load.js'
 import { t } from '../support/tap.js'

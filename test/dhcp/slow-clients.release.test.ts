@@ -1,5 +1,6 @@
+// Runs alone: a real DHCP client gives up after a few seconds.
 // What takes real clients minutes: rebinding by their own timers, and booting an emulated machine.
-// DHCP_SLOW=1 node --import tsx test/dhcp/slow-clients.long.test.ts
+// DHCP_SLOW=1 node --import tsx test/dhcp/slow-clients.release.test.ts
 import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
 import { Client } from './clients.js'

@@ -202,7 +202,7 @@ const officeOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'custom-field-exists',
 ])
 
-/** Only joining returns these, with a status that other routes do not have. invitations.test.ts validates them. */
+/** Only joining returns these, with a status that other routes do not have. invitations.long.test.ts validates them. */
 const joiningOnly: ReadonlySet<Refusal['code']> = new Set<Refusal['code']>([
   'invitation-expired',
   'invitation-revoked',

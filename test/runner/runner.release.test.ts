@@ -29,7 +29,7 @@ async function run(t: Test, sources: { readonly [name: string]: string }, report
         report?.fileEnded()
         filesEnded += 1
       },
-      onCost: (file, ms) => report?.cost(file, ms),
+      onCost: cost => report?.cost(cost),
       onFault: text => {
         fault = text
       },
@@ -140,9 +140,12 @@ t.test('a skip names its reason, and fails in CI unless it is listed', async t =
       t.test('inside', async t => { t.pass('there is no ::1', { skip: true }) })
       t.test('not yet', { todo: true }, () => {})`,
   }
-  const reported = async (isCi: boolean) => {
+  const reported = async (forbidsSkips: boolean) => {
     let text = ''
-    const report = new Report({ write: (more: string) => (text += more) }, { fileCount: 1, isCi })
+    const report = new Report(
+      { write: (more: string) => (text += more) },
+      { fileCount: 1, forbidsSkips },
+    )
     await run(t, sources, report)
     report.end({ costs: false })
     return { ok: report.ok, text }
@@ -153,9 +156,9 @@ t.test('a skip names its reason, and fails in CI unless it is listed', async t =
   })
   t.match(await reported(true), {
     ok: false,
-    text: /seconds by file.*FAILED {2}whole: skipped, as dig is not installed.*\n0 passed, 4 failed\n$/s,
+    text: /FAILED {2}whole: skipped, as dig is not installed.*\n0 passed, 4 failed\n$/s,
   })
-  const listed = { file: 'dhcp/slow-clients.long', reason: 'DHCP_SLOW is not set' }
+  const listed = { file: 'dhcp/slow-clients.release', reason: 'DHCP_SLOW is not set' }
   t.ok(isAllowedInCi(listed))
   t.notOk(isAllowedInCi({ ...listed, reason: 'dhclient is not installed' }))
   t.notOk(isAllowedInCi({ ...listed, file: 'dhcp/clients.long' }))

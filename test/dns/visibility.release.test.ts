@@ -1,6 +1,6 @@
 // A name is there when its allocation returns, and gone when its release returns, on every node and while leaders die.
 // Each client uses one name over and over, so every node has the answer of before in its cache.
-// Full size: DNS_NAMES=10000 DNS_KILLS=5 TAP_TIMEOUT=900 node --import tsx test/dns/visibility.long.test.ts
+// Full size: DNS_NAMES=10000 DNS_KILLS=5 TAP_TIMEOUT=900 node --import tsx test/dns/visibility.release.test.ts
 import { randomUUID } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
 import { t } from '../support/tap.js'

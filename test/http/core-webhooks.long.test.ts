@@ -1,4 +1,4 @@
-// /api/v1/webhooks and /api/v1/alerts. Nothing is sent here: see test/system/change-webhooks.test.ts.
+// /api/v1/webhooks and /api/v1/alerts. Nothing is sent here: see test/system/change-webhooks.release.test.ts.
 
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { t } from '../support/tap.js'

@@ -1,4 +1,6 @@
-// Tests the simulator itself: it must find each planted bug within 200 seeds.
+// Starts first: it takes several minutes.
+// Tests the simulator itself: each planted bug must be found by its recorded seed, because that is the seed that CI
+// runs against the unchanged code. If it is not, the test searches 200 seeds for a replacement.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { t } from '../../support/tap.js'
@@ -36,11 +38,11 @@ t.beforeEach(() => t.setTimeout(BUG_MS_MAX))
 for (const { name, foundAt, foundIn = 'main' } of mutations) {
   t.test(`${name} is found`, async t => {
     const known = simulate(name, ['--seed', `${foundAt}`, '--scenario', foundIn], SEED_MS_MAX)
-    if (known.found === undefined) t.comment('foundAt or foundIn is out of date: searching')
-    const search = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--jobs', '1']
+    const search = ['--from', `${foundAt}`, '--seeds', `${SEEDS_MAX}`, '--scenario', foundIn]
     const { found, seed, stderr } = known.found === undefined ? simulate(name, search) : known
     t.comment(`seed ${seed}: ${found}`)
     t.ok(found !== undefined && seed !== undefined, name, { stderr })
+    t.ok(known.found, 'foundAt and foundIn are up to date', { seedThatFindsIt: seed, found })
     t.notMatch(
       found ?? '',
       BROKEN_RUN,

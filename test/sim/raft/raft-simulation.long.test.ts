@@ -1,10 +1,10 @@
 // Runs the simulation of Raft and its driver on fixed seeds.
-import { cases, testSeed } from '../../support/depth.js'
+import { isDeep, testSeed } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import { Totals } from '../report.js'
 import { RaftSimulation } from './raft-simulation.js'
 
-const SEEDS = cases(200)
+const SEEDS = isDeep ? 1000 : 300
 
 t.test('nothing acknowledged is lost and no read is stale', async t => {
   const totals = new Totals()
