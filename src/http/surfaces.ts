@@ -1,22 +1,18 @@
 // Mounts all surfaces (the server's separate APIs), maps a path to its surface, and runs its routes.
-import { Router } from 'express'
 import { pathToRegexp } from 'path-to-regexp'
 import { lazy } from '../lib/index.js'
-import type { Call, RoutedRequest } from './call.js'
+import type { Call } from './call.js'
 import { Endpoint } from './endpoint.js'
-import { FastRouteTable } from './fast-route-table.js'
 import type { RateLimitGate } from './limits/gate.js'
 import type { Limits } from './limits/limits.js'
 import { resourceFromGetRoute, type Shown } from './request/sent-back.js'
 import type { Route } from './route.js'
+import { createRouter } from './router.js'
 import type { Surface } from './surface.js'
 
 export type MountedSurface = {
   readonly surface: Surface
-  /**
-   * Finds the route in `FastRouteTable` (a fast lookup table), or else with Express's Router, and runs it.
-   * Calls `done` if nothing matches or the path is malformed.
-   */
+  /** Runs the route that Express's Router finds. Calls `done` if nothing matches or the path is malformed. */
   readonly run: (call: Call, done: (error?: unknown) => void) => void
   readonly patterns: readonly { readonly pattern: RegExp; readonly method: string }[]
   /** Rate limits for requests that match no route; null = none. */
@@ -71,17 +67,14 @@ export function allowedMethods(mounted: MountedSurface, path: string): string[] 
   return [...methods]
 }
 
-type RouterHandler = (request: unknown, response: unknown, done: (error?: unknown) => void) => void
-
 /** Each part is built when a request first needs it: most nodes serve only one or two of the surfaces. */
 function mount(surface: Surface, limits: Limits): MountedSurface {
-  const endpoints = lazy(() =>
-    surface.routes.map(
+  const router = lazy(() => {
+    const endpoints = surface.routes.map(
       route => new Endpoint(route, limits.gateOf(surface, route), representationOf(surface, route)),
-    ),
-  )
-  const shortcuts = lazy(() => shortcutsOf(endpoints()))
-  const router = lazy(() => routerOf(endpoints()))
+    )
+    return createRouter(surface.prefixes, endpoints)
+  })
   const patterns = lazy(() =>
     surface.routes.flatMap(({ method, paths }) =>
       paths.map(path => ({ pattern: patternOf(path), method })),
@@ -93,32 +86,8 @@ function mount(surface: Surface, limits: Limits): MountedSurface {
       return patterns()
     },
     unroutedGate: limits.unroutedGateOf(surface),
-    run: (call, done) => {
-      const endpoint = shortcuts().find(call.request)
-      if (endpoint !== null) return void endpoint.run(call)
-      router()(call.request, call.response, done)
-    },
+    run: (call, done) => router()(call.request, call.response, done),
   }
-}
-
-function shortcutsOf(endpoints: readonly Endpoint[]): FastRouteTable {
-  const shortcuts = new FastRouteTable()
-  for (const endpoint of endpoints)
-    for (const path of endpoint.route.paths) shortcuts.add(endpoint.route.method, path, endpoint)
-  return shortcuts
-}
-
-function routerOf(endpoints: readonly Endpoint[]): RouterHandler {
-  const router = Router({ caseSensitive: true })
-  for (const endpoint of endpoints) {
-    const { method, paths } = endpoint.route
-    const handler = (request: unknown) => {
-      const { call } = request as RoutedRequest
-      if (call !== null) void endpoint.run(call)
-    }
-    for (const path of paths) router[method.toLowerCase() as 'get'](path, handler)
-  }
-  return router as unknown as RouterHandler
 }
 
 /** The GET representation of the resource that a PUT or PATCH route updates. */

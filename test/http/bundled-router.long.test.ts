@@ -4,7 +4,7 @@ import { makeCluster } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from '../system/cluster-of-three.js'
 
-t.test('the built program answers a path that only the Router decodes', async t => {
+t.test('the built program loads Express and decodes a path parameter', async t => {
   const daemons = await makeCluster({ directory: temporaryDirectory(t), nodes: 1 })
   killOnTeardown(t, daemons)
   for (const daemon of daemons) {
