@@ -38,7 +38,7 @@ function testFile(path: string): Pick<Kind, 'args' | 'seedCount' | 'failure'> {
 }
 
 export const kinds: readonly Kind[] = [
-  { name: 'kill', weight: 1, ...testFile('system/kill') },
+  { name: 'kill', weight: 2, ...testFile('system/kill') },
   {
     name: 'walk',
     weight: 3,
@@ -76,6 +76,4 @@ export const kinds: readonly Kind[] = [
     ...main('npm run disk-faults -- --seed', /^(\d+) passed, /m),
   },
   { name: 'model', weight: 3, ...testFile('ledger/model.long') },
-  { name: 'transactions', weight: 1, ...testFile('system/transactions') },
-  { name: 'conversions', weight: 1, ...testFile('system/conversions') },
 ]

@@ -29,23 +29,23 @@ const named = (...names: string[]) => kinds.filter(({ name }) => names.includes(
 
 t.test('the kinds share the time by their weights', async t => {
   const ended = { ok: true, output: '20 seeds in 300.0 s' }
-  const { ok, report } = await soakFor(700, named('kill', 'simulator', 'model'), ended)
+  const { ok, report } = await soakFor(800, named('kill', 'simulator', 'model'), ended)
   t.ok(ok)
   t.same(report, [
-    'kill: 10 seeds in 100 s, nothing found',
+    'kill: 20 seeds in 200 s, nothing found',
     'simulator: 20 seeds in 300 s, nothing found',
     'model: 30 seeds in 300 s, nothing found',
   ])
 })
 
 t.test('each kind runs once, however short the time, unless it cannot', async t => {
-  const chosen = named('kill', 'model', 'conversions').map(kind =>
+  const chosen = named('kill', 'simulator', 'model').map(kind =>
     kind.name === 'model' ? { ...kind, obstacle: 'needs luck' } : kind,
   )
-  t.same((await soakFor(1, chosen, { ok: true, output: '' })).report, [
+  t.same((await soakFor(1, chosen, { ok: true, output: '1 seeds in 5 s' })).report, [
     'model: not run, needs luck',
     'kill: 1 seed in 10 s, nothing found',
-    'conversions: 1 seed in 10 s, nothing found',
+    'simulator: 1 seed in 5 s, nothing found',
   ])
 })
 

@@ -1,13 +1,6 @@
 // The seeds with which `npm run soak` found a fault. The tests run them beside their fixed ones.
 
-export type SoakKind =
-  | 'walk'
-  | 'model'
-  | 'simulator'
-  | 'kill'
-  | 'transactions'
-  | 'conversions'
-  | 'disk-faults'
+export type SoakKind = 'walk' | 'model' | 'simulator' | 'kill' | 'disk-faults'
 
 /** Add a seed together with the fix, and say in a comment what it found. */
 export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
@@ -20,8 +13,6 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
   model: [],
   simulator: [],
   kill: [],
-  transactions: [],
-  conversions: [],
   'disk-faults': [],
 }
 

@@ -15,6 +15,14 @@ export async function listAllocations(url: string): Promise<Allocation[]> {
   return body as Allocation[]
 }
 
+/** @returns a function that lists a node's allocations, without those that exist now */
+export async function trackNewAllocations(
+  url: string,
+): Promise<(nodeUrl: string) => Promise<Allocation[]>> {
+  const existing = new Set((await listAllocations(url)).map(({ id }) => id))
+  return async nodeUrl => (await listAllocations(nodeUrl)).filter(({ id }) => !existing.has(id))
+}
+
 type StateHash = { readonly applied_index: number; readonly hash: string }
 
 /** The nodes' state hashes at the same applied index. @throws if they do not reach the same index within 20 s */

@@ -2,34 +2,26 @@
 // are allocated or none. IPAM_TRANSACTION_KILLS sets the number of kills, and IPAM_TEST_SEED their timing.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
-import { testSeed } from '../support/depth.js'
-import { foundSeedsOf } from '../support/found-seeds.js'
-import type { Daemon } from '../support/processes.js'
-import { seededRandom } from '../support/seeded-random.js'
-import { t } from '../support/tap.js'
-import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
-import { call, createNetwork } from './http.js'
+import { isDeep } from '../../support/depth.js'
+import type { Daemon } from '../../support/processes.js'
+import { seededRandom } from '../../support/seeded-random.js'
+import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
+import { call, createNetwork } from '../http.js'
 
-const KILLS = Number(process.env.IPAM_TRANSACTION_KILLS ?? 4)
-const SEEDS = [testSeed, ...foundSeedsOf('transactions')]
+const KILLS = Number(process.env.IPAM_TRANSACTION_KILLS ?? (isDeep ? 4 : 2))
 /** Sent concurrently, spread over the nodes. */
 const TRANSACTIONS_PER_KILL = 6
 /** The kill happens while the transactions are in flight: some commit before it, some after, some never. */
 const KILL_AFTER_MS_MAX = 40
-const SECONDS_PER_KILL = 15
-
-t.setTimeout(SEEDS.length * (KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Outcome = 'done' | 'refused' | 'unknown'
 
-for (const seed of SEEDS)
-  t.test(`transactions stay atomic while the leader is killed ${KILLS} times (seed ${seed})`, t =>
-    transactUnderKills(t, seed),
-  )
-
-async function transactUnderKills(t: Test, seed: number): Promise<void> {
+export async function transactUnderKills(
+  t: Test,
+  cluster: ClusterOfThree,
+  seed: number,
+): Promise<void> {
   const random = seededRandom(seed)
-  const cluster = await startCluster(t)
   const { urls, daemons } = cluster
   const networkId = await prepare(urls[0] as string)
   const outcomes = new Map<string, Outcome>()
@@ -71,10 +63,10 @@ async function transactUnderKills(t: Test, seed: number): Promise<void> {
 
 /** @returns the id of the network from which addresses are taken */
 async function prepare(url: string): Promise<string> {
-  const { id } = await createNetwork(url, '10.0.0.0/16')
+  const { id } = await createNetwork(url, '172.16.0.0/16')
   const numberRange = { admin_value: '65000', format_type: 0, range_start: 1, range_end: 60_000 }
   for (const [path, body] of [
-    ['/api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '10.1.0.0/16' }],
+    ['/api/v1/ip-pools', { name: 'links', pool_type: 'ipv4', cidr: '172.17.0.0/16' }],
     ['/api/v1/rtrd-pools', { name: 'targets', pool_type: 'rt', ...numberRange }],
     ['/api/v1/rtrd-pools', { name: 'routes', pool_type: 'rd', ...numberRange }],
   ] as const) {

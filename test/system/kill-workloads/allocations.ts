@@ -1,57 +1,37 @@
 // Kills random nodes of a three-node cluster while 16 clients allocate. Checks that no request fails, no address is
 // allocated twice, nothing acknowledged is lost, and the states end up equal. Four more clients record a history, which
 // must be linearizable. IPAM_KILLS sets the number of kills, and IPAM_TEST_SEED the choice of victims.
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
-import { checkLinearizable } from '../history/linearizable.js'
-import { HistoryRecorder } from '../history/recorder.js'
-import { checkRevisions } from '../history/revisions.js'
-import { testSeed } from '../support/depth.js'
-import { foundSeedsOf } from '../support/found-seeds.js'
-import { makeCluster } from '../support/processes.js'
-import { seededRandom } from '../support/seeded-random.js'
-import { t } from '../support/tap.js'
-import { allocateUntil, type ClientReport } from './allocating-client.js'
-import { createNetwork } from './http.js'
-import { killAndRestart } from './killer.js'
-import { recordLists, recordUntil } from './recording-client.js'
-import { checkNothingLost } from './writers.js'
+import { checkLinearizable } from '../../history/linearizable.js'
+import { HistoryRecorder } from '../../history/recorder.js'
+import { checkRevisions } from '../../history/revisions.js'
+import { isDeep } from '../../support/depth.js'
+import type { Daemon } from '../../support/processes.js'
+import { seededRandom } from '../../support/seeded-random.js'
+import { allocateUntil, type ClientReport } from '../allocating-client.js'
+import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
+import { createNetwork } from '../http.js'
+import { recordLists, recordUntil } from '../recording-client.js'
+import { checkNothingLost } from '../writers.js'
 
-const KILLS = Number(process.env.IPAM_KILLS ?? 9)
-const SEEDS = [testSeed, ...foundSeedsOf('kill')]
+const KILLS = Number(process.env.IPAM_KILLS ?? (isDeep ? 9 : 3))
 const CLIENTS = 16
 const RECORDING_CLIENTS = 4
-const SECONDS_PER_KILL = 15
-/** Extra time for starting, stopping and checking. */
-const MARGIN_SECONDS = 600
+const BETWEEN_KILLS_MS = 5000
 
-t.setTimeout(SEEDS.length * (KILLS * SECONDS_PER_KILL + MARGIN_SECONDS) * 1000)
-
-for (const seed of SEEDS)
-  t.test(`16 clients allocate while nodes are killed ${KILLS} times (seed ${seed})`, t =>
-    allocateUnderKills(t, seed),
-  )
-
-async function allocateUnderKills(t: Test, seed: number): Promise<void> {
-  const directory = mkdtempSync(join(tmpdir(), 'ipam-kill-'))
-  const daemons = await makeCluster({ directory, nodes: 3 })
-  t.teardown(async () => {
-    await Promise.all(daemons.map(daemon => daemon.end('SIGKILL')))
-    if (t.passing()) rmSync(directory, { recursive: true })
-    else t.comment(`logs and data are kept in ${directory}`)
-  })
-  for (const daemon of daemons) daemon.start()
-  await Promise.all(daemons.map(daemon => daemon.ready()))
-
-  const urls = daemons.map(daemon => daemon.url)
-  const network = await createNetwork(urls[0] as string, '10.0.0.0/16')
-  const recordedNetwork = await createNetwork(urls[0] as string, '10.1.0.0/16')
+export async function allocateUnderKills(
+  t: Test,
+  { directory, daemons, urls }: ClusterOfThree,
+  seed: number,
+): Promise<void> {
+  const network = await createNetwork(urls[0] as string, '172.20.0.0/16')
+  const recordedNetwork = await createNetwork(urls[0] as string, '172.21.0.0/16')
   const recorder = new HistoryRecorder({
     network: recordedNetwork.id,
-    first: '10.1.0.1',
-    last: '10.1.255.254',
+    first: '172.21.0.1',
+    last: '172.21.255.254',
   })
 
   const stop = new AbortController()
@@ -69,7 +49,7 @@ async function allocateUnderKills(t: Test, seed: number): Promise<void> {
   const recording = Array.from({ length: RECORDING_CLIENTS }, (_, client) =>
     recordUntil(stop.signal, { ...recordingTask, client }),
   )
-  await killAndRestart(daemons, { kills: KILLS, random: seededRandom(seed) })
+  await killAndRestart(daemons, seededRandom(seed))
   stop.abort()
   const reports = await Promise.all(clients)
   const recordingFailures = (await Promise.all(recording)).flat()
@@ -97,6 +77,18 @@ async function allocateUnderKills(t: Test, seed: number): Promise<void> {
   )
   const tookMs = Math.round(performance.now() - startMs)
   t.comment(`history: ${history.operations.length} operations checked in ${tookMs} ms`)
+}
+
+/** The first victim is the leader, so that even a short run includes a failover. The others are random. */
+async function killAndRestart(daemons: readonly Daemon[], random: () => number): Promise<void> {
+  for (let kill = 0; kill < KILLS; kill++) {
+    await sleep(BETWEEN_KILLS_MS)
+    const randomNode = daemons[Math.floor(random() * daemons.length)] as Daemon
+    const victim = kill === 0 ? await leaderAmong(daemons) : randomNode
+    await victim.end('SIGKILL')
+    victim.start()
+    await Promise.all(daemons.map(daemon => daemon.ready()))
+  }
 }
 
 function summary(reports: readonly ClientReport[]): string {

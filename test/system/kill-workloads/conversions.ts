@@ -1,37 +1,31 @@
 // Tests converting a reservation while the leader is killed. The client retries with the same idempotency key, and must
 // end up with exactly one allocation, the one in the response. IPAM_CONVERSION_KILLS sets the number of kills (200 for
-// a full run), and IPAM_TEST_SEED their timing.
+// a long run), and IPAM_TEST_SEED their timing.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
-import { testSeed } from '../support/depth.js'
-import { foundSeedsOf } from '../support/found-seeds.js'
-import { Daemon } from '../support/processes.js'
-import { seededRandom } from '../support/seeded-random.js'
-import { t } from '../support/tap.js'
-import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
-import { callAs, signIn } from './signed-in.js'
-import { until } from './until.js'
+import { isDeep } from '../../support/depth.js'
+import { Daemon } from '../../support/processes.js'
+import { seededRandom } from '../../support/seeded-random.js'
+import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
+import { trackNewAllocations } from '../cluster-queries.js'
+import { callAs, signIn } from '../signed-in.js'
+import { until } from '../until.js'
 
-const KILLS = Number(process.env.IPAM_CONVERSION_KILLS ?? 5)
-const SEEDS = [testSeed, ...foundSeedsOf('conversions')]
+const KILLS = Number(process.env.IPAM_CONVERSION_KILLS ?? (isDeep ? 5 : 2))
 /** Short, so that the kill happens while the request is in flight. */
 const KILL_AFTER_MS_MAX = 20
-const SECONDS_PER_KILL = 15
 const ADMIN = { username: 'admin', password: 'correct horse battery' }
-
-t.setTimeout(SEEDS.length * (KILLS * SECONDS_PER_KILL + 600) * 1000)
 
 type Body = { readonly [field: string]: unknown }
 type SignedInCluster = ClusterOfThree & { readonly adminToken: string }
 
-for (const seed of SEEDS)
-  t.test(`conversions under ${KILLS} kills of the leader (seed ${seed})`, t =>
-    convertUnderKills(t, seed),
-  )
-
-async function convertUnderKills(t: Test, seed: number): Promise<void> {
+export async function convertUnderKills(
+  t: Test,
+  cluster: ClusterOfThree,
+  seed: number,
+): Promise<void> {
   const random = seededRandom(seed)
-  const cluster = await startCluster(t, withAdmin)
+  const newAllocationsAt = await trackNewAllocations(cluster.urls[0] as string)
   const adminToken = await until('the admin can sign in', () =>
     signIn(cluster.urls[0] as string, ADMIN),
   )
@@ -61,7 +55,7 @@ async function convertUnderKills(t: Test, seed: number): Promise<void> {
     await Promise.all(cluster.daemons.map(daemon => daemon.ready()))
   }
   for (const url of cluster.urls) {
-    const seen = await addressesAt(url)
+    const seen = (await newAllocationsAt(url)).map(({ ip }) => ip)
     t.equal(seen.length, KILLS, `${url} has as many allocations as there were conversions`)
     t.same([...seen].sort(), [...hosts.keys()].sort(), 'one for each reserved address')
   }
@@ -72,7 +66,8 @@ async function convertUnderKills(t: Test, seed: number): Promise<void> {
   t.comment(`conversions ${KILLS}, allocations ${hosts.size}, asked again ${retries} times`)
 }
 
-function withAdmin({ options }: Daemon): Daemon {
+/** The /ipam routes need a signed-in user, and their rate limits would refuse a long run. */
+export function withAdmin({ options }: Daemon): Daemon {
   const environment = { IPAM_ADMIN_PASSWORD: ADMIN.password, IPAM_LIMITS_ENABLED: 'false' }
   return new Daemon({ ...options, environment: { ...options.environment, ...environment } })
 }
@@ -108,10 +103,4 @@ async function convert(
     if (answer.status !== 201) return null
     return { hostId: String(Reflect.get(answer.body as object, 'resource_id')), tries }
   })
-}
-
-/** The addresses of all live allocations, as /api/v1 lists them. */
-async function addressesAt(url: string): Promise<readonly string[]> {
-  const answer = await fetch(`${url}/api/v1/allocations`)
-  return ((await answer.json()) as readonly { readonly ip: string }[]).map(({ ip }) => ip)
 }

@@ -1,16 +1,16 @@
 // Many clients fill the networks that match one filter, on three real nodes, while the leader is killed.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { t } from '../support/tap.js'
-import { leaderAmong, startCluster } from './cluster-of-three.js'
-import { type Allocation, type Answer, call } from './http.js'
+import type { Test } from 'tap'
+import { isDeep } from '../../support/depth.js'
+import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
+import { trackNewAllocations } from '../cluster-queries.js'
+import { type Allocation, type Answer, call } from '../http.js'
 
 const CLIENTS = 64
-const NETWORKS = 20
+const NETWORKS = isDeep ? 20 : 5
 const ADDRESSES = NETWORKS * 126
 const RETRIES_MAX = 1200
 const labels = { site: 'berlin', role: 'servers' }
-
-t.setTimeout(0)
 
 /** Asks node after node until one answers. Half of the clients rely on a holder for that, and half on a key. */
 async function take(urls: readonly string[], client: number, hostname: string): Promise<Answer> {
@@ -27,11 +27,14 @@ async function take(urls: readonly string[], client: number, hostname: string): 
   throw new Error(`No node answered for ${hostname}.`)
 }
 
-t.test('each address is given once, and "full" is said only when all are', async t => {
-  const { daemons, urls } = await startCluster(t)
+export async function fillNetworksUnderKill(
+  t: Test,
+  { daemons, urls }: ClusterOfThree,
+): Promise<void> {
   const leader = await leaderAmong(daemons)
+  const newAllocationsAt = await trackNewAllocations(leader.url)
   for (let n = NETWORKS; n >= 0; n--) {
-    const body = { cidr: `10.1.${n}.0/25`, ...labels, ...(n === 0 && { site: 'bonn' }) }
+    const body = { cidr: `172.19.${n}.0/25`, ...labels, ...(n === 0 && { site: 'bonn' }) }
     await call(leader.url, '/api/v1/networks', { method: 'POST', body })
   }
   const given: Answer[] = []
@@ -61,9 +64,5 @@ t.test('each address is given once, and "full" is said only when all are', async
   const lines = (list: readonly Allocation[]) =>
     list.map(({ ip, hostname }) => `${ip} ${hostname}`).sort()
   for (const url of urls)
-    t.same(
-      lines((await call(url, '/api/v1/allocations')).body as Allocation[]),
-      lines(told),
-      'a node has what was told',
-    )
-})
+    t.same(lines(await newAllocationsAt(url)), lines(told), 'a node has what was told')
+}

@@ -1,22 +1,22 @@
 // Tests an import into three nodes while the leader is killed: every row is imported exactly once, and an undo removes
 // it again. IPAM_IMPORT_ROWS and IPAM_IMPORT_KILLS scale the test up.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { t } from '../support/tap.js'
-import { type ClusterOfThree, leaderAmong, startCluster } from './cluster-of-three.js'
-import { listAllocations } from './cluster-queries.js'
-import { call } from './http.js'
-import { until } from './until.js'
+import type { Test } from 'tap'
+import { isDeep } from '../../support/depth.js'
+import { type ClusterOfThree, leaderAmong } from '../cluster-of-three.js'
+import { listAllocations } from '../cluster-queries.js'
+import { call } from '../http.js'
+import { until } from '../until.js'
 
 const ROWS = Number(process.env.IPAM_IMPORT_ROWS ?? 5_000)
-const KILLS = Number(process.env.IPAM_IMPORT_KILLS ?? 2)
+const KILLS = Number(process.env.IPAM_IMPORT_KILLS ?? (isDeep ? 2 : 1))
 const HOSTS_PER_NETWORK = 250
 const RETRY_MS = 20
 
 /** `done` counts the steps applied so far: one for each row, and one for each network that the import creates. */
 type Import = { readonly id: string; readonly state: string; readonly done: number }
 
-t.test(`${ROWS} rows are imported while the leader is killed ${KILLS} times`, async t => {
-  const cluster = await startCluster(t)
+export async function importUnderKills(t: Test, cluster: ClusterOfThree): Promise<void> {
   const [url = ''] = cluster.urls
   const file = ['IP,Hostname', ...Array.from({ length: ROWS }, (_, n) => `${ipOf(n)},h-${n}`)]
   const upload = await fetch(`${url}/api/v1/imports`, { method: 'POST', body: file.join('\n') })
@@ -52,7 +52,7 @@ t.test(`${ROWS} rows are imported while the leader is killed ${KILLS} times`, as
   t.match(await finished(cluster, id), { state: 'undone', kept: 0 })
   t.same(await hostnamesAt(url), [])
   t.same((await call(url, '/api/v1/networks')).body, [])
-})
+}
 
 const ipOf = (n: number): string =>
   `10.${Math.floor(n / HOSTS_PER_NETWORK / 256)}.${Math.floor(n / HOSTS_PER_NETWORK) % 256}.${(n % HOSTS_PER_NETWORK) + 1}`
