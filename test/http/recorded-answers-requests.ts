@@ -30,7 +30,7 @@ const idFields: { readonly [route: string]: string } = {
 const sessionRoutes = ['beginSession', 'login', 'changePassword']
 /** Asked together, by `askJoining`. */
 const joiningRoutes = ['createInvitations', 'listInvitations', 'joinCluster', 'revokeInvitation']
-/** Asked last, so that the ids and revisions in the answers of released routes stay as they were recorded. */
+/** Asked by `askLaterRoutes`, which creates the network and the zone that they need. */
 const laterRoutes = [
   'moveAllocation',
   'updateDhcpScope',

@@ -1,11 +1,8 @@
-// One caller's server for recorded-answers.long.test.ts: a real store, a fixed clock and fixed chance. It notes the answer
-// to each request. What the caller may not write, the admin then writes, so that every caller meets the same things.
-import crypto, { createHash } from 'node:crypto'
+// One caller's server for the recorded answers, with a real store and a fixed clock. It notes the answer to each request.
+// What the caller may not write, the admin then writes, so that every caller meets the same things.
 import { once } from 'node:events'
 import { Agent, type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http'
-import { syncBuiltinESMExports } from 'node:module'
 import type { Test } from 'tap'
-import { randomUuid } from '../../src/auth/random.js'
 import { defaultHttpOptions, type HttpOptions } from '../../src/http/index.js'
 import { operationsSurface } from '../../src/http/operations/surface.js'
 import type { Route } from '../../src/http/route.js'
@@ -45,7 +42,7 @@ const patterns = routes
   .map(route => ({ route, pattern: new RegExp(`^${nameOf(route).replace(/:\w+/g, '[^/]+')}$`) }))
   .sort((a, b) => a.route.paths[0].split(':').length - b.route.paths[0].split(':').length)
 
-/** Fixed, as its fingerprint is in every invitation. Nobody has its key. */
+/** Every invitation contains its fingerprint. Nobody has its key. */
 const CA_CERT = `-----BEGIN CERTIFICATE-----
 MIIBNDCB56ADAgECAhQv2AXFM4U8BA9u1C2Uvk2Uvdp39jAFBgMrZXAwDzENMAsG
 A1UEAwwEdGVzdDAgFw0yNjEyMjgwNDU3NDdaGA8yMTI2MTIwNDA0NTc0N1owDzEN
@@ -63,18 +60,6 @@ const admission: Admission = {
   expectGreeting: async () => null,
 }
 
-let chance = { seed: '', draws: 0 }
-
-/** Replaces the system's generator in this process, since some routes call it directly. */
-export function fixChance(): void {
-  const randomBytes = (size: number) =>
-    createHash('shake256', { outputLength: size })
-      .update(`${chance.seed} ${chance.draws++}`)
-      .digest()
-  Object.assign(crypto, { randomBytes, randomUUID: () => randomUuid(randomBytes) })
-  syncBuiltinESMExports()
-}
-
 export class World {
   /** By the name of the route, and the note of the request if it has one. */
   readonly answers = new Map<string, Reply>()
@@ -87,7 +72,6 @@ export class World {
 
   /** The users are admin, manager, reader and other, with the ids 1 to 4. */
   static async open(t: Test, caller: Caller): Promise<World> {
-    chance = { seed: 'start', draws: 0 }
     const world = new World(await startIpam(t, { auth: caller.auth }, admission), caller)
     t.teardown(() => world.#agent.destroy())
     return world
@@ -114,8 +98,6 @@ export class World {
   /** Sends a request without noting the answer. A body that is a string is sent as CSV. */
   async send(username: string | null, line: string, body?: unknown): Promise<Reply> {
     const [method = '', path = ''] = line.split(' ')
-    // Seeded anew, so that one more draw in one route does not change the answers of the others.
-    chance = { seed: `${line} ${JSON.stringify(body)} ${username === 'other'}`, draws: 0 }
     const content = typeof body === 'string' ? body : (JSON.stringify(body) ?? '')
     const type = typeof body === 'string' ? 'text/csv' : 'application/json'
     const headers = {

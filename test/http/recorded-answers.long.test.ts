@@ -1,21 +1,11 @@
-// Every route's answer to every kind of caller, compared with test/fixtures/recorded-answers.txt. After an intended
-// change, run `npm run record` and read the fixture's diff. SHOW=<directory> writes the whole answers there, to compare
-// those of two commits.
-import { createHash } from 'node:crypto'
+// The status and error code of every route for every kind of caller, compared with test/fixtures/recorded-answers.txt.
+// After an intended change, run `npm run record` and read the fixture's diff. The tests in test/programs compare bodies.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isRecording, RECORD_COMMAND } from '../support/recording.js'
 import { t } from '../support/tap.js'
 import { askEverything } from './recorded-answers-requests.js'
-import {
-  type Caller,
-  fixChance,
-  nameOf,
-  type Reply,
-  routes,
-  World,
-} from './recorded-answers-world.js'
+import { type Caller, nameOf, type Reply, routes, World } from './recorded-answers-world.js'
 
 /** The build does not copy fixtures, so a path under dist is mapped back to the source tree. */
 const fixture = fileURLToPath(new URL('../fixtures/recorded-answers.txt', import.meta.url)).replace(
@@ -34,26 +24,13 @@ const callers: { readonly [name: string]: Caller } = {
   admin: { username: 'admin', auth: 'required' },
 }
 const heading = `# request | ${Object.keys(callers).join(' | ')}
-# An answer is its status, error code, [WWW-Authenticate] and a hash of its body. " repeats the one before it.`
+# An answer is its status, error code and [WWW-Authenticate]. " repeats the one before it.`
 
-/** Bodies and fields that depend on the machine, the build, real time or the salts that Argon2 draws itself. */
-const unfixedBodies = ['/metrics', '/ui', '/api/v1/backup', '/api/v1/cluster/state-hash']
-const unfixedFields = /"(uptime|response_time|memory_usage|cpu_usage|commit|runtime)":[^,}]+/g
-/** Only in these, so that a field with such a name counts elsewhere. */
-const routesWithUnfixedFields = /^GET (\/api\/v1\/health|\/api\/health|\/version)$/
-
-function bodyOf(name: string, { status, text }: Reply): string {
-  if (status === 200 && unfixedBodies.some(path => name === `GET ${path}`)) return ''
-  return routesWithUnfixedFields.test(name) ? text.replace(unfixedFields, '"$1":0') : text
-}
-
-function summaryOf(name: string, reply: Reply): string {
-  const { status, headers, json } = reply
+function summaryOf({ status, headers, json }: Reply): string {
   const codes = status < 400 ? [] : [json?.code, json?.error?.code, json?.error]
   const code = codes.find(one => typeof one === 'string' && !one.includes(' '))
   const challenge = headers['www-authenticate']
-  const hash = createHash('sha256').update(bodyOf(name, reply)).digest('hex').slice(0, 6)
-  return [status, code, challenge && `[${challenge}]`, hash].filter(Boolean).join(' ')
+  return [status, code, challenge && `[${challenge}]`].filter(Boolean).join(' ')
 }
 
 function lineOf(name: string, summaries: readonly string[]): string {
@@ -76,36 +53,25 @@ function readFixture(): Map<string, string[]> {
 t.setTimeout(0)
 
 t.test('every route answers every caller as recorded', { timeout: 0 }, async t => {
-  fixChance()
   const answers = new Map<string, Reply[]>()
-  for (const [callerName, caller] of Object.entries(callers)) {
+  for (const caller of Object.values(callers)) {
     const world = await World.open(t, caller)
     await askEverything(world)
     for (const [name, reply] of world.answers)
       answers.set(name, [...(answers.get(name) ?? []), reply])
-    if (process.env.SHOW === undefined) continue
-    const lines = [...world.answers].map(
-      ([name, one]) => `${name} ${one.status} ${bodyOf(name, one)}`,
-    )
-    writeFileSync(join(process.env.SHOW, `${callerName}.txt`), lines.join('\n'))
   }
   const notAsked = routes.map(nameOf).filter(name => !answers.has(name))
   t.same(notAsked, [], 'every route is asked')
 
   if (isRecording) {
-    const lines = [...answers].map(([name, replies]) =>
-      lineOf(
-        name,
-        replies.map(reply => summaryOf(name, reply)),
-      ),
-    )
+    const lines = [...answers].map(([name, replies]) => lineOf(name, replies.map(summaryOf)))
     writeFileSync(fixture, `${[heading, ...lines].join('\n')}\n`)
   }
   const recorded = readFixture()
   t.same([...answers.keys()], [...recorded.keys()], 'the recorded requests are those asked')
   const mismatches = [...answers].flatMap(([name, replies]) =>
     replies.flatMap((reply, at) => {
-      const [now, before] = [summaryOf(name, reply), recorded.get(name)?.[at]]
+      const [now, before] = [summaryOf(reply), recorded.get(name)?.[at]]
       const caller = Object.keys(callers)[at]
       return now === before
         ? []
