@@ -12,6 +12,7 @@ import {
 import type { Test } from 'tap'
 import { Daemon, freePorts } from '../support/processes.js'
 import { chromiumOptions } from './browser.js'
+import { holdUndoNotices } from './hold-undo-notices.js'
 
 export { noBrowser } from './browser.js'
 
@@ -19,6 +20,8 @@ export const PASSWORD = 'correct horse battery staple'
 /** A narrower range than other tests use, because browsers block some ports, such as 10080. */
 const PORTS = { first: 22_000, last: 22_999 }
 const TIMEOUT_MS = 120_000
+/** Less than the timeout, so that a click on something that a notice covers still succeeds. */
+const UNDO_HOLD_MS = TIMEOUT_MS / 2
 
 type Body = { readonly [name: string]: unknown }
 
@@ -69,6 +72,7 @@ export class BrowserFixture<Server extends Served = Daemon> {
     const context = await this.#browser.newContext({ locale: 'en-GB', permissions, ...options })
     context.setDefaultTimeout(TIMEOUT_MS)
     t.teardown(() => context.close())
+    await holdUndoNotices(context, UNDO_HOLD_MS)
     const page = await context.newPage()
     page.on('pageerror', error => t.fail(`the page threw: ${error.stack}`))
     return page
