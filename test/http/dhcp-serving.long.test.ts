@@ -69,13 +69,11 @@ t.test(
 )
 
 t.test('an inner network cannot take a served range or a part of it', async t => {
-  const { admin, make, gateway, range } = await start(t)
+  const { admin, gateway, range } = await start(t)
   await admin(`PATCH ranges/${range.id}`, { last: '10.1.2.120' })
   lease(gateway, 3, '10.1.2.101', 'laptop')
   for (const cidr of ['10.1.2.96/27', '10.1.2.96/28', '10.1.2.100/30'])
     t.equal((await admin('POST networks', { cidr })).status, 409, cidr)
-  const inner = await make('networks', { cidr: '10.1.2.64/27' })
-  t.equal((await admin(`POST networks/${inner.id}/resize`, { cidr: '10.1.2.64/26' })).status, 409)
 })
 
 t.test('ping_check is on at first, and keeps its value when it is omitted', async t => {

@@ -56,7 +56,6 @@ t.test(
     await createNetworkInUse(harness)
     const resize = (cidr: string) => harness.call('POST', `${PATH}/net-1/resize`, { cidr })
     t.match(await resize('10.0.0.0/26'), { status: 409, json: { error: /10\.0\.0\.70/ } })
-    t.match(await resize('10.9.0.0/24'), { status: 400 })
     t.match(await resize('10.0.0.0/99'), { status: 400 })
     t.match(await harness.call('POST', `${PATH}/net-1/split`, { prefix_length: 20 }), {
       status: 400,

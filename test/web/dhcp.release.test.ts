@@ -174,12 +174,6 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     t.hasStrict(await world.get(`${scopePath}/hosts`), [own])
   })
 
-  await t.test('a served network can be resized', async () => {
-    await button(page, 'Edit 10.0.0.0/24').click()
-    await page.locator('.refit summary').click()
-    await page.getByLabel('Resize to').waitFor()
-  })
-
   await t.test('a member and a reader see it all, and no button', async t => {
     const scope = { vrf: 'default', cidr: '10.0.0.0/24' }
     await world.post('api/v1/grants', { user: 'anna', level: 'view', scope })

@@ -110,11 +110,16 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
 
   await t.test('a split is undone, and a deletion says what goes', async t => {
     const id = await create('10.2.0.0/23')
+    await page.clock.install()
     await reshape(id, 'split')
     await button(page, 'Preview').click()
     await page.getByText('10.2.1.0/24 will be created.').waitFor()
     await button(page, 'Split').click()
     await page.getByRole('heading', { name: '10.2.0.0/24' }).waitFor()
+    // As on a busy machine, the click comes late. This fails if `holdUndoNotices` misses the notice's timer.
+    await button(page, 'Undo').waitFor()
+    await page.mouse.move(0, 0)
+    await page.clock.fastForward(20_000)
     await button(page, 'Undo').click()
     await button(page, 'Edit 10.2.0.0/23').click()
     await button(page, 'Delete').click()
@@ -189,5 +194,23 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     await open()
     const link = page.getByRole('link', { name: 'Outside any network IPv4' })
     t.match(await link.getAttribute('href'), `networks/${hidden?.id}`)
+  })
+
+  await t.test('a refused resize names the obstacle, and a move changes the VRF', async t => {
+    const id = await create('10.92.0.0/24', { custom_fields: { rack: 'A2' } })
+    await world.post('api/v1/allocations', { network_id: id, ip: '10.92.0.200' })
+    await world.post('api/v1/vrfs', { name: 'guest' })
+    const form = page.locator('details.refit')
+    await reshape(id, 'resize')
+    await form.getByLabel('Resize to').fill('10.92.0.0/25')
+    await button(page, 'Preview').click()
+    await form.getByText('10.92.0.200').waitFor()
+
+    await reshape(id, 'move')
+    await form.getByLabel('Network', { exact: true }).selectOption('guest')
+    await button(page, 'Preview').click()
+    await button(page, 'Move').click()
+    await form.waitFor({ state: 'detached' })
+    t.has(await world.get(`api/v1/networks/${id}`), { cidr: '10.92.0.0/24', vrf: 'guest' })
   })
 })

@@ -109,14 +109,13 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     await until('the change arrives', async () => receiver.received.length > 0)
   })
 
-  await t.test('a split, a resize and a move are named and undone', async t => {
+  await t.test('a split and a move are named and undone', async t => {
     const { id } = office
     await world.post('api/v1/allocations', { network_id: id, ip: '10.1.1.9' })
     await world.post('api/v1/ranges', { network_id: id, first: '10.1.1.20', last: '10.1.1.49' })
     const before = await cidrs()
     for (const [verb, body, label, shown] of [
       ['split', { prefix_length: 24 }, 'split', '10.1.0.0/24'],
-      ['resize', { cidr: '10.1.0.0/22' }, 'resized', '10.1.0.0/22'],
       ['move', { vrf: 'lab' }, 'moved', 'default lab'],
     ] as const) {
       await world.post(`api/v1/networks/${id}/${verb}`, body)
