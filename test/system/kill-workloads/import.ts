@@ -8,7 +8,7 @@ import { listAllocations } from '../cluster-queries.js'
 import { call } from '../http.js'
 import { until } from '../until.js'
 
-const ROWS = Number(process.env.IPAM_IMPORT_ROWS ?? 5_000)
+const ROWS = Number(process.env.IPAM_IMPORT_ROWS ?? (isDeep ? 5_000 : 2_000))
 const KILLS = Number(process.env.IPAM_IMPORT_KILLS ?? (isDeep ? 2 : 1))
 const HOSTS_PER_NETWORK = 250
 const RETRY_MS = 20
