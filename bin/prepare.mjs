@@ -7,7 +7,7 @@ import { compileAddons } from './prepare/addons.mjs'
 import { build } from './prepare/build.mjs'
 import { installPackages } from './prepare/packages.mjs'
 import { fail, root, Steps } from './prepare/steps.mjs'
-import { buildWeb, installWebPackages } from './prepare/web.mjs'
+import { buildWeb } from './prepare/web.mjs'
 
 const NODE_MAJOR_MIN = 20
 
@@ -20,15 +20,10 @@ if (Number(process.versions.node.split('.')[0]) < NODE_MAJOR_MIN) {
 
 const steps = new Steps()
 try {
-  const installingWeb = installWebPackages(steps, purpose)
-  const webSettled = installingWeb.catch(() => {}) // `buildWeb` reports the failure.
-  await installPackages(steps, purpose).catch(async error => {
-    await webSettled // An interrupted install would leave half-written packages.
-    throw error
-  })
+  await installPackages(steps, purpose)
   const work = [
     build(steps, purpose),
-    buildWeb(steps, purpose, installingWeb),
+    buildWeb(steps, purpose),
     purpose === 'package' || compileAddons(steps),
   ]
   // Let every step finish even if one fails, as an interrupted compilation would have to start over.

@@ -1,8 +1,9 @@
 // One text with the licences of everything in a package that others wrote.
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { root } from '../prepare/steps.mjs'
 import { filesIn, readManifest } from './files.mjs'
+import { findPackage } from './modules.mjs'
 import { nodeLicenceFile } from './node.mjs'
 
 const NOTICE_FILE = /^(licen[cs]e|copying|notice)(-\w+)?(\.(md|txt))?$|-bundle\.js\.LICENSE\.txt$/i
@@ -19,11 +20,14 @@ export function thirdPartyLicences(moduleDirectories) {
 /** The packages that are bundled into the console, with its fonts. */
 function consoleDirectories() {
   const source = join(root, 'src', 'web')
-  const { packages } = JSON.parse(readText(join(source, 'package-lock.json')))
-  return Object.entries(packages)
-    .filter(([path, { dev }]) => path !== '' && !dev)
-    .map(([path]) => join(source, path))
-    .filter(existsSync)
+  const directories = new Set([source])
+  // The loop also visits the directories that it adds.
+  for (const directory of directories) {
+    const { dependencies = {} } = readManifest(directory)
+    for (const name of Object.keys(dependencies)) directories.add(findPackage(name, directory))
+  }
+  directories.delete(source)
+  return [...directories]
 }
 
 /** Also searches subdirectories: an addon contains other projects, such as LevelDB. */

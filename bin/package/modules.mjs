@@ -67,7 +67,7 @@ function neededFiles(directory, binaries) {
 }
 
 /** Searches upwards, as Node does. @returns null if it is not installed */
-function findPackage(name, from) {
+export function findPackage(name, from) {
   const directory = join(from, 'node_modules', name)
   if (existsSync(directory)) return directory
   return from === root ? null : findPackage(name, dirname(from))

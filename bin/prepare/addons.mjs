@@ -2,9 +2,9 @@
 // another Node version or machine.
 import { createRequire } from 'node:module'
 import { availableParallelism } from 'node:os'
-import { dirname, join } from 'node:path'
-import { installAgain, runNpm } from './packages.mjs'
-import { SQLITE_13, sqliteDriver } from './runtime.mjs'
+import { basename, dirname, join } from 'node:path'
+import { installAgain, installSqlite12, runNpm } from './packages.mjs'
+import { SQLITE_12, SQLITE_13, sqliteDriver } from './runtime.mjs'
 import { root } from './steps.mjs'
 
 /** Finds packages as the built program does. */
@@ -32,6 +32,7 @@ export async function compileAddons(steps) {
 }
 
 export async function compileIfNeeded(steps, name) {
+  if (name === SQLITE_12.name) await installSqlite12(steps)
   const label = name === sqliteDriver.name ? 'compiling SQLite' : `compiling ${name}`
   if (!loads(name)) await steps.during(label, () => compile(steps, name, label))
 }
@@ -68,7 +69,7 @@ function compileCommand(name) {
   const folder = dirname(require.resolve(`${name}/package.json`))
   // It has no install script, as it brings binaries for the common platforms.
   if (name === SQLITE_13.name) return ['run', 'build-release', '--prefix', folder]
-  return ['rebuild', name, '--prefix', dirname(dirname(folder))]
+  return ['rebuild', basename(folder), '--prefix', dirname(dirname(folder))]
 }
 
 function loads(name) {

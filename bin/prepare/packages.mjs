@@ -1,6 +1,7 @@
 // Installs packages when node_modules does not match package-lock.json. Dev dependencies are skipped if only the
 // program is needed: the test runner, linter and type checker are four fifths of the download.
-import { existsSync, readFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { SQLITE_12, sqliteDriver } from './runtime.mjs'
@@ -28,11 +29,10 @@ export async function installPackages(steps, purpose) {
   const installed = readJson('node_modules/.package-lock.json')
   // Keep dev dependencies if they are already installed; npm would otherwise remove them.
   const forDevelopers = purpose === 'tests' || isInstalled('tap')
-  const isLockCurrent = ['dependencies', 'optionalDependencies', 'devDependencies'].every(list =>
-    isDeepStrictEqual(manifest[list], lock?.packages[''][list]),
-  )
-  // The driver is missing after a switch to another version of Node.
-  const hasTools = esbuildPackage() !== null && isInstalled(sqliteDriver.name)
+  const isLockCurrent = ['', ...manifest.workspaces].every(folder => matchesLock(folder, lock))
+  // Version 13 of the driver is missing if the packages were installed on an older Node.
+  const hasDriver = sqliteDriver === SQLITE_12 || isInstalled(sqliteDriver.name)
+  const hasTools = esbuildPackage() !== null && hasDriver
   if (isLockCurrent && hasTools && isComplete(lock, installed, forDevelopers)) return
   // Called from `npm install`, which has just installed the packages.
   if (purpose === 'package' && esbuildPackage() !== null) return
@@ -46,28 +46,54 @@ export async function installPackages(steps, purpose) {
   })
 }
 
+/** Whether the lock file lists the dependencies of the package.json in this folder. */
+function matchesLock(folder, lock) {
+  const manifest = readJson(join(folder, 'package.json'))
+  return ['dependencies', 'optionalDependencies', 'devDependencies'].every(list =>
+    isDeepStrictEqual(manifest[list], lock?.packages[folder]?.[list]),
+  )
+}
+
+/** Installs version 12 of the driver from its lock file if it is missing or outdated. Does not compile it. */
+export async function installSqlite12(steps) {
+  const source = join('bin', 'prepare', 'sqlite-12')
+  if (isComplete(readJson(join(source, 'package-lock.json')), installedSqlite12(), false)) return
+  const target = join(root, 'node_modules', SQLITE_12.folder)
+  for (const file of ['package.json', 'package-lock.json'])
+    cpSync(join(root, source, file), join(target, file))
+  const what = 'installing SQLite'
+  const args = ['ci', '--ignore-scripts', '--prefix', target]
+  await steps.during(what, () => runNpm(steps, args, { what, installsInto: [target] }))
+}
+
+/** @returns npm's record of the installation that the program would load, or null if there is none */
+function installedSqlite12() {
+  try {
+    return createRequire(import.meta.url)(`${SQLITE_12.folder}/node_modules/.package-lock.json`)
+  } catch {
+    return null
+  }
+}
+
 /** Forces a reinstall of packages that npm considers installed. */
 export async function installAgain(steps) {
   const forDevelopers = isInstalled('tap')
   await npmInstall(steps, ['--force', ...packageSelection(forDevelopers)])
 }
 
-/**
- * Arguments for `npm install`. SQLite 12 and the esbuild alias are not saved, so npm removes them unless they are named
- * each time.
- */
+/** Arguments for `npm install`. The esbuild alias is not saved, so npm removes it unless it is named each time. */
 function packageSelection(forDevelopers) {
-  const sqlite = sqliteDriver === SQLITE_12 ? [SQLITE_12.spec] : []
-  if (forDevelopers) return ['--include=dev', '--include=optional', ...sqlite]
+  if (forDevelopers) return ['--include=dev', '--include=optional']
   const { esbuild } = readJson('package.json').devDependencies
-  return ['--omit=dev', '--include=optional', `${ESBUILD_ALIAS}@npm:esbuild@${esbuild}`, ...sqlite]
+  return ['--omit=dev', '--include=optional', `${ESBUILD_ALIAS}@npm:esbuild@${esbuild}`]
 }
 
 /** Avoids `npm ci`, which rejects a lock file lacking optional platform packages that a registry does not carry. */
 function npmInstall(steps, installArgs) {
+  const folders = ['', ...readJson('package.json').workspaces]
   return runNpm(steps, ['install', '--ignore-scripts', '--no-save', ...installArgs], {
     what: 'installing',
-    installsInto: join(root, 'node_modules'),
+    installsInto: folders.map(folder => join(root, folder, 'node_modules')),
   })
 }
 

@@ -1,12 +1,12 @@
 // The packages that the built program loads from node_modules. All others are in its bundle.
 
 /**
- * Version 12 is not in package.json, because npm would then compile it on every Node. It is installed by name where
- * it is needed.
+ * Version 12 has its own manifest and lock file in bin/prepare/sqlite-12, because npm would compile it on every Node
+ * if package.json listed it. It is installed in a hidden folder of node_modules, which `npm install` leaves alone.
  */
-export const SQLITE_12 = { name: 'better-sqlite3', spec: 'better-sqlite3@12.11.1' }
+export const SQLITE_12 = { folder: '.sqlite-12', name: '.sqlite-12/node_modules/better-sqlite3' }
 /** An optional dependency, so that npm leaves it out on Node 20. */
-export const SQLITE_13 = { name: 'better-sqlite3-13' }
+export const SQLITE_13 = { name: 'better-sqlite3' }
 
 /** The driver that src/store/open.ts loads on this Node. */
 export const sqliteDriver = Number(process.versions.napi) >= 10 ? SQLITE_13 : SQLITE_12

@@ -47,10 +47,10 @@ export class Steps {
 
   /**
    * Runs a tool and logs its output. On failure, throws a short message naming the cause and the log file.
-   * `what` names the step in that message, such as 'building'. `installsInto` is removed if the disk fills up, as npm
-   * would later take half-written packages for complete ones.
+   * `what` names the step in that message, such as 'building'. The folders `installsInto` are removed if the disk fills
+   * up, as npm would later take half-written packages for complete ones.
    */
-  async run(command, args, { environment = {}, what, installsInto }) {
+  async run(command, args, { environment = {}, what, installsInto = [] }) {
     const log = this.#openLog()
     writeSync(log, `\n$ ${command} ${args.join(' ')}\n`)
     const child = spawn(command, args, {
@@ -81,7 +81,8 @@ export class Steps {
     const output = Buffer.concat(printed).toString()
     const isDiskFull = output.includes(NPM_DISK_FULL)
     if (failure === null && !isDiskFull) return
-    if (isDiskFull && installsInto) rmSync(installsInto, { recursive: true, force: true })
+    if (isDiskFull)
+      for (const folder of installsInto) rmSync(folder, { recursive: true, force: true })
     throw new Error(explain(what, failure ?? 'files are missing', output, logFile))
   }
 

@@ -1,4 +1,4 @@
-// Installs the web console's packages and bundles src/web into dist/web, each only if something changed.
+// Bundles the web console from src/web into dist/web, if something changed.
 import {
   existsSync,
   readdirSync,
@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, relative } from 'node:path'
-import { esbuildPackage, runNpm } from './packages.mjs'
+import { esbuildPackage } from './packages.mjs'
 import { root } from './steps.mjs'
 
 const require = createRequire(join(root, 'package.json'))
@@ -25,41 +25,14 @@ const stampFile = join(root, 'dist', '.web')
  * @param steps reports the progress
  * @param purpose what the build is for: 'tests', 'program' (`npm start`) or 'package'
  */
-export async function installWebPackages(steps, purpose) {
-  const withDevPackages = purpose === 'tests'
-  if (isInstalled(withDevPackages)) return
-  const what = 'installing the packages of the console'
-  const devOption = withDevPackages ? '--include=dev' : '--omit=dev'
-  const args = ['install', '--ignore-scripts', '--no-save', devOption, '--prefix', source]
-  const installsInto = join(source, 'node_modules')
-  await steps.during(what, () => runNpm(steps, args, { what, installsInto }))
-}
-
-/** @param installing the promise of `installWebPackages` */
-export async function buildWeb(steps, purpose, installing) {
+export async function buildWeb(steps, purpose) {
   try {
-    await installing
     if (!isCurrent()) await steps.during('building the console', bundle)
   } catch (error) {
     if (purpose !== 'program') throw error
     // The API is still useful without the console.
     process.stderr.write(`ipam: starting without the console: ${error.message}\n`)
   }
-}
-
-function isInstalled(withDevPackages) {
-  const wanted = readJson('package-lock.json')?.packages ?? {}
-  const installed = readJson(join('node_modules', '.package-lock.json'))?.packages
-  if (installed === undefined) return false
-  return Object.entries(wanted).every(
-    ([path, { version, dev, optional }]) =>
-      path === '' || optional || (dev && !withDevPackages) || installed[path]?.version === version,
-  )
-}
-
-function readJson(path) {
-  const file = join(source, path)
-  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null
 }
 
 function isCurrent() {
@@ -71,7 +44,8 @@ function isCurrent() {
       const path = join(directory, entry.name)
       return statSync(path).mtimeMs < builtMs && (!entry.isDirectory() || isUnchanged(path))
     })
-  return isUnchanged(source) && statSync(join(root, 'bin', 'prepare', 'web.mjs')).mtimeMs < builtMs
+  const otherInputs = [join(root, 'bin', 'prepare', 'web.mjs'), join(root, 'package-lock.json')]
+  return isUnchanged(source) && otherInputs.every(path => statSync(path).mtimeMs < builtMs)
 }
 
 async function bundle() {
@@ -86,6 +60,9 @@ async function bundle() {
     chunkNames: 'assets/[name]-[hash]',
     assetNames: 'assets/[name]-[hash]',
     bundle: true,
+    // tap installs an older React in the root's node_modules. An alias is resolved from the console's folder, so even
+    // a package that npm has hoisted to the root gets the console's React.
+    alias: { react: 'react', 'react-dom': 'react-dom' },
     splitting: true,
     format: 'esm',
     target: 'es2022',

@@ -8,7 +8,7 @@ COPY . .
 RUN npm pack --loglevel=error \
  && npm install --global --prefix=/opt/ipam --ignore-scripts --no-audit --no-fund ./ipam-*.tgz \
  # Only SQLite's binaries for Linux are needed, not its sources.
- && cd /opt/ipam/lib/node_modules/ipam/node_modules/better-sqlite3-13 \
+ && cd /opt/ipam/lib/node_modules/ipam/node_modules/better-sqlite3 \
  && rm -rf deps src prebuilds/darwin-* prebuilds/win32-*
 
 FROM docker.io/library/node:${NODE}-slim

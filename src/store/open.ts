@@ -10,11 +10,11 @@ export type Statement<
 > = SqliteDatabase.Statement<Parameters, Row>
 
 /**
- * Version 13 brings its binaries, but crashes a Node without Node-API 10 (before 22.14). There version 12 is compiled.
- * bin/prepare/runtime.mjs installs by the same rule.
+ * Version 13 ships its binaries, but crashes a Node without Node-API 10 (before 22.14). Such a Node uses version 12,
+ * which is installed in node_modules/.sqlite-12. bin/prepare/runtime.mjs applies the same rule.
  */
 export const DRIVER: string =
-  Number(process.versions.napi) >= 10 ? 'better-sqlite3-13' : 'better-sqlite3'
+  Number(process.versions.napi) >= 10 ? 'better-sqlite3' : '.sqlite-12/node_modules/better-sqlite3'
 /** "IPAM" in the file header, so that another program's database is never mistaken for ours. */
 export const APPLICATION_ID = 0x4950414d
 /** How long a statement waits for a lock. The checkpoint worker holds one for two fsyncs when it resets the WAL. */

@@ -4,8 +4,8 @@ import { hash } from 'node:crypto'
 import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs'
 import { devNull, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import Database from 'better-sqlite3'
 import { parse } from 'csv-parse/sync'
+import { connect, type Database } from '../../src/store/open.js'
 import { type Figures, IDLE_MS, type Job } from './bulk-node.js'
 import {
   addressOf,
@@ -95,15 +95,15 @@ function ipOf(bytes: Buffer): string {
   return dotted(bytes.readUInt32BE(12))
 }
 
-function using(file: string, work: (db: Database.Database) => void): void {
-  const db = new Database(file)
+function using(file: string, work: (db: Database) => void): void {
+  const db = connect(file)
   db.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -16384')
   work(db)
   db.close()
 }
 
 /** One transaction. History is a hashed line of JSON for each row. */
-function insert(db: Database.Database, rows: readonly Row[], withHistory: boolean): void {
+function insert(db: Database, rows: readonly Row[], withHistory: boolean): void {
   db.exec(STATE_TABLES)
   const addClaim = db.prepare(
     `INSERT INTO claims (id, network_id, vrf_id, family, first, last, kind, hostname, description, tags, status,
@@ -144,7 +144,7 @@ function insert(db: Database.Database, rows: readonly Row[], withHistory: boolea
   })()
 }
 
-function writeCsv(db: Database.Database): void {
+function writeCsv(db: Database): void {
   const quoted = (value: string | null): string =>
     value !== null && /[",\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : (value ?? '')
   const select = db.prepare<[], [number, Buffer, ...(string | null)[]]>(
@@ -165,7 +165,7 @@ function writeCsv(db: Database.Database): void {
   closeSync(output)
 }
 
-function writeGrid(db: Database.Database): void {
+function writeGrid(db: Database): void {
   const page = db
     .prepare<[number], [number, Buffer, string, number]>(
       'SELECT id, first, hostname, status FROM claims WHERE id > ? ORDER BY id LIMIT 4096',
@@ -180,7 +180,7 @@ function writeGrid(db: Database.Database): void {
 }
 
 /** Every address with its id into a Map, from the index alone. */
-function loadAddresses(db: Database.Database, count: number): void {
+function loadAddresses(db: Database, count: number): void {
   const ofNetwork = db
     .prepare<[number], [string, Buffer]>(
       `SELECT json_group_array(id), CAST(group_concat(first, '') AS BLOB) FROM claims INDEXED BY by_address
