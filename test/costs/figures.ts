@@ -17,7 +17,7 @@ export type Figures = {
   readonly costs: { readonly [work: string]: Cost }
 }
 
-export const GROWTH_MAX = 1.03
+const GROWTH_MAX = 1.03
 const COUNTS = ['statements', 'calls', 'bytes'] as const
 
 /** @returns a sentence for each thing that costs more than was recorded */

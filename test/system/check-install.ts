@@ -10,10 +10,20 @@ import { until } from './until.js'
 import { runBash } from './workflow.js'
 
 /** Turns off the optimizer and one slow warning, which would take most of the time, and needless network requests. */
-export const FAST_BUILD =
+const FAST_BUILD =
   "export CFLAGS='-O0 -Wno-misleading-indentation' CXXFLAGS=-O0 SCARF_ANALYTICS=false npm_config_prefer_offline=true"
 /** Whether this Node needs version 12 of the SQLite driver, which is compiled. */
 export const COMPILES_SQLITE = Number(process.versions.napi) < 10
+/** Where version 12 is installed, relative to a clone or an installed package. */
+const SQLITE_12 = 'node_modules/.sqlite-12/node_modules/better-sqlite3'
+/** One file from each part of the npm package. */
+export const PACKED_FILES: readonly string[] = [
+  'LICENSE',
+  'bin/prepare/sqlite-12/package-lock.json',
+  'dist/client/client.js',
+  'dist/program/node.cjs',
+  'dist/web/index.html',
+]
 
 /** The PATH on which `node` is that program. */
 export const pathWith = (node: string): string => `${dirname(node)}${delimiter}${process.env.PATH}`
@@ -27,7 +37,7 @@ export async function offerPrebuiltSqlite(
   checkout: string,
   node = process.execPath,
 ): Promise<string> {
-  const sqlite = join(checkout, 'node_modules', 'better-sqlite3')
+  const sqlite = join(checkout, SQLITE_12)
   const { version } = JSON.parse(readFileSync(join(sqlite, 'package.json'), 'utf8'))
   const abi = execFileSync(node, ['-p', 'process.versions.modules'], { encoding: 'utf8' }).trim()
   const name = `better-sqlite3-v${version}-node-v${abi}-${process.platform}-${process.arch}.tar.gz`
@@ -37,8 +47,20 @@ export async function offerPrebuiltSqlite(
 }
 
 export function checkPrebuiltWasUsed(t: Test, prefix: string): void {
-  const sqliteBuild = join(prefix, 'lib/node_modules/ipam/dist/node_modules/better-sqlite3/build')
+  const sqliteBuild = join(prefix, 'lib/node_modules/ipam', SQLITE_12, 'build')
   t.same(readdirSync(sqliteBuild), ['Release'], 'the prebuilt SQLite was used')
+}
+
+/** Installs and runs the package on this Node, and checks that the installation needs no compiler. */
+export async function checkInstallWithoutCompiler(
+  t: Test,
+  directory: string,
+  installArguments: string,
+): Promise<void> {
+  const prebuilt = COMPILES_SQLITE ? await offerPrebuiltSqlite(directory, projectRoot()) : ''
+  const variables = `CC=false CXX=false ${prebuilt}`
+  const prefix = await checkInstallAndRun(t, directory, installArguments, { variables })
+  if (COMPILES_SQLITE) checkPrebuiltWasUsed(t, prefix)
 }
 
 /** @returns the prefix under which the package was installed */

@@ -3,12 +3,7 @@ import { join } from 'node:path'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import {
-  COMPILES_SQLITE,
-  checkInstallAndRun,
-  checkPrebuiltWasUsed,
-  offerPrebuiltSqlite,
-} from './check-install.js'
+import { checkInstallWithoutCompiler } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { runBash } from './workflow.js'
 
@@ -18,13 +13,9 @@ restoreExtraCertificates()
 t.test('npm install -g from a git URL', async t => {
   const options = '--install-links --allow-git=all'
   const directory = temporaryDirectory(t)
-  const variables = COMPILES_SQLITE
-    ? await offerPrebuiltSqlite(directory, projectRoot())
-    : 'CC=false CXX=false'
   // Without the history, which npm would copy twice.
   const repository = join(directory, 'ipam.git')
   await runBash(`git clone -q --bare --depth 1 'file://${projectRoot()}' '${repository}'`)
   const url = `git+file://${repository}`
-  const prefix = await checkInstallAndRun(t, directory, `${options} '${url}'`, { variables })
-  if (COMPILES_SQLITE) checkPrebuiltWasUsed(t, prefix)
+  await checkInstallWithoutCompiler(t, directory, `${options} '${url}'`)
 })

@@ -1,5 +1,5 @@
 // Tests the error messages of `npm start` (bin/prepare.mjs) on machines where it cannot work, in a fresh clone with
-// real npm. install-oldest-node.test.ts has the machine without a compiler.
+// real npm. install-oldest-node.release.test.ts has the machine without a compiler.
 import { chmodSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
@@ -45,5 +45,6 @@ t.test('the disk fills up while packages are installed', async t => {
   const { exitCode, printed } = await prepare(clone)
   t.equal(exitCode, 1)
   t.match(printed, /installing failed: the disk is full/)
-  t.notOk(existsSync(join(clone, 'node_modules')), 'no half-written packages are left')
+  for (const folder of ['node_modules', 'src/web/node_modules'])
+    t.notOk(existsSync(join(clone, folder)), `no half-written packages are left in ${folder}`)
 })

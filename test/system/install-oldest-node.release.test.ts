@@ -46,6 +46,12 @@ t.test('a clone asks for a compiler, compiles, and its package installs', { skip
 
   const done = await prepare(clone, { node, environment: { ...npm, ...UNOPTIMIZED, PATH } })
   t.same(done, { exitCode: 0, printed: 'ipam: compiling SQLite\n' })
+  // `npm test` installs the development packages too, which must not discard the compiled SQLite.
+  const installed = await runBash(
+    `PATH='${PATH}' npm install --include=dev --ignore-scripts --no-save --prefer-offline`,
+    { directory: clone },
+  )
+  t.equal(installed.exitCode, 0, installed.errors)
   const again = await prepare(clone, { node, environment: { PATH } })
   t.same(again, { exitCode: 0, printed: '' }, 'the next start has nothing to do')
 

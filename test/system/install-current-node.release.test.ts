@@ -1,11 +1,12 @@
-// Tests that a current Node needs no compiler.
+// Tests that a current Node needs no compiler to pack a fresh clone, as the Dockerfile does, or to start it.
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { restoreExtraCertificates } from '../support/extra-certificates.js'
-import { freePorts, projectRoot } from '../support/processes.js'
+import { freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { COMPILES_SQLITE, pathWith } from './check-install.js'
+import { COMPILES_SQLITE, PACKED_FILES, pathWith } from './check-install.js'
 import { temporaryDirectory } from './cluster-of-three.js'
+import { cloneInto } from './fresh-clone.js'
 import { allocate, createNetwork } from './http.js'
 import { NpmProgram } from './npm-program.js'
 import { runBash } from './workflow.js'
@@ -14,8 +15,8 @@ restoreExtraCertificates()
 
 const skip = COMPILES_SQLITE && 'this Node needs a compiler'
 
-t.test('a fresh clone starts on a current Node without a compiler', { skip }, async t => {
-  const clone = join(temporaryDirectory(t), 'ipam')
+t.test('a fresh clone packs and starts on a current Node without a compiler', { skip }, async t => {
+  const clone = await cloneInto(temporaryDirectory(t))
   const environment = {
     PATH: pathWith(process.execPath),
     CC: 'false',
@@ -23,16 +24,15 @@ t.test('a fresh clone starts on a current Node without a compiler', { skip }, as
     npm_config_prefer_offline: 'true',
   }
   const variables = Object.entries(environment).map(([name, value]) => `${name}='${value}'`)
-  // `npm start` would build too, but is not waited for as long.
-  const prepared = await runBash(
-    `git clone -q --depth 1 'file://${projectRoot()}' '${clone}' && cd '${clone}' &&
-      ${variables.join(' ')} npm_execpath= node bin/prepare.mjs program && git status --short`,
-  )
-  t.equal(prepared.exitCode, 0, prepared.errors)
-  t.equal(prepared.printed, '', 'no file of the clone is changed')
-  t.notMatch(prepared.errors, 'compiling')
+  const packed = await runBash(`${variables.join(' ')} npm pack --silent && git status --short`, {
+    directory: clone,
+  })
+  t.equal(packed.exitCode, 0, packed.errors)
+  t.match(packed.printed, /^ipam-\d+\.\d+\.\d+\.tgz\n$/, 'packing changes no file of the clone')
+  const listed = await runBash('tar tzf ipam-*.tgz', { directory: clone })
+  for (const path of PACKED_FILES) t.match(listed.printed, `package/${path}\n`)
   const drivers = readdirSync(join(clone, 'node_modules')).filter(name => name.includes('sqlite'))
-  t.same(drivers, ['better-sqlite3-13'])
+  t.same(drivers, ['better-sqlite3'])
 
   const [port] = await freePorts(1)
   const program = new NpmProgram(t, ['start', '--', '--port', String(port)], environment, clone)
