@@ -121,7 +121,7 @@ finish() {
   cat "$notes/steps"
   echo 'ci: the ten slowest files, in seconds of CPU time and wall time'
   grep -E '^( *[0-9]+\.[0-9]{2}){2}  ' "$log" | sort -rn | head -n 10
-  grep -E '^(group |skipped, as )' "$log"
+  grep -E '^(group |figure: |skipped, as )' "$log"
   grep -B1 --no-group-separator -E '^(  at| +again:) ' "$log" | cut -c1-160
   line="$passed passed, $failed failed"
   if [ "$skipped" -ne 0 ]; then line="$line, $skipped skipped"; fi

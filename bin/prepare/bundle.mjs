@@ -15,7 +15,7 @@ const banner = {
   js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
 }
 
-/** What a node uses of these packages, in a form that loads them at the first call, which many nodes never make. */
+/** What a node uses of these packages, in a form that loads them at the first call instead of at the start. */
 const USED_OF_PACKAGE = {
   express: "export const Router = options => require('express').Router(options)",
   'ip-num': "export const Asn = { fromString: text => require('ip-num').Asn.fromString(text) }",
@@ -46,7 +46,7 @@ const splitOffParts = {
 }
 
 const X509_LIBRARIES = ['@peculiar/x509', 'reflect-metadata']
-/** Libraries that many nodes never use. Each is a part, as even code that never runs takes memory. */
+/** Libraries that a node uses late or never. Each is a part, as even code that never runs takes memory. */
 const LIBRARIES_APART = [...X509_LIBRARIES, 'express', 'ldapts', 'nodemailer', 'openid-client']
 const librariesApart = {
   name: 'libraries-apart',

@@ -57,6 +57,7 @@ const listener: Listener = {
     unfinished.delete(cost.file)
     report.cost(cost)
   },
+  onFigure: line => console.log(line),
   onFault: (fault, given) => report.broken(given, fault),
 }
 

@@ -26,6 +26,8 @@ export type Listener = {
   readonly onFileEnd: () => void
   /** How long a file took. */
   readonly onCost: (cost: Cost) => void
+  /** A test has reported a measurement, with `t.comment('figure: …')`. */
+  readonly onFigure?: (line: string) => void
   /** Something went wrong with a process itself, apart from failed assertions. @param files those that it was given */
   readonly onFault: (fault: string, files: readonly string[]) => void
 }
@@ -85,6 +87,10 @@ function runProcess(
   parser.on('comment', (comment: string) => {
     const [, wallMs, cpuMs, file] = /^# took: (\d+) ms, (\d+) ms of CPU, (.*)/.exec(comment) ?? []
     if (file) listener.onCost({ file, wallMs: Number(wallMs), cpuMs: Number(cpuMs) })
+  })
+  parser.on('line', (line: string) => {
+    const figure = /^ *# (figure: .*)/.exec(line)?.[1]
+    if (figure) listener.onFigure?.(figure)
   })
 
   let stderrTail = ''

@@ -40,7 +40,7 @@ async function pack(directory: string): Promise<Packed> {
 t.test('the package installs without a compiler and allocates an address', async t => {
   const source = temporaryDirectory(t)
   const { filename, size, files } = await pack(source)
-  t.comment(`package size: ${Math.round(size / 1000)} kB`)
+  t.comment(`figure: the package has ${Math.round(size / 1000)} kB`)
   const paths = files.map(({ path }) => path)
   for (const path of PACKED_FILES) t.ok(paths.includes(path), `it contains ${path}`)
   t.same(

@@ -42,7 +42,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'commit-an-older-term',
-    foundAt: 1,
+    foundAt: 2,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -59,7 +59,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'skip-conflict-truncation',
-    foundAt: 5,
+    foundAt: 2,
     module: 'src/raft/core/raft-log',
     edits: [
       {
@@ -132,7 +132,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'drop-the-dedupe-record',
-    foundAt: 1,
+    foundAt: 2,
     module: 'src/ledger/core/sessions',
     edits: [
       {
@@ -190,7 +190,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 5,
+    foundAt: 2,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
@@ -201,13 +201,13 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'promote-a-learner-that-is-behind',
-    foundAt: 4,
+    foundAt: 6,
     module: 'src/effects/member-job',
     edits: [{ find: 'active && match > 0 && lastIndex - match <= lagMax', replace: 'active' }],
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 40,
+    foundAt: 12,
     module: 'src/ledger/features/cluster/members',
     edits: [
       {
@@ -262,7 +262,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-a-reserved-cidr-in-a-new-network',
-    foundAt: 1,
+    foundAt: 3,
     module: 'src/ledger/features/networks/adoption',
     edits: [
       {
@@ -341,7 +341,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'elect-who-lacks-what-is-committed',
-    foundAt: 51,
+    foundAt: 63,
     foundIn: 'put-back',
     module: 'src/raft/core/node-state',
     edits: [{ find: 'lastTerm !== term ? lastTerm < term : lastIndex < index', replace: 'false' }],
