@@ -27,6 +27,7 @@ need kea-dhcp4-server command -v kea-dhcp4
 need isc-dhcp-client command -v dhclient
 need isc-dhcp-relay command -v dhcrelay
 need dhcpcd-base command -v dhcpcd
+need dnsmasq-base command -v dnsmasq
 need fping command -v fping
 need python3-flask python3 -c 'import flask'
 need python3-requests python3 -c 'import requests'

@@ -118,7 +118,8 @@ t.test('a backup that would not restore is kept, and is an error', async t => {
     t.same(readdirSync(directory), ['today.backup', 'today.backup.damaged'])
     for (const target of [file, '-']) {
       const { code, err } = await ipam(harness, ['backup', target, '--force', '--no-check'])
-      t.same([code, err], [0, ''])
+      const warning = target === '-' ? 'warning: --force is ignored with standard output\n' : ''
+      t.same([code, err], [0, warning])
     }
   }
 })

@@ -115,7 +115,10 @@ class Retries {
     const first = await this.#send(write, key)
     this.sent.push({ write, first })
     const second = await this.#send(write, key)
-    const isSame = showsProgress.includes(write.route) || second.text === first.text
+    // The clock's answer shows the current time, and a new second may begin between the two requests.
+    const stable = ({ text }: Reply): string =>
+      write.route === 'settleClock' ? text.replace(/"time":"[^"]+"/, '') : text
+    const isSame = showsProgress.includes(write.route) || stable(second) === stable(first)
     if (!first.response.ok) this.#fault(write, 'is refused', first)
     else if (write.route in answersDiffer) {
       if (second.response.ok) this.#fault(write, 'is run again', second)

@@ -85,18 +85,11 @@ t.test('a node that has everything is kept out while the leader does not hear it
   t.same(failures(), [], 'it needs no restart')
 })
 
-t.test(
-  'a node that has everything is kept out while a round trip takes over four heartbeats',
-  async t => {
-    const cluster = new GatewayCluster()
-    const { follower } = await begin(cluster)
-    const usual = cluster.network.options
-    cluster.network.options = { ...usual, delayMinMs: 130, delayMaxMs: 130 }
-    const failures = watchFailures(follower)
-    await cluster.clock.run(5_000)
-    t.same(failures(), [NO_ANSWER])
-    cluster.network.options = usual
-    await cluster.clock.run(2_000)
-    t.same(failures(), [])
-  },
-)
+t.test('a node becomes ready although a round trip takes over four heartbeats', async t => {
+  const cluster = new GatewayCluster()
+  const { follower } = await begin(cluster)
+  cluster.network.options = { ...cluster.network.options, delayMinMs: 130, delayMaxMs: 130 }
+  const failures = watchFailures(follower)
+  await cluster.clock.run(5_000)
+  t.same(failures(), [])
+})

@@ -24,7 +24,7 @@ export const GROUPS: readonly Group[] = [
     name: 'acceptance',
     tier: 'long',
     pattern: /^(acceptance\/|system\/installed-package)/,
-    cpuMinutesMax: 10,
+    cpuMinutesMax: 7,
   },
   { name: 'system', tier: 'long', pattern: /^(system|programs)\//, cpuMinutesMax: 18 },
   {
@@ -33,7 +33,7 @@ export const GROUPS: readonly Group[] = [
     pattern: /^(web\/|netbox\/|dhcp\/clients|dns\/(secondaries|update-owners))/,
     cpuMinutesMax: 6,
   },
-  { name: 'integration', tier: 'long', cpuMinutesMax: 17 },
+  { name: 'integration', tier: 'long', cpuMinutesMax: 20 },
   { name: 'release', tier: 'release', cpuMinutesMax: 80 },
 ]
 

@@ -117,7 +117,7 @@ t.test('the log has the stack, but no data that the message quotes', async t => 
   plantBug(t, action => (action === 'allocation.created' ? error : null))
   const { store, seen } = await watchedStore(t)
   await store.apply(logWith([named('a')]))
-  t.match(seen.errors, [{ error: 'Error: cannot read ', stack: /rule-failures\.test/ }])
+  t.match(seen.errors, [{ error: 'Error: cannot read ', stack: /rule-failures\.long\.test/ }])
   t.notMatch(JSON.stringify(seen.errors), /hunter2/)
 })
 
