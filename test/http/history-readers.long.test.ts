@@ -95,7 +95,7 @@ t.test('a reader may export and share, and the security page says so', async t =
 
 t.test("open mode opens NetBox's endpoints, and the security page says so", async t => {
   const { harness } = await start(t, 'open')
-  const section = page.slice(page.indexOf('## Without sign-in'))
+  const section = page.slice(page.indexOf('## Running without authentication'))
   for (const list of ['ipam/prefixes', 'tenancy/tenants', 'dcim/sites', 'extras/tags']) {
     t.equal((await harness.call('GET', `/api/${list}/`)).status, 200, list)
     t.match(section, `\`/api/${list.split('/')[0]}\``)
