@@ -17,14 +17,14 @@ export const dhcpOptions = [
       objection: (names: readonly string[]) =>
         new Set(names).size > 8 ? 'it takes at most 8 interfaces' : null,
     },
-    help: `Interfaces on which this node serves DHCP, such as eth0: up to ${INTERFACES_MAX}, each on another wire and with an IPv4 address. One that is missing or down is served when it comes. Linux only`,
+    help: `Interfaces on which this node serves DHCP, such as eth0. List up to ${INTERFACES_MAX}, each on a different segment and with an IPv4 address. An interface that is missing or down is served as soon as it comes up. Linux only`,
   },
   {
     key: 'dhcp.relays',
     type: 'ranges',
     default: null,
     unset: 'no relay is answered',
-    help: "Addresses and CIDRs of DHCP relays: both those that they send from, and those that they have in the clients' networks",
+    help: "Addresses and CIDRs of the allowed DHCP relays. Include both a relay's source address and its address in the clients' network (giaddr)",
   },
 ] as const satisfies readonly OptionSpec[]
 

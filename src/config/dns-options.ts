@@ -10,20 +10,20 @@ export const dnsOptions = [
     type: 'addresses',
     default: null,
     unset: 'no DNS server',
-    help: 'Where this node answers DNS over UDP and TCP, such as 10.0.0.11:53. Exact addresses, not 0.0.0.0',
+    help: 'Addresses on which this node serves DNS over UDP and TCP, such as 10.0.0.11:53. Use specific addresses, not 0.0.0.0',
   },
   {
     key: 'dns.allow',
     type: 'ranges',
     default: '127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7',
-    help: 'Addresses and CIDRs that may ask, secondaries included. Others get no answer',
+    help: 'Addresses and CIDRs of the clients that may send queries, including secondaries. Other clients receive no response',
   },
   {
     key: 'dns.stale_for',
     type: 'duration',
     default: '6h',
     min: 0,
-    help: 'How long a node that is cut off from the majority answers for the names it has; 0s means never',
+    help: 'How long a node that cannot reach a quorum continues to answer queries for the names in its own, possibly stale, data. 0s disables stale answers',
   },
   {
     key: 'dns.updates_per_minute',
@@ -31,7 +31,7 @@ export const dnsOptions = [
     default: 15_000,
     min: 1,
     unknownTo: '1.3.0',
-    help: 'How many DNS updates this node takes from one key in a minute. Further ones get SERVFAIL',
+    help: 'Maximum dynamic DNS updates a minute that this node accepts with one key. Further updates receive SERVFAIL',
   },
 ] as const satisfies readonly OptionSpec[]
 

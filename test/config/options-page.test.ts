@@ -6,9 +6,9 @@ import { formatValue } from '../../src/config/parse-option.js'
 import { checkGeneratedPage, markdownTable } from '../support/generated-page.js'
 import { t } from '../support/tap.js'
 
-const INTRODUCTION = `# Options
+const INTRODUCTION = `# Configuration options
 
-Every option of a node. A dot in a key is a level in the YAML file, so these two do the same:
+This page lists every configuration option of a node, with its default. You can set an option in the YAML configuration file or with an environment variable. A dot in an option's key stands for one level of nesting in YAML. For example, both of these set \`log.level\`:
 
 \`\`\`yaml
 log:
@@ -19,16 +19,16 @@ log:
 IPAM_LOG_LEVEL=debug ipam serve
 \`\`\`
 
-Under each key stand its variable and, if it has one, its flag of \`ipam serve\`. [Configuration](../start/install.md#configuration) says which of them wins, and how values are written.`
+Below each key, the tables show the option's environment variable and, if there is one, its flag for \`ipam serve\`. Flags override environment variables, and environment variables override the file. [Configuration](../start/install.md#configuration) explains how to write the values.`
 
 /** Title → the first parts of its options' keys; '' stands for keys without a dot. */
 const sections: { readonly [title: string]: readonly string[] } = {
   'Node and cluster': ['', 'log', 'upgrade'],
-  'Sign-in': ['auth'],
+  Authentication: ['auth'],
   HTTP: ['http'],
   TLS: ['tls'],
   'Rate limits': ['limits'],
-  'History and retries': ['history', 'idempotency'],
+  'Audit log and idempotency keys': ['history', 'idempotency'],
   'Alerts and reports': ['alerts', 'notifications', 'reports'],
   DNS: ['dns'],
   DHCP: ['dhcp'],

@@ -35,16 +35,16 @@ export function errorsPage(statuses: Statuses): string[] {
     refusalFields(taken, formatId),
   )
   return [
-    '# Errors',
-    'Every error code of the HTTP API. This is what `/api/v1` answers if you ask for an address that is not free:',
+    '# API error codes',
+    'This page lists every error code of the REST API, with its HTTP status and meaning. For example, `/api/v1` returns this body if you request an address that is not free:',
     bodyOf(coreSurface, example),
-    'Programs should test `reason`, which is the code in the tables below; the message is for people. The endpoints for pools of addresses, route targets and distinguishers put the message in `detail`, and have no `code`. [`/api`](#codes-under-api), [`/ipam`](#codes-under-ipam) and [the NetBox API](#the-netbox-api) have formats of their own. Text in quotation marks is an example of the message.',
-    'Most errors `invalid`, `address-not-usable` and `not-undoable` also have `why`, from which a client can word the reason itself: `{"code": "minimum", "fields": {"min": "1"}, "text": "it must be >= 1"}`. A rare reason has the code `null`, and only its text. Under `/api` and `/ipam`, the header `IPAM-Why` has `why` and the refused `value` as JSON, unless that exceeds 1,500 bytes.',
+    'Programs should test `reason`, which is the code in the tables below; the message is intended for people. The endpoints for address pools, route targets and route distinguishers return the message in `detail`, and have no `code` field. [`/api`](#codes-under-api), [`/ipam`](#codes-under-ipam) and [the NetBox API](#the-netbox-api) have their own error formats. In the tables, text in quotation marks is an example of the message.',
+    'Most errors with the code `invalid`, `address-not-usable` or `not-undoable` also have a `why` field, from which a client can build its own message: `{"code": "minimum", "fields": {"min": "1"}, "text": "it must be >= 1"}`. Many causes, including common mistakes, have no code of their own. `why.code` is then `null`, so a client must be able to fall back on `why.text`. Under `/api` and `/ipam`, the `IPAM-Why` header contains `why` and the refused `value` as JSON, unless that JSON exceeds 1,500 bytes.',
     ...topics.flatMap(topic => topicSection(topic, statuses)),
     ...officeSection(statuses),
     ...ipamSection(statuses),
     '## The NetBox API',
-    'As in NetBox, errors have no code: the body is `{"detail": "…"}`, or messages by field, with one entry for each item of a list. 401 becomes 403. pynetbox reads any 409 on a POST as "no space left", so 409 is kept for that and for deleting what is in use, and most other conflicts are 400. [What differs](../integrate/netbox.md#what-differs) lists what NetBox accepts and this server refuses.',
+    'As in NetBox, errors have no code. The body is either `{"detail": "…"}` or a set of messages by field. If the request was a list, the body has one entry for each item. Authentication failures return 403 instead of 401. pynetbox interprets any 409 on a POST as "no space left", so 409 is used only for that case and for deleting an object that is in use. Most other conflicts return 400. [The NetBox API page](../integrate/netbox.md#what-differs) lists what NetBox accepts and this server refuses.',
   ]
 }
 
@@ -69,7 +69,7 @@ function officeSection(statuses: Statuses): string[] {
   return [
     '## Codes under `/api`',
     bodyOf(officeSurface, noLeader),
-    'The code is written in upper case, and the message is in English or Chinese. These have another name or status:',
+    'Under `/api`, codes are written in upper case with underscores, and the message is in English or Chinese. The following codes differ from the tables above in name or status:',
     markdownTable(['code under `/api`', 'status', 'stands for'], merged(rows)),
   ]
 }
@@ -86,7 +86,7 @@ function ipamSection(statuses: Statuses): string[] {
   return [
     '## Codes under `/ipam`',
     bodyOf(ipamSurface, noLeader),
-    'The code is written with underscores. These have another name or status:',
+    'Under `/ipam`, codes are written with underscores instead of hyphens. The following codes differ from the tables above in name or status:',
     markdownTable(['code under `/ipam`', 'status', 'stands for'], merged(rows)),
   ]
 }

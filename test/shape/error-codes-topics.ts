@@ -26,24 +26,25 @@ export type Topic = {
   readonly words?: { readonly [code: string]: string }
 }
 
-const REPLACE = 'Ask another node, and [replace](../operate/cluster.md#a-node-is-lost) this one.'
+const REPLACE = 'Use another node, and [replace](../operate/cluster.md#a-node-is-lost) this node.'
 
 export const topics: readonly Topic[] = [
   {
-    title: 'The request',
+    title: 'Invalid requests',
     words: {
-      invalid: '`field` says where. Missing and unknown fields are refused in the same way.',
+      invalid:
+        '`field` names the invalid field. Missing and unknown fields are refused in the same way.',
       'body-missing': 'The request needs a JSON body.',
       'malformed-json': 'The body is not JSON in UTF-8.',
-      'malformed-form': 'A multipart form is damaged, cut off, or has too many parts.',
+      'malformed-form': 'A multipart form is corrupt, is truncated, or has too many parts.',
       'malformed-path': 'The path is not validly percent-encoded.',
       'malformed-request': 'The request is not valid HTTP.',
-      'no-such-path': 'Nothing is at this path; `/docs` lists the endpoints.',
+      'no-such-path': 'There is no endpoint at this path. `/docs` lists the endpoints.',
       'no-console': 'This program was built without the console.',
       'not-found': 'No object of the NetBox API matches.',
       'method-not-allowed': 'The path exists; the `Allow` header lists its methods.',
       'request-timeout': 'The request did not arrive in time.',
-      'body-too-large': 'The body has more than `limit_bytes`.',
+      'body-too-large': 'The request body is larger than `limit_bytes`.',
       'unsupported-media-type': 'Send `Content-Type: application/json`.',
       'unsupported-content-encoding': 'The body must not be compressed.',
       'headers-too-large': 'The headers are larger than the [limit](limits.md#requests).',
@@ -53,7 +54,7 @@ export const topics: readonly Topic[] = [
     },
   },
   {
-    title: 'Sign-in, users and tokens',
+    title: 'Authentication, users and tokens',
     refusals: { ...identityRefusals, ...grantRefusals },
     words: {
       unauthorized: 'The request needs a token: `Authorization: Bearer …`.',
@@ -61,34 +62,37 @@ export const topics: readonly Topic[] = [
       'issuer-unavailable':
         "The keys of a workload token's issuer cannot be fetched now. Retry after `Retry-After`.",
       'wrong-code': 'The code does not belong to the link that `ipam login --browser` printed.',
-      'provider-unreachable': 'The identity provider does not answer; try again later.',
+      'provider-unreachable': 'The identity provider does not respond; try again later.',
       'provider-refused':
-        'The identity provider did not confirm the sign-in; the log of the node says why.',
+        "The identity provider did not confirm the sign-in. The node's process log gives the cause.",
       'groups-left-out':
-        'You are in too many groups for the provider to list. An admin must make it send only those of this application.',
+        'You are in too many groups for the identity provider to list. An admin must configure the provider to send only the groups assigned to this application.',
       'no-access':
         'None of your groups gives access here, or your user is deactivated. Ask an admin.',
       'no-provider': 'No OpenID Connect provider is configured.',
       'sign-in-expired':
-        'This sign-in is used up, too old, or was begun in another browser. Sign in again.',
+        'This sign-in attempt was already used, has expired, or was started in another browser. Sign in again.',
       'foreign-return-path':
         '`return_to` must be a path of this server, of at most 2000 characters.',
       'password-elsewhere':
         'You sign in through the identity provider; change your password there.',
-      'token-malformed': 'The `Authorization` header has no token from this server.',
+      'token-malformed':
+        'The `Authorization` header does not contain a token issued by this server.',
       'token-invalid': 'The token is not valid.',
       'token-expired': 'The token has expired. Sign in again, or make a new permanent token.',
-      'token-revoked': 'The token was revoked, or the password has changed since.',
+      'token-revoked':
+        "The token was revoked, or the user's password was changed after the token was issued.",
       'user-inactive': "The token's user was deactivated.",
-      'address-not-allowed': "The token is bound to other addresses than the client's.",
+      'address-not-allowed':
+        "The token is restricted to certain addresses, and the client's address is not among them.",
       'access-token-needed': 'A permanent token cannot do this. Sign in with name and password.',
       'foreign-page':
-        'A web page of another site sent the request. If it may, list it in [`http.cors_origins`](options.md#http).',
+        'A web page from another origin sent the request. To allow that origin, list it in [`http.cors_origins`](options.md#http).',
       'unknown-host':
-        'A request without a token names a host that this server does not know as its own. Add it to [`http.hosts`](options.md#http), or send a token.',
+        'A request without a token used a host name that this node does not recognise. Add the name to [`http.hosts`](options.md#http), or send a token.',
       'own-account': 'You cannot delete or deactivate yourself.',
       'token-shown-before':
-        'An earlier try with this `Idempotency-Key` made the token, which is shown only once. Revoke `token_id`, and make another with a new key.',
+        'An earlier request with this `Idempotency-Key` created the token, which is shown only once. Revoke the token named in `token_id`, and create another token with a new idempotency key.',
       'no-users-yet': 'The cluster has no user or no signing key yet. Retry in a moment.',
     },
   },
@@ -98,21 +102,22 @@ export const topics: readonly Topic[] = [
       'revision-mismatch': '',
       'idempotency-key-reused': '',
       'step-refused':
-        "The status is that of the step's own error, whose code is in `step_reason` and whose message is in `step_error`. `step` counts from 0.",
+        "The response has the HTTP status of the failed step. `step_reason` contains that step's error code, `step_error` its message, and `step` its index, counting from 0.",
       'too-many-rows':
-        'With 413: an export has too many rows for a workbook; ask for CSV, or for a part.',
-      'change-not-found': 'The revision to undo has no change.',
+        'With status 413, an export has too many rows for a workbook. Request CSV, or export fewer rows.',
+      'change-not-found': 'No change is recorded for the revision that you asked to undo.',
       'not-undoable': 'This kind of change cannot be undone; the message says why.',
       'changed-since': 'Some of the objects were changed again later, so nothing was undone.',
       'history-pruned':
-        'The changes to undo or to watch are no longer kept; history begins at `oldest_revision`. To watch, read the current state and start from there.',
+        'The changes to undo or watch have been deleted from the audit log, which now begins at `oldest_revision`. To resume watching, read the current state and start from its revision.',
     },
   },
   {
     title: 'VRFs and networks',
     refusals: networkRefusals,
     words: {
-      'subnet-exists': 'A subnet is a network with the fields that `/api` gives it.',
+      'subnet-exists':
+        'Here, a subnet is a network with the additional fields of the `/api` endpoints.',
       'network-ambiguous': 'Several VRFs have a network with this CIDR. Add `?vrf=NAME`.',
     },
   },
@@ -120,8 +125,10 @@ export const topics: readonly Topic[] = [
     title: 'Addresses',
     refusals: allocationRefusals,
     words: {
-      'address-taken': '`holder` is the allocation, hold, reservation or gateway that has it.',
-      'no-space': 'Free addresses may be too scattered for a run or an aligned block.',
+      'address-taken':
+        '`holder` identifies the allocation, address hold, reservation or gateway that occupies the address.',
+      'no-space':
+        'Even if there are enough free addresses, they may be too fragmented for a run of consecutive addresses or an aligned block.',
     },
   },
   { title: 'Holders', refusals: holderRefusals, words: {} },
@@ -133,16 +140,21 @@ export const topics: readonly Topic[] = [
   },
   {
     title: 'Discovery',
-    words: { 'verdict-differs': 'The address does not have the verdict that the action is for.' },
+    words: {
+      'verdict-differs':
+        "The action does not apply to the address's current [discovery](../use/discovery.md) result (its verdict).",
+    },
   },
   {
     title: 'Addresses under `/api`',
     words: {
       'invalid-ip-format': 'The text is not an IP address.',
-      'ip-not-usable': 'No host can have this address, such as the broadcast address.',
+      'ip-not-usable':
+        'The address cannot be assigned to a host, for example because it is the broadcast address.',
       'ip-not-allocated': 'The address to release is neither allocated nor reserved.',
       'ip-is-gateway': "The address to release is its subnet's gateway.",
-      'ip-held': 'The address was already released, and is still on hold.',
+      'ip-held':
+        'The address was already released, and is still under an address hold (quarantine).',
       'ip-in-range':
         'The address to release is part of a range or block. Release the whole allocation or reservation that the error names.',
     },
@@ -163,10 +175,11 @@ export const topics: readonly Topic[] = [
     title: 'Shares, filters, notifications and webhooks',
     refusals: personalRefusals,
     words: {
-      'personal-not-found': 'Likewise for a filter, notification, rule, webhook or job.',
+      'personal-not-found':
+        'The same code is used for a missing filter, notification, rule, webhook or job.',
       'share-not-found': 'The public link does not exist, or has expired.',
       'secret-shown-before':
-        'An earlier try with this `Idempotency-Key` made the webhook, whose secret is shown only once. Make another with a new key.',
+        'An earlier request with this `Idempotency-Key` created the webhook, whose secret is shown only once. Create another webhook with a new idempotency key.',
     },
   },
   {
@@ -174,73 +187,80 @@ export const topics: readonly Topic[] = [
     refusals: importRefusals,
     words: {
       'no-room-for-import':
-        'A member has too little disk space for this upload. Free some, or send a smaller file.',
+        'A node has too little disk space for this upload. Free disk space, or send a smaller file.',
       'import-under-way': 'This node is reading other files. Retry in a moment.',
       'file-empty': 'The file to import is empty.',
       'file-unknown':
         'The file is in no [known format](../use/import.md#files), or has nothing to import.',
-      'file-not-readable': 'The file is damaged or was cut off.',
-      'file-encrypted': 'The workbook has a password. Save it without one.',
+      'file-not-readable': 'The file is corrupt or truncated.',
+      'file-encrypted': 'The workbook is password-protected. Save it without a password.',
       'file-too-large':
-        'With 422: the file to import is over a [limit](limits.md#files); send it in parts. With 413: a workbook or PDF takes too much memory to write, or a cell is too long for a workbook; ask for CSV, or for fewer rows.',
-      'file-too-slow': 'As `file-too-large`, but it takes [too long](limits.md#files).',
-      'backup-under-way': 'This node is already sending a backup. Wait, or ask another node.',
-      'other-cluster': 'The backup that was reported as checked is of another cluster.',
+        'With status 422, the file to import exceeds a [limit](limits.md#files); split the file into parts. With status 413, a workbook or PDF needs too much memory, or a cell is too long for a workbook; request CSV or fewer rows.',
+      'file-too-slow':
+        'Reading or writing the file exceeded the [time limit](limits.md#files). The remedies are the same as for `file-too-large`.',
+      'backup-under-way': 'This node is already sending a backup. Wait, or use another node.',
+      'other-cluster': 'The backup that was reported as verified belongs to another cluster.',
       'no-room':
-        'This node has too little disk space for a backup. Free some, or ask another node.',
+        'This node has too little disk space for a backup. Free disk space, or use another node.',
     },
   },
   {
-    title: 'Members of the cluster',
+    title: 'Cluster nodes',
     refusals: memberRefusals,
     words: {
-      'too-many-members': 'Also if the cluster has [the most members](limits.md#cluster) it can.',
-      'not-in-cluster-mode': 'This node runs alone.',
-      'no-ca-key': 'The node lacks `tls.ca_key`, so nobody can join through it by invitation.',
+      'too-many-members':
+        'This code is also returned if the cluster already has the [maximum number of nodes](limits.md#cluster).',
+      'not-in-cluster-mode': 'This node runs as a single node, not as part of a cluster.',
+      'no-ca-key':
+        'This node has no `tls.ca_key`, so new nodes cannot join through it with an invitation.',
       'person-needed': 'A service account cannot invite a node. Sign in as an admin.',
-      'join-version': "The new node's program is older or newer than the cluster's.",
-      'join-clock': "The new node's clock is more than a minute from the member's.",
-      'join-unreachable': "The member cannot connect to the new node's Raft port.",
+      'join-version': 'The new node runs an older or newer release than the cluster.',
+      'join-clock':
+        'The clock skew between the new node and the existing node is more than a minute.',
+      'join-unreachable': "The existing node cannot connect to the new node's Raft port.",
       'not-electable':
-        'Leadership cannot be handed over: the target is no voter or does not answer, or no other voter does.',
+        'Leadership cannot be transferred, because the target node is non-voting or does not respond, or because no other voting node responds.',
       'quorum-at-risk':
-        'The removal would leave no majority of reachable nodes. `force=true` removes the node anyway.',
+        'After the removal, too few nodes would be reachable to form a quorum. `force=true` removes the node anyway.',
     },
   },
   {
-    title: 'The cluster cannot answer',
+    title: 'The cluster or node is unavailable',
     introduction:
-      'With `"outcome": "known"`, nothing was changed. With `"unknown"`, the write may have happened, or may still: retry with the same [`Idempotency-Key`](../integrate/http-api.md#retry-a-write). `Retry-After` says when.',
+      'With `"outcome": "known"`, nothing was changed. With `"unknown"`, the write may have been applied or may still be applied, so retry with the same [`Idempotency-Key`](../integrate/http-api.md#retry-a-write). The `Retry-After` header says how long to wait.',
     words: {
-      'no-leader': 'There was no leader in time. Retry; if it lasts, see whether a majority runs.',
-      timeout: 'There was no outcome within `Request-Timeout`. Retry.',
+      'no-leader':
+        'The cluster had no leader before the deadline. Retry. If the error persists, check that a quorum (a majority of the nodes) is running.',
+      timeout: 'The request did not complete within `Request-Timeout`. Retry.',
       overloaded: 'The node or the leader has too much work of this kind. Retry.',
       'search-failed':
-        'The search index of this node has failed; the message says why. Ask another node.',
+        'The search index of this node has failed; the message says why. Use another node.',
       'search-not-ready': 'This node is building its search index. Retry.',
       'stale-request': '',
       'not-understood':
         "The leader's release is too old for this write. Finish the [upgrade](../operate/upgrade.md).",
       'version-gate':
-        "Another member's release is too old for this write, or is not known because that member is down, or the upgrade is held. Finish the upgrade, start the member, or lift `upgrade.hold`.",
-      'not-in-service': 'The node has not finished starting; the message says why. Ask another.',
-      stopping: 'The node is stopping. Ask another.',
-      waiting: 'The node waits to be added to a cluster. Ask another.',
-      removed: 'The node was removed from its cluster. Ask another.',
-      'disk-stalled': "The node's disk does not answer. Ask another node.",
-      'too-stale': "The node's state is older than `freshness` allows. Ask another node.",
-      diverged: `The node [took itself out](../operate/troubleshooting.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
-      'history-damaged': `A row of the node's history cannot be read. ${REPLACE}`,
+        'This write requires a newer release on all nodes. Either a node still runs an older release, a node is down so that its release is unknown, or the upgrade hold is set. Finish the upgrade, start the node, or remove `upgrade.hold`.',
+      'not-in-service':
+        'The node has not finished starting; the message says why. Use another node.',
+      stopping: 'The node is stopping. Use another node.',
+      waiting: 'The node is waiting to be added to a cluster. Use another node.',
+      removed: 'The node was removed from its cluster. Use another node.',
+      'disk-stalled': "The node's disk does not respond. Use another node.",
+      'too-stale': "The node's state is older than `freshness` allows. Use another node.",
+      diverged: `The node [took itself out of service](../operate/troubleshooting.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
+      'history-damaged': `An entry in the node's audit log is corrupt. ${REPLACE}`,
     },
   },
   {
     title: 'Bugs',
     words: {
       'internal-error':
-        "A [rule failed](../operate/troubleshooting.md#a-command-meets-a-bug), and the nodes go on. The answer is not kept under the `Idempotency-Key`. Please report it, with the node's log.",
+        "The request [triggered a bug](../operate/troubleshooting.md#a-command-meets-a-bug) while it was being applied. The nodes keep running, and the response is not stored under the `Idempotency-Key`. Please report the bug, and include the node's process log.",
       'recently-failed':
-        'Your last request of this kind met such a bug, so this node refuses the kind from you for a minute. Wait, or do it another way.',
-      internal: "Any other bug. Please report it; the node's log has it under the request id.",
+        'Your last request of this kind caused an `internal-error`, so this node refuses such requests from you for a minute. Wait, or make the change in another way.',
+      internal:
+        "Any other bug. Please report it. The node's process log has the details under the request id.",
     },
   },
 ]
