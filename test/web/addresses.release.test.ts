@@ -158,7 +158,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     await page.getByRole('button', { name: '10.87.1.60 used, lease-0' }).focus()
     for (let n = 0; n < 3; n++) await page.keyboard.press('Shift+ArrowRight')
     await page.getByRole('button', { name: 'Renew 3' }).click()
-    await page.getByRole('menuitem', { name: 'No end' }).click()
+    await page.getByRole('menuitem', { name: 'No expiry' }).click()
     await page.getByText('3 addresses renewed, with no expiry.').waitFor()
     t.strictSame(await expiries(), [null, null, null])
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()

@@ -122,7 +122,7 @@ t.test('failures and edge cases on a single node', { skip: noBrowser }, async t 
     await page.goto(`${url}/ui/networks/${id}?a=10.89.0.20`)
     const panel = page.getByRole('complementary', { name: '10.89.0.20' })
     await panel.getByText('in 7 days').first().waitFor()
-    t.equal(await page.getByRole('button', { name: /for-a-week, ends soon/ }).count(), 0)
+    t.equal(await page.getByRole('button', { name: /for-a-week, expires soon/ }).count(), 0)
   })
 
   await t.test('the next free address of an IPv6 /64 can be allocated', async t => {

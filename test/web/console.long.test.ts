@@ -18,6 +18,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByLabel('Password').fill(PASSWORD)
     await page.keyboard.press('Enter')
 
+    await page.getByRole('link', { name: 'Import your data' }).waitFor()
     await page.getByLabel('Network', { exact: true }).fill('10.88.0.0/16')
     await page.keyboard.press('Enter')
     await page.getByRole('link', { name: '10.88.0.0/16' }).waitFor()
@@ -51,6 +52,17 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByRole('button', { name: '10.88.0.77 used, web-1' }).waitFor()
     t.equal(await page.evaluate('navigator.clipboard.readText()'), '10.88.0.77')
     t.match(await fixture.get('api/v1/allocations?ip=10.88.0.77'), [{ hostname: 'web-1' }])
+  })
+
+  await t.test('on a phone, Help opens the manual for the current view', async t => {
+    const viewport = { width: 360, height: 740 }
+    const page = await fixture.openAs(t, 'admin', `networks/${webId}`, { viewport })
+    await page.getByRole('button', { name: 'Seen' }).click()
+    const [request] = await Promise.all([
+      page.context().waitForEvent('request', each => each.isNavigationRequest()),
+      page.getByRole('link', { name: 'Help' }).click(),
+    ])
+    t.equal(request.url(), `${url}/manual/use/discovery.html`)
   })
 
   await t.test('a released address can be restored or allocated again at once', async t => {

@@ -53,7 +53,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     killOnTeardown(t, [joiner])
     joiner.start()
     await page.keyboard.press('Enter')
-    await page.getByRole('row', { name: /Node 4.* Votes/ }).waitFor()
+    await page.getByRole('row', { name: /Node 4.* Voter/ }).waitFor()
     await joiner.ready()
   })
 
@@ -104,7 +104,7 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByRole('checkbox', { name: 'Addresses' }).check()
     await page.getByText('40 addresses').waitFor()
     await page.getByRole('button', { name: 'Edit' }).last().click()
-    await page.getByLabel('Place', { exact: true }).fill('new')
+    await page.getByLabel('Location', { exact: true }).fill('new')
     await page.getByRole('button', { name: 'Change 40' }).click()
     await page.getByText('40 updated.').waitFor()
     t.same(await locations(), ['new'])

@@ -33,7 +33,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
 
   await t.test('without a scope it says how to begin', async t => {
     await visit('dhcp')
-    await page.getByText('choose DHCP in its head').waitFor()
+    await page.getByText('choose DHCP at the top of its page').waitFor()
     t.equal(await headline(page).textContent(), 'DHCP is off in all networks.')
   })
 
@@ -112,7 +112,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     t.match(await row(page, LATE).first().textContent(), 'DISCOVER → no answer')
     t.equal(await row(page, LUCKY).count(), 0)
 
-    t.match(await row(page, LATE).first().textContent(), /\d also heard by \d, \d$/)
+    t.match(await row(page, LATE).first().textContent(), /\d also received by \d, \d$/)
 
     const german = await world.open(t, { locale: 'de-DE' })
     await german.goto(page.url())
@@ -137,7 +137,7 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
   await t.test("an address leads to its client's decisions; a dead node is named", async t => {
     await third.daemon.end('SIGKILL')
     await visit(`networks/${office}?a=10.1.0.100`)
-    await page.getByRole('link', { name: 'What this MAC was told' }).click()
+    await page.getByRole('link', { name: 'Replies to this MAC' }).click()
     await page.getByText('Node 3 could not be reached').waitFor()
     t.equal(await page.getByRole('textbox', { name: 'MAC' }).inputValue(), LUCKY)
     t.strictSame(await accessibilityViolations(page), [])
@@ -154,17 +154,17 @@ t.test('the DHCP page', { skip: noBrowser || needsLab('busybox').skip }, async t
     daemon.start()
     await daemon.ready()
     await visit('overview')
-    t.match(await headline(page).textContent(), '3 DHCP scopes are unsure of their leases.')
+    t.match(await headline(page).textContent(), '3 DHCP scopes may have lost leases.')
     t.strictSame(await accessibilityViolations(page), [])
     await visit('dhcp')
     await row(page, '10.3.0.0/24').getByRole('button', { name: 'Resume' }).click()
     t.strictSame(await accessibilityViolations(page), [])
     await page.getByRole('dialog').getByRole('button', { name: 'Resume' }).click()
-    await headline(page).getByText('2 DHCP scopes are unsure').waitFor()
-    t.notMatch(await row(page, '10.3.0.0/24').textContent(), 'Unsure')
+    await headline(page).getByText('2 DHCP scopes may have lost leases').waitFor()
+    t.notMatch(await row(page, '10.3.0.0/24').textContent(), 'may have lost leases')
     await page.getByRole('button', { name: 'Resume all 2' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Resume all 2' }).click()
-    await headline(page).getByText('unsure').waitFor({ state: 'detached' })
+    await headline(page).getByText('may have lost leases').waitFor({ state: 'detached' })
     await world.signIn(page.context(), 'admin')
     await visit('history')
     await row(page, 'resumed DHCP in 10.3.0.0/24').waitFor()

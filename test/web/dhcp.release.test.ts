@@ -135,7 +135,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await button(page, '10.0.0.101 dhcp lease, printer, Laptops').waitFor()
     await page.locator('.panel').getByText('2 of 50 leased').waitFor()
     await button(page, 'DHCP lease 2').waitFor()
-    t.notMatch(await page.locator('.legend').textContent(), 'Ends soon')
+    t.notMatch(await page.locator('.legend').textContent(), 'Expires soon')
     t.strictSame(await accessibilityViolations(page), [])
     t.strictSame(await keyboardAccessProblems(page), [])
   })
@@ -155,7 +155,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
   })
 
   await t.test('a static address gets its own settings, whose removal is undone', async t => {
-    const section = page.getByRole('region', { name: 'Its own DHCP settings' })
+    const section = page.getByRole('region', { name: 'DHCP settings of this host' })
     await button(page, 'Add settings or MACs').click()
     await field(page, 'other_macs').fill('wifi')
     await field(page, 'dns_servers').fill('none')
@@ -201,7 +201,7 @@ t.test('DHCP in the console', { skip: noBrowser }, async t => {
     await page.getByLabel('MAC or host name').fill('0200.0000.0114')
     await button(page, 'Explain').click()
     await page.getByText('free, in the range 10.0.1.10-10.0.1.19').waitFor()
-    await page.getByText('This holds after the take-over.').waitFor()
+    await page.getByText('This applies after the cutover.').waitFor()
     t.match(await row(page, 'subnet-mask').textContent(), '255.255.255.0the network')
     t.strictSame(await accessibilityViolations(page), [])
     await visit(`networks/${old.id}?dhcp`)

@@ -113,6 +113,12 @@ t.test('a refused step is worded by its own refusal', async t => {
   )
 })
 
+t.test('a network is called full only if it has no free address', async t => {
+  const withFree = (free: string) => failureOf({ ...refusalSamples['no-space'], free })
+  t.equal(worded(withFree('0'), 'en'), '10.9.0.0/24 is full.')
+  t.match(worded(withFree('3'), 'en'), /not have enough free space.*: 3\.$/)
+})
+
 t.test('a gateway that a merge would drop is not said to lie outside', async t => {
   const holder = { kind: 'gateway', id: 2, hostname: null, until: null } as const
   const failure = failureOf({ code: 'left-outside', cidr: '10.9.0.0/23', what: '10.9.1.1', holder })

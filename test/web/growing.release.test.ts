@@ -56,8 +56,8 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
   const visit = (path: string) => page.goto(`${url}/ui/${path}`)
   const effects = page.locator('.effects')
   const carryBoth = async (): Promise<void> => {
-    await tick(page, /DNS zones along/)
-    await tick(page, /grant along/)
+    await tick(page, /Also update \d+ DNS zones/)
+    await tick(page, /Also update the grant/)
   }
   const resize = async (): Promise<void> => {
     await button(page, 'Resize').click()
@@ -75,14 +75,14 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     const manager = await world.openAs(t, 'mark', `networks/${id}`)
     await preview(manager, LARGE)
     await manager.getByText('Your role does not allow this.').waitFor()
-    t.ok(await manager.getByLabel('Take the grant along').isDisabled())
+    t.ok(await manager.getByLabel('Also update the grant').isDisabled())
   })
 
   await t.test('a member whose grant stays behind reads that she has no access', async t => {
     await preview(page, LARGE)
     await resize()
     const member = await world.openAs(t, 'anna')
-    await member.getByRole('heading', { name: 'You have access to no network.' }).waitFor()
+    await member.getByRole('heading', { name: 'You do not have access to any network.' }).waitFor()
     const { revision } = (await world.get(`api/v1/networks/${id}`)) as { revision: number }
     await world.post(`api/v1/changes/${revision}/undo`, {})
     await page.reload()
@@ -130,7 +130,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
       hostname: 'vault',
     })
     await button(page, 'Resize').click()
-    await page.getByText('The preview has changed meanwhile.').waitFor()
+    await page.getByText('The preview has changed.').waitFor()
     t.strictSame(await state(), before)
     t.match(await page.locator('.reaches-others').textContent(), /anna.*one address in use/)
     t.match(await effects.textContent(), 'vault.office.example')
@@ -161,7 +161,7 @@ t.test('a living network grows', { skip: noBrowser || needsLab('busybox').skip }
     await button(page, 'Edit 10.1.9.0/24').click()
     await button(page, 'Delete').click()
     await tick(page, /Give its contents to 10.1.0.0\/16/)
-    await effects.getByText('The network that stays gets one address.').waitFor()
+    await effects.getByText('The remaining network receives one address.').waitFor()
     await page.getByLabel('to confirm deletion').fill('10.1.9.0/24')
     await button(page, 'Delete').click()
     await page.getByText('10.1.9.0/24 deleted.').waitFor()

@@ -21,9 +21,9 @@ t.test('a member sees, finds, adds and lets go of holders', { skip: noBrowser },
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const item = (name: string) => page.locator('.holders li', { hasText: name })
   const letGo = async (name: string, question: string): Promise<void> => {
-    await item(name).getByRole('button', { name: 'Let go' }).click()
+    await item(name).getByRole('button', { name: 'Remove holder' }).click()
     await item(name).getByText(question).waitFor()
-    await item(name).getByRole('button', { name: 'Let go' }).click()
+    await item(name).getByRole('button', { name: 'Remove holder' }).click()
     await item(name).waitFor({ state: 'detached' })
   }
   const find = async (text: string): Promise<void> => {
@@ -47,7 +47,7 @@ t.test('a member sees, finds, adds and lets go of holders', { skip: noBrowser },
   await page.getByLabel('Holder', { exact: true }).fill('fw-2')
   await page.keyboard.press('Enter')
   await item('fw-2').waitFor()
-  await letGo('fw-1', '10.2.0.9 stays with the others')
+  await letGo('fw-1', '10.2.0.9 stays allocated to the other holders')
   t.strictSame(await held(), [`${POD} 10.2.0.5`, 'fw-2 10.2.0.9', 'prod/lan 10.2.0.0/24'])
 
   await find('cni/node-3/')

@@ -26,7 +26,11 @@ t.test('the console says how many addresses stay kept', { skip: noBrowser }, asy
   await world.delete(`api/v1/grants/${second.id}`)
 
   await free.click()
-  await page.getByText('One address was freed. One stays kept').waitFor()
+  await page.getByText('One address was freed. One import reservation remains').waitFor()
   const left = await world.get('api/v1/reservations')
   t.match(left, { length: 1, 0: { ip: '10.2.0.1' } })
+
+  const [network] = (await world.get('api/v1/networks?cidr=10.2.0.0/24')) as { id: string }[]
+  await page.goto(`${world.daemon.url}/ui/networks/${network?.id}?view=grid`)
+  await page.getByRole('button', { name: '10.2.0.1 import reservation' }).waitFor()
 })

@@ -145,7 +145,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       await page.getByRole('button', { name: 'Import 4 rows' }).click()
       await page.getByRole('heading', { name: '4 changes were made.' }).waitFor()
       await page.goto(new URL('/ui/dhcp', page.url()).href)
-      await page.getByRole('button', { name: 'Review the take-over' }).click()
+      await page.getByRole('button', { name: 'Review the cutover' }).click()
       await restriction.waitFor()
       await page.getByText('10.93.0.0/24 will also answer the clients of 10.92.0.0/24.').waitFor()
       t.same(await accessibilityViolations(page), [])
@@ -164,7 +164,7 @@ t.test('a file is imported in the web console', { skip: noBrowser }, async t => 
       await ended
       t.same(await world.get('api/v1/dhcp/scopes'), [])
 
-      await page.getByRole('button', { name: 'Review the take-over' }).click()
+      await page.getByRole('button', { name: 'Review the cutover' }).click()
       await page.getByRole('button', { name: 'Take over all' }).click()
       await page.getByText('Networks taken over: 2.').waitFor()
       await page.getByRole('link', { name: '10.93.0.0/24' }).waitFor()

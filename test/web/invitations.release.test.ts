@@ -23,13 +23,13 @@ t.test('from one node to three in the console', { skip: noBrowser }, async whole
     await world.daemon.end('SIGTERM')
     url = (await pasteLine(whole, line, join(directory, '1'))).daemon.url
     await page.goto(`${url}/ui/cluster`)
-    await row(1, 'Leads').waitFor()
+    await row(1, 'Leader').waitFor()
   })
 
   await whole.test('it invites two machines, and the first waits for the second', async t => {
     await page.getByRole('button', { name: 'Add a node' }).click()
     await page.getByText('Of 3 voters, 1 can fail.').waitFor()
-    await page.getByRole('button', { name: 'Make 2 invitations' }).click()
+    await page.getByRole('button', { name: 'Create 2 invitations' }).click()
     await lines.nth(1).waitFor()
     t.equal(await openInvitations.count(), 2)
     const [second = '', third = ''] = await lines.allTextContents()
@@ -50,7 +50,7 @@ t.test('from one node to three in the console', { skip: noBrowser }, async whole
   await whole.test('an invitation to replace a node is listed, and revoked', async t => {
     await page.getByRole('link', { name: 'Node 3' }).click()
     await page.getByRole('button', { name: 'Replace' }).click()
-    await page.getByRole('button', { name: 'Make an invitation' }).click()
+    await page.getByRole('button', { name: 'Create an invitation' }).click()
     await lines.waitFor()
     t.match(await openInvitations.textContent(), /^inv_\w+ replaces node 3admin/)
     await openInvitations.getByRole('button', { name: 'Revoke' }).click()

@@ -36,10 +36,10 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     const newLeader = leader_id === 1 ? 2 : 1
     await page.getByRole('link', { name: `Node ${newLeader}` }).click()
     await page.getByRole('button', { name: 'Make leader' }).click()
-    await row(newLeader, 'Leads').waitFor()
+    await row(newLeader, 'Leader').waitFor()
     // The page is served by node 1, which must be the leader for the following tests.
     if (newLeader !== 1) await page.getByRole('button', { name: 'Undo' }).click()
-    await row(1, 'Leads').waitFor()
+    await row(1, 'Leader').waitFor()
     t.match(await world.get('api/v1/cluster/status'), { leader_id: 1 })
   })
 
@@ -48,7 +48,7 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     await page.getByRole('button', { name: 'Replace' }).click()
     await page.getByLabel('Peer address').fill(peerAddress)
     await page.keyboard.press('Enter')
-    await row(4, 'Votes').waitFor()
+    await row(4, 'Voter').waitFor()
     await row(3).waitFor({ state: 'detached' })
     t.same(await memberIds(), [1, 2, 4])
   })

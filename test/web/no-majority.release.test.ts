@@ -49,7 +49,7 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
   await t.test('DHCP has stopped, on a tab that was open and for a member too', async t => {
     for (const each of [tab, member]) {
       await each.getByRole('alert').getByText('DHCP has stopped').waitFor()
-      await each.locator('main').getByText('Not served. This node reaches no majority').waitFor()
+      await each.locator('main').getByText('Not served. This node cannot reach a quorum').waitFor()
       t.notMatch(await each.locator('main').textContent(), 'Served')
     }
     await member.reload()
@@ -62,7 +62,7 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
 
   await t.test("a backup fails with its reason, and this node's state is offered", async t => {
     await page.getByRole('button', { name: 'Download a backup' }).click()
-    await page.getByText('No backup was saved. No majority of the nodes answers.').waitFor()
+    await page.getByText('No backup was saved. The cluster has no quorum.').waitFor()
     const [file] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Download this node’s state' }).click(),
@@ -94,14 +94,14 @@ t.test('with two of three nodes dead', { skip: noBrowser }, async t => {
     await visitor.getByLabel('User name').fill('admin')
     await visitor.getByLabel('Password').fill(PASSWORD)
     await visitor.keyboard.press('Enter')
-    await visitor.getByText('Nobody can sign in now: no majority').waitFor()
+    await visitor.getByText('Nobody can sign in now, because the cluster has no quorum').waitFor()
     t.ok(await visitor.getByRole('button', { name: 'Sign in' }).isEnabled())
   })
 
   await t.test('a write says that it cannot be decided, and works once a node is back', async t => {
     await page.getByLabel('Host name').fill('patient')
     await page.keyboard.press('Enter')
-    await page.getByText('The cluster cannot decide this now').waitFor()
+    await page.getByText('so it cannot process this request').waitFor()
     others[0]?.start()
     await banner.waitFor({ state: 'detached' })
     await member.getByText('DHCP has stopped').first().waitFor({ state: 'detached' })

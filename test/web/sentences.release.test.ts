@@ -79,7 +79,7 @@ t.test('what the console says', { skip: noBrowser }, async t => {
       ['began to remove node 2 b:7000', 'UPDATE_MEMBER', node, leaving],
       ['cancelled the removal of node 2 b:7000', 'UPDATE_MEMBER', leaving, node],
       ['removed node 2 b:7000', 'REMOVE_MEMBER', leaving, null],
-      ['found that all nodes were off for 3 hours', 'SET_CLOCK', null, { seconds: 11_111 }],
+      ['detected that all nodes were down for 3 hours', 'SET_CLOCK', null, { seconds: 11_111 }],
     ] as const
     const shared = {
       entity_type: 'cluster',

@@ -127,7 +127,7 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await visit('addresses?site=munich')
     await button(page, "Copy the list's URL").click()
-    await page.getByText('A firewall signs in with a token').waitFor()
+    await page.getByText('A firewall authenticates with a token').waitFor()
     const copied = String(await page.evaluate('navigator.clipboard.readText()'))
     t.equal(copied, `${node.url}/api/v1/export?format=list&site=munich`)
   })

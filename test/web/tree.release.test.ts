@@ -166,7 +166,7 @@ t.test('the Networks page', { skip: noBrowser, timeout: 500_000 }, async t => {
     await page.getByText(/10\.9\.9\.9/).waitFor()
     await field('Gateway').fill('10.3.0.1')
     await button(page, 'Create').click()
-    await page.getByText('It takes over what is already there: one address.').waitFor()
+    await page.getByText('The network takes over these existing entries: one address.').waitFor()
     t.same(await world.get('api/v1/audit'), history)
     await button(page, 'Create and take over').click()
     await page.getByText('10.3.0.0/24 created.').waitFor()

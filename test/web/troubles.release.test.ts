@@ -96,7 +96,7 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     await page.locator('#cluster').getByText('The disk of node 1 is 97 % full.').waitFor()
     t.equal(
       (await headline(page).textContent())?.trim(),
-      '8 DHCP scopes are not served. One thing in the cluster needs attention.',
+      '8 DHCP scopes are not served. One cluster issue needs attention.',
     )
     t.strictSame(await accessibilityViolations(page), [])
     await page.locator('#cluster').getByRole('link', { name: 'Node 1' }).click()
@@ -109,17 +109,21 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     const upgrade = { held_by: [1], held_since: null, back_to: '1.3.0' }
     await page.route(STATUS, route => route.fulfill({ json: { ...status, upgrade } }))
     await visit('cluster')
-    const note = await page.getByText('The upgrade is on hold').textContent()
-    t.match(note, /upgrade\.hold: 1\. You can still go back to 1\.3\.0\.$/)
+    const note = await page.getByText('The upgrade hold is set').textContent()
+    t.match(note, /upgrade\.hold: 1\. You can still roll back to 1\.3\.0\.$/)
     await page.unrouteAll()
   })
 
   await t.test('a change of the secret shows its next step', async t => {
     const status = (await world.get('api/v1/cluster/status')) as object
-    const section = page.getByRole('region', { name: 'Change of the secret' })
+    const section = page.getByRole('region', { name: 'Secret rotation' })
     for (const [next, keptFrom, expected] of [
       ['swap', null, /Step 2: .* on: 2, 3\. .*old secret: 4\.$/],
-      ['delete', new Date().toISOString(), /Step 3: .* That ends older logins; from .*\d/],
+      [
+        'delete',
+        new Date().toISOString(),
+        /Step 3: .* This step ends older sessions\. .* wait until .*\d/,
+      ],
     ] as const) {
       const secret_change = {
         next,
@@ -151,12 +155,12 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     const onDownload = () => t.fail('a file was saved')
     page.on('download', onDownload)
     await visit('cluster')
-    await backups.getByText('No backup is known.').waitFor()
+    await backups.getByText('No backup has been recorded.').waitFor()
     await backups.getByText('systemctl enable --now ipam-backup.timer').waitFor()
     for (const [status, reason, expected] of [
-      [429, 'backup-under-way', 'This node is already sending one.'],
+      [429, 'backup-under-way', 'This node is already sending a backup.'],
       [507, 'no-room', 'The disk is full.'],
-      [200, undefined, 'an answer that the console cannot read'],
+      [200, undefined, 'a response that the console cannot read'],
     ] as const) {
       const json = reason ? { reason, error: 'The disk is full.' } : {}
       await page.route(BACKUP, route => route.fulfill({ status, json }), { times: 1 })
@@ -174,7 +178,7 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     await askForBackup()
     await backups.getByText('2 MB received.').waitFor()
     halfway.closeAllConnections()
-    await backups.getByText('No backup was saved. The connection to the node broke.').waitFor()
+    await backups.getByText('No backup was saved. The connection to the node was lost.').waitFor()
     page.off('download', onDownload)
   })
 
@@ -182,14 +186,19 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     const [file] = await Promise.all([page.waitForEvent('download'), askForBackup()])
     t.match(file.suggestedFilename(), /^ipam-[\d-]{10}\.backup$/)
     t.ok(readFileSync(await file.path()).includes('SQLite format 3'))
-    await backups.getByText(/^Last backup: .*, from node 1\. It was not checked;/).waitFor()
+    await backups
+      .getByText(/^Last backup: .*, from node 1\. It was not verified\. Backups/)
+      .waitFor()
     t.strictSame(await accessibilityViolations(page), [])
     const status = (await world.get('api/v1/cluster/status')) as object
     const hoursAgo = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString()
     const madeAt = hoursAgo(5)
     for (const [checkedAt, expected] of [
       [madeAt, /^Last backup: 5 hrs?\.? ago, from node 1\. It passed a trial restore\.$/],
-      [hoursAgo(72), /It was not checked\. Last one that passed a trial restore: 3 days ago\.$/],
+      [
+        hoursAgo(72),
+        /It was not verified\. Last backup that passed a trial restore: 3 days ago\.$/,
+      ],
     ] as const) {
       const json = {
         ...status,

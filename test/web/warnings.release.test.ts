@@ -77,7 +77,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     await page.locator('.give-out').getByRole('button', { name: 'More' }).click()
     await page.locator('.give-out [name="mac_address"]').fill(macOf(20))
     await button(page, 'Reserve').click()
-    await warnings(page).getByText('For that, allocate it.').waitFor()
+    await warnings(page).getByText('To serve the address by DHCP, allocate it.').waitFor()
     t.strictSame(await accessibilityViolations(page), [])
     await page.getByRole('navigation', { name: 'Pages' }).getByText('Overview').click()
     await page.locator('.overview').waitFor()

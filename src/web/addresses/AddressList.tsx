@@ -12,7 +12,7 @@ import { VerdictAt } from '../seen/Verdicts'
 import { setHovered, useIsHovered } from './hover'
 import { linkToRange } from './RangeBar'
 import { formatSpan, fullnessOfRange } from './ranges'
-import { Swatch, stateNames } from './States'
+import { Swatch, stateNameOf } from './States'
 import type { Item, Listed } from './useAddressList'
 import { withViewParams } from './useViewParams'
 
@@ -135,7 +135,7 @@ function ListRow(props: RowProps): ReactNode {
   const endsAt = holder?.record?.ends_at
   const ip = formatAddress(network.version, first)
   const freeLabel = last === first ? t('isFree') : t('nFree', { n: formatCount(last - first + 1n) })
-  const name = holder ? (hostname ?? description ?? t(stateNames[state])) : freeLabel
+  const name = holder ? (hostname ?? description ?? t(stateNameOf(holder))) : freeLabel
   const classes = [
     'list-row',
     range ? 'range-row' : state,

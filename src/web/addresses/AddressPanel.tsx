@@ -31,7 +31,7 @@ import { ReleaseButton } from './ReleaseButton'
 import { RenewMenu } from './RenewMenu'
 import { ReservationActions } from './ReservationActions'
 import { type NamedRange, nameOfRange, openRun } from './ranges'
-import { Swatch, stateNames } from './States'
+import { Swatch, stateNameOf } from './States'
 import { endsSoon, type Occupant } from './taken'
 import { usePanelFocus } from './usePanelFocus'
 
@@ -88,7 +88,7 @@ export function AddressPanel(props: Props): ReactNode {
           <dl>
             <dt>{t('state')}</dt>
             <dd>
-              <Swatch state={state} /> {t(stateNames[state])}
+              <Swatch state={state} /> {t(stateNameOf(holder))}
               {state !== 'gateway' && ip === network.gateway && ` · ${t('gateway')}`}
               {allocation?.shared && ` · ${t('sharedAddress')}`}
               {state === 'conflict' && endsSoon(holder?.record?.ends_at ?? null) && (

@@ -5,7 +5,7 @@ import type { Network } from '../networks/tree'
 import { useSightings } from '../seen/sightings'
 import { Mark, verdictNames } from '../seen/Verdicts'
 import { nameOfRange } from './ranges'
-import { stateNames } from './States'
+import { stateNameOf } from './States'
 import type { AddressState, Occupant, TakenIndex } from './taken'
 
 export type Range = { readonly first: bigint; readonly last: bigint }
@@ -115,11 +115,11 @@ function arePropsEqual(before: Props, after: Props): boolean {
   )
 }
 
-/** The screen reader label: "10.64.0.17 used, varnish-02.fra, ends soon". */
+/** The screen reader label: "10.64.0.17 used, varnish-02.fra, expires soon". */
 function ariaLabel({ version }: Network, address: bigint, holder: Occupant | undefined): string {
   const state = holder?.state ?? 'free'
   const name = holder?.record?.hostname ?? holder?.record?.description
-  const words = [t(stateNames[state === 'soon' ? 'used' : state]).toLowerCase(), name]
+  const words = [t(state === 'soon' ? 'used' : stateNameOf(holder)).toLowerCase(), name]
   if (state === 'soon') words.push(t('endsSoon').toLowerCase())
   return `${formatAddress(version, address)} ${words.filter(Boolean).join(', ')}`
 }

@@ -4,7 +4,7 @@ import { useScreen } from '../look/screen'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { useHovered } from './hover'
-import { Swatch, stateNames } from './States'
+import { Swatch, stateNameOf } from './States'
 import type { TakenIndex } from './taken'
 
 type Props = {
@@ -34,7 +34,7 @@ export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode 
     <p className="hot">
       <Swatch state={state} />
       <b className="mono">{formatAddress(network.version, address)}</b>
-      <span>{t(stateNames[state])}</span>
+      <span>{t(stateNameOf(holder))}</span>
       <b className="cut">{hostname ?? description}</b>
       {range && <span className="cut quiet">{range.record.name ?? t('range')}</span>}
       {mac && <span className="mono quiet">{mac}</span>}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { TextKey } from '../look/i18n'
-import type { AddressState } from './taken'
+import type { AddressState, Occupant } from './taken'
 
 /** The translation key for each state of an address. `held`: released, but not yet reusable. */
 export const stateNames: { readonly [state in AddressState]: TextKey } = {
@@ -15,6 +15,10 @@ export const stateNames: { readonly [state in AddressState]: TextKey } = {
   gateway: 'gateway',
   edge: 'notUsable',
 }
+
+/** The translation key for the state of one address. It distinguishes import reservations from other reservations. */
+export const stateNameOf = (occupant: Occupant | undefined): TextKey =>
+  occupant?.record?.kept ? 'importReservation' : stateNames[occupant?.state ?? 'free']
 
 /** A miniature grid cell for the legend and lists. */
 export function Swatch({ state }: { readonly state: AddressState }): ReactNode {

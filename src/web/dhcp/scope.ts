@@ -6,7 +6,7 @@ import { call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Body } from '../api/request'
 import type { Allocation, Api } from '../api/types'
-import { t } from '../look/i18n'
+import { type TextKey, t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import type { Network } from '../networks/tree'
 import { networkTreeKey } from '../networks/tree-query'
@@ -81,6 +81,9 @@ export function useTakeOver(network: Network | null): Api.DhcpTakeOver | undefin
 
 export type ScopeBody = Body<'PUT', '/api/v1/networks/{id}/dhcp'>
 
+const switchedOnText = (isServed: boolean): TextKey =>
+  isServed ? 'dhcpIsOn' : 'dhcpOnButNotServed'
+
 /** @param before null switches DHCP on */
 export async function saveScope(
   network: Network,
@@ -90,24 +93,24 @@ export async function saveScope(
 ): Promise<void> {
   const options = before ? { signal, ifMatch: before.revision } : { signal }
   const query = body.take_over ? { listed: true } : {}
-  const { enabled } = await call(
+  const { enabled, served } = await call(
     { method: 'PUT', path: '/api/v1/networks/{id}/dhcp', params: { id: network.id }, query, body },
     options,
   )
   await announce(
     network,
-    t(before || enabled === false ? 'dhcpSaved' : 'dhcpIsOn', { cidr: network.cidr }),
+    t(before || enabled === false ? 'dhcpSaved' : switchedOnText(served), { cidr: network.cidr }),
   )
 }
 
 export async function switchScope(network: Network, enabled: boolean): Promise<void> {
-  await call({
+  const { served } = await call({
     method: 'PATCH',
     path: '/api/v1/networks/{id}/dhcp',
     params: { id: network.id },
     body: { enabled },
   })
-  await announce(network, t(enabled ? 'dhcpIsOn' : 'dhcpIsOff', { cidr: network.cidr }))
+  await announce(network, t(enabled ? switchedOnText(served) : 'dhcpIsOff', { cidr: network.cidr }))
 }
 
 export async function deleteScope(network: Network): Promise<void> {

@@ -50,7 +50,10 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
     contents: contentsText(fields, texts, locale),
     why: whyText(fields.why as Why | undefined, texts) ?? sentence.replace(/\.$/, ''),
   }
-  const variant = fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind
+  const isFull = code === 'no-space' && fields.free === '0'
+  const variant = isFull
+    ? 'full'
+    : (fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind)
   return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
 }
 

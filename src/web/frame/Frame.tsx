@@ -11,6 +11,7 @@ import { Warnings } from '../look/Warnings'
 import { Search } from '../search/Search'
 import { ClusterState } from './ClusterState'
 import { ConnectionBanner } from './ConnectionBanner'
+import { HelpLink } from './HelpLink'
 import { MainNavigation } from './MainNavigation'
 import { PersonMenu } from './PersonMenu'
 import { seesNothing } from './pages'
@@ -27,6 +28,7 @@ export function Frame({ children }: { readonly children: ReactNode }): ReactNode
         <span className="grow" />
         {hasSearch ? <Search /> : <span style={{ flex: 1 }} />}
         <ClusterState />
+        <HelpLink />
         <SchemeSwitch />
         <PersonMenu />
       </header>

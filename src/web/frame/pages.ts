@@ -1,4 +1,4 @@
-// The route table. To add a page, add an entry here and its name in texts/. Each page imports its own style sheet.
+// The route table. To add a page, add an entry here and in manual-pages.ts, and its name in texts/. Each page imports its own style sheet.
 import { type ComponentType, lazy } from 'react'
 import { may } from '../api/rights'
 import { hasPermission } from '../api/session'

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
+import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import { t } from '../look/i18n'
+import { Link } from '../look/Link'
 import { useCreationScopes } from './choices'
 import { NewNetworkForm } from './NewNetworkForm'
 
@@ -18,6 +20,14 @@ export function FirstNetwork(): ReactNode {
         {t(mayCreate ? 'startWithLargest' : advice, { name: session?.user?.username ?? '' })}
       </p>
       {mayCreate && <NewNetworkForm onDone={() => {}} />}
+      {may(session, 'manage') && (
+        <p className="quiet">
+          {t('alreadyHaveData')}{' '}
+          <Link to="import" className="text-link">
+            {t('importExisting')}
+          </Link>
+        </p>
+      )}
     </section>
   )
 }

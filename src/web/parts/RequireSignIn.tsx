@@ -3,8 +3,10 @@ import type { ReactNode } from 'react'
 import { askForSignIn } from '../api/call'
 import { queryClient } from '../api/client'
 import { useSession } from '../api/session'
+import { manualLink } from '../frame/manual-pages'
 import { t } from '../look/i18n'
 import { SummaryPage } from './Page'
+import { Snippet } from './Snippet'
 
 type Props = { readonly title: string; readonly children: ReactNode }
 
@@ -19,6 +21,18 @@ export function RequireSignIn({ title, children }: Props): ReactNode {
     <SummaryPage title={title} headline={t('signInFirst')}>
       <div className="bar">
         <Button onClick={() => void signIn()}>{t('signIn')}</Button>
+      </div>
+      <div className="password-hint">
+        <p className="quiet">{t('whereAdminPassword')}</p>
+        <Snippet text="sudo journalctl -u ipam | grep password" />
+        <a
+          className="text-link"
+          href={manualLink('operate/troubleshooting')}
+          target="_blank"
+          rel="noreferrer"
+        >
+          {t('howToResetPassword')}
+        </a>
       </div>
     </SummaryPage>
   )

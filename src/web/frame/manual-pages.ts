@@ -1,0 +1,46 @@
+// Maps each screen of the console to the page of the manual that describes it.
+
+const CONSOLE_PAGE = 'use/console'
+
+/** Keys are paths after /ui/. Values are paths under docs/, without the extension. */
+export const manualPages: ReadonlyMap<string, string> = new Map([
+  ['', CONSOLE_PAGE],
+  ['networks', CONSOLE_PAGE],
+  ['addresses', CONSOLE_PAGE],
+  ['vlans', 'use/planning'],
+  ['overview', CONSOLE_PAGE],
+  ['pools', 'use/planning'],
+  ['history', 'use/history'],
+  ['dns', 'use/dns'],
+  ['dhcp', 'use/dhcp'],
+  ['import', 'use/import'],
+  ['cluster', 'operate/cluster'],
+  ['confirm-login', 'use/command-line'],
+  ['places', CONSOLE_PAGE],
+  ['settings', 'operate/security'],
+  ['settings/users', 'operate/security'],
+  ['settings/teams', 'operate/access'],
+  ['settings/grants', 'operate/access'],
+  ['settings/tokens', 'operate/access'],
+  ['settings/tags', 'use/planning'],
+  ['settings/fields', 'use/planning'],
+  ['settings/vrfs', 'use/planning'],
+  ['settings/webhooks', 'integrate/webhooks'],
+  ['settings/links', 'operate/security'],
+  ['settings/mail', 'operate/monitoring'],
+  ['settings/you', 'operate/security'],
+])
+
+/** @param path the path after /ui/, such as "settings/webhooks/5" */
+export function manualPageOf(path: string, query: URLSearchParams): string {
+  const [screen = '', section = ''] = path.split('/')
+  if (screen === 'networks') {
+    if (query.has('dhcp')) return 'use/dhcp'
+    if (query.has('range')) return 'use/planning'
+    if (query.get('view') === 'seen') return 'use/discovery'
+  }
+  return manualPages.get(`${screen}/${section}`) ?? manualPages.get(screen) ?? CONSOLE_PAGE
+}
+
+/** The link is relative to the console's base URL, so that it also works under a public path prefix. */
+export const manualLink = (page: string): string => `../manual/${page}.html`
