@@ -3,6 +3,7 @@
 //   node bin/prepare.mjs program    for `npm start` and `npm run cluster`
 //   node bin/prepare.mjs package    for `npm pack` and `npm install` from a git URL; skips native addons
 import { accessSync, constants } from 'node:fs'
+import { buildManual } from './manual/build.mjs'
 import { compileAddons } from './prepare/addons.mjs'
 import { build } from './prepare/build.mjs'
 import { installPackages } from './prepare/packages.mjs'
@@ -24,6 +25,7 @@ try {
   const work = [
     build(steps, purpose),
     buildWeb(steps, purpose),
+    buildManual(steps, purpose),
     purpose === 'package' || compileAddons(steps),
   ]
   // Let every step finish even if one fails, as an interrupted compilation would have to start over.

@@ -57,6 +57,8 @@ function placeProgram(tree, image) {
   move('cluster.example.yaml', 'usr/share/ipam/cluster.example.yaml')
   // Not in /usr/share/doc, where small systems keep nothing but `copyright`.
   move('THIRD-PARTY-LICENSES.txt', 'usr/share/ipam/THIRD-PARTY-LICENSES.txt')
+  move('docs', 'usr/share/ipam/docs')
+  move('CHANGELOG.md', 'usr/share/ipam/CHANGELOG.md')
   rmSync(join(tree, 'LICENSE'))
   move('.', 'usr/lib/ipam')
   symlinkSync('../lib/ipam/ipam', join(image, 'usr/bin/ipam'))

@@ -8,7 +8,7 @@ import { runtimeModules } from './modules.mjs'
 
 export const manifest = readManifest(root)
 
-const FOLDERS = ['dist/bin', 'dist/program', 'dist/web', 'deploy']
+const FOLDERS = ['dist/bin', 'dist/program', 'dist/web', 'dist/manual', 'deploy', 'docs']
 /** Source maps, code caches, `npm run cluster`, what only the .deb needs, and hidden files such as a `.env`. */
 const LEFT_OUT = /\.(map|cache)$|\/cluster\.js$|\/LICENSES\.txt$|^deploy\/debian\/|\/\./
 const SCRIPT = /^deploy\/ipam-/
@@ -38,7 +38,7 @@ function programFiles() {
     filesIn(join(root, folder)).map(path => join(folder, path)),
   )
   // A build without git has no commit.
-  const single = ['LICENSE', 'cluster.example.yaml', 'dist/commit'].filter(path =>
+  const single = ['LICENSE', 'CHANGELOG.md', 'cluster.example.yaml', 'dist/commit'].filter(path =>
     existsSync(join(root, path)),
   )
   return [...single, ...inFolders.filter(path => !LEFT_OUT.test(path))]

@@ -20,6 +20,15 @@ export type Answer = {
   readonly headers?: readonly string[]
 }
 
+/** A static page or one of its assets. */
+export type PageAnswer = {
+  readonly status: number
+  readonly body: string | Buffer
+  readonly type: string
+  /** Extra headers, as a flat name/value list. */
+  readonly headers: readonly string[]
+}
+
 /** Documents one response status of a route. */
 export type AnswerNote = {
   readonly description: string
@@ -111,6 +120,8 @@ type RouteMetadata = {
   readonly shown?: Shown
   /** Responds while the node is starting. Without it, requests wait until the node has started. */
   readonly whileStarting?: (starting: Starting) => EarlyAnswer
+  /** Like `whileStarting`, for a static page, which is read from disk and gets the security headers of pages. */
+  readonly pageWhileStarting?: (url: string, acceptEncoding: string) => Promise<PageAnswer>
   /** The body is a file, which the handler reads itself. */
   readonly file?: true
   /** Replaces schema validation of the query and body. */

@@ -33,16 +33,17 @@ export class Surfaces {
       .sort((left, right) => right.prefix.length - left.prefix.length)
   }
 
-  /** The handler that answers this request while the node is starting; null if the request has to wait. */
-  whileStarting(method: string, path: string): Route['whileStarting'] | null {
+  /** The route that answers this request while the node is starting; null if the request has to wait. */
+  whileStarting(method: string, path: string): Route | null {
     if (method !== 'GET' && method !== 'HEAD') return null
     const [pathname = ''] = path.split('?', 1)
     const { surface } = this.forPath(path)
     const route = surface.routes.find(
-      ({ whileStarting, paths }) =>
-        whileStarting !== undefined && paths.some(routePath => patternOf(routePath).test(pathname)),
+      ({ whileStarting, pageWhileStarting, paths }) =>
+        (whileStarting ?? pageWhileStarting) !== undefined &&
+        paths.some(routePath => patternOf(routePath).test(pathname)),
     )
-    return route?.whileStarting ?? null
+    return route ?? null
   }
 
   /** The surface that owns the path. */

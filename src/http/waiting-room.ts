@@ -1,9 +1,9 @@
-// Holds requests while the node is listening but still starting. Each waits up to its own timeout; health probes are
-// answered immediately.
+// Holds requests while the node is listening but still starting. Each waits up to its own timeout; health probes and
+// the manual are answered immediately.
 import type { ServerResponse } from 'node:http'
 import { corsOf } from './access/cors.js'
 import { ApiError } from './answer/api-error.js'
-import { apiHeaders } from './answer/security-headers.js'
+import { apiHeaders, pageHeaders } from './answer/security-headers.js'
 import type { Call, RoutedRequest } from './call.js'
 import { originForm } from './dispatcher.js'
 import type { Handler } from './listener.js'
@@ -11,7 +11,7 @@ import type { HttpOptions } from './options.js'
 import type { ListenDependencies } from './ports.js'
 import { languageOf } from './request/language.js'
 import { requestIdOf, timeoutMsOf } from './request/request-headers.js'
-import type { EarlyAnswer, Starting } from './route.js'
+import type { EarlyAnswer, PageAnswer, Starting } from './route.js'
 import type { Surfaces } from './surfaces.js'
 
 /** Maximum held requests. The connection limit is not enough, as clients may pipeline requests. */
@@ -49,9 +49,17 @@ export class WaitingRoom {
   readonly hold: Handler = (request, response, prepare) => {
     const { clock, startupWaitReason } = this.listenDependencies
     // `originForm` is the request's path and query.
-    const earlyAnswer = this.surfaces.whileStarting(request.method ?? '', originForm(request))
-    if (earlyAnswer) {
-      this.#answer(request, response, earlyAnswer(this.#starting()))
+    const url = originForm(request)
+    const route = this.surfaces.whileStarting(request.method ?? '', url)
+    if (route?.whileStarting) {
+      this.#answer(request, response, route.whileStarting(this.#starting()))
+      return
+    }
+    if (route?.pageWhileStarting) {
+      route.pageWhileStarting(url, request.headers['accept-encoding'] ?? '').then(
+        page => this.#answer(request, response, page, [...pageHeaders(), ...page.headers]),
+        () => this.#refuse(request, response, this.#starting().why),
+      )
       return
     }
     if (this.#refusal !== null || this.#held.size >= HELD_MAX) {
@@ -120,9 +128,10 @@ export class WaitingRoom {
   #answer(
     { headers }: RoutedRequest,
     response: ServerResponse,
-    { status, body, type = JSON_TYPE }: EarlyAnswer,
+    { status, body, type = JSON_TYPE }: EarlyAnswer | PageAnswer,
+    ownHeaders = this.#fixedHeaders,
   ): void {
-    const headerList = [...this.nodeHeaders(), ...this.#fixedHeaders, 'Cache-Control', 'no-cache']
+    const headerList = [...this.nodeHeaders(), ...ownHeaders, 'Cache-Control', 'no-cache']
     headerList.push('X-Request-Id', requestIdOf(headers['x-request-id']))
     headerList.push(...(this.#cors?.headersFor(headers.origin) ?? []))
     if (status === 503) headerList.push('Retry-After', '1')

@@ -4,6 +4,7 @@ get() { curl -sf -H "Authorization: Bearer $IPAM_API_TOKEN" "$IPAM_SERVER$1"; }
 
 script=$(get /ui/ | sed -n 's/.*<script type="module" src="\([^"]*\)".*/\1/p')
 get "/ui/$script" > console.js && echo 'console'
+get /manual/operate/recover.html > recover.html || echo 'no manual'
 for file in swagger-ui.css swagger-ui-bundle.js favicon-32x32.png; do get /docs/$file > $file || echo "no $file"; done
 # Only Express decodes this path.
 get /api/v1/vrfs/vrf%2D1 > vrf.json || echo 'no Express'

@@ -84,9 +84,10 @@ export function missingSources(pages: Texts, texts: Texts): string[] {
   return findings
 }
 
-/** The anchors that GitHub and GitLab generate for a page's headings. */
+/** The anchors that GitHub and GitLab generate for a page's headings, and its explicit anchors. */
 function anchorsOf(page: string): ReadonlySet<string> {
-  const headings = [...page.matchAll(/^#+ (.+)$/gm)].map(([, text = '']) => text)
+  const matches = page.matchAll(/^#+ (.+)$|^<a id="(.+)"><\/a>$/gm)
+  const headings = Array.from(matches, ([, heading, id]) => heading ?? id ?? '')
   return new Set(
     headings.map(text =>
       text

@@ -1,7 +1,7 @@
 // Test helper: runs `npm install -g` in an empty folder, as a new user would, and checks that the program starts and
 // allocates an address.
 import { execFileSync, spawn } from 'node:child_process'
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import type { Test } from 'tap'
 import { freePorts, projectRoot } from '../support/processes.js'
@@ -101,8 +101,23 @@ export async function checkInstallAndRun(
   t.match(await allocate(url, { network_id: network.id }), { ip: '10.0.0.1' })
   t.match((await call(url, '/version')).body, { commit })
   t.match((await call(url, '/api/v1/vrfs/vrf%2D1')).body, { id: 'vrf-1' }, 'Express loads')
+  await checkCitedPages(t, join(prefix, 'lib/node_modules/ipam'), url)
   t.same(readdirSync(empty), ['ipam-data'])
   daemon.kill('SIGTERM')
   t.equal(await ended, 0)
   return prefix
+}
+
+/** Every page that the installed program or its alert rules cite must be in the package, and be served by the node. */
+async function checkCitedPages(t: Test, installed: string, url: string): Promise<void> {
+  const search = "grep -rohIE 'docs/[a-z/-]+\\.md(#[a-z0-9-]+)?' dist/program deploy"
+  const { printed } = await runBash(search, { directory: installed })
+  const citations = new Set(printed.trim().split('\n'))
+  t.ok(citations.size > 10, 'messages and alerts cite the manual')
+  for (const citation of citations) {
+    const [page = '', anchor] = citation.split('#')
+    t.ok(existsSync(join(installed, page)), `the package contains ${page}`)
+    const html = await (await fetch(`${url}/manual/${page}`)).text()
+    t.ok(html.includes(anchor ? ` id="${anchor}"` : '<h1 '), `the node serves ${citation}`)
+  }
 }

@@ -5,6 +5,7 @@ import type { Surface } from '../surface.js'
 import { coreSurface } from '../surfaces/core/surface.js'
 import { consoleRoutes } from './console.js'
 import { documentationRoutes } from './documentation.js'
+import { manualRoutes } from './manual.js'
 import { probeRoutes } from './probes.js'
 
 /** @param documented the APIs to describe in the OpenAPI document */
@@ -21,6 +22,10 @@ export function operationsSurface(
     routes: probeRoutes,
   }
   const allDocumented = [...documented, operations]
-  const pages = [...documentationRoutes(allDocumented, version, options), ...consoleRoutes]
+  const pages = [
+    ...documentationRoutes(allDocumented, version, options),
+    ...consoleRoutes,
+    ...manualRoutes,
+  ]
   return { ...operations, routes: [...probeRoutes, ...pages] }
 }

@@ -1,0 +1,50 @@
+// Every node serves the rendered manual, whatever its state.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { projectRoot } from '../support/processes.js'
+import { openGateway } from '../support/store-gateway.js'
+import { t } from '../support/tap.js'
+import { Harness } from './harness.js'
+
+t.test('the manual is served while a node is starting, and afterwards', async t => {
+  const harness = await new Harness(await openGateway(t)).listen()
+  t.teardown(() => harness.server.close())
+  const get = (path: string): Promise<Response> => fetch(`${harness.url}/manual${path}`)
+  for (const state of ['starting', 'serving']) {
+    if (state === 'serving') await harness.serve()
+    t.match(await get(''), { status: 200, url: /\/manual\/$/ }, state)
+    const cited = await get('/docs/operate/recover.md')
+    t.equal(cited.url, `${harness.url}/manual/operate/recover.html`)
+    t.match(cited.headers.get('content-security-policy'), "script-src 'self'")
+    t.match(await cited.text(), /<h1 .*ipam cluster recover/s)
+    for (const path of ['/gone.html', '/operate', '/..%2F..%2Fpackage.json'])
+      t.equal((await get(path)).status, 404, path)
+  }
+})
+
+t.test('every link in the rendered manual works, and the navigation has every page', async t => {
+  const directory = join(projectRoot(), 'dist', 'manual')
+  const names = readdirSync(directory, { recursive: true, encoding: 'utf8' })
+  const pages = new Map(
+    names
+      .filter(name => name.endsWith('.html'))
+      .map(name => [name, readFileSync(join(directory, name), 'utf8')]),
+  )
+  const dead: string[] = []
+  for (const [name, html] of pages)
+    for (const [, attribute, link = ''] of html.matchAll(/ (href|src|action)="([^"]*)"/g)) {
+      const { protocol, pathname, hash } = new URL(link, `file:///manual/${name}`)
+      const leavesManual = protocol !== 'file:' || pathname === '/ui/'
+      if (leavesManual && attribute === 'href') continue
+      const target = pathname.replace('/manual/', '')
+      const hasAnchor = hash === '' || pages.get(target)?.includes(` id="${hash.slice(1)}"`)
+      if (!names.includes(target) || !hasAnchor) dead.push(`${name}: ${link}`)
+    }
+  t.same(dead, [])
+  const guides = [...pages].filter(([name]) => /^(?!project\/).*\//.test(name))
+  t.ok(guides.length > 50, 'the pages were found')
+  t.same(
+    guides.filter(([, html]) => !html.includes('aria-current')).map(([name]) => name),
+    [],
+  )
+})

@@ -1,0 +1,59 @@
+// The manual in a real browser: its search finds each topic by the field's term, and its pages fit a phone.
+import { t } from '../support/tap.js'
+import { accessibilityViolations } from './axe.js'
+import { BrowserFixture, noBrowser } from './world.js'
+
+/** The page that must be the first result for each term. */
+const TERMS: { readonly [page: string]: readonly string[] } = {
+  'operate/cluster': ['high availability', 'learner', 'non-voting'],
+  'operate/recover': ['disaster recovery', 'network partition', 'split brain'],
+  'operate/upgrade': ['rolling upgrade', 'rollback'],
+  'operate/change-secrets': ['rotation'],
+  'operate/security': ['at rest'],
+  'operate/deploy': ['reverse proxy', 'terminates'],
+  'operate/access': ['RBAC'],
+  'operate/single-sign-on': ['SSO', 'MFA'],
+  'operate/troubleshooting': ['skew', 'corrupt'],
+  'project/changelog': ['breaking changes'],
+  'use/moving': ['migration', 'cutover'],
+  'use/planning': ['child', 'supernet', 'dual-stack'],
+  'use/dhcp': ['exhaustion'],
+  'use/dhcp-wires': ['segment', 'ip helper-address'],
+  'use/dns': ['DDNS'],
+  'use/history': ['retention'],
+  'use/command-line': ['CLI', 'prompts'],
+  'integrate/http-api': ['REST API', 'pagination', 'atomic', 'optimistic'],
+  'reference/performance': ['CPU'],
+}
+
+t.test('the manual', { skip: noBrowser }, async t => {
+  const world = await BrowserFixture.start(t)
+  const page = await world.open(t)
+  const manual = `${world.daemon.url}/manual`
+  const field = page.getByRole('searchbox')
+  const first = page.locator('#results a').first()
+
+  await page.goto(`${manual}/operate/backup.html`)
+  await field.fill('<img src=x>')
+  await field.press('Enter')
+  await page.getByRole('status').getByText('“<img src=x>”').waitFor()
+  for (const [name, terms] of Object.entries(TERMS))
+    for (const term of terms) {
+      await field.fill(term)
+      t.equal((await first.getAttribute('href'))?.split('#')[0], `${name}.html`, term)
+    }
+  await field.fill('split brainn')
+  await first.click()
+  await page.waitForURL(/operate\/recover\.html/)
+  t.same(await accessibilityViolations(page), [])
+
+  await page.setViewportSize({ width: 360, height: 740 })
+  for (const name of ['index', 'reference/options', ...Object.keys(TERMS)]) {
+    await page.goto(`${manual}/${name}.html`)
+    t.equal(
+      await page.evaluate('document.documentElement.scrollWidth'),
+      360,
+      `${name} fits a phone`,
+    )
+  }
+})
