@@ -26,7 +26,7 @@ export type Topic = {
   readonly words?: { readonly [code: string]: string }
 }
 
-const REPLACE = 'Use another node, and [replace](../operate/cluster.md#a-node-is-lost) this node.'
+const REPLACE = 'Use another node, and [replace](../operate/cluster.md#replace-a-failed-node) this node.'
 
 export const topics: readonly Topic[] = [
   {
@@ -248,7 +248,7 @@ export const topics: readonly Topic[] = [
       removed: 'The node was removed from its cluster. Use another node.',
       'disk-stalled': "The node's disk does not respond. Use another node.",
       'too-stale': "The node's state is older than `freshness` allows. Use another node.",
-      diverged: `The node [took itself out of service](../operate/troubleshooting.md#a-node-takes-itself-out), for example because its state differs from the majority's. ${REPLACE}`,
+      diverged: `The node [took itself out of service](../operate/troubleshooting.md#a-node-stops-serving-because-its-data-has-diverged), for example because its state differs from the majority's. ${REPLACE}`,
       'history-damaged': `An entry in the node's audit log is corrupt. ${REPLACE}`,
     },
   },
@@ -256,7 +256,7 @@ export const topics: readonly Topic[] = [
     title: 'Bugs',
     words: {
       'internal-error':
-        "The request [triggered a bug](../operate/troubleshooting.md#a-command-meets-a-bug) while it was being applied. The nodes keep running, and the response is not stored under the `Idempotency-Key`. Please report the bug, and include the node's process log.",
+        "The request [triggered a bug](../operate/troubleshooting.md#requests-fail-with-an-internal-error) while it was being applied. The nodes keep running, and the response is not stored under the `Idempotency-Key`. Please report the bug, and include the node's process log.",
       'recently-failed':
         'Your last request of this kind caused an `internal-error`, so this node refuses such requests from you for a minute. Wait, or make the change in another way.',
       internal:
