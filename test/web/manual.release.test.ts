@@ -5,25 +5,22 @@ import { BrowserFixture, noBrowser } from './world.js'
 
 /** The page that must be the first result for each term. */
 const TERMS: { readonly [page: string]: readonly string[] } = {
-  'operate/cluster': ['high availability', 'learner', 'non-voting'],
+  'operate/cluster': ['high availability', 'learner', 'non-voting', 'skew'],
   'operate/recover': ['disaster recovery', 'network partition', 'split brain'],
-  'operate/upgrade': ['rolling upgrade', 'rollback'],
+  'operate/upgrade': ['rolling upgrade', 'rollback', 'breaking changes', 'corrupt'],
   'operate/change-secrets': ['rotation'],
-  'operate/security': ['at rest'],
-  'operate/deploy': ['reverse proxy', 'terminates'],
+  'operate/security': ['at rest', 'reverse proxy', 'terminates'],
+  'operate/deploy': ['CPU'],
   'operate/access': ['RBAC'],
   'operate/single-sign-on': ['SSO', 'MFA'],
-  'operate/troubleshooting': ['skew', 'corrupt'],
-  'project/changelog': ['breaking changes'],
+  'operate/troubleshooting': ['pool exhaustion'],
   'use/moving': ['migration', 'cutover'],
   'use/planning': ['child', 'supernet', 'dual-stack'],
-  'use/dhcp': ['exhaustion'],
   'use/dhcp-wires': ['segment', 'ip helper-address'],
   'use/dns': ['DDNS'],
   'use/history': ['retention'],
   'use/command-line': ['CLI', 'prompts'],
   'integrate/http-api': ['REST API', 'pagination', 'atomic', 'optimistic'],
-  'reference/performance': ['CPU'],
 }
 
 t.test('the manual', { skip: noBrowser }, async t => {
