@@ -15,7 +15,9 @@ export type Asking = { readonly client: Client; readonly output: Output; readonl
 export type Taken = { readonly id: string } | { readonly addresses: readonly Api.Allocation[] }
 
 export function withBothOption(command: Command, help: string): Command {
-  return command.option('--both', help).option('--no-both', 'only one address, without asking')
+  return command
+    .option('--both', help)
+    .option('--no-both', 'change only this address of a dual-stack host, without prompting')
 }
 
 export function mayAsk({ io, output }: Asking, { both }: BothOptions): boolean {

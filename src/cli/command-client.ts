@@ -7,8 +7,11 @@ import {
   UnreachableError,
 } from '../client/index.js'
 import { isUnknownParameter } from './api.js'
+import { plainRefusal } from './plain-refusal.js'
 
 export type Habits = {
+  /** Whether errors are reworded for people. Otherwise they keep the API's message. */
+  readonly rewordsErrors: boolean
   /** What to do if no server answers. */
   readonly advice: string | null
   /** Called once, after the first answer. */
@@ -34,7 +37,8 @@ export class CommandClient extends Client {
     const mayBeOld = this.#habits.onOldData !== null && request.method === 'GET'
     const call = mayBeOld ? this.#read<Body>(request) : super.callWithHeaders<Body>(request)
     const result = await call.catch(error => {
-      const { advice } = this.#habits
+      const { advice, rewordsErrors } = this.#habits
+      if (error instanceof RefusedError && rewordsErrors) throw plainRefusal(error)
       if (!(error instanceof UnreachableError) || advice === null) throw error
       throw new UnreachableError(`${error.message}. ${advice}`, error.timedOut)
     })

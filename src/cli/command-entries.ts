@@ -13,12 +13,13 @@ export type CommandEntry = {
 export const networkCommands: readonly CommandEntry[] = [
   {
     name: 'network',
-    description: 'networks: CIDRs from which addresses are allocated',
+    description: 'manage networks (subnets), from which addresses are allocated',
     load: async io => (await import('./commands/network.js')).networkCommand(io),
   },
   {
     name: 'allocate',
-    description: 'allocate the next free address, a run of them, a block, or a certain address',
+    description:
+      'allocate the next free address, a specific address, a run of consecutive addresses or an aligned block',
     load: async io => (await import('./commands/allocate.js')).allocateCommand(io),
   },
   {
@@ -28,12 +29,12 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'move',
-    description: 'give a host another address, or several hosts another network or range',
+    description: 'renumber hosts: move them to another address, network or range',
     load: async io => (await import('./commands/move.js')).moveCommand(io),
   },
   {
     name: 'renew',
-    description: 'set when an allocation or a reservation ends',
+    description: 'set when an allocation or a reservation expires',
     load: async io => (await import('./commands/edit.js')).renewCommand(io),
   },
   {
@@ -48,7 +49,8 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'holder',
-    description: 'the names by which containers and pipelines hold addresses, networks and numbers',
+    description:
+      'list holders: the names under which containers and pipelines allocate addresses, networks and numbers',
     load: async io => (await import('./commands/holder.js')).holderCommand(io),
   },
   {
@@ -58,62 +60,64 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'who',
-    description: 'who has an address, or had it at a given time',
+    description: 'show who has an address, or who had it at a given time',
     load: async io => (await import('./commands/who.js')).whoCommand(io),
   },
   {
     name: 'history',
-    description: 'the latest changes, or the past of an address, MAC or name',
+    description: 'show the audit log, or the history of an address, MAC or host name',
     load: async io => (await import('./commands/history.js')).historyCommand(io),
   },
   {
     name: 'undo',
-    description: 'take back a change that ipam history shows',
+    description: 'revert a change listed by ipam history',
     load: async io => (await import('./commands/history.js')).undoCommand(io),
   },
   {
     name: 'range',
-    description: 'named parts of a network, such as for printers or DHCP',
+    description: 'manage ranges: named parts of a network, such as for printers or DHCP',
     load: async io => (await import('./commands/range.js')).rangeCommand(io),
   },
   {
     name: 'vrf',
-    description: 'VRFs: separate address spaces',
+    description: 'manage VRFs (separate address spaces)',
     load: async io => (await import('./commands/vrf.js')).vrfCommand(io),
   },
   {
     name: 'zone',
-    description: 'DNS zones, in which host names are published',
+    description: 'manage DNS zones, in which host names are published',
     load: async io => (await import('./commands/zone.js')).zoneCommand(io),
   },
   {
     name: 'record',
-    description: 'further DNS records of a zone, such as CNAME and MX',
+    description: 'manage additional DNS records, such as CNAME and MX',
     load: async io => (await import('./commands/record.js')).recordCommand(io),
   },
   {
     name: 'dhcp',
-    description: 'DHCP scopes, their leases, and why a client got no address',
+    description: 'manage DHCP scopes and leases, and troubleshoot clients',
     load: async io => (await import('./commands/dhcp.js')).dhcpCommand(io),
   },
   {
     name: 'scan',
-    description: 'find who is really on a network, so that their addresses are not handed out',
+    description:
+      'discover the devices on a network, so that their addresses are not allocated to others',
     load: async io => (await import('./commands/scan.js')).scanCommand(io),
   },
   {
     name: 'seen',
-    description: 'what scans have found: unknown devices, silent addresses, other MACs',
+    description: 'review scan results: unknown devices, silent addresses and MAC mismatches',
     load: async io => (await import('./commands/seen.js')).seenCommand(io),
   },
   {
     name: 'reservation',
-    description: 'addresses and CIDRs that are kept for later',
+    description: 'reserve addresses and CIDRs for later use',
     load: async io => (await import('./commands/reservation.js')).reservationCommand(io),
   },
   {
     name: 'import',
-    description: 'import a spreadsheet, or a file of another IPAM, a DHCP or a DNS server',
+    description:
+      'import a spreadsheet, or migrate from another IPAM, a DHCP server or a DNS server',
     load: async io => (await import('./commands/import.js')).importCommand(io),
   },
   {
@@ -124,22 +128,22 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'pool',
-    description: 'pools of addresses: they hand out aligned blocks',
+    description: 'manage address pools, from which aligned blocks are allocated',
     load: async io => (await import('./commands/pool.js')).poolCommand(io),
   },
   {
     name: 'rtrd',
-    description: 'pools of route targets or route distinguishers',
+    description: 'manage pools of route targets or route distinguishers',
     load: async io => (await import('./commands/number-pool.js')).routeCommand(io),
   },
   {
     name: 'vlan',
-    description: 'VLANs, with their names and networks',
+    description: 'manage VLANs',
     load: async io => (await import('./commands/vlan.js')).vlanCommand(io),
   },
   {
     name: 'number',
-    description: 'pools of VLAN ids or AS numbers',
+    description: 'manage pools of VLAN ids or AS numbers',
     load: async io => (await import('./commands/number-pool.js')).numberCommand(io),
   },
   {
@@ -149,7 +153,7 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'webhook',
-    description: 'URLs to which changes are sent',
+    description: 'manage webhooks, which send changes to a URL',
     load: async io => (await import('./commands/webhook.js')).webhookCommand(io),
   },
 ]
@@ -157,12 +161,12 @@ export const networkCommands: readonly CommandEntry[] = [
 export const accountCommands: readonly CommandEntry[] = [
   {
     name: 'login',
-    description: 'sign in, and keep server and token for later calls',
+    description: 'sign in, and save the server and token as a profile',
     load: async io => (await import('./commands/login.js')).loginCommand(io),
   },
   {
     name: 'logout',
-    description: 'revoke the token of a profile, and forget it',
+    description: "revoke a profile's token and delete the profile",
     load: async io => (await import('./commands/login.js')).logoutCommand(io),
   },
   {
@@ -172,27 +176,27 @@ export const accountCommands: readonly CommandEntry[] = [
   },
   {
     name: 'user',
-    description: 'users: who may do what',
+    description: 'manage users, service accounts and their roles',
     load: async io => (await import('./commands/user.js')).userCommand(io),
   },
   {
     name: 'team',
-    description: 'teams: users and groups that share grants',
+    description: 'manage teams: users and groups that share grants',
     load: async io => (await import('./commands/team.js')).teamCommand(io),
   },
   {
     name: 'grant',
-    description: 'give a user or a team a VRF, a CIDR, a number pool or a zone',
+    description: 'manage permissions on a VRF, CIDR, number pool or zone',
     load: async io => (await import('./commands/grant.js')).grantCommand(io),
   },
   {
     name: 'access',
-    description: 'what a user may do, and why',
+    description: "show a user's effective permissions",
     load: async io => (await import('./commands/grant.js')).accessCommand(io),
   },
   {
     name: 'token',
-    description: 'permanent API tokens, given to programs instead of a password',
+    description: 'manage API tokens, with which programs authenticate',
     load: async io => (await import('./commands/token.js')).tokenCommand(io),
   },
 ]
@@ -204,7 +208,7 @@ export function operatorCommands(
   return [
     {
       name: 'cluster',
-      description: 'the nodes of the cluster',
+      description: 'create a cluster, show its status and manage its nodes',
       load: async io => {
         const cluster = (await import('./commands/cluster.js')).clusterCommand(io)
         for (const load of localClusterCommands) cluster.addCommand(await load(io))
@@ -213,27 +217,29 @@ export function operatorCommands(
     },
     {
       name: 'backup',
-      description: 'save the whole state to one file while the cluster keeps running',
+      description: 'back up all data to one file while the cluster is running',
       load: async io => (await import('./commands/backup.js')).backupCommand(io),
     },
     {
       name: 'effects',
-      description: 'whether leases end and history is pruned; off after a restore',
+      description:
+        'show or switch background jobs, such as lease expiry and audit log pruning (off after a restore)',
       load: async io => (await import('./commands/effects.js')).effectsCommand(io),
     },
     {
       name: 'clock',
-      description: "the cluster's time, and leases that ended while all nodes were off",
+      description:
+        'show the cluster time, and handle leases that expired while all nodes were down',
       load: async io => (await import('./commands/clock.js')).clockCommand(io),
     },
     {
       name: 'docker-plugin',
-      description: "give this host's Docker containers their addresses",
+      description: "run the IPAM driver for this host's Docker containers",
       load: async io => (await import('./commands/docker-plugin.js')).dockerPluginCommand(io),
     },
     {
       name: 'version',
-      description: 'version of this program and of the server',
+      description: 'show the versions of the CLI and the server',
       load: async io => (await import('./commands/version.js')).versionCommand(io),
     },
   ]

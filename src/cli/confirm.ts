@@ -18,8 +18,8 @@ export type Preview = {
 
 export function withConfirmOptions(command: Command): Command {
   return command
-    .option('-y, --yes', 'do not ask')
-    .option('--dry-run', 'only show what would happen')
+    .option('-y, --yes', 'do not prompt for confirmation')
+    .option('--dry-run', 'show what would happen, and change nothing')
 }
 
 /** @returns false after a dry run @throws CommandError if the user says no */

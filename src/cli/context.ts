@@ -15,7 +15,7 @@ import {
 import { UsageError } from './errors.js'
 import { renewMembers } from './known-members.js'
 import type { LocalNode } from './local-node.js'
-import { type ColumnChoice, FORMATS, type Format, type Output } from './output.js'
+import { type ColumnChoice, FORMATS, type Format, isHumanReadable, type Output } from './output.js'
 import { type Profile, pickProfile, readProfiles } from './profiles.js'
 import { paintFor } from './terminal.js'
 
@@ -65,7 +65,7 @@ export const VALUE_FLAGS: readonly string[] = [
 ]
 
 /** Help heading for the shared options, listed after the command's own. */
-export const SHARED_GROUP = 'For every command:'
+export const SHARED_GROUP = 'Global options:'
 
 /** Adds the options shared by all client commands. */
 export function withClientOptions(command: Command): Command {
@@ -73,14 +73,17 @@ export function withClientOptions(command: Command): Command {
     .optionsGroup(SHARED_GROUP)
     .option(
       '--server <url>',
-      `address of the cluster; several, repeated or with commas, are tried in order (IPAM_SERVER; default: this machine's node, or ${DEFAULT_SERVER})`,
+      `URL of a node; several URLs, repeated or comma-separated, are tried in order (IPAM_SERVER; default: this machine's node, or ${DEFAULT_SERVER})`,
       (value: string, previous: string[] = []) => [...previous, ...splitServers(value)],
     )
     .option('--token <token>', 'API token (IPAM_API_TOKEN)')
-    .option('--token-file <file>', 'read the token from it for each request (IPAM_API_TOKEN_FILE)')
+    .option(
+      '--token-file <file>',
+      'read the API token from this file for each request (IPAM_API_TOKEN_FILE)',
+    )
     .option('--profile <name>', 'profile saved by ipam login (IPAM_PROFILE)')
     .option('--ca <file>', 'CA certificates to verify the server with (IPAM_CA)')
-    .addOption(new Option('-o, --output <format>', 'how to print the answer').choices(FORMATS))
+    .addOption(new Option('-o, --output <format>', 'output format').choices(FORMATS))
     .option('--json', 'the same as -o json')
     .optionsGroup('Options:')
 }
@@ -89,7 +92,7 @@ export function withClientOptions(command: Command): Command {
 export function withListOptions(command: Command): Command {
   return withColumnsOption(command).option(
     '--sort <fields>',
-    'such as hostname or -allocated_at,ip; a leading - sorts in descending order',
+    'fields to sort by, such as hostname or -allocated_at,ip; a leading - sorts in descending order',
   )
 }
 
@@ -123,6 +126,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const client = new CommandClient(
     { servers, token, tokenFile, ca, caOptionName: '--ca', failover, ...warningPrinter(io) },
     {
+      rewordsErrors: isHumanReadable({ format }),
       advice: renews && chosen.members !== undefined ? otherMemberAdvice(connection) : null,
       onAnswered: renews ? server => renewMembers(server, chosen, { environment, ca }) : null,
       onOldData: takesOldData ? server => io.stderr(oldDataWarning(server)) : null,

@@ -5,9 +5,9 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Planning:': ['network', 'vrf', 'range', 'reservation', 'vlan', 'pool', 'number', 'rtrd'],
   'Search and history:': ['search', 'who', 'history', 'undo', 'watch'],
   'DNS, DHCP and scans:': ['zone', 'record', 'dhcp', 'scan', 'seen'],
-  'Other programs:': ['import', 'export', 'webhook', 'docker-plugin'],
-  'Access:': ['user', 'team', 'grant', 'access', 'token'],
-  'Running nodes:': [
+  'Import, export and integrations:': ['import', 'export', 'webhook', 'docker-plugin'],
+  'Users and permissions:': ['user', 'team', 'grant', 'access', 'token'],
+  'Cluster operations:': [
     'serve',
     'cluster',
     'backup',
@@ -17,7 +17,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'effects',
     'clock',
   ],
-  'This program:': ['login', 'logout', 'profile', 'completion', 'version', 'help'],
+  'CLI:': ['login', 'logout', 'profile', 'completion', 'version', 'help'],
 }
 
 export function headingOf(name: string): string {

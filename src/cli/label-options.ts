@@ -7,7 +7,7 @@ export type LabelFilter = Api.InheritedLabels
 
 export function withLabelFilter(command: Command): Command {
   for (const label of ['tenant', 'site', 'role'])
-    command.option(`--${label} <name>`, `only what has or inherits this ${label}`, nonEmpty)
+    command.option(`--${label} <name>`, `only entries that have or inherit this ${label}`, nonEmpty)
   return command
 }
 

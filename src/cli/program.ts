@@ -23,6 +23,9 @@ import { warnOfIgnoredOptions } from './ignored-options.js'
 import { findLocalNode } from './local-node.js'
 import { paintFor } from './terminal.js'
 
+const MANUAL_HELP =
+  '\nEach node serves the manual at /manual/, on the same port as the web console.'
+
 export type Program = {
   readonly io: ProcessIo
   readonly entries: readonly CommandEntry[]
@@ -94,12 +97,13 @@ async function commandTree(
   loaded: readonly CommandEntry[],
 ): Promise<Command> {
   const root = new Command('ipam')
-    .description('Hands out addresses and prefixes, replicated over a few small machines.')
-    .version(describeProgram(), '-V, --version', 'version and commit of this program')
+    .description('Highly available IP address management (IPAM), with DNS and DHCP.')
+    .version(describeProgram(), '-V, --version', 'show the version and commit of this program')
     .showSuggestionAfterError()
     .showHelpAfterError('(see ipam help)')
     .enablePositionalOptions()
     .helpCommand(false)
+    .addHelpText('after', MANUAL_HELP)
   // The shared options are also accepted before the command name.
   withClientOptions(root)
   for (const entry of inHelpOrder(entries)) {
@@ -113,7 +117,7 @@ async function commandTree(
 
 function helpCommand(root: Command): Command {
   return new Command('help')
-    .description('explain a command, such as: ipam help network add')
+    .description('show help for a command, such as: ipam help network add')
     .helpGroup(headingOf('help'))
     .argument('[command...]')
     .action((path: readonly string[]) => {
@@ -162,8 +166,24 @@ function subcommandTerm(command: Command): string {
   return new Help().subcommandTerm(command).replace(/^\S+/, spellingsOf(command).join('|'))
 }
 
+/** The usual cause is a space in an option's value, as in `--networks A B`. */
+function excessArgumentsHint(command: Command): string {
+  const hasOptionValue = command.options.some(
+    option =>
+      (option.required || option.optional) &&
+      option.helpGroupHeading !== SHARED_GROUP &&
+      command.getOptionValueSource(option.attributeName()) === 'cli',
+  )
+  return hasOptionValue
+    ? 'If an option takes a list, separate the values with commas (A,B). Quote a value that contains spaces.\n'
+    : ''
+}
+
 function configure(command: Command, output: Pick<ProcessIo, 'stdout' | 'stderr'>): void {
-  command.exitOverride()
+  command.exitOverride(error => {
+    if (error.code === 'commander.excessArguments') output.stderr(excessArgumentsHint(command))
+    throw error
+  })
   command.configureHelp({ minWidthToWrap: HELP_TEXT_CHARS_MIN, subcommandTerm })
   command.configureOutput({ writeOut: output.stdout, writeErr: output.stderr })
   // List the shared options last: help shows groups in the order of their first options.

@@ -170,7 +170,7 @@ t.test('dry runs', async t => {
 
   await t.test('the previews of --free and --undo list what is left to do', async t => {
     for (const [flag, before, after] of [
-      ['--free', /reservation-\d+ +10\.7\.1\.2/, 'keeps no addresses'],
+      ['--free', /reservation-\d+ +10\.7\.1\.2/, 'has no import reservations'],
       ['--undo', /remove .* 10\.7\.1\.1\b/, 'no rows left to undo'],
     ] as const) {
       t.match(await run(`import ${flag} 000000000000 --dry-run`), { code: 1 })

@@ -56,7 +56,7 @@ t.test('the command line changes only what it is given', async t => {
   }
   await check(`allocate --ip 10.0.0.20 -H printer --mac ${A}`, /10.0.0.20/)
   await check('dhcp host printer', /has no DHCP settings.*No DHCP scope/s)
-  await check('dhcp set net-1 --range 10.0.0.100-199', /DHCP is on/)
+  await check('dhcp set net-1 --range 10.0.0.100-199', /DHCP is configured/)
   await check(
     `dhcp host printer --dns none --other-macs ${B}`,
     /0a,.*0b\ndns: +not sent\n.*10.0.0.0\/24/,

@@ -139,7 +139,7 @@ t.test('a site is taken over past a refused network, and again for later leases'
   await edit('net-2', { dhcp_scope_enabled: false })
   t.match(await run('dhcp set --all --take-over --boot-uefi pxe.efi'), {
     code: 1,
-    out: /off for 10.0.1.0\/24.*on for 10.1.0.0\/24.*Took over 150 networks/s,
+    out: /off for 10.0.1.0\/24.*configured for 10.1.0.0\/24.*Took over 150 networks/s,
     err: /^10.0.0.0\/24 was refused: .*nowhere/,
   })
   t.match((await json('dhcp show net-3')).boot, { bios: 'pxe.0', uefi: 'pxe.efi' })

@@ -35,11 +35,11 @@ export function withPlaceOptions(command: Command): Command {
   command
     .option(
       '-n, --network <id>',
-      'network to take from: its id or its CIDR; if repeated, the first with room of each family',
+      'network to allocate from, by id or CIDR; if repeated, the first with free space in each address family',
       gathered,
     )
     .addOption(
-      new Option('--range <name>', 'range to take from: its name or its id').conflicts([
+      new Option('--range <name>', 'range to allocate from, by name or id').conflicts([
         'ip',
         'count',
         'prefixLength',
@@ -49,21 +49,22 @@ export function withPlaceOptions(command: Command): Command {
     .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
     .option(
       '--ip <address>',
-      'this address, one of each family; with --network also a run such as 10.0.0.10-20',
+      'allocate this address (once per address family); with --network, also accepts a run such as 10.0.0.10-20',
       gathered,
     )
-    .option('--prefix-length <n>', 'an aligned block of this prefix length', wholeNumber)
-  const heading = 'In place of --network, the first network with room:'
+    .option('--prefix-length <n>', 'allocate an aligned block of this prefix length', wholeNumber)
+  const heading = 'Instead of --network, use the first matching network with free space:'
   for (const option of [
     ...['tenant', 'site', 'role'].map(
       label => new Option(`--${label} <name>`, `with this ${label}`),
     ),
     new Option('--network-tags <a,b>', 'with any of these tags').argParser(tagFilter),
     new Option('--vlan <number>', 'in this VLAN').argParser(wholeNumber),
-    new Option('--parent <id|cidr>', 'inside this, at any depth'),
-    new Option('--family <4,6>', 'of this family; 4,6 gives both or neither').argParser(
-      addressFamilies,
-    ),
+    new Option('--parent <id|cidr>', 'inside this parent network, at any depth'),
+    new Option(
+      '--family <4,6>',
+      'of this address family; 4,6 allocates a dual-stack pair atomically',
+    ).argParser(addressFamilies),
   ])
     command.addOption(option.conflicts(['network', 'range', 'ip']).helpGroup(heading))
   return command

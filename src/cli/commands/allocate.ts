@@ -26,8 +26,14 @@ type Options = PlaceOptions & HostOptions & ExpiryOptions & HolderOptions & Flag
 
 export function allocateCommand(io: ProcessIo): Command {
   const command = withPlaceOptions(withClientOptions(new Command('allocate')))
-  withHolderOption(command).option('--shared', 'further holders may join this address, by --ip')
-  command.option('--force', 'with --ip: the DHCP client that may have the address is gone')
+  withHolderOption(command).option(
+    '--shared',
+    'allow other holders to share this address by requesting it with --ip',
+  )
+  command.option(
+    '--force',
+    'with --ip: allocate the address even if a DHCP client may still have it; use only if that client is gone',
+  )
   warnOfRepeats(withExpiryOptions(withHostOptions(command)), REPEATABLE, io)
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)

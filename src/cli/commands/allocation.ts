@@ -89,15 +89,16 @@ export function releaseCommand(io: ProcessIo): Command {
     .option('--vrf <name>', 'VRF to look up the address in')
     .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
     .addOption(
-      new Option('--holder <name>', 'let go of what this holder has').conflicts('revision'),
+      new Option('--holder <name>', "release this holder's allocations").conflicts('revision'),
     )
     .option('--pool <name>', 'with --holder: only in this pool')
     .addOption(
-      new Option('--force', 'its DHCP client is gone: do not hold the address for it').conflicts(
-        'holder',
-      ),
+      new Option(
+        '--force',
+        'do not hold the address for its DHCP client; use only if that client is gone',
+      ).conflicts('holder'),
     )
-  withBothOption(command, "also the host's address of the other family")
+  withBothOption(command, 'apply to both addresses of a dual-stack host')
   type Options = Scope &
     HolderOptions &
     BothOptions & { revision?: number; pool?: string; force?: true }
@@ -174,9 +175,13 @@ export function listCommand(io: ProcessIo): Command {
       '--ip <address>',
       'only allocations that contain this address, including runs and blocks',
     )
-    .option('--hostname <text>', 'only with this text in their host name')
-    .option('--exact-hostname <name>', 'only with this whole host name, in any case', nonEmpty)
-    .option('--mac <address>', 'only with this MAC address, in any spelling', nonEmpty)
+    .option('--hostname <text>', 'only allocations whose host name contains this text')
+    .option(
+      '--exact-hostname <name>',
+      'only allocations with exactly this host name (case-insensitive)',
+      nonEmpty,
+    )
+    .option('--mac <address>', 'only allocations with this MAC address, in any notation', nonEmpty)
     .option('--tag <tag>', 'only with this tag')
   withLabelFilter(command)
     .addOption(
@@ -198,7 +203,7 @@ export function listCommand(io: ProcessIo): Command {
         'only leases that expire before this time, such as 2030-01-31',
       ).conflicts(['ip', 'all']),
     )
-    .option('-a, --all', 'also released and expired ones')
+    .option('-a, --all', 'include released and expired allocations')
   return command.action(async (options: ListOptions) => {
     const { client, output } = contextOf(command, io)
     const answer = await findAllocations(client, options)

@@ -27,10 +27,10 @@ export function backupCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('backup'))
     .argument('<file>', 'file to write; - for standard output')
     .option('--force', 'overwrite an existing file')
-    .option('--no-check', 'do not try whether the backup would restore')
+    .option('--no-check', 'skip the trial restore that verifies the backup')
     .option(
       '--level <level>',
-      'linearizable: include every acknowledged write; none: whatever this node has now',
+      "read consistency: linearizable includes every acknowledged write; none uses this node's current data",
       'linearizable',
     )
   return command.action(async (file: string, options: BackupOptions) => {

@@ -9,7 +9,7 @@ import { EFFECTS_OFF } from './dhcp-text.js'
 
 const HELP = `
   status  show the cluster time and what is waiting to be released
-  count   release now what expired while all nodes were off, DHCP leases too
+  count   release everything that expired during the outage, including DHCP leases
   keep    extend leases and reservations made before the outage by its length`
 
 export function clockCommand(io: ProcessIo): Command {

@@ -31,8 +31,8 @@ const columns: readonly Column<MemberAnswer>[] = [
 
 export function statusCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('status'))
-    .description('the members, how many of them may fail, and what needs attention')
-    .option('--check', 'exit with 1 if anything needs attention')
+    .description('show the nodes, how many can fail without losing quorum, and any problems')
+    .option('--check', 'exit with code 1 if anything needs attention')
   return command.action(async ({ check }: { readonly check?: true }) => {
     const { client, output } = contextOf(command, io)
     const answer = await client.call({ method: 'GET', path: '/api/v1/cluster/status' })

@@ -28,8 +28,8 @@ export type ExpiryOptions = { readonly ttlHours?: number; readonly until?: Date 
 export function withDetailOptions(command: Command): Command {
   return command
     .option('-d, --description <text>')
-    .option('-t, --tags <a,b>', 'comma-separated', gatheredList)
-    .option('-f, --field <name=value>', 'a custom field; repeat it for several', addField)
+    .option('-t, --tags <a,b>', 'tags, comma-separated', gatheredList)
+    .option('-f, --field <name=value>', 'set a custom field (repeatable)', addField)
 }
 
 export function withHostOptions(command: Command): Command {
@@ -37,15 +37,15 @@ export function withHostOptions(command: Command): Command {
     command
       .option('-H, --hostname <name>')
       .option('--mac <address>', 'MAC address')
-      .option('--owner <whom>', 'who it is for'),
+      .option('--owner <whom>', 'owner, such as a person or a team'),
   )
 }
 
 export function withExpiryOptions(command: Command): Command {
   return command
-    .option('-T, --ttl-hours <n>', 'end it automatically after this many hours', positiveNumber)
+    .option('-T, --ttl-hours <n>', 'expire after this many hours', positiveNumber)
     .addOption(
-      new Option('--until <time>', "end it at this time, such as '2026-12-01 15:00' (local)")
+      new Option('--until <time>', "expire at this local time, such as '2026-12-01 15:00'")
         .argParser(time)
         .conflicts('ttlHours'),
     )

@@ -46,25 +46,32 @@ const unsentWords: Record<Api.DhcpUnsentOption['reason'], string> = {
 
 export function explainCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('explain'))
-    .description('show what a client would be answered, and why; also before a take-over')
+    .description('simulate the reply to a DHCP client and explain it; also works before a cutover')
     .argument('<client>', 'a MAC in any notation, or a host name')
-    .option('-n, --network <id|cidr>', 'where it asks; default: where it has an address')
+    .option(
+      '-n, --network <id|cidr>',
+      "the client's network (default: the network in which it has an address)",
+    )
     .option('--vendor-class <text>', 'option 60, such as PXEClient')
     .option('--user-class <text>', 'option 77, such as iPXE')
     .option('--arch <type>', 'option 93: bios, uefi, arm64, http or a number', architectureOf)
     .option('--hostname <name>', 'option 12, as the client sends it')
-    .option('--client-id <hex>', 'option 61, or none; default: that of its lease')
+    .option('--client-id <hex>', 'option 61, or none (default: the client id of its lease)')
     .option(
       '--request <options>',
-      'the codes or names that it asks for; default: all',
+      'codes or names of the options that the client requests (default: all)',
       gatheredList,
     )
-    .option('--max-size <bytes>', 'the largest reply that it takes; default: 576', wholeNumber)
-    .option('--requested-ip <address>', 'the address that it asks for')
+    .option(
+      '--max-size <bytes>',
+      'largest reply that the client accepts (default: 576)',
+      wholeNumber,
+    )
+    .option('--requested-ip <address>', 'address that the client requests')
     .option('--relay <address>', "the relay's address in the network")
-    .option('--circuit-id <id>', 'of option 82: a text, or bytes such as 0x0004000a')
+    .option('--circuit-id <id>', 'circuit id in option 82: text, or bytes such as 0x0004000a')
     .option('--remote-id <id>', 'likewise')
-    .option('--take-over', 'as after a take-over, although DHCP is on already')
+    .option('--take-over', 'simulate the state after a cutover, even if DHCP is already enabled')
   return command.action(async (who: string, options: Options) => {
     const { client, output } = contextOf(command, io)
     const { network, arch, hostname, relay } = options

@@ -21,11 +21,19 @@ const path = '/api/v1/allocations/{id}/dhcp'
 
 export function hostCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('host'))
-    .description("show or change a static address's own settings and further MACs")
+    .description('show or change the DHCP settings and additional MACs of a static address')
     .addArgument(named('<id-or-ip>', 'allocations', 'such as printer, alloc-7 or 10.0.0.20'))
   withHostSettingFlags(command)
-    .option('--other-macs <macs>', 'further MACs of the same device', gatheredList)
-    .option('--unset <settings>', 'such as dns,boot,other-macs, or all', gatheredList)
+    .option(
+      '--other-macs <macs>',
+      'additional MACs of the same device, comma-separated',
+      gatheredList,
+    )
+    .option(
+      '--unset <settings>',
+      'settings to remove, such as dns,boot,other-macs, or all',
+      gatheredList,
+    )
   return command.action(async (name: string, options: Options) => {
     const { client, output } = contextOf(command, io)
     const unset = bodyToUnset(options.unset ?? [])
@@ -57,7 +65,7 @@ const columns: readonly Column<Api.DhcpHost>[] = [
 export function hostsCommand(io: ProcessIo): Command {
   const command = withNetworkArgument(
     withListOptions(new Command('hosts')).description(
-      "list a network's addresses that have their own settings or further MACs",
+      "list a network's addresses that have their own DHCP settings or additional MACs",
     ),
   )
   return command.action(async (name: string, { vrf }: Scope) => {

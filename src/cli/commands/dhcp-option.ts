@@ -14,7 +14,7 @@ import { refuseArgument } from '../parse.js'
 export type OptionChange = { readonly code: number; readonly hex?: string }
 
 export function optionFlag(): Option {
-  const help = `one other option, as NAME=VALUE or CODE:TYPE=VALUE (${OPTION_TYPES}); NAME= or CODE= removes it; repeatable`
+  const help = `set another DHCP option, as NAME=VALUE or CODE:TYPE=VALUE (${OPTION_TYPES}); NAME= or CODE= removes it (repeatable)`
   return new Option('--option <option>', help).argParser(
     (text, earlier: readonly OptionChange[] = []) => [...earlier, parseChange(text)],
   )

@@ -19,8 +19,11 @@ const encloses = (outer: Ends, inner: Ends): boolean =>
 
 export function withLeaseQuestion(command: Command): Command {
   return command
-    .option('-y, --yes', 'do not ask if DHCP leases would be left outside the ranges')
-    .option('--dry-run', 'only count those leases')
+    .option('-y, --yes', 'do not prompt if DHCP leases would be left outside the ranges')
+    .option(
+      '--dry-run',
+      'count the leases that would be left outside the ranges, and change nothing',
+    )
 }
 
 /** null if DHCP is off, or if there is no network around a range. */

@@ -38,7 +38,7 @@ const wordOf = (key: string): string => key.replaceAll('_', '-')
 
 export function ruleCommand(io: ProcessIo): Command {
   const group = new Command('rule').description(
-    'give some clients other ranges or settings, or keep them out',
+    'manage rules, which give matching clients their own ranges or settings, or deny them',
   )
   for (const make of [addCommand, listCommand, editCommand, deleteCommand])
     group.addCommand(make(io))
@@ -51,7 +51,7 @@ function namedCommand(verb: string, description: string): Command {
     .addArgument(
       named('<id|cidr>', 'networks', `such as net-1 or 10.0.0.0/24; ${ALL} for every scope`),
     )
-    .argument('<name>', 'such as phones')
+    .argument('<name>', 'name of the rule, such as phones')
 }
 
 function withRuleFlags(command: Command): Command {
@@ -60,7 +60,9 @@ function withRuleFlags(command: Command): Command {
     const isList = key === 'mac' || key === 'hostname'
     const [value, parse] = isList ? ['<patterns>', gatheredList] : ['<pattern>', gathered]
     command.option(`--${wordOf(key)} ${value}`, `${help}, such as '${example}'`, parse)
-    command.addOption(new Option(`--not-${wordOf(key)} ${value}`, 'the opposite').argParser(parse))
+    command.addOption(
+      new Option(`--not-${wordOf(key)} ${value}`, 'exclude clients that match').argParser(parse),
+    )
   }
   const types = (text: string, earlier: readonly number[] = []) => [
     ...earlier,
@@ -68,37 +70,43 @@ function withRuleFlags(command: Command): Command {
   ]
   command
     .option('--arch <types>', 'option 93: bios, uefi, arm64, http or a number', types)
-    .option('--not-arch <types>', 'the opposite', types)
-    .option('--known', 'its MAC has a static address in any network')
-    .option('--no-known')
-    .option('--static', 'it has a static address on this wire')
-    .option('--no-static')
+    .option('--not-arch <types>', 'exclude clients that match', types)
+    .option('--known', 'match clients whose MAC has a static address in any network')
+    .option('--no-known', 'match clients whose MAC has no static address in any network')
+    .option('--static', 'match clients that have a static address on this segment')
+    .option('--no-static', 'match clients that have no static address on this segment')
     .option(
       '--range <ranges>',
-      'only for its clients; made and served if they are new',
+      'ranges that only matching clients may use; new ranges are created and added to the scope',
       gatheredList,
     )
-    .option('--deny', 'do not answer its clients')
-    .option('--no-deny')
-    .option('--before <name>', 'put it before that rule')
+    .option('--deny', 'do not answer matching clients')
+    .option('--no-deny', 'answer matching clients')
+    .option('--before <name>', 'place the rule before the named rule')
   return withHostSettingFlags(command).addHelpText(
     'after',
-    'A client must meet all that is given. Repeat a flag for alternatives. A * may begin or end a pattern; 0x begins bytes.',
+    'A client must meet all the conditions. Repeat a flag to give alternatives. A pattern may begin or end with the wildcard *. The prefix 0x marks hexadecimal bytes.',
   )
 }
 
 function addCommand(io: ProcessIo): Command {
-  const command = withRuleFlags(namedCommand('add', 'add a rule after the others'))
+  const command = withRuleFlags(
+    namedCommand('add', 'add a rule, by default at the end of the list'),
+  )
   return command.action(async (network: string, name: string, options: Options) => {
     await change({ ...contextOf(command, io), io }, { network, name, options, verb: 'add' })
   })
 }
 
 function editCommand(io: ProcessIo): Command {
-  const command = withRuleFlags(namedCommand('edit', 'change a rule, or its place in the order'))
-    .option('--last', 'put it after the others')
-    .option('--rename <name>', 'its new name')
-    .option('--unset <flags>', 'such as mac,known,range,dns', gatheredList)
+  const command = withRuleFlags(namedCommand('edit', 'change a rule or its position'))
+    .option('--last', 'move the rule to the end of the list')
+    .option('--rename <name>', 'new name of the rule')
+    .option(
+      '--unset <flags>',
+      'conditions and settings to remove, such as mac,known,range,dns',
+      gatheredList,
+    )
   return command.action(async (network: string, name: string, options: Options) => {
     await change({ ...contextOf(command, io), io }, { network, name, options, verb: 'edit' })
   })
@@ -107,7 +115,7 @@ function editCommand(io: ProcessIo): Command {
 function deleteCommand(io: ProcessIo): Command {
   const command = namedCommand(
     'delete',
-    'delete a rule; its ranges stay in the scope, for everybody',
+    'delete a rule; its ranges remain in the scope and become available to all clients',
   )
   return command.action(async (network: string, name: string) => {
     await change({ ...contextOf(command, io), io }, { network, name, options: {}, verb: 'delete' })

@@ -16,7 +16,7 @@ import {
   type SettingOptions,
   withSettings,
 } from './dhcp-settings.js'
-import { describe, notesOf } from './dhcp-text.js'
+import { describe, notesOf, stateOf } from './dhcp-text.js'
 import { isGrave, leftBehindText } from './left-behind.js'
 import { takenWiresText } from './taken-wires.js'
 
@@ -27,16 +27,19 @@ const path = '/api/v1/networks/{id}/dhcp'
 
 export function setCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('set'))
-    .description('switch DHCP on for a network, or change it')
+    .description('enable DHCP for a network, or change its settings')
     .addArgument(named('[id|cidr]', 'networks', 'such as net-1 or 10.0.0.0/24'))
     .option('--vrf <name>', 'VRF to look up the CIDR in')
-    .option('--all', 'every scope; with --take-over, every network that waits for it')
+    .option('--all', 'apply to every scope; with --take-over, to every network that awaits cutover')
   withSettings(command)
     .option(
       '-y, --yes',
-      'do not ask about leases left outside the ranges, lost restrictions or missing routers',
+      'do not prompt about leases left outside the ranges, lost restrictions or missing routers',
     )
-    .option('--dry-run', 'only count those leases, and list what a take-over leaves behind')
+    .option(
+      '--dry-run',
+      'count the leases that would be left outside the ranges, list what a cutover would not import, and change nothing',
+    )
   return command.action(async (name: string | undefined, options: Options) => {
     if ((name === undefined) === (options.all === undefined))
       throw new UsageError('name one network, or give --all')
@@ -124,7 +127,7 @@ function readSiteTakeOver(client: Client): Promise<Api.DhcpTakeOver> {
 }
 
 function scopeLine(scope: Api.DhcpScope): string {
-  const state = `DHCP is ${scope.enabled === false ? 'off' : 'on'} for ${scope.cidr}, with ${counted(scope.lease_count, 'lease')}.`
+  const state = `DHCP is ${stateOf(scope)} for ${scope.cidr}, with ${counted(scope.lease_count, 'lease')}.`
   return [state, ...notesOf(scope)].join(' ')
 }
 

@@ -22,14 +22,17 @@ const mayBeNone = ({ key }: ScopeSetting) =>
 export function withSettings(command: Command): Command {
   command.option(
     '--range <ranges>',
-    'names, ids, or such as 10.0.0.100-199, which is made if new, or widens the range in it',
+    'ranges to lease from: names, ids, or addresses such as 10.0.0.100-199, which create a range or widen the range that they contain',
     gatheredList,
   )
   return withFlags(command, scopeSettings, () => false)
-    .option('--take-over', 'take over the imported scopes and leases, and list what is left behind')
+    .option(
+      '--take-over',
+      'cut over from the old DHCP server: serve the imported scopes and leases, and list what was not imported',
+    )
     .addHelpText(
       'after',
-      "\nOnly what is given changes. A list has commas, and replaces the old one. An empty value removes what was there: --ntp ''",
+      "\nOnly the settings that you specify change. Lists are comma-separated and replace the previous list. An empty value clears a setting: --ntp ''",
     )
 }
 
@@ -40,7 +43,7 @@ export function withHostSettingFlags(command: Command): Command {
     (text, setting) => text === '' || (text === NONE && mayBeNone(setting)),
   ).addHelpText(
     'after',
-    `\nOnly what is given changes. An empty value returns to the scope's: --dns ''. To send none: --dns ${NONE}`,
+    `\nOnly the settings that you specify change. An empty value restores the scope's setting: --dns ''. To send no value: --dns ${NONE}`,
   )
 }
 

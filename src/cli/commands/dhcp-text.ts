@@ -17,6 +17,12 @@ export function servedByText({ served_by: servers }: Api.DhcpScope): string {
     .join(', ')
 }
 
+/** An enabled scope that no node serves is not called "on", because its clients get no address. */
+export function stateOf(scope: Api.DhcpScope): string {
+  if (scope.enabled === false) return 'off'
+  return scope.not_served_reason ? 'configured' : 'on'
+}
+
 function probingText({ probing, served_by, unprobed_offers: count }: Api.DhcpScope): string {
   const unable = (served_by ?? []).filter(node => !node.can_probe).map(node => node.node_id)
   const words = {
@@ -42,7 +48,7 @@ export function notesOf(scope: Api.DhcpScope): string[] {
     scope.enabled === false
       ? [`Its settings are kept. To switch it on: ipam dhcp enable ${cidr}`]
       : [
-          reason && `It is not served. ${reason}`,
+          reason && `However, clients get no answer. ${reason}`,
           fill === 'full' && `${ranges} are full: a new client gets no address.`,
           fill === 'nearly-full' && `${ranges} are nearly full: ${scope.fill_free ?? free} left.`,
         ]
@@ -68,9 +74,6 @@ export async function describe(client: Client, scope: Api.DhcpScope): Promise<st
     probing: probingText(scope),
     'served by': servedByText(scope),
   }).filter(([, value]) => value)
-  const lines = [
-    `DHCP is ${scope.enabled === false ? 'off' : 'on'} for ${cidr}.`,
-    formatFields(Object.fromEntries(fields)),
-  ]
+  const lines = [`DHCP is ${stateOf(scope)} for ${cidr}.`, formatFields(Object.fromEntries(fields))]
   return [...lines, ...notesOf(scope)].join('\n')
 }

@@ -26,10 +26,10 @@ type Query = Options & {
 
 export function whyCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('why'))
-    .description('show what a client was answered, and why; the newest first')
-    .argument('[client]', 'a MAC in any notation, or a host name; all clients if left out')
+    .description('show recent replies to a DHCP client and their reasons, newest first')
+    .argument('[client]', 'a MAC in any notation, or a host name (default: all clients)')
     .option('--failures', 'only packets that got a NAK, or no answer from any node')
-    .option('--limit <count>', 'at most this many rows', wholeNumber, LIMIT)
+    .option('--limit <count>', 'maximum number of rows', wholeNumber, LIMIT)
   return command.action(async (who: string | undefined, { limit, failures }: Options) => {
     const { client, output } = contextOf(command, io)
     const query: Query = {

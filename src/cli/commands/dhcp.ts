@@ -57,7 +57,7 @@ function newCommand(name: string, description: string): Command {
 }
 
 function showCommand(io: ProcessIo): Command {
-  const command = newCommand('show', "show a network's DHCP settings, and who serves it")
+  const command = newCommand('show', "show a network's DHCP settings and the nodes that serve it")
   return command.action(async (name: string, { vrf }: Scope) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, vrf) }
@@ -69,7 +69,7 @@ function showCommand(io: ProcessIo): Command {
 
 function disableCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
-    newCommand('disable', 'switch DHCP off for a network, and keep its settings'),
+    newCommand('disable', 'disable DHCP for a network, and keep its settings'),
   )
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
@@ -87,7 +87,7 @@ function disableCommand(io: ProcessIo): Command {
 }
 
 function enableCommand(io: ProcessIo): Command {
-  const command = newCommand('enable', 'switch DHCP on again, with the settings that were kept')
+  const command = newCommand('enable', "enable DHCP with the network's saved settings")
   return command.action(async (name: string, { vrf }: Scope) => {
     const { client, output } = contextOf(command, io)
     const network = await readNetwork(client, await resolveNetworkId(client, name, vrf))
@@ -110,7 +110,7 @@ function enableCommand(io: ProcessIo): Command {
 
 function offCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
-    newCommand('off', 'switch DHCP off for a network, and delete its settings'),
+    newCommand('off', 'disable DHCP for a network, and delete its settings'),
   )
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
@@ -139,7 +139,7 @@ function leasesCommand(io: ProcessIo): Command {
 
 function staticCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('static'))
-    .description('make a lease static: its client keeps the address for good')
+    .description('convert a lease to a static address, which does not expire')
     .addArgument(named('<id-or-ip>', 'allocations', 'such as laptop-1, alloc-7 or 10.0.0.100'))
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
@@ -158,7 +158,7 @@ function staticCommand(io: ProcessIo): Command {
 
 function resumeCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('resume'))
-    .description('after a restore or recovery: give new clients addresses that were not probed')
+    .description('after a restore or recovery, resume offering unprobed addresses to new clients')
     .addArgument(
       named('[id|cidr]', 'networks', 'such as net-1 or 10.0.0.0/24; default: all networks'),
     )

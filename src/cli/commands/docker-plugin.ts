@@ -9,10 +9,15 @@ import { tellSystemd } from '../local/index.js'
 type Flags = { readonly socket: string; readonly engineSocket: string; readonly hostName?: string }
 
 export function dockerPluginCommand(io: ProcessIo): Command {
-  const hostNameHelp = "in its holders; no two hosts may share it (default: this machine's)"
+  const hostNameHelp =
+    "host name to use in holder names; must be unique among hosts (default: this machine's name)"
   const command = withClientOptions(new Command('docker-plugin'))
-    .option('--socket <file>', 'where Docker finds the driver', '/run/docker/plugins/ipam.sock')
-    .option('--engine-socket <file>', "the socket of this host's engine", '/run/docker.sock')
+    .option(
+      '--socket <file>',
+      'socket on which the driver listens for Docker',
+      '/run/docker/plugins/ipam.sock',
+    )
+    .option('--engine-socket <file>', "socket of this host's Docker Engine", '/run/docker.sock')
     .addOption(new Option('--host-name <name>', hostNameHelp).env('IPAM_HOST_NAME'))
   return command.action(async ({ socket, engineSocket, hostName = hostname() }: Flags) => {
     const { environment, stderr } = io

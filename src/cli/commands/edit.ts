@@ -34,9 +34,9 @@ function newCommand(name: string): Command {
 
 export function editCommand(io: ProcessIo): Command {
   const command = withHostOptions(newCommand('edit'))
-    .option('--reason <text>', 'why it is reserved')
-    .addHelpText('after', "\nAn empty value removes what was there: --owner '' or --field rack=")
-  withBothOption(command, "also the host's address of the other family")
+    .option('--reason <text>', 'reason for the reservation')
+    .addHelpText('after', "\nAn empty value clears a field: --owner '' or --field rack=")
+  withBothOption(command, 'apply to both addresses of a dual-stack host')
   type Options = HostOptions & Scope & BothOptions & { reason?: string }
   return command.action(async (name: string, options: Options) => {
     const { client, output } = contextOf(command, io)
@@ -96,7 +96,7 @@ function updateSteps(id: string, body: Api.AllocationPatch): Api.Transaction['st
 
 export function renewCommand(io: ProcessIo): Command {
   const command = withExpiryOptions(newCommand('renew')).addOption(
-    new Option('--forever', 'never end it').conflicts(['ttlHours', 'until']),
+    new Option('--forever', 'never expire').conflicts(['ttlHours', 'until']),
   )
   return command.action(
     async (name: string, options: ExpiryOptions & Scope & { forever?: true }) => {

@@ -52,18 +52,22 @@ export function exportCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('export'))
     .argument('[file]', 'file to write; default: standard output')
     .addOption(
-      new Option('--format <name>', 'default: taken from the file name, otherwise csv').choices(
-        exportFormats,
-      ),
+      new Option(
+        '--format <name>',
+        'file format (default: taken from the file name, otherwise csv)',
+      ).choices(exportFormats),
     )
-    .option('--entries <kinds>', 'such as network,address (default: all that the format can hold)')
+    .option(
+      '--entries <kinds>',
+      'kinds of entry to export, such as network,address (default: all that the format supports)',
+    )
     .option('--network <id|cidr>', 'only entries in this network')
-    .option('--family <4|6>', 'only entries of this family', addressFamily)
+    .option('--family <4|6>', 'only entries of this address family', addressFamily)
     .option('--vrf <name>', 'only in this VRF')
     .option('--search <words>', 'only entries with all of these words')
     .option('--tags <a,b>', 'only entries with one of these tags')
   withLabelFilter(command)
-    .option('--state <states>', 'only addresses that are used, conflict, block or reserved')
+    .option('--state <states>', 'only addresses in these states: used, conflict, block or reserved')
     .option('--expires-before <time>', 'only addresses that expire before this time')
     .option('--pool <name>', 'only the numbers of this pool')
     .option('--domain <name>', 'domain for a zone file, and for host names without one')

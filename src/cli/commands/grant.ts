@@ -44,23 +44,23 @@ function withHolderOptions(command: Command): Command {
 
 function addCommand(io: ProcessIo): Command {
   const command = withHolderOptions(withClientOptions(new Command('add')))
-    .description('give a user or a team a level in a scope')
+    .description('grant a user or a team a permission level in a scope')
     .argument('<scope>', SCOPE_HELP, parseScope)
-    .addOption(levelOption('what it allows').makeOptionMandatory())
-    .option('--own-only', 'allow changes only to what the same user created')
-    .option('--addresses-max <n>', 'the most addresses that one user may have there', wholeNumber)
+    .addOption(levelOption('permission level').makeOptionMandatory())
+    .option('--own-only', 'allow users to change only what they created themselves')
+    .option('--addresses-max <n>', 'maximum number of addresses per user in the scope', wholeNumber)
     .option(
       '--prefix-length-min <n>',
-      'the largest block, run or network of a request',
+      'shortest prefix length (largest block, run or network) that a user may request',
       wholeNumber,
     )
     .addOption(
       new Option(
         '--whole-site',
-        "also the network's other family and its site's VLAN pools",
+        "also grant the site's networks of the other address family, and its VLAN pools",
       ).conflicts('prefixLengthMin'),
     )
-    .option('--no-whole-site', 'only this scope, without asking')
+    .option('--no-whole-site', 'grant only this scope, without prompting')
   return command.action(async (scope: Api.Scope, options: AddOptions) => {
     const { client, output } = contextOf(command, io)
     const { user, team, level } = options
@@ -104,7 +104,7 @@ function listCommand(io: ProcessIo): Command {
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
     .description('revoke a grant')
-    .addArgument(named('<id>', 'grants', 'as ipam grant list shows it'))
+    .addArgument(named('<id>', 'grants', 'id from ipam grant list'))
   return command.action(async (id: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const target = { path: `${PATH}/{id}`, params: { id } } as const
@@ -120,8 +120,8 @@ function deleteCommand(io: ProcessIo): Command {
 
 export function accessCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('check'))
-    .description('say what a user may do, and by which role and grants')
-    .addArgument(named('[user]', 'users', 'default: you'))
+    .description("show a user's permissions, and the role and grants that they come from")
+    .addArgument(named('[user]', 'users', 'user to check (default: yourself)'))
     .argument('[scope]', `${SCOPE_HELP}; default: anywhere`, parseScope)
   command.action(async (first: string | undefined, second: Api.Scope | undefined) => {
     const { client, output } = contextOf(command, io)

@@ -55,12 +55,16 @@ export function historyCommand(io: ProcessIo): Command {
       named(
         '[ip]',
         'addresses',
-        'only the changes of this address; for a MAC or name, the addresses that it had',
+        'an address, to show its changes; or a MAC or host name, to show the addresses that it had',
       ),
     )
     .option('--vrf <name>', 'VRF of the address (default: default; for a MAC or name, all)')
-    .option('--since <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
-    .option('--limit <n>', `the most to show, up to ${LIMIT_MAX}`, wholeNumber, LIMIT)
+    .option(
+      '--since <time>',
+      "start time, such as '2026-12-01 15:00' (local unless you add a time zone)",
+      time,
+    )
+    .option('--limit <n>', `maximum number of entries, up to ${LIMIT_MAX}`, wholeNumber, LIMIT)
   return command.action(async (ip: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
     const list = async <T extends object>(

@@ -24,7 +24,10 @@ const columnsOf = ({ network }: NetworkColumns): readonly Column<Api.Holder>[] =
 ]
 
 export function withHolderOption(command: Command): Command {
-  return command.option('--holder <name>', 'a name to ask by: asking again gives the same')
+  return command.option(
+    '--holder <name>',
+    'allocate under this holder name; repeating the request returns the same result',
+  )
 }
 
 /** Allocates. A repeat is noted on standard error, so that a script reads the same each time. */
@@ -62,8 +65,8 @@ export async function letGo(
 
 export function holderCommand(io: ProcessIo): Command {
   const list = withListOptions(new Command('list'))
-    .description('list holders and what they have')
-    .argument('[prefix]', 'only names that start so, such as cni/node-3/')
+    .description('list holders and their allocations')
+    .argument('[prefix]', 'only names with this prefix, such as cni/node-3/')
     .option('-n, --network <id>', 'only in this network: its id or its CIDR')
     .option('--vrf <name>', 'VRF to look up the CIDR in')
     .option('--pool <name>', 'only in this pool')

@@ -55,7 +55,7 @@ function undoNotes(stored: Import, shownCount: number): string[] {
     `This would undo up to ${counted(add, 'addition')} and ${counted(change, 'change')}.`,
     'Anything changed or used since the import would stay; this preview does not check for that.',
   )
-  if (stored.kept_addresses > 0) notes.push('Addresses that the import still keeps would be freed.')
+  if (stored.kept_addresses > 0) notes.push('Any remaining import reservations would be freed.')
   if (stored.state !== 'applied')
     notes.push(`The import is ${stored.state}, so some of these rows may not be in effect.`)
   return notes
@@ -75,7 +75,7 @@ export async function previewFree(client: Client, output: Output, id: string): P
       rows,
       rowsField: 'reservations',
       columns: keptColumns,
-      emptyText: `Import ${id} keeps no addresses.`,
+      emptyText: `Import ${id} has no import reservations.`,
     },
   )
   if (!isHumanReadable(output)) return

@@ -31,9 +31,9 @@ export function keptText(shown: Import, kept: readonly Api.KeptAddress[]): strin
   const hiddenCount = shown.kept_addresses - kept.length
   if (hiddenCount > 0) lines.push(`  … and ${hiddenCount} more; -o json shows all.`)
   return [
-    'Kept from automatic choice, as the file mentions them and does not allocate them:',
+    'Import reservations (addresses that the file mentions but does not allocate):',
     ...lines,
-    `Whoever names one gets it. To free them after the import: ipam import --free ${shown.id}`,
+    `They are allocated only on explicit request. To free them after the import: ipam import --free ${shown.id}`,
     '\n',
   ].join('\n')
 }

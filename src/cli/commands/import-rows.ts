@@ -6,6 +6,7 @@ import { type Column, isHumanReadable, type Output, showList } from '../output.j
 import { keptText, readKept } from './import-kept.js'
 import type { Import } from './import-run.js'
 import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
+import { plainSentence } from './import-wording.js'
 import { leftBehindText } from './left-behind.js'
 
 export const ROWS_PATH = '/api/v1/imports/{id}/rows'
@@ -63,7 +64,7 @@ export async function showRows(client: Client, io: ProcessIo, output: Output, sh
   const left_behind = await readLeftBehind(client, shown)
   await showList(output, {
     answer: { kind, summary, notes, unread_lines, rows, left_behind, kept_addresses },
-    rows,
+    rows: isHuman ? rows.map(withPlainReason) : rows,
     rowsField: 'rows',
     columns: output.choice === null ? columnsFor(kind, { hasSheets, isHuman }) : columns,
     emptyText: 'Nothing in the file is new.',
@@ -76,11 +77,16 @@ export async function showRows(client: Client, io: ProcessIo, output: Output, sh
     -rows.length,
   )
   if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
-  for (const note of notes) output.write(`${escapeControls(note)}\n`)
+  for (const [index, note] of notes.entries())
+    output.write(`${escapeControls(plainSentence(note, shown.note_parts?.[index]))}\n`)
   showUnread(output, shown)
   if (left_behind.length > 0) output.write(`\n${leftBehindText(left_behind)}`)
   const counts = Object.entries(summary).filter(([, count]) => count !== 0)
   output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
+}
+
+function withPlainReason(row: Row): Row {
+  return { ...row, reason: plainSentence(row.reason, row.reason_parts) }
 }
 
 /** A server of an earlier release sends no `unread_lines`. */

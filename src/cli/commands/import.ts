@@ -13,6 +13,7 @@ import { freeKept } from './import-kept.js'
 import { columns, ROWS_PATH, readLeftBehind, SHOWN_ROWS_MAX, showRows } from './import-rows.js'
 import { runToCompletion, showStatus, throwIfIncomplete } from './import-run.js'
 import { readSource, type UploadOptions, unlistedFilesText, upload } from './import-upload.js'
+import { plainSentence } from './import-wording.js'
 import { leftBehindText } from './left-behind.js'
 
 type Options = UploadOptions & {
@@ -32,8 +33,8 @@ export function importCommand(io: ProcessIo): Command {
       '--from-netbox <url>',
       'read a running NetBox instead of a file; --token is then the NetBox token, and the ipam token comes from ipam login or IPAM_API_TOKEN',
     )
-    .option('--dry-run', 'only show what would be done')
-    .option('-y, --yes', 'import without asking')
+    .option('--dry-run', 'show what would happen, and change nothing')
+    .option('-y, --yes', 'import without prompting for confirmation')
     .option('--vrf <name>', 'VRF for rows that do not name one (default: default)')
     .addOption(
       new Option(
@@ -43,25 +44,28 @@ export function importCommand(io: ProcessIo): Command {
     )
     .option(
       '--clear-empty',
-      'with --existing overwrite, in our own format: an empty cell clears its field',
+      'with --existing overwrite, clear the fields whose cells are empty; applies only to the format of ipam export',
     )
     .option(
       '--column <header=meaning>',
-      'what a column is: hostname, owner, field (a custom field), none …; may be repeated',
+      'map a column to hostname, owner, field (a custom field), none, etc. (repeatable)',
       (mapping: string, previous: readonly string[]) => [...previous, mapping],
       [],
     )
-    .option('--outside', 'import addresses that have no mask and lie in no network without one')
+    .option(
+      '--outside',
+      'if an address has no mask and is in no network, import it without a network',
+    )
     .option('--zones', 'create the zone of a DNS zone file, and import its records')
-    .option('--origin <zone>', "the name of a zone file's zone, if the file does not say it")
+    .option('--origin <zone>', 'name of the zone, if the zone file does not specify it')
     .option(
       '--old-server <address/length>',
-      'for dnsmasq: an address of the machine that it ran on, such as 10.0.0.1/24 or eth1=10.0.0.1/24; may be repeated',
+      'for dnsmasq: an address of the old server, such as 10.0.0.1/24 or eth1=10.0.0.1/24 (repeatable)',
       (address: string, previous?: string) => (previous ? `${previous},${address}` : address),
     )
     .option(
       '--root <folder>',
-      "also follow includes under this folder: a copy of the old machine's tree, or / on that machine",
+      "also follow includes under this directory: a copy of the old server's file system, or / on that server",
     )
     .option('--leases', "also import a DHCP server's current leases")
     .addOption(
@@ -70,10 +74,13 @@ export function importCommand(io: ProcessIo): Command {
         'month-first',
       ]),
     )
-    .option('--encoding <name>', 'such as windows-1252, if it was guessed wrong')
+    .option('--encoding <name>', 'character encoding, such as windows-1252 (default: detected)')
     .option('--undo <id>', 'undo the import with this id')
     .addOption(
-      new Option('--free <id>', 'free the addresses that this import keeps').conflicts('undo'),
+      new Option(
+        '--free <id>',
+        'free the import reservations of this import: addresses that its file mentioned but did not allocate',
+      ).conflicts('undo'),
     )
     .addOption(
       new Option(
@@ -157,7 +164,7 @@ async function undoImport(
   else output.write(`${await stayingText(client, id)}The rest was undone.\n`)
   if (kept > 0)
     throw new CommandError(
-      `${kept} ${kept === 1 ? 'thing stays' : 'things stay'}`,
+      `${kept} imported ${kept === 1 ? 'object' : 'objects'} could not be reverted`,
       exitCodes.refused,
     )
 }
@@ -173,7 +180,10 @@ async function stayingText(client: Client, id: string): Promise<string> {
     })
   return rows
     .filter(({ reason_parts: parts }) => parts?.[0]?.code === 'row-stays')
-    .map(({ type, value, reason }) => `${type} ${formatCell(value)}: ${formatCell(reason)}\n`)
+    .map(
+      row =>
+        `${row.type} ${formatCell(row.value)}: ${formatCell(plainSentence(row.reason, row.reason_parts))}\n`,
+    )
     .join('')
 }
 

@@ -25,9 +25,9 @@ export function invitationCommands(io: ProcessIo): Command[] {
 
 function inviteCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('invite'))
-    .description('print the line with which one more machine joins')
-    .option('--count <n>', 'a line for each of that many machines', wholeNumber)
-    .option('--replace <id>', 'the newcomer takes the place of this member', wholeNumber)
+    .description('create an invitation, and print the command that joins a new node to the cluster')
+    .option('--count <n>', 'number of invitations, one for each new node', wholeNumber)
+    .option('--replace <id>', 'id of the node that the new node replaces', wholeNumber)
   return command.action(async ({ count, replace }: { count?: number; replace?: number }) => {
     const { client, output } = contextOf(command, io)
     const answer = await client
@@ -66,8 +66,8 @@ function listCommand(io: ProcessIo): Command {
 
 function revokeCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('revoke'))
-    .description('revoke an invitation, and cancel its member if that has never connected')
-    .argument('<id>', 'as ipam cluster invitations shows it')
+    .description('revoke an invitation, and remove its node if that node has never connected')
+    .argument('<id>', 'id from ipam cluster invitations')
   return command.action(async (id: string) => {
     // A token in a request's path would reach the logs of nodes and balancers.
     if (id.includes('ipamjoin'))

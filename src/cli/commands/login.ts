@@ -38,10 +38,10 @@ export function loginCommand(io: ProcessIo): Command {
     .argument('[profile]', `name to save the profile under (default: ${DEFAULT_NAME})`)
     .option('-u, --user <name>', 'user to sign in as; prompts if omitted')
     .addOption(
-      new Option('--browser', 'confirm in the console, as single sign-on needs').conflicts([
-        'user',
-        'token',
-      ]),
+      new Option(
+        '--browser',
+        'sign in through the web console; required for single sign-on (SSO)',
+      ).conflicts(['user', 'token']),
     )
     .option(
       '--days <n>',
@@ -124,7 +124,7 @@ function revoke(client: Client, tokenId: string): Promise<boolean> {
 
 export function logoutCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('logout')).addArgument(
-    named('[profile]', 'profiles', 'default: the current one'),
+    named('[profile]', 'profiles', 'name of the profile (default: the current profile)'),
   )
   return command.action(async (profileName: string | undefined) => {
     const { environment, stderr } = io
@@ -170,7 +170,7 @@ export function profileCommand(io: ProcessIo): Command {
     await showList(output, { answer: rows, rows, columns, emptyText: 'No profiles: ipam login.' })
   })
   const use = new Command('use')
-    .description('use another profile from now on')
+    .description('switch to another profile')
     .addArgument(named('<profile>', 'profiles'))
     .action((name: string) => switchTo(name, io))
   return new Command('profile').addCommand(list).addCommand(use)

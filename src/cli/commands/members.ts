@@ -16,36 +16,45 @@ const NODES = '/api/v1/cluster/nodes'
 export function memberCommands(io: ProcessIo): Command[] {
   const run = (command: Command, change: Change) => runChange(command, io, change)
   const add = memberCommand('add')
-    .description('add a node, started with --join, and wait until it votes')
-    .argument('<id>', 'its node id, never used before', wholeNumber)
-    .argument('<address>', 'host:port of its peer link')
-    .option('--api-address <host:port>', 'its HTTP address (default: ask the node)')
+    .description('add a node that was started with --join, and wait until it is a voter')
+    .argument('<id>', 'id of the new node; must never have been used in this cluster', wholeNumber)
+    .argument('<address>', 'peer address of the new node, as host:port')
+    .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
   add.action((id: number, address: string, options: AddressOption) =>
     run(add, addition(id, address, options)),
   )
   const remove = memberCommand('remove')
-    .description('remove a node for good; a leader hands over first')
-    .addArgument(named('<id>', 'nodes', 'its node id').argParser(wholeNumber))
-    .option('--force', 'even if a majority of the remaining voters is not reachable')
+    .description('remove a node permanently; a leader first transfers leadership')
+    .addArgument(named('<id>', 'nodes', 'id of the node to remove').argParser(wholeNumber))
+    .option('--force', 'remove the node even if no quorum of the remaining voters is reachable')
   remove.action((id: number, options: { force?: boolean }) => run(remove, removal(id, options)))
   const replace = memberCommand('replace')
     .description(
       'replace a node with one started with --join, in one step once the new node has caught up',
     )
-    .addArgument(named('<old-id>', 'nodes', 'the member to replace').argParser(wholeNumber))
-    .argument('<new-id>', 'node id of the new one, never used before', wholeNumber)
-    .argument('<address>', 'host:port of its peer link; may be that of the old one')
-    .option('--api-address <host:port>', 'its HTTP address (default: ask the node)')
+    .addArgument(named('<old-id>', 'nodes', 'id of the node to replace').argParser(wholeNumber))
+    .argument(
+      '<new-id>',
+      'id of the new node; must never have been used in this cluster',
+      wholeNumber,
+    )
+    .argument(
+      '<address>',
+      "peer address of the new node, as host:port; may be the old node's address",
+    )
+    .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
   replace.action((oldId: number, id: number, address: string, options: AddressOption) =>
     run(replace, replacement(oldId, id, addition(id, address, options))),
   )
   const transfer = memberCommand('transfer')
-    .description('hand leadership to a node, or to the voter with the most complete log')
-    .addArgument(named('[id]', 'nodes', 'the new leader').argParser(wholeNumber))
+    .description(
+      'transfer leadership to a node, by default the voter with the most complete Raft log',
+    )
+    .addArgument(named('[id]', 'nodes', 'id of the new leader').argParser(wholeNumber))
   transfer.action((id: number | undefined) => run(transfer, transferTo(id)))
   const keep = memberCommand('keep')
-    .description('cancel a removal or replacement while the node is still a member')
-    .addArgument(named('<id>', 'nodes', 'the node that stays').argParser(wholeNumber))
+    .description('cancel a removal or replacement while the node is still in the cluster')
+    .addArgument(named('<id>', 'nodes', 'id of the node to keep').argParser(wholeNumber))
   keep.action((id: number) => run(keep, cancelRemoval(id)))
   return [add, remove, replace, keep, transfer]
 }

@@ -38,21 +38,27 @@ type Move = { readonly name: string; readonly host: Api.Allocation; readonly tar
 export function moveCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('move'))
     .addArgument(named('<host...>', 'allocations', 'such as web-1, 10.0.0.5 or alloc-7'))
-    .option('--ip <address>', 'to this address; it may also follow the host', once)
+    .option('--ip <address>', 'new address; can also be given as an argument after the host', once)
     .option(
       '-n, --network <id>',
-      'to the next free address of this network: its id or its CIDR; once for each family',
+      'move to the next free address of this network, by id or CIDR (once per address family)',
       (text: string, previous: readonly string[] = []) => [...previous, nonEmpty(text)],
     )
     .addOption(
-      new Option('--range <name>', 'to the next free address of this range: its name or its id')
+      new Option('--range <name>', 'move to the next free address of this range, by name or id')
         .argParser(once)
         .conflicts('ip'),
     )
     .option('--vrf <name>', 'VRF that the hosts are in', once)
-    .option('--to-vrf <name>', 'VRF to move them to (default: the same)', once)
-    .addHelpText('after', '\nipam move web-1 10.0.1.5\nipam move web-1 web-2 -n 10.0.1.0/24')
-  withBothOption(command, "also each host's other family, to its network on the target's VLAN")
+    .option('--to-vrf <name>', 'destination VRF (default: the current VRF)', once)
+    .addHelpText(
+      'after',
+      '\nExamples:\n  ipam move web-1 10.0.1.5\n  ipam move web-1 web-2 -n 10.0.1.0/24',
+    )
+  withBothOption(
+    command,
+    "also move each dual-stack host's other address, to a network on the destination's VLAN",
+  )
   return command.action(async (words: readonly string[], flags: Options) => {
     const { client, output } = contextOf(command, io)
     const { names, ...options } = parseWords(words, flags)

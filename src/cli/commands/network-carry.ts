@@ -8,7 +8,10 @@ import { type CarryKind, carriedText, carryKinds } from './network-impact.js'
 
 export function withCarryOption(command: Command): Command {
   return command.addOption(
-    new Option('--carry [kinds]', 'let the zones and grants that name its CIDR follow it')
+    new Option(
+      '--carry [kinds]',
+      'also update the zones and grants that refer to the old CIDR; give zones or grants to update only one kind',
+    )
       .preset(carryKinds.join(','))
       .argParser(parseKinds),
   )

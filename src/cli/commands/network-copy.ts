@@ -24,10 +24,14 @@ export function copyCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('copy'))
     .description('copy networks with their ranges, VLANs and DHCP settings, but without hosts')
     .addArgument(named('<source=target...>', 'networks', 'such as 10.3.0.0/16=10.4.0.0/16'))
-    .option('--site <name>', "the copies' site; their VLANs get a pool of that name", nonEmpty)
+    .option(
+      '--site <name>',
+      'site of the copies; their VLANs are placed in a pool of the same name',
+      nonEmpty,
+    )
     .option(
       '--parent <id|cidr>',
-      'for a source without a target: take the next free block of this network; one for each family',
+      'for a source without a target, use the next free block of this parent network (once per address family)',
       gathered,
     )
     .option('--vrf <name>', 'VRF to look up the CIDRs in')

@@ -20,16 +20,23 @@ export type NetworkOptions = DetailOptions &
 
 export function withNetworkOptions(command: Command): Command {
   return withDetailOptions(command)
-    .option('--gateway <address>', 'an address, or first or last')
+    .option('--gateway <address>', 'gateway: an address, or the word first or last')
     .option('--gateway-name <name>', 'host name of the gateway')
-    .option('--vlan <vlan>', 'a number; or a VLAN of a pool: its name, POOL/NUMBER or num-4')
+    .option(
+      '--vlan <vlan>',
+      'a VLAN number, or a VLAN from a pool: its name, POOL/NUMBER or an id such as num-4',
+    )
     .option('--tenant <name>')
     .option('--site <name>')
     .option('--role <name>')
     .option('--status <status>', 'container, active, reserved or deprecated')
     .option('--location <text>')
-    .option('--hold-hours <n>', 'do not reuse a released address for this many hours', wholeNumber)
-    .option('--all-usable', 'hand out the first and last address too')
+    .option(
+      '--hold-hours <n>',
+      'address hold (quarantine): do not reuse a released address for this many hours',
+      wholeNumber,
+    )
+    .option('--all-usable', 'allow the first and last address to be allocated')
 }
 
 /** Asked only if several VLANs have the name. */

@@ -42,16 +42,21 @@ const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
 
 export function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
-    .description('list the networks of a VRF as a tree, with how full each is')
-    .option('--vrf <name>', 'address space (default: default)')
-    .addOption(new Option('-A, --all-vrfs', 'of every VRF').conflicts(['vrf', 'cidr']))
+    .description('list the networks of a VRF as a tree, with their utilisation')
+    .option('--vrf <name>', 'VRF to list (default: default)')
+    .addOption(
+      new Option('-A, --all-vrfs', 'list the networks of all VRFs').conflicts(['vrf', 'cidr']),
+    )
     .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
     .option('-t, --tags <a,b>', 'only with any of these tags', tagFilter)
     .option('--vlan <number>', 'only in this VLAN', wholeNumber)
-    .option('--parent <id|cidr>', 'only inside this, at any depth', nonEmpty)
-    .option('--family <4|6>', 'only of this family', addressFamily)
+    .option('--parent <id|cidr>', 'only subnets of this network, at any depth', nonEmpty)
+    .option('--family <4|6>', 'only networks of this address family', addressFamily)
   for (const label of LABELS) command.option(`--${label} <name>`, `only with this ${label}`)
-  command.option('--inherited', 'also those that only inherit the --tenant or --site')
+  command.option(
+    '--inherited',
+    'include networks that inherit the --tenant or --site from a parent network',
+  )
   return command.action(async (options: Options) => {
     const { client, output } = contextOf(command, io)
     const { vrf, cidr, allVrfs, tenant, site, role, status, tags, vlan, parent, family } = options

@@ -21,20 +21,23 @@ export type ParentOptions = {
 
 export function withParentOptions(command: Command): Command {
   command
-    .option('--vrf <name>', "address space (default: default); with --parent, the parent's VRF")
+    .option(
+      '--vrf <name>',
+      "VRF of the network (default: default); with --parent, the parent's VRF",
+    )
     .option(
       '--parent <id|cidr>',
-      'take the next free child of this network; if repeated, of the first with room',
+      'allocate the next free subnet of this network; if repeated, of the first with free space',
       gathered,
     )
-    .option('--prefix-length <n>', "the child's prefix length", wholeNumber)
-  const heading = 'In place of --parent, the first network with room:'
+    .option('--prefix-length <n>', 'prefix length of the new subnet', wholeNumber)
+  const heading = 'Instead of --parent, use the first matching network with free space:'
   for (const option of [
     ...LABELS.map(label => new Option(`--parent-${label} <name>`, `with this ${label}`)),
     new Option('--parent-tags <a,b>', 'with any of these tags').argParser(tagFilter),
     new Option('--parent-vlan <number>', 'in this VLAN').argParser(wholeNumber),
-    new Option('--parent-within <id|cidr>', 'inside this, at any depth'),
-    new Option('--family <4|6>', 'of this family').argParser(addressFamily),
+    new Option('--parent-within <id|cidr>', 'inside this parent network, at any depth'),
+    new Option('--family <4|6>', 'of this address family').argParser(addressFamily),
   ])
     command.addOption(option.conflicts('parent').helpGroup(heading))
   return command

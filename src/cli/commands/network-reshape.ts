@@ -101,7 +101,7 @@ function explainRefusal(error: unknown): never {
 function resizeCommand(io: ProcessIo): Command {
   const command = newCommand(
     'resize',
-    'make a network larger or smaller; its addresses stay',
+    'grow or shrink a network, preserving its allocations',
   ).argument('<cidr>', 'new CIDR, containing the old one or inside it, such as 10.0.0.0/23')
   return command.action(async (name: string, cidr: string) => {
     const { client, output, params, agreeOn } = await begin(command, io, name)
@@ -119,8 +119,8 @@ function resizeCommand(io: ProcessIo): Command {
 function splitCommand(io: ProcessIo): Command {
   const command = newCommand(
     'split',
-    'split a network into equal parts; its addresses stay',
-  ).argument('<prefix-length>', 'prefix length of each part', wholeNumber)
+    'split a network into equal subnets, preserving its allocations',
+  ).argument('<prefix-length>', 'prefix length of each subnet', wholeNumber)
   return command.action(async (name: string, prefixLength: number) => {
     const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/split'
@@ -137,10 +137,10 @@ function splitCommand(io: ProcessIo): Command {
 }
 
 function mergeCommand(io: ProcessIo): Command {
-  const command = newCommand('merge', 'merge others into a network; all addresses stay').argument(
-    '<others...>',
-    'such as net-2 or 10.0.1.0/24',
-  )
+  const command = newCommand(
+    'merge',
+    'merge other networks into a network, preserving all allocations',
+  ).argument('<others...>', 'such as net-2 or 10.0.1.0/24')
   return command.action(async (name: string, others: string[], { vrf }: { vrf?: string }) => {
     const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/merge'
@@ -159,7 +159,7 @@ function moveCommand(io: ProcessIo): Command {
   const command = newCommand(
     'move',
     'move a network to another VRF, with everything in it',
-  ).argument('<to>', 'name of the VRF')
+  ).argument('<to>', 'name of the destination VRF')
   return command.action(async (name: string, to: string) => {
     const { client, output, params, agreeOn } = await begin(command, io, name)
     const path = '/api/v1/networks/{id}/move'
@@ -171,9 +171,9 @@ function moveCommand(io: ProcessIo): Command {
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = newCommand('delete', 'delete a network that has no live allocations').option(
+  const command = newCommand('delete', 'delete a network that has no active allocations').option(
     '--to-parent',
-    'give its allocations, reservations and ranges to the network around it',
+    "transfer the network's allocations, reservations and ranges to its parent network",
   )
   return command.action(async (name: string, { toParent }: { toParent?: true }) => {
     const { client, output, params, isAgreed } = await begin(command, io, name)

@@ -37,7 +37,7 @@ export function networkCommand(io: ProcessIo): Command {
 
 function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
-    .description('add a network: a CIDR, or the next free child of a parent')
+    .description('add a network by CIDR, or as the next free subnet of a parent network')
     .argument('[cidr]', 'such as 10.0.0.0/16 or 2001:db8::/48')
   withConfirmOptions(withNetworkOptions(withHolderOption(withParentOptions(command))))
   type Options = NetworkOptions & HolderOptions & ConfirmOptions & ParentOptions
@@ -88,7 +88,7 @@ function showCommand(io: ProcessIo): Command {
 
 function statsCommand(io: ProcessIo): Command {
   const command = withNetworkArgument(withClientOptions(new Command('stats'))).description(
-    'how full a network is',
+    "show a network's utilisation",
   )
   return command.action(async (name: string, { vrf }: { vrf?: string }) => {
     const { client, output } = contextOf(command, io)
@@ -107,7 +107,7 @@ function readStats(client: Client, id: string): Promise<Api.NetworkStats> {
 function editCommand(io: ProcessIo): Command {
   const command = withNetworkOptions(withNetworkArgument(withClientOptions(new Command('edit'))))
     .description("change a network's details; '' removes a value")
-    .option('--no-all-usable', 'keep the first and last address back')
+    .option('--no-all-usable', 'exclude the first and last address from allocation')
   return command.action(async (name: string, options: NetworkOptions & { vrf?: string }) => {
     const { client, output } = contextOf(command, io)
     const id = await resolveNetworkId(client, name, options.vrf)

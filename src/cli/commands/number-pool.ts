@@ -17,7 +17,7 @@ import { type PoolFamily, poolFamilyCommand } from './pool-family.js'
  */
 type NumberFamily = PoolFamily<Api.NumberPool | Api.RtrdPool, Api.NumberClaim | Api.RtrdValue>
 
-const DOMAIN_HELP = "the layer-2 domain in which VLAN ids are unique; '' for the common one"
+const DOMAIN_HELP = "layer-2 domain in which VLAN ids are unique; '' for the default domain"
 const TWO_OCTET_ASN_MAX = 65_535
 /** An AS number such as `1.10`. It is sent as text, and the server converts it. */
 const ASDOT = /^\d+\.\d+$/
@@ -42,7 +42,7 @@ const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
   valueOf: row => row.value,
   allocation: () => () => ({}),
   release: command => {
-    command.argument('<value>', 'as it was allocated, such as 65000:1000')
+    command.argument('<value>', 'the allocated value, such as 65000:1000')
     return ([value]) => ({ value })
   },
 }
@@ -98,7 +98,7 @@ const numberFamily: NumberFamily = {
     ...shared.itemColumns.slice(1),
   ],
   allocation: command => {
-    command.option('--value <number>', 'this number, instead of the lowest free one')
+    command.option('--value <number>', 'allocate this number instead of the lowest free number')
     command.option('--name <text>', 'a name for the number, such as the VLAN name')
     // Commander passes the options second to last, before the command itself.
     return args => {

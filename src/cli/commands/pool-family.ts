@@ -51,7 +51,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   }
   const { path, items } = family
 
-  const create = addSubcommand('create', `make a pool of ${family.pools}`).addArgument(
+  const create = addSubcommand('create', `create a pool of ${family.pools}`).addArgument(
     nameArgument(null),
   )
   const bodyOf = family.creation(create)
@@ -63,7 +63,7 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
     await show(output, answer, pool => `Pool ${name} created: ${family.rangeOf(pool)}.`)
   })
 
-  addList(addSubcommand('list', `list all pools, or the ${items} of one`), family, io)
+  addList(addSubcommand('list', `list all pools, or the ${items} of one pool`), family, io)
 
   const showOne = addSubcommand('show', 'show one pool').addArgument(nameArgument(family.command))
   showOne.action(async (name: string) => {
@@ -78,8 +78,8 @@ export function poolFamilyCommand<Pool extends object, Item extends object>(
   })
 
   addDelete(addSubcommand('delete', `delete a pool and release all of its ${items}`), family, io)
-  addAllocate(addSubcommand('allocate', 'take a free one'), family, io)
-  addRelease(addSubcommand('release', 'give one back'), family, io)
+  addAllocate(addSubcommand('allocate', `allocate one of a pool's free ${items}`), family, io)
+  addRelease(addSubcommand('release', `release one of a pool's allocated ${items}`), family, io)
   return group
 }
 
@@ -153,7 +153,7 @@ function addAllocate<Pool, Item>(
   const bodyOf = family.allocation(command)
   withHolderOption(command)
     .option('-d, --description <text>')
-    .option('--owner <whom>', 'who it is for')
+    .option('--owner <whom>', 'owner, such as a person or a team')
     .addOption(new Option('--for <whom>', 'the same as --owner').conflicts('owner').hideHelp())
   command.action(async (name: string, ...args: unknown[]) => {
     const { client, output } = contextOf(command, io)

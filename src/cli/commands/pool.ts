@@ -16,7 +16,7 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
   command: 'pool',
   path: '/api/v1/ip-pools',
   // `pools` and `items` are inserted into help texts.
-  pools: 'addresses: they hand out aligned blocks',
+  pools: 'addresses, from which aligned blocks are allocated',
   items: 'blocks',
   poolColumns: [
     { title: 'NAME', value: pool => pool.name, text: true },
@@ -38,7 +38,7 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
       .argument('<cidr>', 'such as 10.100.0.0/16; an existing network becomes a pool')
       .option('-d, --description <text>')
       .addOption(
-        new Option('--strategy <name>', 'which free block is handed out next').choices(STRATEGIES),
+        new Option('--strategy <name>', 'how the next free block is chosen').choices(STRATEGIES),
       )
     return ([cidr, options]) => {
       const { description, strategy } = options as { description?: string; strategy?: string }
@@ -55,7 +55,7 @@ const addressPools: PoolFamily<Api.IpPool, Api.Block> = {
       .argument('<prefix-length>', 'such as 30', wholeNumber)
       .option(
         '-T, --ttl-hours <n>',
-        'release it automatically after this many hours',
+        'release the block automatically after this many hours',
         positiveNumber,
       )
     return ([prefixLength, options]) => ({

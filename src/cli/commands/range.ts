@@ -54,8 +54,8 @@ export function rangeCommand(io: ProcessIo): Command {
 function newCommand(name: string, description: string): Command {
   return (name === 'list' ? withListOptions : withClientOptions)(new Command(name))
     .description(description)
-    .option('-n, --network <id>', 'its network: the id or the CIDR')
-    .option('--vrf <name>', 'its VRF')
+    .option('-n, --network <id>', 'network of the range, by id or CIDR')
+    .option('--vrf <name>', 'VRF of the range')
 }
 
 function addCommand(io: ProcessIo): Command {
@@ -75,7 +75,7 @@ function addCommand(io: ProcessIo): Command {
 }
 
 function listCommand(io: ProcessIo): Command {
-  const command = newCommand('list', 'list ranges, with how full each is')
+  const command = newCommand('list', 'list ranges with their utilisation')
   return command.action(async (scope: Scope) => {
     const { client, output } = contextOf(command, io)
     const rows = await findRanges(client, scope)
@@ -93,7 +93,10 @@ function showCommand(io: ProcessIo): Command {
 }
 
 function editCommand(io: ProcessIo): Command {
-  const command = newCommand('edit', "change a range's ends or details; its allocations stay")
+  const command = newCommand(
+    'edit',
+    "change a range's boundaries or details, preserving its allocations",
+  )
     .addArgument(named(...RANGE))
     .option('--first <address>')
     .option('--last <address>')
@@ -124,7 +127,7 @@ function editCommand(io: ProcessIo): Command {
 
 function openCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
-    newCommand('open', 'turn an allocation of many addresses into a range'),
+    newCommand('open', 'convert an allocation of several addresses into a range'),
   ).addArgument(named('<id-or-ip>', 'allocations', 'such as alloc-7, 10.0.0.100 or a host name'))
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
@@ -144,7 +147,7 @@ function openCommand(io: ProcessIo): Command {
 
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(
-    newCommand('delete', 'delete a range; its allocations stay'),
+    newCommand('delete', 'delete a range without releasing its allocations'),
   ).addArgument(named(...RANGE))
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)

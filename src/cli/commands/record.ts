@@ -43,10 +43,10 @@ function withTerms(command: Command): Command {
   return withClientOptions(command)
     .option(
       '--ttl <seconds>',
-      "for all records of the name and type; 'zone' for the zone's",
+      "TTL of all records with this name and type; 'zone' uses the zone's TTL",
       parseTtl,
     )
-    .option('--strings', 'for a TXT: each word of the data is a string of its own')
+    .option('--strings', 'for a TXT record, store each data argument as a separate string')
 }
 
 /** The shell has taken the quotes from `0 issue "ca.example; a=b"`, so they are put back. */
@@ -92,10 +92,10 @@ function addCommand(io: ProcessIo): Command {
 
 function editCommand(io: ProcessIo): Command {
   const command = withTerms(withTarget(new Command('edit')))
-    .description('change a record in one step')
+    .description('change a record atomically')
     .option('--name <name>', NAME_HELP)
-    .option('--type <type>', 'its new type', parseType)
-    .option('--data <data...>', 'as for record add')
+    .option('--type <type>', 'new record type', parseType)
+    .option('--data <data...>', 'new record data, as for ipam record add')
   return command.action(
     async (zone: string, name: string, type: string | undefined, edits: Edits) => {
       if (edits.strings && edits.data === undefined) throw new UsageError('--strings needs --data')
@@ -121,14 +121,14 @@ function withTarget(command: Command): Command {
   return command
     .addArgument(named('<zone>', 'zones', ZONE_HELP))
     .argument('<id-or-name>', `record-7, or a name ${NAME_HELP}`)
-    .argument('[type]', 'if the name has several records', parseType)
+    .argument('[type]', 'record type; required if the name has several records', parseType)
 }
 
 function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
     .description("list a zone's records")
     .addArgument(named('<zone>', 'zones', ZONE_HELP))
-    .option('-a, --all', 'also the names that allocations publish there')
+    .option('-a, --all', 'include the host names that allocations publish in the zone')
   return command.action(async (zone: string, { all }: { all?: true }) => {
     const { client, output } = contextOf(command, io)
     const params = { name: zone }

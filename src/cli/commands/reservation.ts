@@ -42,7 +42,7 @@ export function reservationCommand(io: ProcessIo): Command {
 
 function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
-    .description('keep an address or a CIDR from being handed out')
+    .description('reserve an address or a CIDR, so that it is not allocated')
     .argument('<ip-or-cidr>', 'such as 10.0.0.5 or 10.0.0.64/26')
     .option('--vrf <name>')
     .option('--reason <text>')
@@ -64,7 +64,7 @@ function addCommand(io: ProcessIo): Command {
 }
 
 function listCommand(io: ProcessIo): Command {
-  const command = withListOptions(new Command('list')).description('list what is reserved now')
+  const command = withListOptions(new Command('list')).description('list active reservations')
   return command.action(async () => {
     const { client, output } = contextOf(command, io)
     const rows = await client.fetchAllPages(PATH)
@@ -75,7 +75,7 @@ function listCommand(io: ProcessIo): Command {
 
 function cancelCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('cancel'))
-    .description('end a reservation')
+    .description('cancel a reservation')
     .addArgument(
       named('<id-or-ip>', 'reservations', 'such as web-1, reservation-7, 10.0.0.5 or 10.0.0.64/26'),
     )

@@ -41,17 +41,17 @@ const EVERY_SECONDS_MAX = 7 * 86_400
 
 export function scanCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('scan'))
-    .argument('<cidr...>', 'what to scan; IPv4 up to a /16 each')
+    .argument('<cidr...>', 'CIDRs to scan; an IPv4 CIDR may be at most a /16')
     .option('--vrf <name>', 'the VRF that the addresses are in', 'default')
     .option(
       '--router <host>',
-      'also read its table by SNMP (IPAM_SNMP_COMMUNITY or IPAM_SNMP_USER); may be repeated',
+      "also read this router's neighbour table by SNMP, using IPAM_SNMP_COMMUNITY or IPAM_SNMP_USER (repeatable)",
       (text: string, earlier: string[] = []) => [...earlier, ...commaSeparated(text)],
     )
-    .option('--every <time>', 'scan again and again, such as every 5m', seconds)
-    .option('--interval <ms>', 'between two pings', positiveNumber, 1)
-    .option('--dry-run', 'scan, but only show what was seen')
-    .option('-y, --yes', 'create the networks that the plan lacks without asking')
+    .option('--every <time>', 'repeat the scan at this interval, such as 5m', seconds)
+    .option('--interval <ms>', 'delay between pings, in milliseconds', positiveNumber, 1)
+    .option('--dry-run', 'scan and show the results without saving them')
+    .option('-y, --yes', 'create missing networks without prompting')
   return command.action(async (cidrs: string[], flags: Flags) => {
     const options = optionsOf(cidrs, flags, io)
     const job = { ...contextOf(command, io), io, options, vrf: flags.vrf }

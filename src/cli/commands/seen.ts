@@ -27,8 +27,11 @@ const columns: readonly Column<Api.Sighting>[] = [
 
 const actions = {
   adopt: { does: 'allocate the address of an unknown device, with its MAC', done: 'Adopted' },
-  ignore: { does: 'keep the address of an unknown device reserved for good', done: 'Reserved' },
-  accept: { does: 'give an allocation the MAC that was seen', done: 'Saved the MAC of' },
+  ignore: { does: 'reserve the address of an unknown device permanently', done: 'Reserved' },
+  accept: {
+    does: 'update an allocation with the MAC that the scan found',
+    done: 'Saved the MAC of',
+  },
   release: { does: 'release an allocation that is silent', done: 'Released' },
 } as const
 
@@ -42,8 +45,10 @@ export function seenCommand(io: ProcessIo): Command {
 function listCommand(io: ProcessIo): Command {
   const verdicts = ['unknown', 'silent', 'other-mac', 'seen']
   const command = withNetworkArgument(withListOptions(new Command('list')))
-    .description('list what was seen in a network, and what is silent; "list" may be left out')
-    .addOption(new Option('--verdict <verdict>', 'only these').choices(verdicts))
+    .description('list a network\'s discovered devices and silent addresses; "list" may be omitted')
+    .addOption(
+      new Option('--verdict <verdict>', 'only addresses with this verdict').choices(verdicts),
+    )
   return command.action(async (name: string, options: Scope & { verdict?: string }) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, options.vrf) }
@@ -102,7 +107,7 @@ async function networkIdAt(client: Client, ip: string, vrf: string): Promise<str
 function forgetCommand(io: ProcessIo): Command {
   const command = withNetworkArgument(
     withConfirmOptions(withClientOptions(new Command('forget'))),
-  ).description("forget a network's sightings, and free the addresses of its unknown devices")
+  ).description("delete a network's scan results, and free the addresses of its unknown devices")
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, options.vrf) }

@@ -36,10 +36,10 @@ function newCommand(name: string, description: string): Command {
 function withFields(command: Command): Command {
   return command
     .option('-d, --description <text>')
-    .option('--users <a,b>', 'all of its users, comma-separated', commaSeparated)
+    .option('--users <a,b>', 'complete list of team members, comma-separated', commaSeparated)
     .option(
       '--group <name>',
-      "a group at the identity provider; repeat it for each, or give '' for none",
+      "a group at the identity provider (repeatable); '' removes all groups",
       (name: string, previous: string[] = []) => [...previous, name].filter(Boolean),
     )
 }
@@ -77,8 +77,8 @@ function showCommand(io: ProcessIo): Command {
 }
 
 function editCommand(io: ProcessIo): Command {
-  const command = withFields(newCommand('edit', 'rename a team, or change who is in it'))
-  command.option('--name <name>', 'its new name')
+  const command = withFields(newCommand('edit', 'rename a team, or change its team members'))
+  command.option('--name <name>', 'new name of the team')
   return command.action(async (id: string, options: Options) => {
     const { client, output } = contextOf(command, io)
     const body = requireChange({ name: options.name, ...fieldsOf(options) })

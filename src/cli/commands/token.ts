@@ -45,14 +45,18 @@ function createCommand(io: ProcessIo): Command {
     .description('create a token; it is shown only once')
     .option('-d, --description <text>')
     .option('--days <n>', 'expire after this many days', wholeNumber)
-    .option('--from <cidr,cidr>', 'accept the token only from these CIDRs', commaSeparated)
+    .option(
+      '--from <cidr,cidr>',
+      'accept the token only from these CIDRs, comma-separated',
+      commaSeparated,
+    )
     .option(
       '--scope <scope>',
-      `limit it to ${SCOPE_HELP}; repeat it for several`,
+      `create a scoped token, limited to ${SCOPE_HELP} (repeatable)`,
       (text: string, previous: Api.Scope[] = []) => [...previous, parseScope(text)],
     )
-    .addOption(levelOption('limit it to this level'))
-    .option('--for <name>', 'the service account that gets it; for admins')
+    .addOption(levelOption('limit the token to this permission level'))
+    .option('--for <name>', 'create the token for this service account (admins only)')
   return command.action(async (options: CreateOptions) => {
     const { description, days, from, scope: scopes, level, for: user } = options
     const { client, output } = await signedIn(command, io)
@@ -78,7 +82,7 @@ function withHint(error: unknown): never {
 
 function listCommand(io: ProcessIo): Command {
   const command = withUserOption(new Command('list')).description('list your own tokens')
-  command.option('--for <name>', 'list those of another user; for admins')
+  command.option('--for <name>', "list another user's tokens (admins only)")
   return command.action(async (options: { for?: string }) => {
     const { client, output } = await signedIn(command, io)
     const rows = await listTokens(client, options.for)
@@ -95,7 +99,7 @@ function listCommand(io: ProcessIo): Command {
 function revokeCommand(io: ProcessIo): Command {
   const command = withUserOption(new Command('revoke'))
     .description('revoke a token immediately')
-    .addArgument(named('<id>', 'tokens', 'as ipam token list shows it'))
+    .addArgument(named('<id>', 'tokens', 'id from ipam token list'))
   return command.action(async (id: string) => {
     const { client, output } = await signedIn(command, io)
     await revokeToken(client, id)
@@ -107,7 +111,7 @@ function withUserOption(command: Command): Command {
   const options = command.name() === 'list' ? withListOptions : withClientOptions
   return options(command).option(
     '-u, --user <name>',
-    'sign in with a password first (asked for, or IPAM_PASSWORD), instead of by --token',
+    'authenticate as this user instead of with --token; prompts for the password unless IPAM_PASSWORD is set',
   )
 }
 

@@ -42,7 +42,7 @@ export function userCommand(io: ProcessIo): Command {
     .addCommand(roleCommand(io))
     .addCommand(linkCommand(io))
     .addCommand(unlinkCommand(io))
-    .addCommand(setActiveCommand('activate', 'let a user in again', true, io))
+    .addCommand(setActiveCommand('activate', 'allow a deactivated user to sign in again', true, io))
     .addCommand(
       setActiveCommand(
         'deactivate',
@@ -56,12 +56,20 @@ export function userCommand(io: ProcessIo): Command {
 
 function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
-    .description('add a user; the password is asked for, or taken from IPAM_PASSWORD')
+    .description('add a user; prompts for the password unless IPAM_PASSWORD is set')
     .addArgument(nameArgument(null))
-    .option('-e, --email <address>', 'needed for a person')
-    .addOption(new Option('--service', 'a service account: it has tokens only').conflicts('email'))
+    .option('-e, --email <address>', 'email address; required except for service accounts')
     .addOption(
-      new Option('-r, --role <role>', 'default: user; with --service, member').choices(ROLES),
+      new Option(
+        '--service',
+        'create a service account, which authenticates only with tokens',
+      ).conflicts('email'),
+    )
+    .addOption(
+      new Option(
+        '-r, --role <role>',
+        'role of the user (default: user; with --service, member)',
+      ).choices(ROLES),
     )
   return command.action(async (username: string, options: AddOptions) => {
     const { client, output } = contextOf(command, io)
@@ -86,9 +94,9 @@ async function addPerson(
 
 function linkCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('link'))
-    .description('say who a user is at the identity provider')
+    .description('link a user to an account at the identity provider')
     .addArgument(nameArgument())
-    .requiredOption('--issuer <url>', 'the provider')
+    .requiredOption('--issuer <url>', 'URL of the identity provider')
     .requiredOption('--subject <id>', "the ID token's sub, or the UUID of the LDAP entry")
   return command.action(async (name: string, { issuer, subject }: Api.Identity) => {
     const { client, output } = contextOf(command, io)
@@ -140,7 +148,7 @@ function passwdCommand(io: ProcessIo): Command {
 
 function roleCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('role'))
-    .description('give a user another role')
+    .description("change a user's role")
     .addArgument(nameArgument())
     .addArgument(new Argument('<role>').choices(ROLES))
   return command.action(async (name: string, role: Api.User['role']) => {

@@ -2,17 +2,19 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { escapeControls } from '../../lib/index.js'
+import { isUnknownPath } from '../api.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
 import { named } from '../named-argument.js'
-import { type Column, formatFields, show, showList } from '../output.js'
+import { type Column, formatFields, isHumanReadable, show, showList } from '../output.js'
 import { textOrNull, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
 import { findVlan, readVlans } from './network-fields.js'
 
 type Vlan = Api.NumberClaim
+type ListedVlan = Pick<Vlan, 'value'> & Partial<Vlan>
 type FieldOptions = {
   readonly name?: string
   readonly description?: string
@@ -20,9 +22,9 @@ type FieldOptions = {
 }
 type PoolOption = { readonly pool?: string }
 
-const VLAN_HELP = 'its number or name; POOL/NUMBER if several have that'
+const VLAN_HELP = 'number or name of the VLAN; use POOL/NUMBER if that is ambiguous'
 
-const columns: readonly Column<Vlan>[] = [
+const columns: readonly Column<ListedVlan>[] = [
   { title: 'VLAN', value: vlan => vlan.value },
   { title: 'NAME', value: vlan => vlan.name, text: true },
   { title: 'POOL', value: vlan => vlan.pool_name, text: true },
@@ -40,9 +42,9 @@ export function vlanCommand(io: ProcessIo): Command {
 
 function addCommand(io: ProcessIo): Command {
   const command = withHolderOption(withFieldOptions(new Command('add')))
-    .description('take a VLAN from a pool')
-    .argument('[number]', 'default: the lowest free one', wholeNumber)
-    .option('--pool <name>', 'needed if several pools could give it')
+    .description('allocate a VLAN from a pool')
+    .argument('[number]', 'VLAN number (default: the lowest free number)', wholeNumber)
+    .option('--pool <name>', 'pool to allocate from; required if several pools match')
   return command.action(
     async (number: number | undefined, options: FieldOptions & PoolOption & HolderOptions) => {
       const { client, output } = contextOf(command, io)
@@ -64,15 +66,31 @@ function addCommand(io: ProcessIo): Command {
 function listCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('list'))
     .description('list the VLANs with their networks')
-    .option('--pool <name>', 'only those of this pool')
+    .option('--pool <name>', 'only the VLANs of this pool')
   return command.action(async ({ pool }: PoolOption) => {
     const { client, output } = contextOf(command, io)
     if (pool !== undefined) await requireVlanPool(client, pool)
-    const rows = (await readVlans(client))
+    const vlans = await readVlans(client)
+    // Programs expect every row to have an id and a pool, so only tables list the bare numbers.
+    const bare = isHumanReadable(output) && pool === undefined ? await readBareNumbers(client) : []
+    const rows = [...vlans, ...bare]
       .filter(vlan => pool === undefined || vlan.pool_name === pool)
       .sort((a, b) => Number(a.value) - Number(b.value))
     await showList(output, { answer: rows, rows, columns, emptyText: 'No VLANs found.' })
+    // The caller's grants may hide every pool, which the note for an empty table explains.
+    if (vlans.length === 0 && bare.length > 0) await output.onEmptyTable?.()
   })
+}
+
+/** VLAN numbers that are set on networks without coming from a pool. An older server cannot list them. */
+async function readBareNumbers(client: Client): Promise<ListedVlan[]> {
+  try {
+    const { bare_numbers: numbers } = await client.call({ method: 'GET', path: '/api/v1/vlans' })
+    return numbers.map(number => ({ ...number, name: '(number only)' }))
+  } catch (error) {
+    if (isUnknownPath(error)) return []
+    throw error
+  }
 }
 
 function showCommand(io: ProcessIo): Command {
@@ -104,7 +122,7 @@ function editCommand(io: ProcessIo): Command {
 
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
-    .description('give a VLAN back to its pool; its networks keep the number')
+    .description('release a VLAN to its pool; its networks keep the VLAN number')
     .addArgument(named('<vlan>', 'vlans', VLAN_HELP))
   return command.action(async (text: string, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
@@ -126,7 +144,7 @@ function withFieldOptions(command: Command): Command {
   return withClientOptions(command)
     .option('--name <text>')
     .option('-d, --description <text>')
-    .option('--owner <whom>', 'who it is for')
+    .option('--owner <whom>', 'owner, such as a person or a team')
 }
 
 function fieldsOf(options: FieldOptions) {
@@ -169,7 +187,7 @@ function titleOf({ pool_name: pool, value, name }: Vlan): string {
   return escapeControls(`VLAN ${pool}/${value}${name === null ? '' : ` (${name})`}`)
 }
 
-function networksText({ networks }: Vlan): string | null {
+function networksText({ networks }: ListedVlan): string | null {
   return (
     networks?.map(({ cidr, vrf }) => (vrf === 'default' ? cidr : `${cidr} (${vrf})`)).join(', ') ??
     null

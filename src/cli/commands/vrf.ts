@@ -50,7 +50,7 @@ function listCommand(io: ProcessIo): Command {
 
 function editCommand(io: ProcessIo): Command {
   const command = newCommand('edit', 'rename a VRF, or change its description')
-    .option('--name <name>', 'its new name')
+    .option('--name <name>', 'new name of the VRF')
     .option('-d, --description <text>')
   return command.action(async (name: string, options: { name?: string; description?: string }) => {
     const { client, output } = contextOf(command, io)

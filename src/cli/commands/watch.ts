@@ -11,7 +11,7 @@ import { truncateLine } from '../table.js'
 export function watchCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('watch')).option(
     '--from <revision>',
-    'from this revision on (default: from now)',
+    'start at this revision (default: only new changes)',
     wholeNumber,
   )
   return command.action(async ({ from }: { from?: number }) => {

@@ -55,7 +55,11 @@ export function webhookCommand(io: ProcessIo): Command {
 
 function withFilterOptions(command: Command): Command {
   return withClientOptions(command)
-    .option('--actions <a,b>', "only these, such as ip_allocated or 'network.*'", commaSeparated)
+    .option(
+      '--actions <a,b>',
+      "only these actions, comma-separated, such as ip_allocated or 'network.*'",
+      commaSeparated,
+    )
     .option('--vrf <name>', 'only changes in this VRF')
     .option('--cidr <cidr>', 'only changes in this CIDR')
     .option('-d, --description <text>')
@@ -72,7 +76,7 @@ function fieldsOf({ actions, vrf, cidr, description }: Options) {
 
 function addCommand(io: ProcessIo): Command {
   const command = withFilterOptions(new Command('add'))
-    .description('send changes to a URL; prints the secret that signs them')
+    .description('add a webhook, and print its signing secret')
     .argument('<url>')
   return command.action(async (url: string, options: Options) => {
     const { client, output } = contextOf(command, io)
@@ -103,8 +107,8 @@ function editCommand(io: ProcessIo): Command {
     .description("change a webhook; '' removes a filter")
     .addArgument(named(...ID))
     .option('--url <url>')
-    .option('--enable', 'send again')
-    .addOption(new Option('--disable', 'stop sending').conflicts('enable'))
+    .option('--enable', 'resume deliveries')
+    .addOption(new Option('--disable', 'stop deliveries').conflicts('enable'))
   return command.action(
     async (id: string, options: Options & { url?: string; enable?: true; disable?: true }) => {
       const { client, output } = contextOf(command, io)
@@ -143,7 +147,7 @@ function testCommand(io: ProcessIo): Command {
 
 function deliveriesCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('deliveries'))
-    .description('list the latest attempts to send')
+    .description('list recent delivery attempts')
     .addArgument(named(...ID))
   return command.action(async (id: string) => {
     const { client, output } = contextOf(command, io)

@@ -16,10 +16,14 @@ export function whoCommand(io: ProcessIo): Command {
       named(
         '<ip>',
         'addresses',
-        'such as 10.1.2.3; a host name stands for the addresses that it has now',
+        'an address such as 10.1.2.3, or a host name to look up its current addresses',
       ),
     )
-    .option('--at <time>', "such as '2026-12-01 15:00'; local time unless a zone follows", time)
+    .option(
+      '--at <time>',
+      "point in time, such as '2026-12-01 15:00' (local unless you add a time zone)",
+      time,
+    )
     .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
   return command.action(async (host: string, { at, vrf }: { at?: Date; vrf?: string }) => {
     const { client, output } = contextOf(command, io)
@@ -152,7 +156,7 @@ function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines):
     allocation: `${holder?.dhcp ? 'leased by DHCP' : 'allocated'} as ${holder?.resource}`,
     hold: `on hold after ${holder?.resource} ended`,
     reservation: holder?.kept
-      ? `kept from automatic choice as ${holder.resource}`
+      ? `import reservation (${holder.resource})`
       : `reserved${holder?.discovered ? ' for an unknown device' : ''} as ${holder?.resource}`,
     gateway: 'the gateway',
     nobody: 'nobody',

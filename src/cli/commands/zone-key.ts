@@ -30,7 +30,9 @@ const columns: readonly Column<Api.ZoneKey>[] = [
 ]
 
 export function keyCommand(io: ProcessIo): Command {
-  const group = new Command('key').description('keys with which programs update records (RFC 2136)')
+  const group = new Command('key').description(
+    'manage TSIG keys for dynamic DNS updates (DDNS, RFC 2136)',
+  )
   for (const make of [addCommand, listCommand, deleteCommand]) group.addCommand(make(io))
   return group
 }
@@ -53,18 +55,21 @@ const zoneArgument = () => named('<zone>', 'zones', 'such as lab.example')
 
 function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
-    .description('make a key, and show its secret once, as nsupdate -k reads it')
+    .description('create a key, and print its secret once, in the format of nsupdate -k')
     .addArgument(zoneArgument())
-    .addArgument(named('<name>', null, 'unique among the keys of all zones'))
+    .addArgument(named('<name>', null, 'name of the key; must be unique across all zones'))
     .requiredOption(
       '--names <patterns...>',
-      "what it may change, such as '_acme-challenge.*', '*.apps' or '*'",
+      "names that the key may update, such as '_acme-challenge.*', '*.apps' or '*'",
     )
-    .requiredOption('--types <types...>', 'such as TXT, or ANY')
-    .option('--transfer', 'it may also transfer the whole zone, as external-dns needs')
+    .requiredOption(
+      '--types <types...>',
+      'record types that the key may update, such as A,TXT or ANY',
+    )
+    .option('--transfer', 'also allow zone transfers, which external-dns requires')
     .option(
       '--secret-file <file>',
-      "take the secret that clients have: BIND's key statement, or base64",
+      'read an existing secret from this file: a BIND key statement, or base64',
     )
   return command.action(async (zone: string, name: string, options: AddOptions) => {
     const { client, output } = contextOf(command, io)
@@ -120,7 +125,7 @@ function listCommand(io: ProcessIo): Command {
 
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
-    .description('delete a key; the records that it made stay')
+    .description('delete a key without deleting the records that it created')
     .addArgument(zoneArgument())
     .argument('<name>', "the key's name")
   return command.action(async (name: string, key: string, options: ConfirmOptions) => {

@@ -59,14 +59,29 @@ function newCommand(name: string, description: string): Command {
 
 function withSettings(command: Command): Command {
   return command
-    .option('--networks <cidrs>', 'host names in these CIDRs are published here', commaSeparated)
-    .option('--ttl <seconds>', 'how long resolvers keep an answer', wholeNumber)
-    .option('--ns <names>', 'its name servers', commaSeparated)
-    .option('--ns-ttl <seconds>', "of its NS records; 'zone' for its --ttl", parseTtl)
-    .option('--contact <name>', 'such as hostmaster.lab.example')
-    .option('--secondaries <addresses>', 'who may transfer it: IP or IP:PORT', commaSeparated)
-    .option('--serial <number>', 'the serial to go on from', wholeNumber)
-    .option('--tsig-key <name>', 'transfers need this key, whose secret is in IPAM_TSIG_SECRET')
+    .option(
+      '--networks <cidrs>',
+      'publish the host names in these CIDRs, comma-separated',
+      commaSeparated,
+    )
+    .option('--ttl <seconds>', 'how long resolvers may cache an answer', wholeNumber)
+    .option('--ns <names>', 'name servers of the zone, comma-separated', commaSeparated)
+    .option('--ns-ttl <seconds>', "TTL of the NS records; 'zone' uses the zone's --ttl", parseTtl)
+    .option('--contact <name>', 'contact in the SOA record, such as hostmaster.lab.example')
+    .option(
+      '--secondaries <addresses>',
+      'secondary servers that may transfer the zone, as IP or IP:PORT, comma-separated',
+      commaSeparated,
+    )
+    .option(
+      '--serial <number>',
+      'SOA serial to continue from, such as that of the previous server',
+      wholeNumber,
+    )
+    .option(
+      '--tsig-key <name>',
+      'require this TSIG key for zone transfers; its secret is read from IPAM_TSIG_SECRET',
+    )
 }
 
 /** The secret is no argument, which would show in the process list. @throws UsageError */
@@ -89,7 +104,7 @@ function bodyOf({ tsigKey, ...options }: Settings, { environment }: ProcessIo): 
 
 function addCommand(io: ProcessIo): Command {
   const command = withSettings(newCommand('add', 'add a zone'))
-    .option('--vrf <name>', 'VRF of its addresses (default: default)')
+    .option('--vrf <name>', "VRF of the zone's addresses (default: default)")
     .option('--reverse', 'also add the reverse zones of its networks')
   type Options = Settings & { vrf?: string; reverse?: true }
   return command.action(async (name: string, options: Options) => {
@@ -124,7 +139,7 @@ function listCommand(io: ProcessIo): Command {
 }
 
 function showCommand(io: ProcessIo): Command {
-  const command = newCommand('show', 'show a zone, and the records that its transfers leave out')
+  const command = newCommand('show', 'show a zone, and any records omitted from zone transfers')
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
     const zone = await client.call({ method: 'GET', path: `${PATH}/{name}`, params: { name } })
@@ -144,7 +159,7 @@ function formatZone({ left_out_records: leftOut = [], ...fields }: Api.Zone): st
 function setCommand(io: ProcessIo): Command {
   const command = withSettings(newCommand('set', 'change a zone')).addHelpText(
     'after',
-    "\nA list replaces the old one. An empty value removes what was there: --secondaries ''",
+    "\nA list replaces the previous list. An empty value clears a setting: --secondaries ''",
   )
   return command.action(async (name: string, options: Settings) => {
     const { client, output } = contextOf(command, io)

@@ -9,8 +9,8 @@ import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './
 type CheckOptions = DirectoryOptions & { readonly json?: boolean }
 
 export function checkCommand({ stdout, environment }: ProcessIo): Command {
-  return withDirectoryOptions(new Command('check'), 'where log and state are kept')
-    .argument('[file]', 'a backup, instead of a data directory')
+  return withDirectoryOptions(new Command('check'), 'directory of the Raft log and the database')
+    .argument('[file]', 'backup file to verify instead of a data directory')
     .option('--json', 'print the report as JSON')
     .action(async (file: string | undefined, options: CheckOptions) => {
       const printReport = <R extends { readonly ok: boolean }>(

@@ -28,10 +28,13 @@ const WAYS_BACK = RELEASES.filter(({ isWayBack }) => isWayBack)
 const CHOICES = WAYS_BACK.map(({ version }) => version).join(' or ')
 
 export function downgradeCommand(io: ProcessIo): Command {
-  return withDirectoryOptions(new Command('downgrade'), 'where its log and state are kept')
-    .option('--to <version>', `the release that is to run here: ${CHOICES}`)
-    .option('--dry-run', 'only check whether the node can go back')
-    .option('--yes', 'convert the directory; no write is lost')
+  return withDirectoryOptions(
+    new Command('downgrade'),
+    'directory of the Raft log and the database',
+  )
+    .option('--to <version>', `release to roll back to: ${CHOICES}`)
+    .option('--dry-run', 'only check whether the node can be rolled back')
+    .option('--yes', 'convert the data directory; no data is lost')
     .option('--json', 'print the report as JSON')
     .action((options: DowngradeOptions) => downgrade(options, io))
 }

@@ -7,22 +7,22 @@ export { type RestoreVerdict, verdictOnFile, verdictOnStream } from './trial-res
 export const localCommands: readonly CommandEntry[] = [
   {
     name: 'serve',
-    description: 'run a node: standalone, or one of a cluster',
+    description: 'run a node, standalone or in a cluster',
     load: async io => (await import('./serve.js')).serveCommand(io),
   },
   {
     name: 'check',
-    description: 'verify the log and the state of a stopped node, or a backup',
+    description: "verify a stopped node's Raft log and database, or a backup",
     load: async io => (await import('./check.js')).checkCommand(io),
   },
   {
     name: 'restore',
-    description: 'restore a backup into an empty directory, as the first member of a new cluster',
+    description: 'restore a backup into an empty directory, as the first node of a new cluster',
     load: async io => (await import('./restore.js')).restoreCommand(io),
   },
   {
     name: 'downgrade',
-    description: 'prepare a stopped node for an earlier release, while the upgrade is held',
+    description: 'roll a stopped node back to an earlier release, during an upgrade hold',
     load: async io => (await import('./downgrade.js')).downgradeCommand(io),
   },
 ]

@@ -8,7 +8,7 @@ export type InitOptions = MachineOptions & { readonly yes?: boolean }
 export function initCommand(io: ProcessIo): Command {
   return withMachineOptions(new Command('init'))
     .description('make this machine the first node of a cluster; a single node keeps its data')
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not prompt for confirmation')
     .action(async (options: InitOptions) =>
       (await import('./init-cluster.js')).initCluster(options, io),
     )

@@ -10,12 +10,12 @@ const DEFAULT_TIMEOUT_SECONDS = 60
 export function joinCommand(io: ProcessIo): Command {
   return (
     withMachineOptions(new Command('join'))
-      .description('make this machine a member of the cluster that has invited it')
+      .description('join this machine to a cluster, using an invitation')
       // Several words, as a paste may have wrapped it.
       .argument('[token...]', 'from ipam cluster invite (default: read from standard input)')
       .option(
         '--timeout <seconds>',
-        'how long to wait for a leader, and for the vote',
+        'how long to wait for a leader, and for this node to become a voter',
         positiveNumber,
         DEFAULT_TIMEOUT_SECONDS,
       )

@@ -52,15 +52,21 @@ export function withMachineOptions(command: Command): Command {
   return command
     .option(
       '--address <host>',
-      'name or address at which the others reach this machine (default: its only address)',
+      'name or address at which the other nodes reach this machine (default: its only address)',
     )
-    .option('--port <port>', `for clients (default: ${DEFAULT_PORT}, or the port in cluster.yaml)`)
-    .option('--raft-port <port>', `for the other nodes (default: ${DEFAULT_RAFT_PORT})`)
+    .option(
+      '--port <port>',
+      `port for clients (default: ${DEFAULT_PORT}, or the port in cluster.yaml)`,
+    )
+    .option('--raft-port <port>', `port for the other nodes (default: ${DEFAULT_RAFT_PORT})`)
     .option(
       '--dir <dir>',
-      'write cluster.yaml, secret and CA there, and start nothing (default: /etc/ipam, and restart the service)',
+      'write cluster.yaml, the secret and the CA to this directory, without starting a node (default: write to /etc/ipam and restart the service)',
     )
-    .option('--data-dir <dir>', 'with --dir: where log and state are kept (default: DIR/data)')
+    .option(
+      '--data-dir <dir>',
+      'with --dir: directory of the Raft log and the database (default: DIR/data)',
+    )
 }
 
 /** Changes nothing. @throws CommandError */

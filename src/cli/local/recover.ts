@@ -25,11 +25,13 @@ const KEEP_OFF =
   'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses. Recover on one machine only.'
 
 export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Command {
-  return withDirectoryOptions(new Command('recover'), 'where its log and state are kept')
-    .description('turn a stopped node into a new cluster when the majority is permanently lost')
+  return withDirectoryOptions(new Command('recover'), 'directory of the Raft log and the database')
+    .description(
+      'disaster recovery: turn a stopped node into a new cluster after permanent quorum loss',
+    )
     .option('--dry-run', 'only show what data this node has, to compare the surviving nodes')
     .option('--yes', 'recover; changes that only the other nodes had are lost')
-    .option('--force', 'recover although another member still answers')
+    .option('--force', 'recover even if another node still responds, at the risk of split brain')
     .option('--json', 'print the report as JSON')
     .action(async (options: RecoverOptions) => {
       const dataDir = dataDirectoryOf(options, environment)

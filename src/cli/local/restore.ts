@@ -21,12 +21,12 @@ type RestoreOptions = DirectoryOptions & {
 }
 
 export function restoreCommand({ stdout, environment }: ProcessIo): Command {
-  return withDirectoryOptions(new Command('restore'), 'the empty directory')
-    .argument('<file>', 'the backup')
-    .option('--node-id <id>', 'the id of the member (default: as for ipam serve)', nodeIdOf)
+  return withDirectoryOptions(new Command('restore'), 'empty directory to restore into')
+    .argument('<file>', 'backup file')
+    .option('--node-id <id>', 'id of the restored node (default: as for ipam serve)', nodeIdOf)
     .option(
       '--old-secret-file <file>',
-      "a secret that the backup was sealed with: seal its values anew with this node's (repeatable)",
+      "file with a secret that encrypted values in the backup; they are re-encrypted with this node's secret (repeatable)",
       (file: string, earlier: readonly string[] = []) => [...earlier, file],
     )
     .option('--json', 'print what was restored as JSON')

@@ -11,7 +11,7 @@ import {
 } from './data-directory.js'
 
 export function resumeCommand({ stdout, environment }: ProcessIo): Command {
-  return withDirectoryOptions(new Command('resume'), 'where its log and state are kept')
+  return withDirectoryOptions(new Command('resume'), 'directory of the Raft log and the database')
     .description('let a stopped node serve again, if recovering its cluster was a mistake')
     .action(async (options: DirectoryOptions) => {
       const dataDir = dataDirectoryOf(options, environment)

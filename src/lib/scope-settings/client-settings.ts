@@ -35,7 +35,7 @@ export const ofClients = {
   ntpServers: {
     name: 'ntp_servers',
     description: 'Option 42.',
-    ...several('address', { usage: '--ntp <addresses>', help: 'time servers' }),
+    ...several('address', { usage: '--ntp <addresses>', help: 'NTP servers' }),
   },
   search: {
     name: 'search',
@@ -84,7 +84,10 @@ export const ofClients = {
     name: 'send_hostname',
     description: 'Tell a static address its host name, as option 12. Keeps its value when omitted.',
     added: { version: SETTINGS_VERSION, absent: false },
-    ...onOrOff(false, { usage: '--send-hostname', help: 'tell a static address its host name' }),
+    ...onOrOff(false, {
+      usage: '--send-hostname',
+      help: 'send the host name to clients with a static address',
+    }),
     line: { label: 'host name', text: isSent => (isSent ? 'sent' : '') },
   },
   alwaysSend: {
@@ -94,7 +97,7 @@ export const ofClients = {
     added: { version: SETTINGS_VERSION, absent: [] },
     ...optionCodes({
       usage: '--always-send <options>',
-      help: 'also to clients that do not ask: 26,wpad',
+      help: 'options to send even if the client does not request them, such as 26,wpad',
     }),
   },
 } satisfies Record<string, Setting<unknown>>

@@ -72,7 +72,7 @@ const table = {
     added: { version: SETTINGS_VERSION, absent: [] },
     ...several('place', {
       usage: '--shares-wire-with <networks>',
-      help: "other networks on the same wire, or a relay's address",
+      help: "other networks on the same segment (a shared network), or a relay's address",
     }),
   },
 } satisfies Record<string, Setting<unknown>>
