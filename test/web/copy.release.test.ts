@@ -20,7 +20,7 @@ t.test('a site is copied with both families', { skip: noBrowser }, async t => {
   await page.getByText(/must be an IPv6 \/48/).waitFor()
   await page.getByLabel('Copy 2001:db8:3::/48 to').fill('2001:db8:4::/48')
   await page.getByRole('button', { name: 'Preview' }).click()
-  await page.getByText('Hosts and names of gateways, which are not copied: 1.').waitFor()
+  await page.getByText('gateway names are not copied (1 in the source).').waitFor()
   await page.getByText('from 10.0.10.0/24').waitFor()
   t.same(await cidrs(), before, 'the preview changes nothing')
 
