@@ -26,7 +26,8 @@ export type Topic = {
   readonly words?: { readonly [code: string]: string }
 }
 
-const REPLACE = 'Use another node, and [replace](../operate/cluster.md#replace-a-failed-node) this node.'
+const REPLACE =
+  'Use another node, and [replace](../operate/cluster.md#replace-a-failed-node) this node.'
 
 export const topics: readonly Topic[] = [
   {
