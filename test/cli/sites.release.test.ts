@@ -162,7 +162,7 @@ t.test('a grant offers the rest of the site, and a refusal mentions grants', asy
   const note = 'You see only what your grants'
   const [ann, bob] = tokens.map(IPAM_API_TOKEN => ({ IPAM_API_TOKEN }))
   const steps: readonly Step[] = [
-    ['vlan list', new RegExp(`10 +.number only. +- +10.1.0.0/24.*${note}`, 's')],
+    ['vlan list', new RegExp(`No VLANs found.*${note}`, 's')],
     ['network add 10.1.7.0/24 --vlan berlin/10', note, 1],
     ['allocate -n 2001:db8:1:10::/64', note, 1],
     ['allocate -n 2001:db8:7::/64', note, 1],

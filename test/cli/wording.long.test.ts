@@ -10,10 +10,14 @@ import { t } from '../support/tap.js'
 
 type Run = (line: string, printed?: string | RegExp, code?: number) => Promise<string>
 
-async function start(t: Test): Promise<Run> {
+async function start(t: Test, columns: number | null = null): Promise<Run> {
   const { harness } = await startImportServer(t, await openGateway(t))
   return async (line, printed = /./, code = 0) => {
-    const ended = await ipam(line.split(' '), { IPAM_SERVER: harness.url })
+    const ended = await ipam(
+      line.split(' '),
+      { IPAM_SERVER: harness.url },
+      { isTerminal: false, columns },
+    )
     const text = ended.out + ended.err
     t.match({ code: ended.code, printed: text }, { code, printed }, line)
     return text
@@ -63,8 +67,14 @@ t.test('a list with spaces is refused with a hint about commas', async t => {
   await run('zone add lab.example --networks 10.0.0.0/24,10.0.1.0/24')
 })
 
-t.test('only the table lists VLAN numbers that come from no pool', async t => {
+t.test('a piped table lists only the VLANs of pools', async t => {
   const run = await start(t)
+  await run('network add 10.0.0.0/24 --vlan 10')
+  await run('vlan list', 'No VLANs found')
+})
+
+t.test('the table on a terminal also lists VLAN numbers that come from no pool', async t => {
+  const run = await start(t, 120)
   await run('network add 10.0.0.0/24 --vlan 10')
   await run('vlan list', /10 +\(number only\) +- +10.0.0.0\/24/)
   await run('vlan list --json', /^\[\]\n$/)

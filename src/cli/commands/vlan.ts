@@ -71,8 +71,9 @@ function listCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     if (pool !== undefined) await requireVlanPool(client, pool)
     const vlans = await readVlans(client)
-    // Programs expect every row to have an id and a pool, so only tables list the bare numbers.
-    const bare = isHumanReadable(output) && pool === undefined ? await readBareNumbers(client) : []
+    // Programs expect every row to have an id and a pool, so only a terminal gets the bare numbers.
+    const isTerminalTable = isHumanReadable(output) && output.columns !== null
+    const bare = isTerminalTable && pool === undefined ? await readBareNumbers(client) : []
     const rows = [...vlans, ...bare]
       .filter(vlan => pool === undefined || vlan.pool_name === pool)
       .sort((a, b) => Number(a.value) - Number(b.value))
