@@ -145,7 +145,7 @@ export class Access {
     idempotency: IdempotencyKey | null,
     version = 1,
   ): Promise<Outcome> {
-    const writes = MemberWrites.of(this)
+    const writes = MemberWrites.ofCommand(this, command)
     if (writes?.needsCheck(command)) {
       await this.read()
       const isRetry = idempotency !== null && this.storedOutcome(idempotency) !== null

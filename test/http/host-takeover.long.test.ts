@@ -128,4 +128,9 @@ t.test('a member sets an Ansible setting only if it is defined', async t => {
   t.match(preview.json, { summary: { refused: 0 } })
   await admin(`DELETE /api/custom-fields/${field.id}`)
   t.match(await anna(`POST imports/${preview.json.id}/apply`, {}), SETTING_REFUSED)
+  t.match(
+    await admin(`POST imports/${preview.json.id}/apply`, {}),
+    SETTING_REFUSED,
+    'her rights count',
+  )
 })

@@ -45,6 +45,17 @@ export class MemberWrites {
     return rolePermissions[role].has('update') ? null : new MemberWrites(access, id)
   }
 
+  /** A stored import runs with the rights of the user who uploaded it, even if an admin applies it. */
+  static ofCommand(access: Access, command: Command): MemberWrites | null {
+    const own = MemberWrites.of(access)
+    if (own !== null || command.type !== 'import.apply' || access.isOpen) return own
+    const { internal, identities } = access.service
+    const authorId = internal.store.reads.imports.import(command.uid)?.userId ?? null
+    const author = authorId === null ? null : identities.user(authorId)
+    if (!author || rolePermissions[author.role].has('update')) return null
+    return new MemberWrites(access, author.id)
+  }
+
   /** False for most commands, which can then be proposed without a read. */
   needsCheck(command: Step): boolean {
     if (command.type === 'bulk' || command.type === 'transaction')
