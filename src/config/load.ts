@@ -53,6 +53,8 @@ export type Config = {
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
   readonly electionMs: number
+  /** Preference for this node as the leader; higher is preferred. */
+  readonly priority: number
   readonly uncommittedBytesMax: number
   readonly compactEntries: number
   readonly tailEntries: number
@@ -300,6 +302,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
     electionMs,
+    priority: values['raft.priority'] as number,
     uncommittedBytesMax: values['raft.uncommitted_bytes_max'] as number,
     compactEntries: values['raft.compact_entries'] as number,
     tailEntries: values['raft.tail_entries'] as number,

@@ -127,6 +127,14 @@ export const optionTable = [
     help: 'Election timeout. A node starts an election when it has not heard from a leader for between one and two timeouts. The timeout doubles with each failed election, up to 16 times this value. Set it to at least eight heartbeat intervals',
   },
   {
+    key: 'raft.priority',
+    type: 'integer',
+    default: 0,
+    min: 0,
+    unknownTo: '1.4.0',
+    help: 'Preference for this node as the leader. The leader transfers leadership to a healthy voter that has a higher priority. Any voter can still be elected. If the nodes share one configuration file, set the environment variable on each node instead',
+  },
+  {
     key: 'raft.uncommitted_bytes_max',
     type: 'bytes',
     default: '64MiB',
