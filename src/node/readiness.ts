@@ -9,6 +9,9 @@ const LEADERLESS_MS_MAX = 10_000
 /** Maximum lag behind the leader's commit index, in entries. */
 const LAG_ENTRIES_MAX = 10_000
 
+/** The one check that a node may fail although it can serve. */
+const SLOW_DISK_CHECK = 'disk-speed'
+
 export type ReadinessDependencies = {
   readonly raft: Raft
   readonly store: StoreView
@@ -92,6 +95,11 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
       },
     },
   ]
+}
+
+/** Whether this node can answer requests, however slowly. It never depends on the readiness of other nodes. */
+export function canServe(checks: readonly ReadinessCheck[]): boolean {
+  return checks.every(({ name, check }) => name === SLOW_DISK_CHECK || check() === null)
 }
 
 /** If there is no leader because disks were restored from older copies, says so and what to do; otherwise null. */

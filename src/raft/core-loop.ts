@@ -211,6 +211,8 @@ export class CoreLoop {
       progress: core.progress,
       diskWaitMs: this.#diskWatch.waitMs,
       diskStalled: this.diskStalled,
+      diskSlow: this.#diskWatch.slow,
+      fsyncMs: this.#diskWatch.fsyncMs,
       leaderHeardMs: leads ? 0 : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),
       leaderCommit: leads ? core.commit : this.contact.commit,
       clockSkewMs: leads ? this.#entryClock.skewMs(core.membership) : undefined,

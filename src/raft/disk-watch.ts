@@ -1,7 +1,23 @@
-// Detects a hung disk by timing the current log store call.
+// Judges the log's disk by timing the calls to the log store.
+//
+// A disk is *stalled* while one call is overdue, and *slow* while stalls keep recurring. The two are separate because a
+// stalled node refuses requests and does not campaign. If that outlasted the call, a cluster whose disks all take 1.5 s
+// per write would serve nothing and elect nobody. "Slow" forbids nothing: it only says that another node may do better.
 import type { RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { Log } from './ports.js'
+
+/** A stall this soon after the previous one makes the disk slow. A single stall, as during a VM snapshot, does not. */
+const REPEATED_STALL_MS = 60_000
+/** A slow disk has recovered after this long without a stall, provided that it has since completed a write in time. */
+const RECOVERY_MS = 30_000
+/**
+ * Silence is weaker evidence than a timely write: with one write every 45 s, a bad disk would otherwise recover between
+ * any two of them. There is still a limit, or a repaired disk in an idle cluster would count as slow forever.
+ */
+const IDLE_RECOVERY_MS = 300_000
+/** The number of recent writes whose median is reported. */
+const FSYNC_SAMPLES = 15
 
 export type DiskWatchOptions = {
   readonly tickMs: number
@@ -24,6 +40,13 @@ export class DiskWatch {
   /** Ticks since the current call began; null if no call is in progress. */
   #ticks: number | null = null
   #stalled = false
+  #slow = false
+  /** Time since the last stall ended. */
+  #sinceStallMs = Number.POSITIVE_INFINITY
+  #wasLastWriteTimely = true
+  readonly #fsyncSamplesMs: number[] = []
+  /** Cached, since the status is read far more often than the log is written; null if it must be computed. */
+  #medianMs: number | null = null
 
   constructor(options: DiskWatchOptions, dependencies: DiskWatchDependencies) {
     this.#options = options
@@ -32,6 +55,17 @@ export class DiskWatch {
 
   get stalled(): boolean {
     return this.#stalled
+  }
+
+  get slow(): boolean {
+    return this.#slow
+  }
+
+  /** The median duration of recent synced writes; null before the first. Unlike a mean, one stall does not move it. */
+  get fsyncMs(): number | null {
+    const samples = this.#fsyncSamplesMs
+    this.#medianMs ??= Float64Array.from(samples).sort()[(samples.length - 1) >> 1] ?? null
+    return this.#medianMs
   }
 
   /** Duration of the current call; 0 when there is none. */
@@ -53,15 +87,39 @@ export class DiskWatch {
     log.info({ waitedMs }, 'the log disk is responding again')
   }
 
+  /** Records a completed synced write. */
+  recordFsync(durationMs: number): void {
+    this.#wasLastWriteTimely = durationMs < this.#options.diskStallMs
+    this.#fsyncSamplesMs.push(durationMs)
+    if (this.#fsyncSamplesMs.length > FSYNC_SAMPLES) this.#fsyncSamplesMs.shift()
+    this.#medianMs = null
+  }
+
   /** Called on each tick, before the Raft core gets it. */
   tick(): void {
-    if (this.#ticks === null) return
-    this.#ticks += 1
-    if (this.#stalled || this.waitMs < this.#options.diskStallMs) return
+    if (this.#ticks !== null) this.#ticks += 1
+    if (this.#stalled) return
+    this.#sinceStallMs += this.#options.tickMs
+    if (this.#ticks !== null && this.waitMs >= this.#options.diskStallMs) this.#beginStall()
+    else if (this.#slow) this.#checkRecovery()
+  }
+
+  #beginStall(): void {
     const { core, log, metrics } = this.#dependencies
     this.#stalled = true
     core.setDiskStalled(true)
     metrics.diskStallsTotal?.()
     log.warn({ waitedMs: this.waitMs }, 'the log disk is not responding')
+    if (!this.#slow && this.#sinceStallMs <= REPEATED_STALL_MS) {
+      this.#slow = true
+      log.warn({ fsyncMs: this.fsyncMs }, 'the log disk is slow: it stalled twice within a minute')
+    }
+    this.#sinceStallMs = 0
+  }
+
+  #checkRecovery(): void {
+    if (this.#sinceStallMs < (this.#wasLastWriteTimely ? RECOVERY_MS : IDLE_RECOVERY_MS)) return
+    this.#slow = false
+    this.#dependencies.log.info({ fsyncMs: this.fsyncMs }, 'the log disk is no longer slow')
   }
 }

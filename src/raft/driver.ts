@@ -54,6 +54,10 @@ export type RaftStatus = RaftNodeStatus & {
   readonly diskWaitMs: number
   /** The current log store call has exceeded `diskStallMs`. */
   readonly diskStalled: boolean
+  /** The disk has stalled repeatedly and has not recovered yet. Unlike `diskStalled`, it stays set between writes. */
+  readonly diskSlow: boolean
+  /** The median duration of recent synced writes to the log; null before the first. */
+  readonly fsyncMs: number | null
   /** Nodes, possibly including this one, whose disk was rolled back or whose history differs. */
   readonly conflicts?: SeenConflicts | undefined
 }

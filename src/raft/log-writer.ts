@@ -28,11 +28,16 @@ export class LogWriter {
 
   /** @param done called when the Write is on disk; never after an error */
   write({ hardState, entries, mustSync }: Write, done: () => void): void {
-    const { logStore, clock, metrics } = this.#dependencies
+    const { logStore, clock, metrics, watch } = this.#dependencies
     const startedMs = clock.monotonicMs()
-    const work = () => logStore.append({ hardState, entries, sync: mustSync || entries.length > 0 })
+    const sync = mustSync || entries.length > 0
+    const work = () => logStore.append({ hardState, entries, sync })
     this.#runWatched(work, () => {
-      metrics.logWriteSeconds?.((clock.monotonicMs() - startedMs) / 1000)
+      const durationMs = clock.monotonicMs() - startedMs
+      // A write without entries stores a term or a vote, which takes three syncs. Counting those would make a 10 ms
+      // disk look like a 30 ms disk after a few elections.
+      if (entries.length > 0) watch.recordFsync(durationMs)
+      metrics.logWriteSeconds?.(durationMs / 1000)
       metrics.logWriteEntries?.(entries.length)
       done()
     })
