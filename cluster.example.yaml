@@ -127,6 +127,10 @@ raft:
   # The timeout doubles with each failed election, up to 16 times this value. Set it to at least eight heartbeat
   # intervals.
   election: 400ms
+  # Preference for this node as the leader. The leader transfers leadership to a healthy voter that has a higher
+  # priority. Any voter can still be elected. If the nodes share one configuration file, set the environment variable on
+  # each node instead.
+  priority: 0
   # Maximum total size of the writes that are waiting for a quorum. Further writes are refused with 503.
   uncommitted_bytes_max: 64MiB
   # The Raft log is compacted when this many entries, or 32 MiB, can be removed.
