@@ -49,6 +49,7 @@ export type GatewayDependencies = Pick<MemberFactsDependencies, 'machine'> & {
   readonly store: StoreView
   readonly clock: Clock
   readonly log: Log
+  readonly peerLinks?: GatewayView['peerLinks']
   /** Highest command version that every member can apply. Called on the leader; defaults to this build's version. */
   readonly versionLimit?: () => number
   /**
@@ -67,6 +68,7 @@ export class Gateway implements GatewayView {
   readonly #leaderViews: LeaderViewExchange
   /** Asks other members for their host name, disk usage and clock. */
   readonly memberFacts: GatewayView['memberFacts']
+  readonly peerLinks: GatewayView['peerLinks']
   readonly #memberFacts: MemberFactsExchange
   readonly #unsubscribe: (() => void)[]
   /** Commands to forward to the leader at the end of this event loop turn, if they are still pending. */
@@ -84,6 +86,7 @@ export class Gateway implements GatewayView {
     this.#leaderViews = new LeaderViewExchange(options, dependencies)
     this.#memberFacts = new MemberFactsExchange(options, dependencies)
     this.memberFacts = (nodeIds, timeoutMs) => this.#memberFacts.ask(nodeIds, timeoutMs)
+    this.peerLinks = dependencies.peerLinks
     this.#unsubscribe = [
       dependencies.store.onApplied(requests => this.#onApplied(requests)),
       dependencies.raft.onStatus(status => this.#onStatus(status)),

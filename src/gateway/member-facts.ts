@@ -1,6 +1,13 @@
 // Lets any node collect host information (name, disk usage, clock) from the others over the peer links.
 import { type Deferred, deferred, isCertificateEnd } from '../lib/index.js'
-import type { Clock, NodeId, Raft, RefusedCopy } from '../raft/index.js'
+import {
+  type Clock,
+  linkStates,
+  type NodeId,
+  type PeerLinkHealth,
+  type Raft,
+  type RefusedCopy,
+} from '../raft/index.js'
 import { FRAME_LIST_MAX, isCount, packr, unpackFrame } from './frame-fields.js'
 import { type ForeignNode, foreignKinds, type MachineFacts, type NodeFacts } from './types.js'
 
@@ -100,7 +107,13 @@ export class MemberFactsExchange {
       copies = null,
       heldSinceMs = null,
       tooOldIds = null,
+      diskSlow = null,
+      fsyncMs = null,
+      priority = null,
+      canServe = null,
+      links = null,
     } = await this.#readLocalFacts()
+    // New facts go at the end, where earlier releases ignore them.
     const body = [
       clock.wallMs(),
       name,
@@ -118,6 +131,11 @@ export class MemberFactsExchange {
       copies,
       heldSinceMs,
       tooOldIds,
+      diskSlow,
+      fsyncMs,
+      priority,
+      canServe,
+      links,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -142,6 +160,11 @@ export class MemberFactsExchange {
       copies,
       heldSinceMs,
       tooOldIds,
+      diskSlow,
+      fsyncMs,
+      priority,
+      canServe,
+      links,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -162,6 +185,11 @@ export class MemberFactsExchange {
       ...(isListOf(copies, isRefusedCopy) && { copies }),
       ...(isCount(heldSinceMs) && { heldSinceMs }),
       ...(isListOf(tooOldIds, isCount) && { tooOldIds }),
+      ...(typeof diskSlow === 'boolean' && { diskSlow }),
+      ...(isNumber(fsyncMs) && { fsyncMs }),
+      ...(isNumber(priority) && { priority }),
+      ...(typeof canServe === 'boolean' && { canServe }),
+      ...(isListOf(links, isLinkHealth) && { links }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)
@@ -179,6 +207,19 @@ export class MemberFactsExchange {
 
 function isListOf<T>(value: unknown, isItem: (item: unknown) => item is T): value is T[] {
   return Array.isArray(value) && value.length <= FRAME_LIST_MAX && value.every(isItem)
+}
+
+function isNumber(value: unknown): value is number {
+  return Number.isFinite(value)
+}
+
+function isLinkHealth(value: unknown): value is PeerLinkHealth {
+  const { nodeId, outgoing, incoming, roundTripMs } = (value ?? {}) as Record<string, unknown>
+  return (
+    isCount(nodeId) &&
+    [outgoing, incoming].every(state => linkStates.some(known => known === state)) &&
+    (roundTripMs === null || isNumber(roundTripMs))
+  )
 }
 
 function isTextPair(value: unknown): value is [string, string] {

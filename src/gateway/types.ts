@@ -1,7 +1,7 @@
 // The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
 import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
 import type { CertificateEnd } from '../lib/index.js'
-import type { RefusedCopy } from '../raft/index.js'
+import type { PeerLinkHealth, RefusedCopy } from '../raft/index.js'
 
 /**
  * `linearizable`: the leader confirms its commit index with a quorum first.
@@ -136,6 +136,16 @@ export type MachineFacts = {
   readonly certificateEnds?: readonly CertificateEnd[]
   /** Those of `dns.listen` on which it cannot listen yet, with the system's code for why. */
   readonly dnsWaiting?: readonly (readonly [address: string, code: string])[]
+  /** Whether its disk is persistently slow. This and the following facts are absent up to release 1.4.0. */
+  readonly diskSlow?: boolean
+  /** How long its recent log syncs took. Absent before the first one. */
+  readonly fsyncMs?: number
+  /** Its `raft.priority`. */
+  readonly priority?: number
+  /** Whether it passes every readiness check except the one for a slow disk. False while it stops. */
+  readonly canServe?: boolean
+  /** Its connections with each of its peers. */
+  readonly links?: readonly PeerLinkHealth[]
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */
@@ -156,6 +166,8 @@ export interface GatewayView {
    * @throws GatewayError no-leader, overloaded, stopping
    */
   leaderView(timeoutMs: number): Promise<LeaderView>
+  /** This node's connections with its peers. Absent if the transport does not track them. */
+  readonly peerLinks?: (() => readonly PeerLinkHealth[]) | undefined
   /** Returns the facts of the nodes that answer in time. Only nodes that support command version 7 answer. */
   memberFacts(
     nodeIds: readonly number[],

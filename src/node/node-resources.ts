@@ -75,6 +75,8 @@ export type RunningMember = {
   /** Detects that this node's disk was rolled back. */
   readonly conflicts: HistoryConflictHandler
   readonly dhcpDesk: NodeDhcpDesk
+  /** What peers are told. `canServe` is replaced once the readiness checks exist, and returns false until then. */
+  readonly serving: { canServe: () => boolean }
   /** null without `secret_file`. */
   readonly secretWatch: SecretWatch | null
   readonly registry: ReturnType<typeof createRegistry>

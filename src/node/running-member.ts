@@ -65,7 +65,8 @@ export function startMember(opened: NodeResources): RunningMember {
   closing.add('raft', () => driver.stop())
   const selfCheck = startSelfCheck(directory, { log, fail })
   closing.add('check of the state', () => selfCheck.close())
-  const gateway = createGateway(opened, driver, { selfCheck, snapshotGate })
+  const serving = { canServe: () => false }
+  const gateway = createGateway(opened, driver, { selfCheck, snapshotGate, serving })
   closing.add('gateway', () => gateway.close())
   const comparisonDependencies = {
     raft: driver,
@@ -81,7 +82,16 @@ export function startMember(opened: NodeResources): RunningMember {
   closing.add('comparison of states', () => comparison.close())
   const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)
   const secretWatch = SecretWatch.start(opened, driver)
-  const member = { driver, gateway, comparison, conflicts, dhcpDesk, secretWatch, registry }
+  const member = {
+    driver,
+    gateway,
+    comparison,
+    conflicts,
+    dhcpDesk,
+    serving,
+    secretWatch,
+    registry,
+  }
   addGauges(opened, member)
   if (config.authority !== null)
     closing.add('list of members', keepMembersFile(config.dataDirectory, store, log))
@@ -156,12 +166,17 @@ function createGateway(
   {
     selfCheck,
     snapshotGate,
-  }: { readonly selfCheck: SelfCheck; readonly snapshotGate: SnapshotGate },
+    serving,
+  }: Pick<RunningMember, 'serving'> & {
+    readonly selfCheck: SelfCheck
+    readonly snapshotGate: SnapshotGate
+  },
 ): Gateway {
   const { config, log, nodeLog } = opened
   const { store } = opened.state
   const { transport } = opened.joining
   const signIn = signInFacts(config)
+  const peerLinks = () => (transport instanceof WsTransport ? transport.linkHealth : [])
   return new Gateway(gatewayOptions(config, nodeLog.directory.identity.startCount), {
     raft: driver,
     store,
@@ -184,9 +199,19 @@ function createGateway(
       ...keyFacts(opened, driver),
       ...holdFacts(opened),
       tooOldIds: snapshotGate.waitingIds(),
+      ...diskSpeedFacts(driver),
+      priority: config.priority,
+      canServe: serving.canServe(),
+      links: peerLinks(),
     }),
+    peerLinks,
     versionLimit: () => versionLimit(versionViewOf(opened, driver)),
   })
+}
+
+function diskSpeedFacts(driver: RaftDriver): Pick<MachineFacts, 'diskSlow' | 'fsyncMs'> {
+  const { diskSlow, fsyncMs } = driver.status()
+  return { diskSlow, ...(fsyncMs !== null && { fsyncMs }) }
 }
 
 function keyFacts(

@@ -87,5 +87,6 @@ export function notingFirstWrite(
     read: context => gateway.read(context),
     leaderView: timeoutMs => gateway.leaderView(timeoutMs),
     memberFacts: gateway.memberFacts,
+    peerLinks: gateway.peerLinks,
   }
 }

@@ -62,3 +62,23 @@ t.test('the ends of certificates, and DNS addresses that wait, reach the asker',
   const { first } = nodes(async () => ({ name: 'rack', ...disk, ...more }))
   t.has((await first.ask([2], 500)).get(2), more)
 })
+
+t.test('disk speed, priority, readiness and links reach the asker', async t => {
+  const more = {
+    diskSlow: false,
+    fsyncMs: 0.4,
+    priority: -1,
+    canServe: false,
+    links: [{ nodeId: 3, outgoing: 'down', incoming: 'up', roundTripMs: null }],
+  } as const
+  const { first } = nodes(async () => ({ name: 'rack', ...disk, ...more }))
+  t.hasStrict((await first.ask([2], 500)).get(2), more)
+})
+
+t.test('the facts that release 1.4.0 does not send are absent', async t => {
+  const { first } = nodes(async () => ({ name: 'rack', ...disk }))
+  const facts = first.ask([3], 500)
+  first.onFrame(3, packr.pack([6, 4, 1, [1, 'old', 5, 9, ...Array(12).fill(null)]]))
+  const names = Object.keys((await facts).get(3) ?? {})
+  t.strictSame(names, ['name', 'diskUsedBytes', 'diskTotalBytes', 'clockAheadMs'])
+})

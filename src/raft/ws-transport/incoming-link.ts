@@ -13,6 +13,7 @@ import type { PeerTraffic } from './peer-traffic.js'
 /** `onMessages` receives Raft messages, and `onApplication` all others, such as forwarded commands. */
 export type IncomingLinkEvents = {
   readonly onBroken: () => void
+  readonly onHeard: () => void
 } & Pick<TransportHandlers, 'onMessages' | 'onApplication'>
 
 export class IncomingLink {
@@ -44,9 +45,7 @@ export class IncomingLink {
     this.#context = context
     this.#events = events
     this.#socket.on('message', (data: Buffer, isBinary) => this.#receive(data, isBinary))
-    this.#socket.on('ping', () => {
-      this.#silentIntervals = 0
-    })
+    this.#socket.on('ping', () => this.#onHeard())
     this.#socket.on('close', () => {
       if (!this.#closed) this.#events.onBroken()
       this.#closed = true
@@ -81,10 +80,15 @@ export class IncomingLink {
     await closeGracefully(this.#socket, this.#context)
   }
 
+  #onHeard(): void {
+    this.#silentIntervals = 0
+    this.#events.onHeard()
+  }
+
   #receive(data: Buffer, isBinary: boolean): void {
     if (this.#closed || !this.#reading) return
     const { counters, clock } = this.#context
-    this.#silentIntervals = 0
+    this.#onHeard()
     this.#traffic.heardMs = clock.monotonicMs()
     counters.framesReceived += 1
     counters.frameBytesReceived += data.byteLength

@@ -8,6 +8,7 @@ import { writeAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
 import { FRAME_ITEMS_MAX } from './limits.js'
 import { answersPing, closeGracefully, type LinkContext } from './link-context.js'
+import { LinkMonitor } from './link-monitor.js'
 import { encodeMessage } from './message-codec.js'
 import type { PeerTraffic } from './peer-traffic.js'
 
@@ -24,8 +25,11 @@ export type OutgoingLinkEvents = {
 const ITEM_OVERHEAD_BYTES = 64
 /** The largest MessagePack encoding of a number. */
 const NUMBER_BYTES = 9
+/** The prefix of a ping's payload that carries the time at which it was sent. */
+const TIMED_PING = 'sent '
 
 export class OutgoingLink {
+  readonly monitor = new LinkMonitor()
   #target: PeerAddress
   /** Selects the peer address that is in use or will be tried next. */
   #addressIndex = 0
@@ -127,7 +131,8 @@ export class OutgoingLink {
 
   /** Pings the peer; `onAlive` fires if it responds. */
   probe(): void {
-    this.#socket?.ping()
+    // A pong echoes the payload (RFC 6455, 5.5.3), so peers of every release can be timed.
+    this.#socket?.ping(`${TIMED_PING}${this.#context.clock.monotonicMs()}`)
   }
 
   async answersPing(): Promise<boolean> {
@@ -148,10 +153,11 @@ export class OutgoingLink {
 
   /** Called every `pingMs`. Counts missed pings rather than time, so that a local stall is not blamed on the peer. */
   onPingInterval(): void {
+    this.monitor.onPingInterval()
     if (this.#socket === null) return
     this.#pingsMissed += 1
     if (this.#pingsMissed > this.#context.limits.pingsMissedMax) this.#socket.terminate()
-    else this.#socket.ping()
+    else this.probe()
   }
 
   /** Flushes and closes permanently. No further events are emitted. */
@@ -176,7 +182,9 @@ export class OutgoingLink {
     this.#pingsMissed = 0
     counters.linksOpened += 1
     socket.on('close', () => this.#onClose(socket))
-    socket.on('pong', () => {
+    this.monitor.onHeard('outgoing')
+    socket.on('pong', (payload: Buffer) => {
+      this.#recordPong(payload.toString())
       this.#pingsMissed = 0
       this.#traffic.heardMs = clock.monotonicMs()
       if (this.#socket === socket) this.#events.onAlive()
@@ -188,7 +196,15 @@ export class OutgoingLink {
     })
     // Our identity may have changed during the handshake.
     this.announce(this.#context.policy.self())
+    this.probe()
     this.#events.onOpen(peer)
+  }
+
+  #recordPong(payload: string): void {
+    this.monitor.onHeard('outgoing')
+    if (!payload.startsWith(TIMED_PING)) return
+    const elapsedMs = this.#context.clock.monotonicMs() - Number(payload.slice(TIMED_PING.length))
+    if (elapsedMs >= 0) this.monitor.onRoundTrip(elapsedMs)
   }
 
   #onClose(socket: WebSocket): void {

@@ -13,6 +13,7 @@ import { IncomingLink } from './incoming-link.js'
 import { LINK_LIMITS, type LinkLimits } from './limits.js'
 import type { LinkContext, PeerTls } from './link-context.js'
 import { LinkKeys, type LinkSecrets } from './link-keys.js'
+import type { PeerLinkHealth } from './link-monitor.js'
 import { type ListenAddress, PeerListener } from './listener.js'
 import { MESSAGES_CHANNEL, OutgoingLink } from './outgoing-link.js'
 import type { PeerPolicy } from './peer-policy.js'
@@ -125,6 +126,12 @@ export class WsTransport implements Transport {
       outgoing: link.isOpen,
       incoming: this.#incoming.has(nodeId),
     }))
+  }
+
+  get linkHealth(): readonly PeerLinkHealth[] {
+    return [...this.#peers].map(([nodeId, { link }]) =>
+      link.monitor.health(nodeId, { outgoing: link.isOpen, incoming: this.#incoming.has(nodeId) }),
+    )
   }
 
   /** Covers only the peers given to `setPeers`, so removed nodes drop out. */
@@ -340,6 +347,7 @@ export class WsTransport implements Transport {
       // Look up the handlers for each frame, since the link may predate the driver.
       onMessages: (from, messages) => this.#handlers.onMessages(from, messages),
       onApplication: (from, frame) => this.#handlers.onApplication(from, frame),
+      onHeard: () => this.#peers.get(nodeId)?.link.monitor.onHeard('incoming'),
       onBroken: () => {
         if (this.#incoming.get(nodeId) === link) this.#onIncomingBroken(nodeId)
       },
