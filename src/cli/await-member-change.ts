@@ -94,7 +94,7 @@ class ChangeWatch {
       timeoutMs: RESPONSE_TIMEOUT_MS,
       requestTimeoutSeconds: REQUEST_TIMEOUT_SECONDS,
     }
-    this.#request = { ...change.request, ...timeouts, idempotencyKey: randomUUID() }
+    this.#request = { ...timeouts, ...change.request, idempotencyKey: randomUUID() }
   }
 
   /** @returns a short progress message, or null when done */

@@ -188,4 +188,5 @@ export class MemberJob {
   }
 }
 
-const TRANSFER_MS = 1_000
+/** A transfer takes up to three round trips, which may each take 600 ms between sites. */
+const TRANSFER_MS = 2_000

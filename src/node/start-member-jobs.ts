@@ -1,6 +1,13 @@
-// Starts the leader's jobs that change who is a member.
-import { jobWakeups, MemberJob, memberJobDefaults, startInvitationJob } from '../effects/index.js'
+// Starts the leader's jobs that change who is a member, and who leads.
+import {
+  jobWakeups,
+  MemberJob,
+  memberJobDefaults,
+  PriorityJob,
+  startInvitationJob,
+} from '../effects/index.js'
 import { systemClock } from '../raft/index.js'
+import { handOverLeadership } from './hand-over.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 
 /** @returns what stops them */
@@ -26,5 +33,27 @@ export function startMemberJobs(
   return () => {
     members.close()
     void invitations.close()
+  }
+}
+
+/** @returns a function that hands over leadership before the node stops */
+export function startPriorityJob(
+  { config, state: { store }, closing, log }: NodeResources,
+  { gateway, driver }: RunningMember,
+): () => Promise<void> {
+  const common = { raft: driver, clock: systemClock }
+  const job = new PriorityJob(config, {
+    ...common,
+    gateway,
+    log,
+    // The state cannot be read at these times, which must not keep the node from stopping.
+    addressBook: () =>
+      store.hasFailed() || store.isLoading ? [] : (store.reads.cluster()?.members ?? []),
+    onWake: jobWakeups(store, driver),
+  })
+  closing.add('priority job', () => job.close())
+  return () => {
+    job.close()
+    return handOverLeadership(config, { ...common, successors: () => job.successors() })
   }
 }

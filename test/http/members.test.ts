@@ -259,3 +259,27 @@ t.test('a transfer request is repeated to a leader elected in the meantime', asy
   t.equal((await answer).status, 204)
   t.same(harness.leadershipTransfers, [3, 3])
 })
+
+t.test('a transfer warns if a priority will reverse it', async t => {
+  const harness = await start(t)
+  harness.raftStatus = { ...harness.raftStatus, leaderId: 3 }
+  const machine = { name: null, diskUsedBytes: null, diskTotalBytes: null, clockAheadMs: 0 }
+  const warningsWith = async (...priorities: (number | null)[]): Promise<unknown> => {
+    harness.gateway.facts = new Map(
+      priorities.map((priority, index) => [
+        index + 1,
+        { ...machine, ...(priority !== null && { priority }) },
+      ]),
+    )
+    const { status, headers } = await harness.call('POST', '/api/v1/cluster/transfer', {
+      node_id: 3,
+    })
+    t.equal(status, 204)
+    return JSON.parse(headers.get('ipam-warnings') ?? '[]')
+  }
+  t.match(await warningsWith(1, 2, 0), [
+    { code: 'leader-not-preferred', details: { leader: 3, preferred: 2 } },
+  ])
+  t.same(await warningsWith(1, null, 1), [], 'an equal priority reverses nothing')
+  t.same(await warningsWith(1, 2, null), [], 'a leader of an older release stays')
+})

@@ -12,6 +12,8 @@ import { positiveNumber, wholeNumber } from '../parse.js'
 type Change = MemberChange & { readonly doneMessage: string }
 
 const NODES = '/api/v1/cluster/nodes'
+/** Long enough for distant nodes. A request that times out is repeated, which moves the leader again if it has no id. */
+const TRANSFER_TIMEOUT_SECONDS = 4
 
 export function memberCommands(io: ProcessIo): Command[] {
   const run = (command: Command, change: Change) => runChange(command, io, change)
@@ -128,7 +130,12 @@ function cancelRemoval(id: number): Change {
 function transferTo(id: number | undefined): Change {
   const body = id === undefined ? {} : { node_id: id }
   return {
-    request: { method: 'POST', path: '/api/v1/cluster/transfer', body },
+    request: {
+      method: 'POST',
+      path: '/api/v1/cluster/transfer',
+      body,
+      requestTimeoutSeconds: TRANSFER_TIMEOUT_SECONDS,
+    },
     doneMessage: 'Leadership is handed over.',
     removedNodeId: null,
     // The status does not record a transfer, so the request is repeated until a response confirms it.

@@ -7,6 +7,7 @@ import { noExtraFields } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import type { Answer } from '../route.js'
 import { allocationWarnings } from './allocation-warnings.js'
+import { clusterWarnings } from './cluster-warnings.js'
 import { hostWarnings } from './host-warnings.js'
 import { moveWarnings } from './move-warnings.js'
 import { nameWarnings } from './name-warnings.js'
@@ -19,6 +20,7 @@ import type { Sentences } from './sentences.js'
 export const WARNINGS_HEADER = 'IPAM-Warnings'
 
 const sentences: Sentences<Warning> = {
+  ...clusterWarnings,
   ...hostWarnings,
   ...moveWarnings,
   ...planWarnings,

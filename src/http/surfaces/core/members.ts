@@ -16,6 +16,7 @@ import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireCluster } from './cluster.js'
 import { checkAddress, KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
+import { priorityWarnings, votersPriorities } from './priority-warnings.js'
 import { ErrorBody } from './schemas.js'
 
 const tag = 'Cluster'
@@ -146,7 +147,12 @@ const transferLeader = defineRoute({
   handle: async (call, { body }) => {
     requireCluster(call)
     const { access, startedMs } = call
-    await transferLeadership(access, { nodeId: body.node_id ?? null, startedMs })
+    const { service } = access
+    const [priorities] = await Promise.all([
+      votersPriorities(service),
+      transferLeadership(access, { nodeId: body.node_id ?? null, startedMs }),
+    ])
+    access.warn(priorityWarnings(service.raft.status().leaderId, priorities))
     return { status: 204, body: null }
   },
 })
