@@ -42,7 +42,7 @@ t.test('while the node is not ready, browsers get a page of links without script
   harness.readinessChecks.push({ name: 'leader', check: () => 'no leader' })
   const { text, headers } = await harness.call('GET', '/', undefined, { accept: CHROME })
   const linked = [...text.matchAll(/href="([^"]+)"/g)].map(([, path]) => path ?? '')
-  for (const path of ['/docs', '/redoc', '/openapi.json', '/metrics', '/readyz'])
+  for (const path of ['/ui/', '/docs', '/redoc', '/openapi.json', '/metrics', '/readyz'])
     t.ok(linked.includes(path), path)
   for (const path of linked)
     t.equal((await harness.call('GET', path)).status, path === '/readyz' ? 503 : 200, path)

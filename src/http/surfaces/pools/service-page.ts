@@ -5,6 +5,7 @@ const style =
   'body { font: 16px/1.5 system-ui, sans-serif; margin: 2rem auto; max-width: 40rem; padding: 0 1rem; color: #222 }'
 
 const links: readonly (readonly [path: string, text: string])[] = [
+  ['/ui/', 'open the console, which shows the last known data during an outage'],
   ['/docs', 'try the API (Swagger UI)'],
   ['/redoc', 'read the reference'],
   ['/openapi.json', 'the OpenAPI document'],
