@@ -205,6 +205,8 @@ export class Gateway implements GatewayView {
   #assertDiskNotStalled(): void {
     const { raft } = this.#dependencies
     if (!raft.diskStalled || raft.roleStatus().role === 'leader') return
+    // A disk that is merely slow will finish the write, and this node may be ready because no other is healthier.
+    if (!raft.status().diskHung) return
     const message = 'the disk of this node does not answer; ask another node'
     throw new GatewayError('disk-stalled', 'known', message)
   }

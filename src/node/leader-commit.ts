@@ -1,8 +1,10 @@
 // Asks the leader for its commit index. Heartbeats do not tell it: theirs ends at the follower's own log, and a follower
-// that waits for a snapshot gets nothing else.
+// that waits for a snapshot gets nothing else. The same question shows whether the leader answers this node at all.
 import type { Clock, Raft, RoleStatus } from '../raft/index.js'
 
 const ASK_EVERY_MS = 1_000
+/** Far longer than an election or any round trip, so that neither makes a node give up on its leader. */
+const UNANSWERED_MS_MAX = 10_000
 
 export type LeaderCommit = {
   /** Covers all that was committed before this node started; null until a leader has answered. */
@@ -21,6 +23,9 @@ export function watchLeaderCommit(raft: Raft, clock: Clock): LeaderCommit {
     isAsking = true
     // A new leader's commit index may be old. With a quorum, it answers only after committing an entry of its term.
     const needsQuorum = known.atStart === null
+    const askedMs = clock.monotonicMs()
+    // Only an answer ends the silence. A new leader does not, since this node may be unable to reach that one too.
+    const cancelSilence = clock.after(UNANSWERED_MS_MAX, () => raft.setLeaderSilentSince(askedMs))
     try {
       // Without a deadline, Raft repeats the question until some leader answers.
       known.latest = await raft.readIndex(needsQuorum, Number.POSITIVE_INFINITY)
@@ -28,6 +33,8 @@ export function watchLeaderCommit(raft: Raft, clock: Clock): LeaderCommit {
     } catch {
       // Raft has stopped, or too many reads wait and the timer asks again.
     }
+    cancelSilence()
+    raft.setLeaderSilentSince(null)
     isAsking = false
     if (raft.roleStatus().leaderId !== 0) cancelTimer = clock.after(ASK_EVERY_MS, () => void ask())
   }

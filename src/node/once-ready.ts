@@ -1,6 +1,8 @@
-// Waits until the /readyz checks pass for the first time.
+// Waits until the node can serve for the first time. A slow disk does not delay that, although it can fail /readyz:
+// `systemctl start` would otherwise hang until the disk is replaced.
 import type { ReadinessCheck } from '../http/index.js'
 import type { Clock } from '../raft/index.js'
+import { canServe } from './readiness.js'
 
 const POLL_MS = 50
 
@@ -12,8 +14,7 @@ export function onceReady(
 ): () => void {
   let cancel = (): void => {}
   const poll = (): void => {
-    // A check returns null when it passes.
-    if (checks.every(({ check }) => check() === null)) onReady()
+    if (canServe(checks)) onReady()
     else cancel = clock.after(POLL_MS, poll)
   }
   poll()

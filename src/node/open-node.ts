@@ -20,6 +20,7 @@ import {
 import { createTestDeliveries } from './delivery-transports.js'
 import { startDhcpReport } from './dhcp-report.js'
 import { handOverLeadership } from './hand-over.js'
+import { watchHealthierPeers } from './healthier-peers.js'
 import {
   checkFirstPassword,
   createIdentityTools,
@@ -34,7 +35,7 @@ import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
 import { deleteCopyOfSecret } from './own-secret.js'
-import { readinessChecks } from './readiness.js'
+import { canServe, readinessChecks } from './readiness.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { addScopeGauges } from './scope-metrics.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
@@ -51,7 +52,7 @@ export type IpamNode = {
   readonly httpAddress: HostPort
   /** Resolves on a fatal error (a disk failure or a bug). By then the node has stopped acknowledging anything. */
   readonly failed: Promise<Error>
-  /** Resolves when /readyz first succeeds. */
+  /** Resolves when the node can first serve requests, even if a slow disk makes it fail /readyz. */
   readonly ready: Promise<void>
   /** Resolves when it must serve no more. Close it and open it again: then it stays up only to say why. */
   readonly sidelined: Promise<Sideline>
@@ -211,6 +212,7 @@ async function run(
   if (voters.length === 1 && voters[0] === config.nodeId)
     await unlessAborted(unlessFailed(clockChecked, failed), nodeEnvironment.abort)
   const dependencies = httpDependencies(opened, member, () => unavailable)
+  member.serving.canServe = () => canServe(dependencies.checks)
   http.serve(dependencies)
   for (const server of servers) {
     server.serve(dependencies.service)
@@ -252,6 +254,8 @@ function httpDependencies(
 ): HttpDependencies {
   const { config, joining, members, state, identity } = opened
   const { store } = state
+  const healthierPeers = watchHealthierPeers({ raft: driver, gateway, clock: systemClock })
+  opened.closing.add('watch for healthier peers', healthierPeers.close)
   return {
     service: new Service(serviceOptions(config), {
       timeMs: () => driver.entryTimeMs(),
@@ -282,6 +286,7 @@ function httpDependencies(
       raft: driver,
       store,
       clock: systemClock,
+      findHealthierPeer: healthierPeers.find,
       // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
       unavailableReason: () =>
         unavailable() ??

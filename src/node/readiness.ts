@@ -1,6 +1,6 @@
 // The checks of /readyz, in the order in which an operator should investigate them.
 import type { ReadinessCheck } from '../http/index.js'
-import type { Clock, Raft, RaftStatus } from '../raft/index.js'
+import type { Clock, NodeId, Raft, RaftStatus } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
 import { watchLeaderCommit } from './leader-commit.js'
 
@@ -18,10 +18,12 @@ export type ReadinessDependencies = {
   readonly clock: Clock
   /** Why this node refuses requests; null if it accepts them. */
   readonly unavailableReason: () => string | null
+  /** Another node that is ready and whose disk is not slow; null if none is known. */
+  readonly findHealthierPeer: () => NodeId | null
 }
 
 export function readinessChecks(dependencies: ReadinessDependencies): ReadinessCheck[] {
-  const { raft, store, clock, unavailableReason } = dependencies
+  const { raft, store, clock, unavailableReason, findHealthierPeer } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
   // A former leader's wait starts when it steps down, not at the last request to /readyz.
@@ -39,11 +41,17 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
       name: 'leader',
       check() {
         const status = raft.status()
-        const { leaderId, leaderHeardMs } = status
+        const { leaderId, leaderHeardMs, silentLeaderId } = status
         const nowMs = clock.monotonicMs()
         if (leaderId !== 0) {
           leaderKnownAtMs = nowMs
           return null
+        }
+        if (silentLeaderId !== undefined) {
+          const silentMs = leaderHeardMs ?? 0
+          // The grace period is used up, so an election must not make this node ready again.
+          leaderKnownAtMs = nowMs - silentMs
+          return `the leader has not answered for ${Math.round(silentMs / 1000)} s: check that this node can connect to node ${silentLeaderId}`
         }
         const leaderlessMs = Math.min(
           leaderHeardMs ?? Number.POSITIVE_INFINITY,
@@ -77,8 +85,8 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
     {
       name: 'disk',
       check() {
-        const { diskStalled, diskWaitMs } = raft.status()
-        if (!diskStalled) return null
+        const { diskHung, diskWaitMs } = raft.status()
+        if (!diskHung) return null
         return `a write to the log has waited ${Math.round(diskWaitMs / 1000)} s for the disk`
       },
     },
@@ -92,6 +100,14 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
         } catch (error) {
           return `the state does not answer: ${(error as Error).message}`
         }
+      },
+    },
+    {
+      name: SLOW_DISK_CHECK,
+      check() {
+        const peerId = raft.status().diskSlow ? findHealthierPeer() : null
+        if (peerId === null) return null
+        return `writes to the log keep stalling, and node ${peerId} is ready with a healthy disk`
       },
     },
   ]

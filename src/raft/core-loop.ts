@@ -211,6 +211,7 @@ export class CoreLoop {
       progress: core.progress,
       diskWaitMs: this.#diskWatch.waitMs,
       diskStalled: this.diskStalled,
+      diskHung: this.#diskWatch.hung,
       diskSlow: this.#diskWatch.slow,
       fsyncMs: this.#diskWatch.fsyncMs,
       leaderHeardMs: leads ? 0 : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),

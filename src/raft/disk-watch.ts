@@ -1,8 +1,8 @@
 // Judges the log's disk by timing the calls to the log store.
 //
 // A disk is *stalled* while one call is overdue, and *slow* while stalls keep recurring. The two are separate because a
-// stalled node refuses requests and does not campaign. If that outlasted the call, a cluster whose disks all take 1.5 s
-// per write would serve nothing and elect nobody. "Slow" forbids nothing: it only says that another node may do better.
+// stalled node does not campaign. If that outlasted the call, a cluster whose disks all take 1.5 s per write would
+// elect nobody. "Slow" forbids nothing: it only says that another node may do better.
 import type { RaftNode } from './core/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { Log } from './ports.js'
@@ -16,6 +16,8 @@ const RECOVERY_MS = 30_000
  * any two of them. There is still a limit, or a repaired disk in an idle cluster would count as slow forever.
  */
 const IDLE_RECOVERY_MS = 300_000
+/** A slow disk counts as hung once a call has taken this many times `diskStallMs`. */
+const HUNG_STALL_FACTOR = 5
 /** The number of recent writes whose median is reported. */
 const FSYNC_SAMPLES = 15
 
@@ -59,6 +61,16 @@ export class DiskWatch {
 
   get slow(): boolean {
     return this.#slow
+  }
+
+  /**
+   * Whether the current call may never end, so that clients should go elsewhere. A first stall must be taken that way,
+   * but a slow disk has shown that its stalls end. If every disk takes 1.5 s, all nodes stall on the same entry, and
+   * would otherwise all turn clients away for the last third of every write.
+   */
+  get hung(): boolean {
+    if (!this.#slow) return this.#stalled
+    return this.waitMs >= HUNG_STALL_FACTOR * this.#options.diskStallMs
   }
 
   /** The median duration of recent synced writes; null before the first. Unlike a mean, one stall does not move it. */

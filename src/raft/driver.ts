@@ -41,6 +41,8 @@ export class RaftError extends Error {
 export type RaftStatus = RaftNodeStatus & {
   /** Monotonic ms since this node last heard from a leader (0 on the leader itself); null if it never has. */
   readonly leaderHeardMs: number | null
+  /** The leader that Raft follows, if it does not answer this node. `leaderId` is 0 then. */
+  readonly silentLeaderId?: NodeId | undefined
   /**
    * Highest commit index heard from the leader; on the leader, its own commit index. On a follower it may be far too
    * low, as a heartbeat's ends at the follower's log. `readIndex` gives the leader's own.
@@ -54,6 +56,8 @@ export type RaftStatus = RaftNodeStatus & {
   readonly diskWaitMs: number
   /** The current log store call has exceeded `diskStallMs`. */
   readonly diskStalled: boolean
+  /** The disk is stalled, and either is not known to be slow or has taken too long even for a slow disk. */
+  readonly diskHung: boolean
   /** The disk has stalled repeatedly and has not recovered yet. Unlike `diskStalled`, it stays set between writes. */
   readonly diskSlow: boolean
   /** The median duration of recent synced writes to the log; null before the first. */
@@ -89,6 +93,11 @@ export interface Raft {
   readonly isInDoubt: boolean
   /** Called after role, term or leader changed. Returns a function that unsubscribes. */
   onStatus(listener: (status: RoleStatus) => void): () => void
+  /**
+   * Declares that no leader has answered since `sinceMs` (monotonic), or with null, that one has answered again.
+   * Meanwhile a node that does not lead reports that it has no leader. `readIndex` keeps asking.
+   */
+  setLeaderSilentSince(sinceMs: number | null): void
   transferLeadership(target: NodeId): void
   /** Sends a non-Raft message, such as a forwarded command, over the peer link. It may be lost. */
   sendApplication(to: NodeId, frame: Uint8Array): void

@@ -10,6 +10,7 @@ import type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.j
 import { RaftError } from './driver.js'
 import type { HistoryConflict } from './history/conflict.js'
 import { HistoryWatch } from './history/history-watch.js'
+import { statusWithoutSilentLeader, withoutSilentLeader } from './leader-silence.js'
 import type { ClockReading, LedgerClock } from './ledger-clock.js'
 import type { RaftMetrics } from './metrics.js'
 import { PendingChanges } from './pending-changes.js'
@@ -58,7 +59,10 @@ export class RaftDriver implements Raft {
   readonly #listeners = new Set<(status: RoleStatus) => void>()
   readonly #timeJumps = new TimeJumps()
   #state: 'new' | 'started' | 'stopped' = 'new'
+  #coreRole: RoleStatus
+  /** The role as reported to callers: the core's, but without a leader that is silent. */
   #role: RoleStatus
+  #leaderSilentSinceMs: number | null = null
   #announced: RoleStatus
 
   constructor(options: RaftDriverOptions, dependencies: RaftDriverDependencies) {
@@ -100,7 +104,8 @@ export class RaftDriver implements Raft {
     const { index } = stateMachine.applied
     this.#appliedWaiters = new AppliedWaiters({ waitersMax: WAITING_READS_MAX }, index)
     const { role, term, leaderId } = core.status()
-    this.#role = { role, term, leaderId }
+    this.#coreRole = { role, term, leaderId }
+    this.#role = this.#coreRole
     this.#announced = this.#role
     this.#history = this.#watchHistory(metrics)
     transport.handlers = {
@@ -193,7 +198,19 @@ export class RaftDriver implements Raft {
   async readIndex(quorum: boolean, deadlineMs: number): Promise<Index> {
     if (!this.#loop.running) throw notRunning()
     this.#loop.schedule()
-    return this.#reads.wait(quorum, deadlineMs)
+    const index = this.#reads.wait(quorum, deadlineMs)
+    if (this.#leaderSilentSinceMs === null) return index
+    return index.catch((error: RaftError) => {
+      if (error.code !== 'deadline' || this.#role.leaderId !== 0) throw error
+      throw new RaftError('no-leader', 'the leader does not answer this node')
+    })
+  }
+
+  setLeaderSilentSince(sinceMs: number | null): void {
+    if (!this.#loop.running || sinceMs === this.#leaderSilentSinceMs) return
+    this.#leaderSilentSinceMs = sinceMs
+    this.#onRole(this.#coreRole)
+    this.#loop.schedule()
   }
 
   async waitApplied(index: Index, deadlineMs: number): Promise<void> {
@@ -203,7 +220,10 @@ export class RaftDriver implements Raft {
 
   /** As of the last turn of the loop. */
   status(): RaftStatus {
-    return this.#loop.status(this.#history?.knownConflicts)
+    const status = this.#loop.status(this.#history?.knownConflicts)
+    if (this.#leaderSilentSinceMs === null) return status
+    const silentMs = this.#dependencies.clock.monotonicMs() - this.#leaderSilentSinceMs
+    return statusWithoutSilentLeader(status, silentMs)
   }
 
   snapshotsUnderWay(): SnapshotsUnderWay {
@@ -298,8 +318,9 @@ export class RaftDriver implements Raft {
   }
 
   #onRole(role: RoleStatus): void {
-    const { leaderId, term } = this.#role
-    this.#role = role
+    const { leaderId, term } = this.#coreRole
+    this.#coreRole = role
+    this.#role = this.#leaderSilentSinceMs === null ? role : withoutSilentLeader(role)
     if (role.leaderId === leaderId && role.term === term) return
     if (role.leaderId !== 0) this.#metrics.electionsTotal?.()
     this.#reads.leaderChanged(role.leaderId)

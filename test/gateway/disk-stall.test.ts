@@ -14,7 +14,13 @@ const STALL_MS = 1_000
 
 /** Returns a function that lists the node's /readyz failures. The first call records that the node has caught up. */
 function readinessOf({ driver: raft, store, process: clock }: GatewayNode): () => string[] {
-  const checks = readinessChecks({ raft, store, clock, unavailableReason: () => null })
+  const checks = readinessChecks({
+    raft,
+    store,
+    clock,
+    unavailableReason: () => null,
+    findHealthierPeer: () => null,
+  })
   const readinessFailures = () => checks.map(({ check }) => check()).filter(fault => fault !== null)
   readinessFailures()
   return readinessFailures

@@ -100,7 +100,13 @@ t.test('if a majority was rolled back, the intact node reports how to recover', 
   const { networkId } = await cluster.begin()
   const intact = await cluster.leader()
   const { driver: raft, store, process: clock } = intact
-  const checks = readinessChecks({ raft, store, clock, unavailableReason: () => null })
+  const checks = readinessChecks({
+    raft,
+    store,
+    clock,
+    unavailableReason: () => null,
+    findHealthierPeer: () => null,
+  })
   const faults = () => checks.flatMap(({ check }) => check() ?? [])
   t.same(faults(), [])
   const olderCopies = cluster.followersOf(intact).map(node => node.backUp())

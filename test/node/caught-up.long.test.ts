@@ -8,7 +8,13 @@ const COMPACTING = { snapshots: true, driver: { compactEntries: 20, tailEntries:
 
 /** Returns a function that lists why the node is not ready. */
 function watchFailures({ driver: raft, store, process: clock }: GatewayNode): () => string[] {
-  const checks = readinessChecks({ raft, store, clock, unavailableReason: () => null })
+  const checks = readinessChecks({
+    raft,
+    store,
+    clock,
+    unavailableReason: () => null,
+    findHealthierPeer: () => null,
+  })
   return () => checks.flatMap(({ check }) => check() ?? [])
 }
 

@@ -11,6 +11,7 @@ function raftWith(status: { leaderCommit: number }, listeners: ((status: object)
   return {
     status: () => status,
     roleStatus: () => status,
+    setLeaderSilentSince: () => {},
     readIndex: async () => status.leaderCommit,
     onStatus: listeners.push.bind(listeners),
   } as never
@@ -35,13 +36,14 @@ t.test(
 
 t.test('a node without a copy of the state says so, rather than how far behind it is', async t => {
   // A restore skips a billion revisions, so the commit index is huge.
-  const status = { leaderId: 1, leaderHeardMs: 5, leaderCommit: 1_000_002_715, diskStalled: false }
+  const status = { leaderId: 1, leaderHeardMs: 5, leaderCommit: 1_000_002_715, diskHung: false }
   let appliedIndex = 0
   const checks = readinessChecks({
     raft: raftWith(status),
     store: { appliedIndex: () => appliedIndex, reads: { changesBefore: () => [] } } as never,
     clock: { monotonicMs: () => 0, after: noTimer } as never,
     unavailableReason: () => null,
+    findHealthierPeer: () => null,
   })
   const failure = () => checks.flatMap(({ check }) => check() ?? [])
   await settle()
@@ -58,7 +60,7 @@ t.test('a node is ready only after it has heard a leader, however often it is as
     leaderHeardMs: null as number | null,
     leaderCommit: 0,
     missing: null,
-    diskStalled: false,
+    diskHung: false,
   }
   const listeners: ((status: object) => void)[] = []
   let appliedIndex = 40
@@ -68,6 +70,7 @@ t.test('a node is ready only after it has heard a leader, however often it is as
     store: { appliedIndex: () => appliedIndex, reads: { changesBefore: () => [] } } as never,
     clock: { monotonicMs: () => nowMs, after: noTimer } as never,
     unavailableReason: () => null,
+    findHealthierPeer: () => null,
   })
   const firstFailure = () => checks.flatMap(({ check }) => check() ?? [])[0]
   for (nowMs of [0, 100, 9_000, 11_000]) t.equal(firstFailure(), 'no leader yet', `at ${nowMs} ms`)
@@ -91,6 +94,7 @@ t.test('a node that was ready learns that it is far behind, though heartbeats hi
     store: { appliedIndex: () => 40, reads: { changesBefore: () => [] } } as never,
     clock: clock.node(),
     unavailableReason: () => null,
+    findHealthierPeer: () => null,
   })
   const failuresAt = async (commit: number) => {
     commitAtLeader = commit
@@ -118,6 +122,7 @@ t.test('a former leader counts from when it stepped down, not from the last chec
     store: { appliedIndex: () => 40, reads: { changesBefore: () => [] } } as never,
     clock: { monotonicMs: () => nowMs, after: noTimer } as never,
     unavailableReason: () => null,
+    findHealthierPeer: () => null,
   })
   const failures = () => checks.flatMap(({ check }) => check() ?? [])
   const become = (role: string) => {
