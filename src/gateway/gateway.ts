@@ -271,17 +271,24 @@ export class Gateway implements GatewayView {
     this.#dependencies.onForgottenStart?.(session.start)
   }
 
-  /** A new leader may not have what was sent to the old one, so resend all pending commands. */
-  #onStatus(status: RoleStatus): void {
-    if (status.leaderId === 0) return
-    for (const command of [...this.#pending.all()]) this.#dispatch(command)
+  /** A new leader may lack what was sent to the old one. A leader that was merely silent for a moment does not. */
+  #onStatus({ leaderId, term }: RoleStatus): void {
+    if (leaderId === 0) return
+    for (const command of [...this.#pending.all()])
+      if (command.sentInTerm !== term) this.#dispatch(command)
+  }
+
+  #resendLater(command: PendingCommand, transferMs: number): void {
+    const backoffMs =
+      this.#options.resendMs * 2 ** Math.min(command.sendCount, RESEND_DOUBLINGS_MAX)
+    command.resendAtMs = this.#dependencies.clock.monotonicMs() + backoffMs + transferMs
   }
 
   #dispatch(command: PendingCommand): void {
-    const { raft, clock } = this.#dependencies
-    const doublings = Math.min(command.sendCount, RESEND_DOUBLINGS_MAX)
-    command.resendAtMs = clock.monotonicMs() + this.#options.resendMs * 2 ** doublings
-    const { role, leaderId } = raft.roleStatus()
+    const { raft } = this.#dependencies
+    const { role, leaderId, term } = raft.roleStatus()
+    this.#resendLater(command, this.#pending.transferMs)
+    command.sentInTerm = leaderId === 0 ? 0 : term
     if (role !== 'leader') {
       if (leaderId !== 0) this.#enqueue(command)
       return
@@ -304,8 +311,10 @@ export class Gateway implements GatewayView {
     const { role, leaderId } = raft.roleStatus()
     const commands = [...this.#outbox].filter(command => this.#pending.has(command))
     this.#outbox.clear()
-    if (role === 'leader') for (const command of commands) this.#dispatch(command)
-    if (role === 'leader' || leaderId === 0) return
+    if (role === 'leader' || leaderId === 0) {
+      for (const command of commands) this.#dispatch(command)
+      return
+    }
     const start = this.#options.sessionStart
     for (const batch of splitIntoFrames(commands)) {
       for (const command of batch) command.sendCount += 1
@@ -358,6 +367,8 @@ export class Gateway implements GatewayView {
     const command = this.#pending.get(sequence)
     if (command === undefined) return
     if (command.sendCount === 1) command.sendCount = 0
+    command.sentInTerm = 0
+    this.#resendLater(command, 0)
     if (reason === 'not-leader' || command.sendCount > 0) return
     const { code, message } = refusals[reason]
     this.#pending.reject(command, new GatewayError(code, 'known', message))

@@ -2,6 +2,9 @@
 import type { Outcome } from '../ledger/index.js'
 import { type Deferred, deferred } from '../lib/index.js'
 
+/** Somewhat less than 2 Mbit/s, the thinnest link that we support. */
+const THIN_LINK_BYTES_PER_MS = 150
+
 export type PendingCommand = {
   readonly sequence: number
   readonly bytes: Uint8Array
@@ -12,12 +15,23 @@ export type PendingCommand = {
   readonly outcome: Deferred<Outcome>
   /** Number of times it was sent to a leader. 0 guarantees that it is in no log. */
   sendCount: number
+  /** The term of the leader to which it was last sent; 0 if it was not sent, or was refused. */
+  sentInTerm: number
   /** Monotonic time at which it is resent if still pending, ms. */
   resendAtMs: number
 }
 
 export class PendingCommands {
   readonly #bySequence = new Map<number, PendingCommand>()
+  #bytes = 0
+
+  /**
+   * How long the pending commands may take to reach the leader and return as log entries. Resending them earlier only
+   * adds to the congestion: three copies of a 512 KiB command occupy a 2 Mbit/s link for six seconds each way.
+   */
+  get transferMs(): number {
+    return (2 * this.#bytes) / THIN_LINK_BYTES_PER_MS
+  }
 
   get size(): number {
     return this.#bySequence.size
@@ -40,9 +54,11 @@ export class PendingCommands {
       deadlineMs,
       outcome: deferred<Outcome>(),
       sendCount: 0,
+      sentInTerm: 0,
       resendAtMs: 0,
     }
     this.#bySequence.set(sequence, command)
+    this.#bytes += bytes.length
     return command
   }
 
@@ -63,10 +79,13 @@ export class PendingCommands {
     const command = this.#bySequence.get(sequence)
     if (command === undefined) return
     this.#bySequence.delete(sequence)
+    this.#bytes -= command.bytes.length
     command.outcome.resolve(outcome)
   }
 
   reject(command: PendingCommand, error: Error): void {
-    if (this.#bySequence.delete(command.sequence)) command.outcome.reject(error)
+    if (!this.#bySequence.delete(command.sequence)) return
+    this.#bytes -= command.bytes.length
+    command.outcome.reject(error)
   }
 }

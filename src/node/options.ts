@@ -10,6 +10,8 @@ import { defaultServiceOptions, type ServiceOptions } from '../service/index.js'
 
 /** Two ticks per heartbeat give randomized election timeouts enough distinct values. */
 const TICKS_PER_HEARTBEAT = 2
+/** A leader waits at least this long for responses: enough for two TCP retransmissions at a round trip of 600 ms. */
+const RESPONSE_MS_MIN = 2_000
 const APPEND_BYTES_MAX = 512 * 1024
 const INFLIGHT_MESSAGES_MAX = 256
 const INFLIGHT_BYTES_MAX = 16 * 1024 * 1024
@@ -23,6 +25,7 @@ export function coreOptions(config: Config, mayVote: boolean): RaftNodeOptions {
     nodeId: config.nodeId,
     heartbeatTicks: TICKS_PER_HEARTBEAT,
     electionTicks: Math.ceil(config.electionMs / tickMs(config)),
+    responseTimeouts: Math.max(2, Math.ceil(RESPONSE_MS_MIN / config.electionMs)),
     appendBytesMax: APPEND_BYTES_MAX,
     inflightMessagesMax: INFLIGHT_MESSAGES_MAX,
     inflightBytesMax: INFLIGHT_BYTES_MAX,

@@ -208,13 +208,16 @@ export class CoreLoop {
       firstIndex: core.firstIndex,
       missing: core.missing,
       membership: core.membership,
+      quorumSilentTicks: core.quorumSilentTicks,
       progress: core.progress,
       diskWaitMs: this.#diskWatch.waitMs,
       diskStalled: this.diskStalled,
       diskHung: this.#diskWatch.hung,
       diskSlow: this.#diskWatch.slow,
       fsyncMs: this.#diskWatch.fsyncMs,
-      leaderHeardMs: leads ? 0 : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),
+      leaderHeardMs: leads
+        ? core.quorumSilentTicks * this.#options.tickMs
+        : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),
       leaderCommit: leads ? core.commit : this.contact.commit,
       clockSkewMs: leads ? this.#entryClock.skewMs(core.membership) : undefined,
       clocksAheadMs: leads ? (this.ledgerClock.reading()?.differenceMs ?? null) : undefined,

@@ -39,7 +39,7 @@ export class RaftError extends Error {
 }
 
 export type RaftStatus = RaftNodeStatus & {
-  /** Monotonic ms since this node last heard from a leader (0 on the leader itself); null if it never has. */
+  /** Monotonic ms since this node last heard from a leader; null if never. On the leader, 0 while a quorum responds. */
   readonly leaderHeardMs: number | null
   /** The leader that Raft follows, if it does not answer this node. `leaderId` is 0 then. */
   readonly silentLeaderId?: NodeId | undefined

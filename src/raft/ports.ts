@@ -70,6 +70,8 @@ export type TransportHandlers = {
   /** Messages of one peer, in the order it sent them on one connection. */
   readonly onMessages: (from: NodeId, messages: readonly Message[]) => void
   readonly onApplication: (from: NodeId, frame: Uint8Array) => void
+  /** Called at intervals while a large frame from this peer is arriving. */
+  readonly onReceiving?: (from: NodeId) => void
   /** `connected`: our messages can reach it. `disconnected`: the link to or from it broke. */
   readonly onPeer: (nodeId: NodeId, state: 'connected' | 'disconnected') => void
 }

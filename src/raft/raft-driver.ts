@@ -116,6 +116,12 @@ export class RaftDriver implements Raft {
         if (!this.#loop.running || this.#history?.onFrame(from, frame)) return
         dependencies.onApplication?.(from, frame)
       }),
+      onReceiving: from => {
+        this.#loop.attempt(() => {
+          if (this.#history?.admits(from, []) !== false) core.receiving(from)
+        })
+        this.#loop.schedule()
+      },
       onPeer: this.#failingOnThrow((nodeId, state) => {
         this.#history?.onPeer(nodeId, state)
         this.#loop.onPeer(nodeId, state)

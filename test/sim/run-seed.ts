@@ -1,8 +1,9 @@
-// Each seed runs six simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
+// Each seed runs seven simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
 // is the main one, with reliable disks, and RestoreSimulation restores disks from older backups. The fourth is the main one
 // with the commands of the walk. DhcpSimulation checks that no two DHCP clients hold one address.
-// RaftSimulation runs Raft and its driver without the ledger.
+// RaftSimulation runs Raft and its driver without the ledger. LivenessSimulation checks progress under lasting faults.
 import { DhcpSimulation } from './dhcp/dhcp-simulation.js'
+import { LivenessSimulation } from './liveness/liveness-simulation.js'
 import { walkPlan } from './plan.js'
 import { RestoreSimulation } from './put-back/put-back-simulation.js'
 import { RaftSimulation } from './raft/raft-simulation.js'
@@ -12,6 +13,7 @@ import { ClockSimulation } from './wrong-clocks/clock-simulation.js'
 
 const scenarios = {
   raft: (seed: number) => new RaftSimulation(seed),
+  liveness: (seed: number) => new LivenessSimulation(seed),
   'wrong-clocks': (seed: number) => new ClockSimulation(seed),
   main: (seed: number) => new Simulation(seed),
   'put-back': (seed: number) => new RestoreSimulation(seed),

@@ -82,6 +82,8 @@ export class GatewayNode {
   wallOffsetMs = 0
   /** Raft core options for this node's next start. They override the cluster's. */
   core: Partial<RaftNodeOptions> = {}
+  /** How long one fsync of the log takes. If null, every write takes as long as the cluster's options say. */
+  fsyncMs: number | null = null
   alive = false
   /** Called before each step of an install; never resolves when the node dies there. */
   onInstallStep: (step: InstallStep) => Promise<void> = () => Promise.resolve()
@@ -127,8 +129,10 @@ export class GatewayNode {
     const { nodeId, wallOffsetMs, core, world, disk, record } = this
     this.startCount += 1
     this.store = await this.#openStore()
+    const diskMs = (fsyncCount: number): number =>
+      this.fsyncMs === null ? world.options.diskMs : fsyncCount * this.fsyncMs
     this.#life = this.newRaftInstance(
-      { nodeId, wallOffsetMs, core },
+      { nodeId, wallOffsetMs, core, diskMs },
       {
         world,
         disk,

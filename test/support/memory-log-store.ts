@@ -8,7 +8,10 @@ type Mark = Parameters<LogStore['compact']>[0]
 type Content = { readonly hardState: HardState; readonly entries: readonly Entry[] }
 
 /** Runs the callback once the disk is done with a step. The default disk is as fast as a promise. */
-export type DiskDelay = (callback: () => void) => void
+export type DiskDelay = (callback: () => void, fsyncCount: number) => void
+
+/** A new term or vote is also copied to the identity file, which syncs that file and its directory. */
+const FSYNCS_PER_VOTE = 3
 
 /** Outlives its node, and is opened again after a close or a crash. */
 export class MemoryDisk {
@@ -190,10 +193,13 @@ export class MemoryLogStore implements LogStore {
   }
 
   append(batch: LogBatch): Promise<void> {
-    const done = this.#step(() => {
+    const { term, vote } = this.#disk.synced.hardState
+    const changesVote = batch.hardState.term !== term || batch.hardState.vote !== vote
+    const write = (): void => {
       this.#batchInFlight = null
       this.#disk.write(batch)
-    })
+    }
+    const done = this.#step(write, changesVote ? FSYNCS_PER_VOTE : 1)
     this.#batchInFlight = batch
     return done
   }
@@ -219,7 +225,7 @@ export class MemoryLogStore implements LogStore {
     return this.#batchInFlight
   }
 
-  #step<T>(work: () => T): Promise<T> {
+  #step<T>(work: () => T, fsyncCount = 1): Promise<T> {
     assert(!this.#isEnded, 'a closed store is not used')
     assert(!this.#busy, 'calls to the log store never overlap')
     this.#busy = true
@@ -233,7 +239,7 @@ export class MemoryLogStore implements LogStore {
           reject(error)
         }
       }
-      this.#delay(() => this.#disk.whenAnswering(finish))
+      this.#delay(() => this.#disk.whenAnswering(finish), fsyncCount)
     })
   }
 }

@@ -2,7 +2,9 @@
 import type { Message, NodeId } from '../../src/raft/core/index.js'
 import { isReport } from '../../src/raft/history/report.js'
 import type { PeerAddress, Transport, TransportHandlers } from '../../src/raft/ports.js'
+import { LINK_LIMITS } from '../../src/raft/ws-transport/limits.js'
 import type { SimProcess } from './sim-clock.js'
+import { frameBytesOf, type LinkConditions, PACKET_BYTES, SlowLink } from './slow-link.js'
 
 export type NetworkOptions = {
   readonly random: () => number
@@ -18,6 +20,7 @@ export type NetworkOptions = {
   readonly ordered: boolean
 }
 
+type Frame = { readonly bytes: number; readonly duplicateRate: number }
 type Deliver = (handlers: TransportHandlers) => void
 
 export class MemoryNetwork {
@@ -37,6 +40,7 @@ export class MemoryNetwork {
   /** When the last frame of each link or stream arrives. In ordered mode, no later frame may arrive before that. */
   readonly #busyUntilMs = new Map<string, number>()
   readonly #links = new Set<string>()
+  readonly #slowLinks = new Map<string, SlowLink>()
 
   constructor(options: Partial<NetworkOptions> & { readonly random: () => number }) {
     this.options = {
@@ -59,6 +63,12 @@ export class MemoryNetwork {
   /** Silently drops all traffic in one direction, as when a cable is pulled. */
   cut(from: NodeId, to: NodeId): void {
     this.#cuts.add(link(from, to))
+  }
+
+  /** From now on, frames between the two nodes travel under these conditions instead of the options. Streams do not. */
+  slowDown(one: NodeId, other: NodeId, conditions: LinkConditions): void {
+    for (const way of [link(one, other), link(other, one)])
+      this.#slowLinks.set(way, new SlowLink(conditions, this.options.random))
   }
 
   /** Whether traffic passes in both directions. */
@@ -114,8 +124,14 @@ export class MemoryNetwork {
   }
 
   /** Sends a frame, which may be lost or duplicated. */
-  carry(from: NodeId, to: NodeId, duplicateRate: number, deliver: Deliver): void {
-    if (!this.#links.has(link(from, to)) || this.#isLost()) return
+  carry(from: NodeId, to: NodeId, { bytes, duplicateRate }: Frame, deliver: Deliver): void {
+    if (!this.#links.has(link(from, to))) return
+    const slowLink = this.#slowLinks.get(link(from, to))
+    if (slowLink !== undefined) {
+      this.#carrySlowly(from, to, nowMs => slowLink.send(nowMs, bytes), deliver)
+      return
+    }
+    if (this.#isLost()) return
     this.#carryOnce(from, to, deliver)
     if (this.options.random() >= duplicateRate) return
     this.counts.doubled += 1
@@ -131,6 +147,29 @@ export class MemoryNetwork {
     if (!this.#links.has(link(from, to))) return
     if (this.#isLost()) lost()
     else this.#carryOnce(from, to, deliver, lane)
+  }
+
+  /** Like the real transport, tells the receiver at intervals that a large frame is still arriving. */
+  #carrySlowly(
+    from: NodeId,
+    to: NodeId,
+    send: (nowMs: number) => number[],
+    deliver: Deliver,
+  ): void {
+    const target = this.#transports.get(to)
+    if (target === undefined || this.#cuts.has(link(from, to))) return
+    const { nowMs } = target.process.clock
+    const arrivalsMs = send(nowMs)
+    const completeMs = arrivalsMs.pop() ?? nowMs
+    let reportedMs = Number.NEGATIVE_INFINITY
+    for (const arrivalMs of arrivalsMs.slice(
+      Math.floor(LINK_LIMITS.receivingBytesMin / PACKET_BYTES),
+    )) {
+      if (arrivalMs - reportedMs < LINK_LIMITS.receivingMs) continue
+      reportedMs = arrivalMs
+      this.#arrive(target, arrivalMs - nowMs, handlers => handlers.onReceiving?.(from))
+    }
+    this.#arrive(target, completeMs - nowMs, deliver)
   }
 
   #isLost(): boolean {
@@ -204,8 +243,11 @@ export class MemoryTransport implements Transport {
 
   #carry(to: NodeId, messages: readonly Message[]): void {
     const { duplicateRate } = this.network.options
-    this.network.carry(this.nodeId, to, duplicateRate, handlers =>
-      handlers.onMessages(this.nodeId, messages),
+    this.network.carry(
+      this.nodeId,
+      to,
+      { bytes: frameBytesOf(messages), duplicateRate },
+      handlers => handlers.onMessages(this.nodeId, messages),
     )
   }
 
@@ -213,8 +255,8 @@ export class MemoryTransport implements Transport {
     const { onSendReport, onSendApplication } = this.network
     if (isReport(frame)) onSendReport(this.nodeId, to, frame)
     else onSendApplication(this.nodeId, to, frame)
-    const { applicationDuplicateRate } = this.network.options
-    this.network.carry(this.nodeId, to, applicationDuplicateRate, handlers =>
+    const duplicateRate = this.network.options.applicationDuplicateRate
+    this.network.carry(this.nodeId, to, { bytes: frame.length, duplicateRate }, handlers =>
       handlers.onApplication(this.nodeId, frame),
     )
   }

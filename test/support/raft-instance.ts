@@ -22,7 +22,7 @@ export type RaftInstanceOptions = {
   readonly core: Partial<RaftNodeOptions>
   readonly driver?: Partial<RaftDriverOptions>
   /** The latency of one log disk operation; default: the cluster's. */
-  readonly diskMs?: () => number
+  readonly diskMs?: (fsyncCount: number) => number
 }
 
 export type RaftInstanceDependencies = {
@@ -58,7 +58,9 @@ export class RaftInstance {
     this.process = clock.node(options.wallOffsetMs)
     finishInstall(disk, stateMachine)
     const diskMs = options.diskMs ?? (() => world.options.diskMs)
-    const { store, loaded } = disk.open(done => this.process.scheduleIo(diskMs(), done))
+    const { store, loaded } = disk.open((done, fsyncCount) =>
+      this.process.scheduleIo(diskMs(fsyncCount), done),
+    )
     const coreOptions = { ...coreDefaults, ...world.options.core, ...options.core, nodeId }
     this.core = newCore(coreOptions, { ...loaded, applied: stateMachine.applied }, random)
     this.transport = network.transport(nodeId, this.process)
@@ -128,6 +130,7 @@ const driverDefaults = {
 const coreDefaults = {
   heartbeatTicks: 5,
   electionTicks: 40,
+  responseTimeouts: 5,
   appendBytesMax: 64 * 1024,
   inflightMessagesMax: 64,
   inflightBytesMax: 1024 * 1024,

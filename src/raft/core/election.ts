@@ -10,17 +10,17 @@ import {
   becomePreCandidate,
   followLeader,
 } from './roles.js'
-import type { EntryId, Term, VoteMessage, VoteResponseMessage, Write } from './types.js'
+import type { EntryId, NodeId, Term, VoteMessage, VoteResponseMessage, Write } from './types.js'
 
 /**
- * Starts an election, if this node may lead. A membership entry that is committed but not applied bars it: the
- * membership it would count its votes by is about to change. So does a committed entry that its log does not reach.
- * @param how pre-vote as a rule; at-once when the leader itself has handed over
+ * Starts an election, if this node may lead. It may not while a membership change is committed but not applied,
+ * because it would count votes among the wrong voters. Nor may it if another node has committed an entry that it lacks.
+ * @param how 'at-once' skips the pre-vote, because the leader itself has asked this node to take over
  */
 export function campaign(node: NodeState, how: 'pre-vote' | 'at-once'): void {
   if (node.role === 'leader' || !node.promotable) return
   if (node.log.hasUnappliedMembership || node.lacksCommitted) {
-    // Its leader is lost to it all the same: it does not hold up an election among the others.
+    // The node still forgets its leader. Otherwise it would ignore the vote requests of nodes that can win.
     if (how === 'pre-vote') followLeader(node, 0)
     return
   }
@@ -78,9 +78,22 @@ export function handleVote(node: NodeState, message: VoteMessage): void {
     node.electionElapsed = 0
     node.vote = message.from
   } else if (node.role === 'pre-candidate' && isAhead(node, message)) {
-    // Two that lost their leader in the same moment would elect nobody: the one with the lesser log, or id, gives way.
-    becomeFollower(node, node.term, 0)
+    yieldOnce(node, message.from)
   }
+}
+
+/**
+ * Two nodes that lose their leader at the same moment would grant each other's pre-votes and then split the vote. So
+ * the one with the shorter log, or else the lower id, abandons its pre-vote.
+ *
+ * It does so only once for each rival. For example, node 3 can send but not receive, and asks for pre-votes about twice
+ * a second without ever winning. If nodes 1 and 2 are 600 ms apart and always yielded, their pre-votes would rarely last
+ * long enough to be answered.
+ */
+function yieldOnce(node: NodeState, rival: NodeId): void {
+  if (node.yieldedTo.has(rival)) return
+  node.yieldedTo.add(rival)
+  becomeFollower(node, node.term, 0)
 }
 
 export function answerVote(
@@ -94,9 +107,9 @@ export function answerVote(
 }
 
 /**
- * A voter may lack nothing but the word that its log is committed: when the last that could tell it was the leader,
- * which the very change at stake has removed, it would ask for votes by a membership that can no longer elect it, for
- * ever. So answers to votes tell (after raft-rs, maybe_commit_by_vote). Committed is committed, whatever the term.
+ * Vote responses carry the commit index, as in raft-rs (maybe_commit_by_vote). For example, a leader commits its own
+ * removal and stops before one follower has learned of that commit. The follower would go on counting votes by the old
+ * membership, which may never elect it. Any node's commit index can be trusted, whatever its term.
  */
 export function learnCommit(node: NodeState, { commit, commitTerm }: VoteResponseMessage): void {
   const { log } = node

@@ -22,11 +22,11 @@ export function tickLeader(node: NodeState): void {
   node.heartbeatElapsed++
   if (node.electionElapsed >= electionTicks) {
     node.electionElapsed = 0
-    if (!hearsQuorum(node)) {
+    expireTransfer(node)
+    if (!checkQuorum(node)) {
       becomeFollower(node, node.term, 0)
       return
     }
-    node.transferee = 0
   }
   if (node.heartbeatElapsed >= heartbeatTicks) {
     node.heartbeatElapsed = 0
@@ -37,8 +37,9 @@ export function tickLeader(node: NodeState): void {
 }
 
 /**
- * The disk of this leader does not answer: it hands over to whoever holds most, as soon as a quorum without it has on
- * disk what it has not itself. Where there is none nobody else could be elected, and at least reads are answered here.
+ * A leader whose disk hangs hands over to the follower with the longest log. It waits until a quorum of other nodes has
+ * stored an entry that it has not stored itself, which proves that their disks work. If all nodes share one hung storage
+ * system, for example, nobody could be elected, and this leader can at least go on serving reads.
  */
 function leaveToWhoWrites(node: NodeState): void {
   const { nodeId: self, peers, log, membership } = node
@@ -52,23 +53,50 @@ function leaveToWhoWrites(node: NodeState): void {
   if (heir !== undefined) transferTo(node, heir.nodeId)
 }
 
-/** Whether a quorum was heard since the last look; begins the next look. Thesis 6.2. */
-function hearsQuorum(node: NodeState): boolean {
-  const { nodeId: self, peers } = node
-  const result = jointVote(
-    node.membership,
-    nodeId => nodeId === self || (peers.get(nodeId)?.active ?? false),
-  )
-  for (const peer of peers.list) {
-    if (peer.nodeId !== self) peer.forgetActive()
+/**
+ * A leader that gets no responses must step down (thesis 6.2). Otherwise one that can send but not receive would
+ * prevent elections forever, because followers that get heartbeats ignore vote requests.
+ *
+ * One failed check is not enough. At a round trip of 600 ms, a new leader's first response arrives after the election
+ * timeout of 400 ms, and each lost TCP packet causes a silence of that length too. Waiting is safe because reads use no
+ * leases, and it does not delay a failover because followers have their own timers. The leader does not wait for
+ * followers whose connections have closed.
+ * @returns whether this node remains the leader
+ */
+function checkQuorum(node: NodeState): boolean {
+  const hasResponded = isQuorum(node, peer => peer.silentChecks <= node.failedQuorumChecks)
+  for (const peer of node.peers.list) if (peer.nodeId !== node.nodeId) peer.silentChecks++
+  node.failedQuorumChecks = hasResponded ? 0 : node.failedQuorumChecks + 1
+  if (hasResponded) return true
+  const mayStillRespond = isQuorum(node, peer => !peer.disconnected)
+  return mayStillRespond && node.failedQuorumChecks < node.options.responseTimeouts
+}
+
+/** Whether the leader and the followers that pass the test form a quorum. */
+function isQuorum(node: NodeState, test: (peer: Progress) => boolean): boolean {
+  const passes = (nodeId: NodeId): boolean => {
+    const peer = node.peers.get(nodeId)
+    return nodeId === node.nodeId || (peer !== undefined && test(peer))
   }
-  return result === 'won'
+  return jointVote(node.membership, passes) === 'won'
+}
+
+/**
+ * Writes are refused during a transfer, so a silent target gets only one election timeout. A target that responds gets
+ * longer: 600 ms away, it needs 1.2 s to catch up and ask for this node's vote. If this node accepted a write
+ * meanwhile, the target would depose it and then lose the election for lack of that entry.
+ */
+function expireTransfer(node: NodeState): void {
+  if (node.transferee === 0) return
+  node.transferTimeouts++
+  const isResponding = node.peers.get(node.transferee)?.silentChecks === 0
+  if (!isResponding || node.transferTimeouts >= node.options.responseTimeouts) node.transferee = 0
 }
 
 export function handleAppendResponse(node: NodeState, message: AppendResponseMessage): void {
   const peer = node.peers.get(message.from)
   if (peer === undefined) return
-  peer.active = true
+  peer.markActive()
   if (message.accepted) acknowledge(node, peer, message.matchIndex)
   else {
     const { rejectedIndex, hintIndex, hintTerm } = message
@@ -102,7 +130,7 @@ function acknowledge(node: NodeState, peer: Progress, matchIndex: Index): void {
 export function handleHeartbeatResponse(node: NodeState, message: HeartbeatResponseMessage): void {
   const peer = node.peers.get(message.from)
   if (peer === undefined) return
-  peer.active = true
+  peer.markActive()
   peer.paused = false
   if (peer.match < node.log.lastIndex || peer.state === 'probe') {
     peer.appendDue = true
@@ -118,14 +146,15 @@ export function ownLogPersisted(node: NodeState, write: Write): void {
 }
 
 /**
- * Hands leadership to `target`: it is told to campaign once it has caught up (thesis 3.10). Given up after an
- * election timeout, or when another target is named.
+ * Hands leadership to `target`: it is told to campaign once it has caught up (thesis 3.10). The transfer
+ * ends in `expireTransfer`, or when another target is named.
  */
 export function transferTo(node: NodeState, target: NodeId): void {
   const peer = node.peers.get(target)
   if (peer === undefined || peer.learner || target === node.nodeId) return
   if (target === node.transferee) return
   node.transferee = target
+  node.transferTimeouts = 0
   node.electionElapsed = 0
   if (peer.match === node.log.lastIndex) sendTimeoutNow(node, peer)
   else {

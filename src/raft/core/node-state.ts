@@ -54,6 +54,13 @@ export class NodeState {
   /** Answers of this campaign, the own one included once it counts. */
   votes = new Map<NodeId, boolean>()
 
+  /** The rivals for which this node has abandoned a pre-vote since it last knew a leader or entered a term. */
+  readonly yieldedTo = new Set<NodeId>()
+
+  /** Leader: how many quorum checks in a row have failed. */
+  failedQuorumChecks = 0
+  /** Leader: how many election timeouts the leadership transfer has taken so far. */
+  transferTimeouts = 0
   /** Leader: to whom leadership is being handed over; 0 = nobody. */
   transferee: NodeId = 0
   /** Leader: no membership change is accepted until this index is applied. */

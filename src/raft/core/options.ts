@@ -17,6 +17,11 @@ export type RaftNodeOptions = {
   readonly heartbeatTicks: number
   /** Election timeouts are drawn from [electionTicks, 2 × electionTicks), and back off while elections fail. */
   readonly electionTicks: number
+  /**
+   * How many election timeouts a leader waits for responses before it steps down, or gives up a leadership transfer.
+   * With 1, it behaves like etcd's leader.
+   */
+  readonly responseTimeouts: number
   /** Bounds of one append message and of what is under way to one follower. */
   readonly appendBytesMax: number
   readonly inflightMessagesMax: number
@@ -74,6 +79,8 @@ export type RaftNodeStatus = {
   /** An entry that another member has committed, and that this log ends before; null = none is known. */
   readonly missing: EntryId | null
   readonly membership: Membership
+  /** Leader: no quorum has responded for at least this many ticks. It is 0 while the quorum checks pass. */
+  readonly quorumSilentTicks: number
   /** Leader only, sorted by id, self included; else empty. */
   readonly progress: readonly PeerProgress[]
 }

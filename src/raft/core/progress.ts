@@ -17,10 +17,10 @@ export class Progress {
   next: Index
   /** Index of the snapshot on its way, in state snapshot. */
   pendingSnapshot: Index = 0
-  /** Heard from since the leader last counted its quorum. */
-  active: boolean
-  /** Was heard from when the leader last counted its quorum. */
-  #activeBefore = false
+  /** How many quorum checks the leader has made since this follower last responded. */
+  silentChecks: number
+  /** Its connection has closed, and it has not responded since. */
+  disconnected = false
   /** No append goes until an answer comes: a probe is under way, or the window is full. */
   paused = false
   /** An append is owed even when it would carry no entry. */
@@ -39,18 +39,17 @@ export class Progress {
   ) {
     this.inflights = new Inflights(window)
     this.next = start.next
-    this.active = start.active
+    this.silentChecks = start.active ? 0 : Number.POSITIVE_INFINITY
   }
 
   /** Heard from within about an election timeout, at whatever moment of it one asks. */
   get recentlyActive(): boolean {
-    return this.active || this.#activeBefore
+    return this.silentChecks <= 1
   }
 
-  /** The leader has counted its quorum: whoever is to count the next time has to be heard again. */
-  forgetActive(): void {
-    this.#activeBefore = this.active
-    this.active = false
+  markActive(): void {
+    this.silentChecks = 0
+    this.disconnected = false
   }
 
   /** Whether appends may not be sent now. */
@@ -110,7 +109,10 @@ export class Progress {
     return true
   }
 
-  /** An append was sent. `next` moves ahead of the answer only while replicating. */
+  /**
+   * An append was sent. While replicating, `next` moves ahead without waiting for the response, so that appends are
+   * pipelined. A probe leaves it alone, because the follower may well reject the probe.
+   */
   sent(entryCount: number, bytes: number, commit: Index): void {
     this.#sentCommit = commit
     if (this.state === 'replicate') {

@@ -22,7 +22,7 @@ import {
 } from './reconfiguration.js'
 import { replicate } from './replication.js'
 import { appendEntries, noData } from './roles.js'
-import { step } from './step.js'
+import { step, stepPartialMessage } from './step.js'
 import type {
   Entry,
   EntryId,
@@ -78,6 +78,11 @@ export class RaftNode {
     step(this.#node, message)
   }
 
+  /** A large message from this peer is still arriving. */
+  receiving(from: NodeId): void {
+    stepPartialMessage(this.#node, from)
+  }
+
   /**
    * Starts a pre-vote now: the link to the leader broke, or a test asks. No effect on a leader or a non-voter.
    * From now on this node grants pre-votes, too: it has forgotten its leader until it hears from one.
@@ -89,7 +94,7 @@ export class RaftNode {
   /**
    * Appends commands at the leader, all or none, each stamped max(last entry's time, timeMs). While leadership is
    * being transferred the answer is 'not-leader', though `leaderId` names this node until its heir is elected or the
-   * transfer is given up after an election timeout.
+   * transfer is given up.
    */
   propose(commands: readonly Uint8Array[], timeMs: number): ProposeResult {
     const node = this.#node
@@ -201,8 +206,10 @@ export class RaftNode {
     if (nodeId === node.leaderId) this.#refuseReads(node.forwarded.drop())
     if (node.role !== 'leader' || nodeId === node.nodeId) return
     const peer = node.peers.get(nodeId)
-    if (peer?.state === 'replicate') peer.becomeProbe()
-    else if (peer?.state === 'snapshot') peer.snapshotFailed()
+    if (peer === undefined) return
+    peer.disconnected = true
+    if (peer.state === 'replicate') peer.becomeProbe()
+    else if (peer.state === 'snapshot') peer.snapshotFailed()
   }
 
   /**
@@ -320,6 +327,7 @@ export class RaftNode {
       firstIndex,
       missing,
       membership,
+      quorumSilentTicks: this.#node.failedQuorumChecks * this.options.electionTicks,
       progress,
     }
   }

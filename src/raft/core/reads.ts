@@ -40,8 +40,12 @@ export function handleReadIndexResponse(node: NodeState, message: ReadIndexRespo
   if (wasAwaited || index > 0) node.outbox.answerRead({ context, index })
 }
 
+/**
+ * A read without a quorum check trusts that this node still leads. After a failed quorum check that is doubtful, since
+ * the others may have elected a new leader, so such a read waits for a round of heartbeats too.
+ */
 function addRead(node: NodeState, read: WaitingRead, quorum: boolean): void {
-  if (!quorum) {
+  if (!quorum && node.failedQuorumChecks === 0) {
     answerRead(node, { ...read, index: node.log.commit })
   } else if (node.reads.waitingCount >= node.options.pendingReadsMax) {
     answerRead(node, { ...read, index: 0 })

@@ -3,7 +3,9 @@ import type { NodeState } from './node-state.js'
 import type { Progress } from './progress.js'
 import { jointCommitted } from './quorum.js'
 import { entryBytes } from './raft-log.js'
-import type { Index, SnapshotMark } from './types.js'
+import type { Entry, Index, SnapshotMark } from './types.js'
+
+const PROBE_BYTES_MAX = 2 * 1024
 
 /**
  * Sends every follower what it lacks and its window takes. It is called once a turn, not once a proposal, so that
@@ -39,7 +41,7 @@ function sendAppend(node: NodeState, peer: Progress, due: Due): boolean {
   const windowFull = peer.state === 'replicate' && peer.inflights.full
   const hasEntries = !windowFull && peer.next <= log.lastIndex
   if (!hasEntries && !due.appendDue && !due.commitDue) return false
-  const entries = hasEntries ? log.slice(peer.next, node.options.appendBytesMax) : []
+  const entries = hasEntries ? nextEntries(node, peer) : []
   node.outbox.send({
     type: 'append',
     from: node.nodeId,
@@ -55,7 +57,20 @@ function sendAppend(node: NodeState, peer: Progress, due: Due): boolean {
   let bytes = 0
   for (const entry of entries) bytes += entryBytes(entry)
   peer.sent(entries.length, bytes, log.commit)
+  // A probe whose entries were held back must wait for its response like any other.
+  if (hasEntries && peer.state === 'probe') peer.paused = true
   return true
+}
+
+/**
+ * A probe is repeated after every heartbeat response until it is answered, so it must be small. At a round trip of
+ * 600 ms, twelve copies are sent. With 512 KiB each, they would occupy a 2 Mbit/s link for 25 seconds. If the next
+ * entry alone is too large, the probe is empty, which finds the point where the logs agree just as well.
+ */
+function nextEntries({ log, options }: NodeState, peer: Progress): readonly Entry[] {
+  if (peer.state !== 'probe') return log.slice(peer.next, options.appendBytesMax)
+  const entries = log.slice(peer.next, Math.min(options.appendBytesMax, PROBE_BYTES_MAX))
+  return entries.some(entry => entryBytes(entry) > PROBE_BYTES_MAX) ? [] : entries
 }
 
 /** A node that was not heard from is not worth a snapshot yet. */

@@ -29,7 +29,10 @@ export function becomeCandidate(node: NodeState): void {
   node.role = 'candidate'
 }
 
-/** Raft §5.4.2: an entry of the own term is appended at once, for nothing older may be committed by counting. */
+/**
+ * A new leader appends an empty entry at once. It may not commit entries of earlier terms by counting their replicas
+ * (Raft §5.4.2), so without an entry of its own term they would stay uncommitted until a client writes.
+ */
 export function becomeLeader(node: NodeState): void {
   assert(node.role === 'candidate', 'only a candidate is elected')
   leaveRole(node, node.term)
@@ -41,7 +44,7 @@ export function becomeLeader(node: NodeState): void {
   assert(self !== undefined, 'a leader is elected from among the voters')
   self.becomeReplicate()
   self.acknowledge(log.durable)
-  self.active = true
+  self.markActive()
   // An older leader's change may stand uncommitted in the log; looking for it is not worth the exactness.
   node.pendingChangeIndex = log.lastIndex
   for (let index = log.commit + 1; index <= log.lastIndex; index++) {
@@ -62,6 +65,7 @@ export function followLeader(node: NodeState, leaderId: NodeId): void {
 function endElectionBackoff(node: NodeState): void {
   const wasBackedOff = node.failedElections > 0
   node.leaderlessTerms = 0
+  node.yieldedTo.clear()
   if (wasBackedOff) node.drawElectionTimeout()
 }
 
@@ -106,6 +110,7 @@ function leaveRole(node: NodeState, term: Term): void {
     node.term = term
     node.vote = 0
     node.leaderlessTerms++
+    node.yieldedTo.clear()
     node.outbox.dropPromises()
   }
   for (const read of node.reads.drop()) answerRead(node, { ...read, index: 0 })
@@ -114,6 +119,7 @@ function leaveRole(node: NodeState, term: Term): void {
   node.electionElapsed = 0
   node.heartbeatElapsed = 0
   node.drawElectionTimeout()
+  node.failedQuorumChecks = 0
   node.transferee = 0
   node.pendingChangeIndex = 0
   node.uncommittedBytes = 0

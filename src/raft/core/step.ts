@@ -5,9 +5,12 @@ import { handleAppendResponse, handleHeartbeatResponse, transferTo } from './lea
 import type { NodeState } from './node-state.js'
 import { handleReadIndex, handleReadIndexResponse } from './reads.js'
 import { becomeFollower, followLeader } from './roles.js'
-import type { AppendMessage, HeartbeatMessage, Message, SnapshotMessage } from './types.js'
+import type { AppendMessage, HeartbeatMessage, Message, NodeId, SnapshotMessage } from './types.js'
 
 type LeaderMessage = AppendMessage | HeartbeatMessage | SnapshotMessage
+
+/** An append response that tells the leader only this node's term, and that it is alive. */
+const EMPTY_REJECTION = { accepted: false, rejectedIndex: 0, hintIndex: 0, hintTerm: 0 } as const
 
 export function step(node: NodeState, message: Message): void {
   if (message.to !== node.nodeId || message.from === node.nodeId) return
@@ -24,6 +27,26 @@ export function step(node: NodeState, message: Message): void {
     return
   }
   dispatch(node, message)
+}
+
+/**
+ * Part of a large message has arrived. Heartbeats wait behind it on the same connection: an entry of 512 KiB occupies a
+ * 2 Mbit/s link for two seconds, or five election timeouts. So its bytes count as a heartbeat, and the follower responds
+ * to them so that the leader's quorum check passes. In the other direction, a large forwarded command delays the
+ * follower's responses in the same way.
+ *
+ * This affects only timers. It confirms no read and acknowledges no entry.
+ */
+export function stepPartialMessage(node: NodeState, sender: NodeId): void {
+  if (node.role === 'leader') {
+    node.peers.get(sender)?.markActive()
+    return
+  }
+  if (sender === node.leaderId) node.electionElapsed = 0
+  const { nodeId: from, term } = node
+  // Peers take the term of an append response to be on disk, and would report a rollback if a crash lost it.
+  if (term !== node.writes.durableTerm) return
+  node.outbox.send({ type: 'append-response', from, to: sender, term, ...EMPTY_REJECTION })
 }
 
 /**
@@ -75,8 +98,7 @@ function answerOlderTerm(node: NodeState, message: Message): void {
   const { nodeId: from, term } = node
   const to = message.from
   if (message.type === 'append' || message.type === 'heartbeat') {
-    const refusal = { accepted: false, rejectedIndex: 0, hintIndex: 0, hintTerm: 0 } as const
-    node.outbox.promise({ type: 'append-response', from, to, term, ...refusal })
+    node.outbox.promise({ type: 'append-response', from, to, term, ...EMPTY_REJECTION })
   } else if (message.type === 'vote' && message.pre) {
     answerVote(node, message, { granted: false, term })
   } else if (message.type === 'read-index') {

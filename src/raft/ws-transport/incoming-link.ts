@@ -1,4 +1,5 @@
 // A peer's connection to this node: reads its frames, and closes at the first invalid one.
+import type { Socket } from 'node:net'
 import type { WebSocket } from 'ws'
 import type { NodeId } from '../core/index.js'
 import type { TransportHandlers } from '../ports.js'
@@ -14,7 +15,7 @@ import type { PeerTraffic } from './peer-traffic.js'
 export type IncomingLinkEvents = {
   readonly onBroken: () => void
   readonly onHeard: () => void
-} & Pick<TransportHandlers, 'onMessages' | 'onApplication'>
+} & Pick<TransportHandlers, 'onMessages' | 'onApplication' | 'onReceiving'>
 
 export class IncomingLink {
   #peer: NodeIdentity
@@ -24,6 +25,11 @@ export class IncomingLink {
   readonly #events: IncomingLinkEvents
   readonly #traffic: PeerTraffic
   #silentIntervals = 0
+  /** Whether a ping has arrived in this interval. None is expected in the first one. */
+  #wasPinged = true
+  /** Bytes received since a frame or a ping was last completed. */
+  #partialBytes = 0
+  #receivingReportedMs = Number.NEGATIVE_INFINITY
   #closed = false
   /** False after an invalid frame, since a closing socket may still deliver buffered frames. */
   #reading = true
@@ -31,6 +37,7 @@ export class IncomingLink {
   constructor(
     accepted: {
       readonly socket: WebSocket
+      readonly connection: Socket
       readonly peer: NodeIdentity
       readonly self: NodeId
       readonly traffic: PeerTraffic
@@ -45,7 +52,16 @@ export class IncomingLink {
     this.#context = context
     this.#events = events
     this.#socket.on('message', (data: Buffer, isBinary) => this.#receive(data, isBinary))
-    this.#socket.on('ping', () => this.#onHeard())
+    this.#socket.on('ping', () => {
+      this.#wasPinged = true
+      this.#partialBytes = 0
+      this.#onHeard()
+    })
+    // The first listener runs before the WebSocket has parsed the chunk, and the second one afterwards.
+    accepted.connection.prependListener('data', (chunk: Buffer) => {
+      this.#partialBytes += chunk.byteLength
+    })
+    accepted.connection.on('data', () => this.#reportPartialFrame())
     this.#socket.on('close', () => {
       if (!this.#closed) this.#events.onBroken()
       this.#closed = true
@@ -54,6 +70,11 @@ export class IncomingLink {
 
   /** Called every `pingMs`. The peer pings at the same rate, so several silent intervals mean the link is dead. */
   onPingInterval(): void {
+    // The peer's pings wait behind its data, and 16 MB take a minute at 2 Mbit/s. An unsolicited pong (RFC 6455,
+    // section 5.5.3) keeps the peer from closing a link that is merely busy.
+    const arePingsDelayed = !this.#wasPinged && this.#silentIntervals === 0
+    if (arePingsDelayed) this.#socket.pong()
+    this.#wasPinged = false
     this.#silentIntervals += 1
     if (this.#silentIntervals > this.#context.limits.pingsMissedMax) this.#socket.terminate()
   }
@@ -85,9 +106,21 @@ export class IncomingLink {
     this.#events.onHeard()
   }
 
+  #reportPartialFrame(): void {
+    const { clock, limits } = this.#context
+    if (this.#partialBytes < limits.receivingBytesMin || this.#closed || !this.#reading) return
+    const nowMs = clock.monotonicMs()
+    if (nowMs - this.#receivingReportedMs < limits.receivingMs) return
+    this.#receivingReportedMs = nowMs
+    this.#traffic.heardMs = nowMs
+    this.#onHeard()
+    this.#events.onReceiving?.(this.#peer.nodeId)
+  }
+
   #receive(data: Buffer, isBinary: boolean): void {
     if (this.#closed || !this.#reading) return
     const { counters, clock } = this.#context
+    this.#partialBytes = 0
     this.#onHeard()
     this.#traffic.heardMs = clock.monotonicMs()
     counters.framesReceived += 1

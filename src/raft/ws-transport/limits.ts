@@ -11,6 +11,10 @@ export type LinkLimits = {
   readonly handshakeBytesMax: number
   /** Time allowed from the TCP connection to the end of the handshake. */
   readonly handshakeMs: number
+  /** An incomplete frame counts as a sign of life once this much of it has arrived. */
+  readonly receivingBytesMin: number
+  /** Minimum interval between two such signs of life. */
+  readonly receivingMs: number
   readonly pingMs: number
   /** Pings in a row without an answer before a link counts as dead. */
   readonly pingsMissedMax: number
@@ -40,6 +44,8 @@ export const LINK_LIMITS: LinkLimits = {
   frameBytesTarget: MIB,
   queueBytesMax: 32 * MIB,
   handshakeBytesMax: 64 * KIB,
+  receivingBytesMin: 4 * KIB,
+  receivingMs: 50,
   handshakeMs: 5_000,
   pingMs: 5_000,
   pingsMissedMax: 4,

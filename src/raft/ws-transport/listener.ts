@@ -17,7 +17,13 @@ import { closeGracefully, type LinkContext, secureContextOf } from './link-conte
 /** `port` 0 lets the system choose; `PeerListener.addresses` tells which. */
 export type ListenAddress = { readonly host: string; readonly port: number }
 
-export type OnAuthenticated = (socket: WebSocket, peer: NodeIdentity, channel: Channel) => void
+/** `connection` is the TCP or TLS socket that carries the WebSocket. */
+export type OnAuthenticated = (
+  socket: WebSocket,
+  peer: NodeIdentity,
+  channel: Channel,
+  connection: Socket,
+) => void
 
 /** The answer to plain HTTP. */
 export const PEER_PORT_TEXT = 'This is a peer port of ipam.\n'
@@ -184,7 +190,7 @@ export class PeerListener {
       bytesLeft = Number.POSITIVE_INFINITY
       socket.off('data', countBytes)
       this.#forgetUnauthenticated(socket)
-      if (keys.adopt(ws, handshake.key)) this.#onAuthenticated(ws, step.peer, step.channel)
+      if (keys.adopt(ws, handshake.key)) this.#onAuthenticated(ws, step.peer, step.channel, socket)
       else ws.terminate()
     }
     ws.on('message', onMessage)

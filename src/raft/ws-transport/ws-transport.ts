@@ -1,4 +1,5 @@
 // The WebSocket transport. Each peer has two connections: one we dial and send on, and one it dials and we read.
+import type { Socket } from 'node:net'
 import type { WebSocket } from 'ws'
 import { assert } from '../../lib/index.js'
 import type { Message, NodeId } from '../core/index.js'
@@ -81,9 +82,7 @@ export class WsTransport implements Transport {
       counters: newCounters(),
       refusals: new RefusalLog(limits, dependencies),
     }
-    this.#listener = new PeerListener(this.#context, (socket, peer, channel) =>
-      this.#accept(socket, peer, channel),
-    )
+    this.#listener = new PeerListener(this.#context, (...accepted) => this.#accept(...accepted))
   }
 
   get handlers(): TransportHandlers {
@@ -325,20 +324,21 @@ export class WsTransport implements Transport {
     this.#handlers.onPeer(nodeId, connected ? 'connected' : 'disconnected')
   }
 
-  #accept(socket: WebSocket, peer: NodeIdentity, channel: Channel): void {
+  #accept(socket: WebSocket, peer: NodeIdentity, channel: Channel, connection: Socket): void {
     // Another process may have been admitted under that id since this one's handshake began.
     if (this.#state === 'closed' || this.#context.copies.isRival(peer)) socket.terminate()
-    else if (channel === MESSAGES_CHANNEL) this.#acceptMessages(socket, peer)
+    else if (channel === MESSAGES_CHANNEL) this.#acceptMessages(socket, connection, peer)
     else if (this.onStream === null) socket.terminate()
     else this.onStream(peer, channel, socket)
   }
 
-  #acceptMessages(socket: WebSocket, peer: NodeIdentity): void {
+  #acceptMessages(socket: WebSocket, connection: Socket, peer: NodeIdentity): void {
     const { nodeId } = peer
     // The same process dials again only if the earlier connection is dead.
     if (this.#incoming.has(nodeId)) this.#onIncomingBroken(nodeId)
     const accepted = {
       socket,
+      connection,
       peer,
       self: this.#options.nodeId,
       traffic: this.#trafficOf(nodeId),
@@ -347,6 +347,7 @@ export class WsTransport implements Transport {
       // Look up the handlers for each frame, since the link may predate the driver.
       onMessages: (from, messages) => this.#handlers.onMessages(from, messages),
       onApplication: (from, frame) => this.#handlers.onApplication(from, frame),
+      onReceiving: from => this.#handlers.onReceiving?.(from),
       onHeard: () => this.#peers.get(nodeId)?.link.monitor.onHeard('incoming'),
       onBroken: () => {
         if (this.#incoming.get(nodeId) === link) this.#onIncomingBroken(nodeId)

@@ -32,6 +32,7 @@ const defaults: Omit<RaftNodeOptions, 'nodeId'> = {
   inflightBytesMax: 1 << 24,
   uncommittedBytesMax: 1 << 24,
   applyBytesMax: 1 << 20,
+  responseTimeouts: 1,
   pendingReadsMax: 100,
   mayVote: true,
 }

@@ -109,9 +109,8 @@ t.test('the commit index is sent only if the follower’s can advance', async t 
 
 t.test('a silent peer counts as recently active after one quorum check, not two', async t => {
   const peer = progress('replicate')
-  peer.forgetActive()
-  t.equal(peer.active, false)
+  peer.silentChecks = 1
   t.equal(peer.recentlyActive, true)
-  peer.forgetActive()
+  peer.silentChecks = 2
   t.equal(peer.recentlyActive, false)
 })

@@ -68,6 +68,7 @@ export class Simulation {
   #add(id: number, disk: Disk): void {
     const options: CoreNodeOptions = {
       electionTicks: 8,
+      responseTimeouts: 1 + (id % 3),
       appendBytesMax: this.#pick([1, 100, 10_000]),
       inflightMessagesMax: this.#pick([1, 3, 100]),
       inflightBytesMax: this.#pick([50, 10_000]),

@@ -175,6 +175,20 @@ t.test('an accepted link that stays silent is dead', async t => {
   t.pass('closed')
 })
 
+t.test('a frame that arrives slowly is a sign of life, and is answered with a pong', async t => {
+  const one = await startNode(t, { nodeId: 1, limits: { pingMs: 20, pingsMissedMax: 500 } })
+  const senders = new Set<number>()
+  one.transport.handlers = {
+    ...one.transport.handlers,
+    onReceiving: from => void senders.add(from),
+  }
+  const socket = await dialRaw(t, one, 2)
+  const timer = setInterval(() => socket.send(Buffer.alloc(2_000), { fin: false }), 10)
+  await new Promise(resolve => socket.once('pong', resolve))
+  clearInterval(timer)
+  t.same([...senders], [2])
+})
+
 t.test('idle links are kept alive by pings', async t => {
   const [one, two] = await startPair(t, { limits: { pingMs: 5, pingsMissedMax: 40 } })
   await new Promise(resolve => setTimeout(resolve, 400))

@@ -1,0 +1,114 @@
+// The rules that keep a leader in office on long, thin and one-way links. The liveness simulation tests them together.
+import type { Message } from '../../../src/raft/core/index.js'
+import { t } from '../../support/tap.js'
+import type { CoreNode } from './core-node.js'
+import {
+  acceptedAppendResponse,
+  drain,
+  electWithFakeVotes,
+  heartbeat,
+  nodeWithLog,
+  vote,
+} from './messages.js'
+
+const RESPONSE_TIMEOUTS = 3
+
+/** Node 1 leads and node 2 has caught up. Node 3 has never responded. */
+function newLeader(): CoreNode {
+  const node = nodeWithLog([], { options: { responseTimeouts: RESPONSE_TIMEOUTS } })
+  electWithFakeVotes(node, [2])
+  node.core.step(acceptedAppendResponse(2, 1, 1))
+  passTimeouts(node, 1)
+  return node
+}
+
+function passTimeouts(node: CoreNode, count: number, onTick = (): void => {}): Message[] {
+  for (let tick = 0; tick < count * node.core.options.electionTicks; tick++) {
+    onTick()
+    node.core.tick()
+  }
+  return drain(node)
+}
+
+function respond(node: CoreNode, from: number): void {
+  node.core.step({ type: 'heartbeat-response', from, to: 1, term: 1, round: 0, clockMs: 0 })
+}
+
+t.test('a leader waits several election timeouts for a silent quorum', async t => {
+  const node = newLeader()
+  passTimeouts(node, RESPONSE_TIMEOUTS - 1)
+  respond(node, 2)
+  passTimeouts(node, RESPONSE_TIMEOUTS)
+  const quorumSilentTicks = (RESPONSE_TIMEOUTS - 1) * node.core.options.electionTicks
+  t.match(node.core.status(), { role: 'leader', quorumSilentTicks })
+  passTimeouts(node, 1)
+  t.equal(node.core.role, 'follower')
+})
+
+t.test('a leader does not wait for followers whose connections have closed', async t => {
+  const node = newLeader()
+  for (const nodeId of [2, 3]) node.core.peerUnreachable(nodeId)
+  passTimeouts(node, 1)
+  t.equal(node.core.role, 'follower')
+})
+
+t.test('a leader whose quorum is silent does not answer weak reads by itself', async t => {
+  const node = newLeader()
+  node.core.readIndex(1, false)
+  t.same(node.take().readStates, [{ context: 1, index: 1 }])
+  passTimeouts(node, 1)
+  node.core.readIndex(2, false)
+  t.same(node.take().readStates, [])
+})
+
+t.test('a transfer waits longer for a target that responds than for a silent one', async t => {
+  for (const [target, expected] of [
+    [2, RESPONSE_TIMEOUTS],
+    [3, 1],
+  ] as const) {
+    const node = newLeader()
+    node.core.transferLeadership(target)
+    let timeouts = 0
+    for (; timeouts < 10 && node.core.propose([new Uint8Array(1)], 0) !== 'accepted'; timeouts++)
+      passTimeouts(node, 1, () => respond(node, 2))
+    t.equal(timeouts, expected)
+  }
+})
+
+t.test('a large entry is sent once, however often the probe before it is repeated', async t => {
+  const node = newLeader()
+  const sentCount = (): number =>
+    drain(node).flatMap(each => (each.type === 'append' && each.to === 2 ? each.entries : []))
+      .length
+  node.core.peerUnreachable(2)
+  node.core.propose([new Uint8Array(100_000)], 0)
+  for (let probe = 0; probe < 3; probe++) {
+    respond(node, 2)
+    t.equal(sentCount(), 0)
+  }
+  node.core.step(acceptedAppendResponse(2, 1, 1))
+  t.equal(sentCount(), 1)
+})
+
+t.test(
+  'a message that is still arriving counts as a heartbeat only if the leader sends it',
+  async t => {
+    const node = nodeWithLog([])
+    node.core.step(heartbeat({ from: 2, term: 1 }))
+    drain(node)
+    const responses = passTimeouts(node, 3, () => node.core.receiving(2))
+    t.equal(node.core.status().leaderId, 2)
+    t.match(responses[0], { type: 'append-response', to: 2, accepted: false, rejectedIndex: 0 })
+    passTimeouts(node, 3, () => node.core.receiving(3))
+    t.equal(node.core.role, 'pre-candidate')
+  },
+)
+
+t.test('a pre-candidate yields only once to a rival that never wins', async t => {
+  const node = nodeWithLog([])
+  for (const role of ['follower', 'pre-candidate']) {
+    node.core.campaign()
+    node.core.step(vote({ from: 3, term: 1, pre: true }))
+    t.equal(node.core.role, role)
+  }
+})
