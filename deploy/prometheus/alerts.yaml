@@ -40,6 +40,21 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} hangs; it has handed leadership over
           runbook: docs/operate/troubleshooting.md#a-disk-is-full-or-fails
+      - alert: IpamDiskKeepsStalling
+        expr: raft_disk_slow{job="ipam"} == 1
+        for: 2m
+        labels: { severity: ticket }
+        annotations:
+          summary: The disk of {{ $labels.instance }} stalls repeatedly
+          runbook: docs/operate/troubleshooting.md#a-disk-is-slow
+      # Fewer than three nodes never tolerate a failure, and IpamNodeDown reports a node that is missing.
+      - alert: IpamNoRedundancy
+        expr: min by (job) (ipam_failures_tolerated{job="ipam"}) == 0 and sum by (job) (raft_peer_active{job="ipam"}) >= 2
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: At least three nodes are up, but one more failure can stop the cluster; see ipam cluster status --links
+          runbook: docs/operate/troubleshooting.md#a-link-between-nodes-is-down
       - alert: IpamStatesDiffer
         expr: increase(ipam_state_hash_mismatches_total{job="ipam"}[1h]) > 0 or ipam_history_conflicts_total{job="ipam"} > 0
         labels: { severity: page }

@@ -6,7 +6,15 @@ type Lacking<Answer, Field extends keyof Answer> = Omit<Answer, Field> &
 
 export type MemberAnswer = Lacking<
   Api.Member,
-  'program' | 'command_version' | 'history_conflict' | 'held' | 'reachable'
+  | 'program'
+  | 'command_version'
+  | 'history_conflict'
+  | 'held'
+  | 'reachable'
+  | 'round_trip_ms'
+  | 'fsync_ms'
+  | 'disk_slow'
+  | 'priority'
 >
 
 export type ClusterStatusAnswer = Lacking<
@@ -21,6 +29,7 @@ export type ClusterStatusAnswer = Lacking<
   | 'failures_tolerated'
   | 'last_backup'
   | 'attention'
+  | 'links'
 > & { readonly members: readonly MemberAnswer[] }
 
 export type VersionAnswer = Lacking<Api.Version, 'commit'>

@@ -1,5 +1,5 @@
 // Entry point for every read and write, whichever node receives it.
-export { type LinkState, linkStates, type PeerLinkHealth } from '../raft/index.js'
+export type { LinkState, PeerLinkHealth } from '../raft/index.js'
 export type { GatewayDependencies, GatewayOptions } from './gateway.js'
 export { Gateway, gatewayDefaults } from './gateway.js'
 export type { QuorumRisk } from './live-quorum.js'

@@ -194,6 +194,12 @@ export function addNodeGauges(
   )
   addGauge(
     registry,
+    'raft_disk_slow',
+    '1 from the second stall of the log disk within a minute until the disk recovers',
+    () => (raft.status().diskSlow ? 1 : 0),
+  )
+  addGauge(
+    registry,
     'raft_clock_skew_seconds',
     "On the leader: largest difference between the voters' clocks",
     () => (raft.status().clockSkewMs ?? 0) / 1000,

@@ -6,7 +6,12 @@ import {
   type createRegistry,
   type LabelledValue,
 } from '../observe/index.js'
-import type { PeerLinkTraffic, RaftStatus, SnapshotsUnderWay } from '../raft/index.js'
+import type {
+  PeerLinkHealth,
+  PeerLinkTraffic,
+  RaftStatus,
+  SnapshotsUnderWay,
+} from '../raft/index.js'
 
 type Registry = ReturnType<typeof createRegistry>
 
@@ -17,6 +22,7 @@ export type PeerMetricsParts = {
 }
 
 const STATES = ['probe', 'replicate', 'snapshot'] as const
+const DIRECTIONS = ['outgoing', 'incoming'] as const
 
 export function addPeerMetrics(registry: Registry, parts: PeerMetricsParts): void {
   addProgress(registry, parts)
@@ -103,6 +109,48 @@ function addLinks(registry: Registry, { traffic, clock }: PeerMetricsParts): voi
       heardMs === null ? [] : [labelled(nodeId, (clock.monotonicMs() - heardMs) / 1000)],
     ),
   )
+}
+
+/** What is unknown has no series, so that a node that has just started raises no alert. */
+export function addLinkHealthMetrics(
+  registry: Registry,
+  links: () => readonly PeerLinkHealth[],
+): void {
+  const up = {
+    name: 'peer_link_up',
+    help: '1 if the outgoing or incoming connection with the peer works, 0 if it is down; absent while unknown',
+    labels: ['peer', 'direction'],
+  }
+  addLabelledGauge(registry, up, () =>
+    links().flatMap(link =>
+      DIRECTIONS.filter(direction => link[direction] !== 'unknown').map(direction => ({
+        labels: { peer: String(link.nodeId), direction },
+        value: link[direction] === 'up' ? 1 : 0,
+      })),
+    ),
+  )
+  const roundTrip = {
+    name: 'peer_round_trip_seconds',
+    help: 'Shortest round trip of the last three pings to the peer; absent unless the outgoing connection is up',
+    labels: ['peer'],
+  }
+  addLabelledGauge(registry, roundTrip, () =>
+    links().flatMap(({ nodeId, roundTripMs }) =>
+      roundTripMs === null ? [] : [labelled(nodeId, roundTripMs / 1000)],
+    ),
+  )
+}
+
+/** @param tolerated returns null unless this node leads and has examined the cluster */
+export function addToleranceGauge(registry: Registry, tolerated: () => number | null): void {
+  const name = 'ipam_failures_tolerated'
+  const help =
+    'On the leader: how many more voters may fail so that a quorum of the rest can still reach each other'
+  // A gauge without labels cannot be absent, and 0 on a follower would be a false alarm.
+  addLabelledGauge(registry, { name, help, labels: ['role'] }, () => {
+    const value = tolerated()
+    return value === null ? [] : [{ labels: { role: 'leader' }, value }]
+  })
 }
 
 /** A peer has these series only while a snapshot is being sent to it. */

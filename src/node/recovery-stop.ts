@@ -14,8 +14,11 @@ import type { ClusterConnection } from './cluster-connection.js'
 import type { NodeResources } from './node-resources.js'
 import { asForeignNode } from './other-clusters.js'
 
-/** How long a dead member delays a start, unless another one answers that it has a leader. */
-const ASK_MS = 2_000
+/**
+ * How long a dead member delays a start, unless another one answers that it has a leader. It covers a handshake with
+ * TLS, which takes four round trips, at 600 ms each.
+ */
+const ASK_MS = 3_000
 const WATCH_MS = 250
 
 type Resources = Pick<NodeResources, 'joining' | 'nodeLog'>

@@ -23,7 +23,7 @@ import { addNodeGauges, raftMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addOtherClusterGauge } from './other-clusters.js'
-import { addPeerMetrics } from './peer-metrics.js'
+import { addLinkHealthMetrics, addPeerMetrics } from './peer-metrics.js'
 import { noteRecoveriesBeside, watchForRecovery } from './recovery-stop.js'
 import { SecretWatch } from './secrets/secret-watch.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
@@ -257,6 +257,7 @@ function addGauges(
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })
   const traffic = () => (transport instanceof WsTransport ? transport.traffic : [])
   addPeerMetrics(registry, { raft: driver, traffic, clock: systemClock })
+  addLinkHealthMetrics(registry, () => gateway.peerLinks?.() ?? [])
   addOtherClusterGauge(registry, foreignNodes)
   addCertificateGauge(registry, certificates.ends)
 }

@@ -10,11 +10,14 @@ import {
   type Service,
 } from '../service/index.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
+import { addToleranceGauge } from './peer-metrics.js'
+
+type Findings = TroubleFindings & { readonly term: number; readonly failuresTolerated: number }
 
 /** They also run while effects are off, as after a restore. @returns a function that stops them */
 export function startHealthJobs(
   { config, state: { store }, log }: NodeResources,
-  { gateway, driver }: RunningMember,
+  { gateway, driver, registry }: RunningMember,
   service: Service,
 ): () => void {
   const afterMs = config.alertsAfterMs
@@ -25,11 +28,19 @@ export function startHealthJobs(
     clock: systemClock,
     log,
   }
+  // A scrape must not wait for other nodes, so it reports the latest periodic examination of this term.
+  let latest: Findings | null = null
+  addToleranceGauge(registry, () =>
+    common.isLeader() && latest?.term === driver.status().term ? latest.failuresTolerated : null,
+  )
   const troubles = new TroubleJob(
     { afterMs },
     {
       ...common,
-      examine: () => findTroubles(service),
+      examine: async () => {
+        latest = await findTroubles(service)
+        return latest
+      },
       openAlerts: () => store.reads.openAlertsOf(NOWHERE),
     },
   )
@@ -48,11 +59,13 @@ export function startHealthJobs(
   }
 }
 
-async function findTroubles(service: Service): Promise<TroubleFindings | null> {
+async function findTroubles(service: Service): Promise<Findings | null> {
   const examination = await examineCluster(service)
   if (examination.leader === null) return null
-  const { attention } = healthOf(examination)
+  const { attention, failuresTolerated } = healthOf(examination)
   return {
+    term: examination.leader.term,
+    failuresTolerated,
     troubles: attention.map(item => ({ ...item, severity: attentionSeverities[item.code] })),
     isComplete: examination.reports.every(({ facts }) => facts !== undefined),
   }

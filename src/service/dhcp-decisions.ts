@@ -1,8 +1,10 @@
 // What a node's DHCP server did with a packet, and why.
+
 import type { MemberDhcp } from '../ledger/index.js'
 import { type Access, AS_IT_IS } from './access.js'
 import type { ExplainedOffer, SupposedClient, SupposedState } from './dhcp-explanation.js'
 import { mayHaveFailed, type NodeDecision, PACKET_SPREAD_MS, packetsOf } from './dhcp-packets.js'
+import { peerTimeoutMs } from './members/peer-timeout.js'
 
 /** Stands for the MAC of a packet that has none that can be read. */
 export const NO_MAC = '00:00:00:00:00:00'
@@ -89,6 +91,8 @@ export type DhcpDesk = {
 }
 
 const ANSWER_TIMEOUT_MS = 1500
+/** About what one decision takes on a link of 2 Mbit/s. */
+const DECISION_TRANSFER_MS = 1
 /** How many decisions a node is asked for: at first, and if those do not make enough rows. */
 const DEPTH = { perRow: 4, min: 200, max: 15_000 }
 
@@ -159,7 +163,8 @@ class Survey {
     const networkIds = this.query.networkIds ?? access.sight?.networkIds() ?? null
     const question = { ...filter, networkIds }
     const asked = this.nodeIds.filter(id => !silentIds.has(id))
-    const timeoutMs = Math.min(access.timeoutMs, ANSWER_TIMEOUT_MS)
+    const answerMs = ANSWER_TIMEOUT_MS + question.limit * DECISION_TRANSFER_MS
+    const timeoutMs = Math.min(access.timeoutMs, peerTimeoutMs(access.service, answerMs))
     const answers = await access.service.internal.dhcp?.ask(asked, question, timeoutMs)
     for (const id of asked) if (answers?.has(id) === false) silentIds.add(id)
     for (const own of answers?.values() ?? [])

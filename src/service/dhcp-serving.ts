@@ -1,4 +1,5 @@
 // Whether a client of a scope could get an answer, and from which nodes.
+
 import {
   DEFAULT_VRF_ID,
   dhcpOf,
@@ -13,6 +14,7 @@ import {
   wirePlaceOf,
 } from '../ledger/index.js'
 import type { Access } from './access.js'
+import { peerTimeoutMs } from './members/peer-timeout.js'
 import type { Service } from './service.js'
 
 export type ScopeServer = {
@@ -59,7 +61,9 @@ export function servingOf(access: Asker, network: Network): Serving {
   const placed = reports.flatMap(report => serverOf(access, network, report) ?? [])
   // Only a majority keeps a leader, and no node answers a client without one.
   const { leaderId, leaderHeardMs } = service.raft.status()
-  const hasLeader = leaderId !== 0 || (leaderHeardMs ?? Number.POSITIVE_INFINITY) < HAND_OVER_MS
+  const hasLeader =
+    leaderId !== 0 ||
+    (leaderHeardMs ?? Number.POSITIVE_INFINITY) < peerTimeoutMs(service, HAND_OVER_MS)
   // What a member reported outlasts it.
   const isUp = ({ nodeId }: ScopeServer) => service.internal.dhcp?.isLinked(nodeId) ?? true
   const servers = hasLeader && isDhcpOn(network) ? placed.filter(isUp) : []

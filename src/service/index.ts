@@ -155,6 +155,7 @@ export {
 } from './members/health.js'
 export { prepareInvitations } from './members/invitations.js'
 export { admit, type Welcome } from './members/joining.js'
+export type { Link as NodeLink } from './members/links.js'
 export type { SecretChange } from './members/secret-change.js'
 export { secretChangeOf, secretNames, secretSteps } from './members/secret-change.js'
 export type { Upgrade } from './members/upgrade.js'

@@ -1,5 +1,6 @@
 // Tests the client commands against a real HTTP server: text output, JSON output and exit codes.
 
+import type { NodeFacts } from '../../src/gateway/index.js'
 import { Harness, startHarness } from '../http/harness.js'
 import { ipam } from '../support/command-line.js'
 import { freePorts } from '../support/processes.js'
@@ -173,4 +174,20 @@ t.test('completion scripts include commands and options', async t => {
     for (const word of ['network', 'allocate', 'stats', '--hostname']) t.match(out, word, shell)
   }
   t.match(await ipam(['completion', 'tcsh']), { code: 2 })
+})
+
+t.test('the status shows broken links, a slow disk, and priorities other than 0', async t => {
+  const harness = await startHarness(t)
+  const status = async (facts: Partial<NodeFacts>, ...flags: string[]) => {
+    const machine = { name: null, diskUsedBytes: null, diskTotalBytes: null, clockAheadMs: 0 }
+    harness.gateway.facts = new Map([[1, { ...machine, ...facts }]])
+    return (await ipam(['cluster', 'status', ...flags], { IPAM_SERVER: harness.url })).out
+  }
+  t.notMatch(await status({ priority: 0 }), /PRIORITY|FSYNC|FROM/)
+  t.match(await status({}, '--links'), /\n1 +- +unknown +unknown\n/)
+  t.match(await status({ priority: 5, fsyncMs: 1500.2, diskSlow: true }), /5 +1500 ms +slow disk\n/)
+  const links = [{ nodeId: 2, outgoing: 'up', incoming: 'down', roundTripMs: 150 }] as const
+  const broken = await status({ links })
+  t.match(broken, /FROM +TO 1 +TO 2 +TO 3\n1 +- +150 ms +unknown\n2 +down +- +unknown\n/)
+  t.match(broken, 'some links are down: the cluster bears no further failure')
 })

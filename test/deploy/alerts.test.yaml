@@ -138,6 +138,31 @@ tests:
               summary: One of 100 writes to the log of a takes 475ms
               runbook: docs/operate/troubleshooting.md#a-disk-is-full-or-fails
 
+  # A third node comes up after 10 minutes, with a slow disk and a broken link.
+  - interval: 1m
+    input_series:
+      - { series: 'ipam_failures_tolerated{job="ipam", instance="a", role="leader"}', values: "0x20" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="2"}', values: "1x20" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="3"}', values: "0x10 1x10" }
+      - { series: 'raft_disk_slow{job="ipam", instance="c"}', values: "0x10 1x10" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: IpamNoRedundancy }
+      - { eval_time: 10m, alertname: IpamDiskKeepsStalling }
+      - eval_time: 17m
+        alertname: IpamNoRedundancy
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam }
+            exp_annotations:
+              summary: At least three nodes are up, but one more failure can stop the cluster; see ipam cluster status --links
+              runbook: docs/operate/troubleshooting.md#a-link-between-nodes-is-down
+      - eval_time: 17m
+        alertname: IpamDiskKeepsStalling
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: c }
+            exp_annotations:
+              summary: The disk of c stalls repeatedly
+              runbook: docs/operate/troubleshooting.md#a-disk-is-slow
+
   # One backup after 10 hours, by a node that then restarts. Test time starts at 0.
   - interval: 10m
     input_series:

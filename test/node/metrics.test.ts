@@ -17,7 +17,12 @@ import {
   webhookMetrics,
 } from '../../src/node/node-metrics.js'
 import { addOtherClusterGauge } from '../../src/node/other-clusters.js'
-import { addPeerMetrics, type PeerMetricsParts } from '../../src/node/peer-metrics.js'
+import {
+  addLinkHealthMetrics,
+  addPeerMetrics,
+  addToleranceGauge,
+  type PeerMetricsParts,
+} from '../../src/node/peer-metrics.js'
 import { addScopeGauges } from '../../src/node/scope-metrics.js'
 import { createRegistry } from '../../src/observe/index.js'
 import type { PeerLinkTraffic, RaftStatus } from '../../src/raft/index.js'
@@ -109,6 +114,26 @@ t.test('a leader has series for each peer; those of a removed peer disappear', a
   )
 })
 
+t.test('links and the failure tolerance have series only while they are known', async t => {
+  const registry = createRegistry()
+  let tolerated: number | null = 0
+  addToleranceGauge(registry, () => tolerated)
+  addLinkHealthMetrics(registry, () => [
+    { nodeId: 2, outgoing: 'up', incoming: 'down', roundTripMs: 150 },
+    { nodeId: 3, outgoing: 'unknown', incoming: 'unknown', roundTripMs: null },
+  ])
+  const series = async (prefix: string) =>
+    [...(await scrape(registry))].filter(([name]) => name.startsWith(prefix))
+  t.same(await series('peer_'), [
+    ['peer_link_up{peer="2",direction="outgoing"}', 1],
+    ['peer_link_up{peer="2",direction="incoming"}', 0],
+    ['peer_round_trip_seconds{peer="2"}', 0.15],
+  ])
+  t.same(await series('ipam_failures'), [['ipam_failures_tolerated{role="leader"}', 0]])
+  tolerated = null
+  t.same(await series('ipam_failures'), [])
+})
+
 t.test('the Raft driver reports snapshot progress on both sender and receiver', async t => {
   const options = { snapshots: true, driver: { compactEntries: 20, tailEntries: 10 } }
   const cluster = new GatewayCluster({ ...options, network: { delayMaxMs: 20 } })
@@ -140,6 +165,8 @@ t.test(
     addNodeGauges(registry, { raft, store, pendingCount: () => 0 })
     addScopeGauges(registry, store, {} as Parameters<typeof addScopeGauges>[2])
     addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
+    addLinkHealthMetrics(registry, () => [])
+    addToleranceGauge(registry, () => null)
     new HttpMetrics(registry)
     comparisonMetrics(registry)
     addOtherClusterGauge(registry, () => [])

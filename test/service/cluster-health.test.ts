@@ -1,6 +1,6 @@
 // How a cluster is judged: who answers, how many voters may fail, and what needs attention.
 
-import type { LeaderView } from '../../src/gateway/index.js'
+import type { LeaderView, LinkState } from '../../src/gateway/index.js'
 import { type ClusterIdentity, COMMAND_VERSION } from '../../src/ledger/index.js'
 import type { Service } from '../../src/service/index.js'
 import { examineMembers } from '../../src/service/members/examine.js'
@@ -115,6 +115,8 @@ t.test('each trouble is named once, with its node and its cure', async t => {
     [withFacts({ diskUsedBytes: 19e9 }), /^disk 2 .*95 % full/],
     [withFacts({ diskRoomBytes: 1e6 }), /^disk 2 .*room for 1 MB/],
     [withFacts({ diskUsedBytes: 900e9, diskTotalBytes: 1000e9 })],
+    [withFacts({ diskSlow: true }), /^slow-disk 2 .*is slow/],
+    [withFacts({ diskSlow: false, fsyncMs: 300 })],
     [withFacts({ isStateDamaged: true }), /^damaged 2 .*acknowledged writes may be missing/],
     [withFacts({ certificateEndMs: NOW_MS + 30 * DAY_MS })],
     [withFacts({ certificateEndMs: NOW_MS + 3 * DAY_MS }), /^certificate 2 .*ends in 3 d/],
@@ -168,6 +170,7 @@ t.test('a follower that was last heard at its ping is asked; one long silent is 
       msSinceHeardFrom: (nodeId: number) => silentMs.get(nodeId) ?? null,
       softwareVersionOf: () => software,
     },
+    internal: { gateway: {} },
     memberFacts: async (nodeIds: readonly number[]) => {
       asked = nodeIds
       return new Map([1, 2].map(nodeId => [nodeId, facts]))
@@ -202,3 +205,84 @@ t.test('members that disagree on sign-in need attention; an older one does not',
     { code: 'sign-in', message: 'auth.core (open on 1, 3; required on 2)' },
   ])
 })
+
+type Network = Day & {
+  /** Such as `2>3`, for the link from node 2 to node 3. */
+  readonly down: readonly string[]
+  /** Nodes whose release reports no links. */
+  readonly old?: readonly number[]
+  readonly justStarted?: number
+}
+
+function healthOfNetwork({ down, old = [], justStarted, ...day }: Network) {
+  const ids = [...(day.voters ?? [1, 2, 3]), ...(day.learners ?? [])]
+  const reports = ids.map(own => {
+    const broken = own === justStarted ? 'unknown' : 'down'
+    const state = (link: string): LinkState => (down.includes(link) ? broken : 'up')
+    const links = ids
+      .filter(id => id !== own)
+      .map(nodeId => ({
+        nodeId,
+        outgoing: state(`${own}>${nodeId}`),
+        incoming: state(`${nodeId}>${own}`),
+        roundTripMs: 20,
+      }))
+    const answers = !day.dead?.includes(own)
+    const told = old.includes(own) ? facts : { ...facts, links }
+    return { nodeId: own, answers, facts: answers ? told : undefined, clockOffsetMs: 0, software }
+  })
+  return health({ ...day, more: { reports } })
+}
+
+t.test('a broken link is named and lowers the tolerance; an unknown one does neither', async t => {
+  const leaving = { nodeId: 3, leaving: true } as ClusterIdentity['members'][number]
+  const rows: readonly (readonly [Network, number, ...string[]])[] = [
+    [{ down: [] }, 1],
+    [{ down: ['2>3'] }, 0, 'link-down 2'],
+    [{ down: ['2>3', '3>2'] }, 0, 'link-down 2', 'link-down 3'],
+    [{ down: ['2>3'], old: [2] }, 0, 'link-down 2'],
+    [{ down: ['2>3'], old: [2, 3] }, 1],
+    [{ down: ['2>3', '3>2'], justStarted: 3 }, 1],
+    [{ down: ['4>3'], learners: [4] }, 1, 'link-down 4'],
+    [{ down: ['2>3'], cluster: { members: [leaving] } }, 0],
+    [{ down: ['1>3', '3>1', '2>3', '3>2'], dead: [3] }, 0, 'unreachable 3'],
+    [{ down: ['1>3', '3>1'], dead: [3] }, 0, 'unreachable 3'],
+    [{ down: ['3>1', '3>2'], dead: [3] }, 0, 'unreachable 3', 'link-down 3'],
+  ]
+  for (const [network, ...expected] of rows) {
+    const { hasMajority, failuresTolerated, attention } = healthOfNetwork(network)
+    const items = attention.map(({ code, nodeId }) => `${code} ${nodeId}`)
+    t.same([hasMajority, failuresTolerated, ...items], [true, ...expected], JSON.stringify(network))
+  }
+  t.same(
+    healthOfNetwork({ down: [], old: [2, 3] }).links.filter(({ from }) => from === 2),
+    [
+      { from: 2, to: 1, state: 'up', roundTripMs: 20 },
+      { from: 2, to: 3, state: 'unknown', roundTripMs: null },
+    ],
+  )
+})
+
+t.test(
+  'in every network of five voters, the tolerance equals that found by trying all failures',
+  async t => {
+    const subsets = <T>(items: readonly T[]): T[][] =>
+      Array.from({ length: 2 ** items.length }, (_, bits) =>
+        items.filter((_, at) => (bits >> at) & 1),
+      )
+    const voters = [1, 2, 3, 4, 5]
+    const groups = subsets(voters)
+    const wrong = subsets(groups.filter(group => group.length === 2)).filter(pairs => {
+      const quorums = groups.filter(
+        group => group.length === 3 && !pairs.some(pair => pair.every(id => group.includes(id))),
+      )
+      const fatal = groups.filter(failed =>
+        quorums.every(ids => ids.some(id => failed.includes(id))),
+      )
+      const expected = Math.max(0, Math.min(...fatal.map(failed => failed.length)) - 1)
+      const down = pairs.map(pair => pair.join('>'))
+      return healthOfNetwork({ voters, down }).failuresTolerated !== expected
+    })
+    t.same(wrong, [])
+  },
+)

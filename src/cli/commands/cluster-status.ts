@@ -4,7 +4,7 @@ import { escapeControls, nodeList } from '../../lib/index.js'
 import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
-import { type Column, show } from '../output.js'
+import { type Column, type Output, show } from '../output.js'
 import { table } from '../table.js'
 import { localTime } from '../times.js'
 import { describeClock } from './clock.js'
@@ -14,32 +14,77 @@ const CLOCK_SKEW_SECONDS_MAX = 60
 /** The command version of `backup.note`. */
 const BACKUP_NOTE_VERSION = 17
 
-const columns: readonly Column<MemberAnswer>[] = [
-  { title: 'NODE', value: member => member.node_id },
-  { title: 'ADDRESS', value: member => member.addr },
-  { title: 'ROLE', value: member => member.role },
-  { title: 'LAG', value: member => lagOf(member) },
-  { title: 'PROGRAM', value: member => programOf(member), optional: true },
-  {
-    title: 'STATE',
-    value: member => stateOf(member),
-    text: true,
-    colour: member =>
-      isSilent(member) || member.held != null || member.history_conflict != null ? 'bad' : null,
-  },
-]
+type StatusOptions = { readonly check?: true; readonly links?: true }
+
+function columnsFor(members: readonly MemberAnswer[]): Column<MemberAnswer>[] {
+  const hasPriorities = members.some(({ priority }) => (priority ?? 0) !== 0)
+  const timing = (
+    title: string,
+    field: 'round_trip_ms' | 'fsync_ms',
+  ): Column<MemberAnswer> | false =>
+    members.some(member => member[field] != null) && {
+      title,
+      value: member => milliseconds(member[field]),
+      optional: true,
+    }
+  const columns: (Column<MemberAnswer> | false)[] = [
+    { title: 'NODE', value: member => member.node_id },
+    { title: 'ADDRESS', value: member => member.addr },
+    { title: 'ROLE', value: member => member.role },
+    { title: 'LAG', value: member => lagOf(member) },
+    { title: 'PROGRAM', value: member => programOf(member), optional: true },
+    hasPriorities && { title: 'PRIORITY', value: member => member.priority ?? null },
+    timing('RTT', 'round_trip_ms'),
+    timing('FSYNC', 'fsync_ms'),
+    {
+      title: 'STATE',
+      value: member => stateOf(member),
+      text: true,
+      colour: member => (isUnhealthy(member) ? 'bad' : null),
+    },
+  ]
+  return columns.filter(column => column !== false)
+}
 
 export function statusCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('status'))
     .description('show the nodes, how many can fail without losing quorum, and any problems')
     .option('--check', 'exit with code 1 if anything needs attention')
-  return command.action(async ({ check }: { readonly check?: true }) => {
+    .option('--links', 'also show the connection and round-trip time between every two nodes')
+  return command.action(async ({ check, links }: StatusOptions) => {
     const { client, output } = contextOf(command, io)
     const answer = await client.call({ method: 'GET', path: '/api/v1/cluster/status' })
-    const members = await table(columns, answer.members, output)
-    await show(output, answer, status => [describe(status), members, ...verdict(status)].join('\n'))
+    const tables = [await table(columnsFor(answer.members), answer.members, output)]
+    if (links || hasBrokenLink(answer)) tables.push('', await linkTable(answer, output), '')
+    await show(output, answer, status =>
+      [describe(status), ...tables, ...verdict(status)].join('\n'),
+    )
     if (check) requireHealth(answer)
   })
+}
+
+function hasBrokenLink({ attention = [] }: ClusterStatusAnswer): boolean {
+  return attention.some(({ code }) => code === 'link-down')
+}
+
+async function linkTable({ members, links }: ClusterStatusAnswer, output: Output): Promise<string> {
+  if (links === undefined)
+    return 'This node is too old to report links: upgrade it, or ask another node.'
+  if (links.length === 0) return 'A single node has no links.'
+  const nodeIds = members.map(member => member.node_id)
+  const columnOf = (to: number): Column<number> => {
+    const linkFrom = (from: number) => links.find(link => link.from === from && link.to === to)
+    return {
+      title: `TO ${to}`,
+      value: from => milliseconds(linkFrom(from)?.round_trip_ms) ?? linkFrom(from)?.state ?? null,
+      colour: from => (linkFrom(from)?.state === 'down' ? 'bad' : null),
+    }
+  }
+  return table([{ title: 'FROM', value: from => from }, ...nodeIds.map(columnOf)], nodeIds, output)
+}
+
+function milliseconds(durationMs: number | null | undefined): string | null {
+  return durationMs == null ? null : `${durationMs.toFixed(durationMs < 10 ? 1 : 0)} ms`
 }
 
 /** @throws CommandError */
@@ -104,7 +149,8 @@ function describeTolerance(status: ClusterStatusAnswer): string {
   const { members, has_majority: hasMajority, failures_tolerated: spare = 0 } = status
   const voters = members.filter(({ role }) => role !== 'learner')
   const answering = voters.filter(({ reachable }) => reachable).length
-  const count = `${answering} of ${voters.length} voters ${answering === 1 ? 'answers' : 'answer'}`
+  const caveat = hasMajority && hasBrokenLink(status) ? ', but some links are down' : ''
+  const count = `${answering} of ${voters.length} voters ${answering === 1 ? 'answers' : 'answer'}${caveat}`
   if (!hasMajority) return `${count}: no majority.`
   if (voters.length === 1) return 'One voter bears no failure; three bear one.'
   if (voters.length === 2) return 'Two voters bear no failure; add a third.'
@@ -161,11 +207,17 @@ function isSilent({ reachable, active }: MemberAnswer): boolean {
   return (reachable ?? active) === false
 }
 
+function isUnhealthy(member: MemberAnswer): boolean {
+  const { held, history_conflict: conflict, disk_slow: isDiskSlow } = member
+  return isSilent(member) || held != null || conflict != null || isDiskSlow === true
+}
+
 /** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
 function stateOf(member: MemberAnswer): string | null {
   const { leaving, replaces, held, history_conflict: conflict } = member
   const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : null
   if (state === null && conflict != null) return conflictLabels[conflict]
   if (state === null && isSilent(member)) return 'silent'
+  if (state === null && held == null && member.disk_slow) return 'slow disk'
   return held == null ? state : `${state ?? 'joins'} (held: ${held})`
 }

@@ -1,4 +1,4 @@
-// Dials one peer once: TCP, TLS where configured, WebSocket, handshake, all within one deadline.
+// Dials one peer once: TCP, TLS where configured, WebSocket, handshake.
 import { WebSocket } from 'ws'
 import { addressCheckFor } from '../../lib/index.js'
 import type { PeerAddress } from '../ports.js'
@@ -49,7 +49,9 @@ export function dialPeer(
       socket.terminate()
       callbacks.onFailed(reason)
     })
-  const cancelDeadline = clock.after(limits.handshakeMs, () => fail('the handshake took too long'))
+  const startDeadline = () =>
+    clock.after(limits.handshakeMs, () => fail('the handshake took too long'))
+  let cancelDeadline = startDeadline()
   const handshake = new DialerHandshake(
     { key, policy },
     {
@@ -62,6 +64,11 @@ export function dialPeer(
   socket.on('close', () => fail('the connection was closed'))
   const onMessage = (data: Buffer, isBinary: boolean) => {
     if (isBinary) return fail('a frame came before the handshake was done')
+    if (settled) return
+    // Each of the peer's two messages renews the deadline. With TLS, a dial takes four round trips, and the peer may
+    // spend `signOfLifeMs` on checking for a copy. At a round trip of 600 ms, that does not fit into one deadline.
+    cancelDeadline()
+    cancelDeadline = startDeadline()
     const step = handshake.receive(data.toString())
     if (step.type !== 'continue') socket.off('message', onMessage)
     if (step.type !== 'done' || target.channel === IDENTITY_CHANNEL) return proceed(step)

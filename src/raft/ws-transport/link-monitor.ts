@@ -1,7 +1,7 @@
 // Tracks whether each of the two connections with a peer works, and measures the round trip, for the cluster status.
 import type { NodeId } from '../core/index.js'
 
-/** `unknown`: not connected, but too briefly to call it a fault, as after a start or a join. */
+/** `unknown`: disconnected or silent, but too briefly to call it a fault, as after a start or a join. */
 export const linkStates = ['up', 'down', 'unknown'] as const
 export type LinkState = (typeof linkStates)[number]
 
@@ -33,6 +33,12 @@ export class LinkMonitor {
     this.#silentIntervals[direction] = 0
   }
 
+  /** The peer's downtime says nothing about the network, so its new process gets time to connect. */
+  onPeerStarted(): void {
+    this.#silentIntervals.outgoing = 0
+    this.#silentIntervals.incoming = 0
+  }
+
   onRoundTrip(elapsedMs: number): void {
     this.#roundTripsMs = [...this.#roundTripsMs, elapsedMs].slice(-SAMPLES_MAX)
   }
@@ -46,7 +52,9 @@ export class LinkMonitor {
     const stateOf = (direction: Direction): LinkState => {
       // A connection whose packets are dropped stays open for a while, so silence decides first.
       if (this.#silentIntervals[direction] > SILENT_INTERVALS_MAX) return 'down'
-      return isOpen[direction] ? 'up' : 'unknown'
+      // The two counts can differ by one. The step between up and down keeps a dead peer from looking like a one-way link.
+      const isRecent = this.#silentIntervals[direction] < SILENT_INTERVALS_MAX
+      return isOpen[direction] && isRecent ? 'up' : 'unknown'
     }
     const outgoing = stateOf('outgoing')
     const isMeasured = outgoing === 'up' && this.#roundTripsMs.length > 0

@@ -262,6 +262,7 @@ export class WsTransport implements Transport {
           link => link?.answersPing() ?? [],
         ),
       dropLinks: nodeId => {
+        this.#peers.get(nodeId)?.link.monitor.onPeerStarted()
         this.#peers.get(nodeId)?.link.reconnect()
         if (this.#incoming.has(nodeId)) this.#onIncomingBroken(nodeId)
       },

@@ -2,17 +2,20 @@
 import { GatewayError, type NodeFacts } from '../../gateway/index.js'
 import { importBytesOf, isBeingUploaded } from '../../ledger/index.js'
 import { systemDiskSpace } from '../../store/index.js'
+import { BACKLOG_MS, peerTimeoutMs } from '../members/peer-timeout.js'
 import { ServiceRefused } from '../refusals.js'
 import type { Service } from '../service.js'
 
 /** Each byte is written to the Raft log, the write-ahead log, the state, and the state's copy for a snapshot. */
 const COPIES = 4
-const ANSWER_TIMEOUT_MS = 2_000
 
 /** @param bytes what this upload has yet to store @throws ServiceRefused no-room-for-import */
 export async function requireDiskRoom(service: Service, uid: string, bytes: number): Promise<void> {
   const needed = bytesNeeded(service, uid, bytes)
-  const members = await service.memberFacts(await activeIds(service), ANSWER_TIMEOUT_MS)
+  const members = await service.memberFacts(
+    await activeIds(service),
+    peerTimeoutMs(service, BACKLOG_MS),
+  )
   for (const [nodeId, facts] of members)
     if (roomOf(facts) < needed) throw new ServiceRefused({ code: 'no-room-for-import', nodeId })
 }
@@ -20,7 +23,7 @@ export async function requireDiskRoom(service: Service, uid: string, bytes: numb
 /** What an upload of that size leaves of this node's disk, for its rehearsal. It may be negative. */
 export async function roomToRehearse(service: Service, bytes: number): Promise<number> {
   const { nodeId } = service.cluster
-  const facts = (await service.memberFacts([nodeId], ANSWER_TIMEOUT_MS)).get(nodeId)
+  const facts = (await service.memberFacts([nodeId], BACKLOG_MS)).get(nodeId)
   return roomOf(facts) - bytesNeeded(service, null, bytes)
 }
 
@@ -44,7 +47,7 @@ function roomOf(facts: NodeFacts | undefined): number {
 /** Imports must work while a member is down, so only those that the leader hears are waited for. */
 async function activeIds(service: Service): Promise<number[]> {
   try {
-    const { leaderId, progress } = await service.leaderView(ANSWER_TIMEOUT_MS)
+    const { leaderId, progress } = await service.leaderView(peerTimeoutMs(service, BACKLOG_MS))
     const ids = progress.filter(({ active }) => active).map(({ nodeId }) => nodeId)
     return [...new Set([service.cluster.nodeId, leaderId, ...ids])]
   } catch (error) {

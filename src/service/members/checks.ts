@@ -9,6 +9,7 @@ import {
 import type { Access } from '../access.js'
 import { ServiceRefused } from '../refusals.js'
 import { isHeard } from './blockers.js'
+import { peerTimeoutMs } from './peer-timeout.js'
 
 const POLL_MS = 20
 /** How long a new leader may need to hear from its followers. */
@@ -79,7 +80,7 @@ async function leaderViewAfterContact(
   isEnough: (view: LeaderView) => boolean,
 ): Promise<LeaderView> {
   const { clock } = service.internal
-  const untilMs = clock.monotonicMs() + Math.min(HEARD_WITHIN_MS, timeoutMs)
+  const untilMs = clock.monotonicMs() + Math.min(peerTimeoutMs(service, HEARD_WITHIN_MS), timeoutMs)
   for (;;) {
     const view = await service.leaderView(timeoutMs)
     if (isEnough(view) || clock.monotonicMs() >= untilMs) return view

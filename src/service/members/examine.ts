@@ -1,10 +1,12 @@
 // Asks the leader and the members, for the cluster's status and its alerts.
 import type { LeaderView } from '../../gateway/index.js'
+import { deferred } from '../../lib/index.js'
 import type { RaftStatusView } from '../ports.js'
 import type { Service } from '../service.js'
 import type { Examination, MemberReport } from './health.js'
+import { BACKLOG_MS, ownLinks, peerTimeoutMs } from './peer-timeout.js'
 
-/** Short, so that the status comes quickly even if the leader or a member hangs. */
+/** Short, so that the status comes quickly even if the leader or a member hangs. The network's latency is added. */
 const RESPONSE_TIMEOUT_MS = 500
 /** The first command version (a node's protocol level) that supports this query. */
 const MACHINE_QUERY_VERSION = 7
@@ -34,11 +36,25 @@ export async function examineCluster(service: Service): Promise<Examination> {
 
 /** The cluster as the leader sees it; null if none answers. */
 export async function tryLeaderView(service: Service): Promise<LeaderView | null> {
-  if (service.raft.status().leaderId === 0) return null
+  const { leaderId } = service.raft.status()
+  if (leaderId === 0) return null
+  const timeoutMs = peerTimeoutMs(service, RESPONSE_TIMEOUT_MS)
+  const isConnected = ownLinks(service).some(
+    link => link.nodeId === leaderId && link.outgoing === 'up',
+  )
+  const abandoned = deferred<null>()
+  // A leader that is still being heard is not gone: its answer is queued on a thin link, and is worth waiting for.
+  const cancel = service.internal.clock.after(timeoutMs, () => {
+    const silentMs = service.raft.status().leaderHeardMs ?? Number.POSITIVE_INFINITY
+    if (silentMs >= timeoutMs) abandoned.resolve(null)
+  })
   try {
-    return await service.leaderView(RESPONSE_TIMEOUT_MS)
+    const view = service.leaderView(timeoutMs + (isConnected ? BACKLOG_MS : 0))
+    return await Promise.race([view, abandoned.promise])
   } catch {
     return null
+  } finally {
+    cancel()
   }
 }
 
@@ -60,18 +76,25 @@ export async function examineMembers(
   const canBeAsked = (nodeId: number) =>
     nodeId === cluster.nodeId ||
     (cluster.softwareVersionOf(nodeId)?.commandVersion ?? 0) >= MACHINE_QUERY_VERSION
-  const askedIds = nodeIds.filter(id => canBeAsked(id) && silentMs(id) <= ASKED_WITHIN_MS)
-  const factsById = await service.memberFacts(askedIds, RESPONSE_TIMEOUT_MS)
+  // A question and its answer travel on different connections, so a node that is heard may still be unable to answer.
+  const cutOffIds = ownLinks(service)
+    .filter(({ outgoing, incoming }) => outgoing === 'down' || incoming === 'down')
+    .map(({ nodeId }) => nodeId)
+  const timeoutMs = peerTimeoutMs(service, RESPONSE_TIMEOUT_MS)
+  const askedIds = nodeIds.filter(
+    id => canBeAsked(id) && !cutOffIds.includes(id) && silentMs(id) <= ASKED_WITHIN_MS,
+  )
+  const factsById = await service.memberFacts(askedIds, timeoutMs)
   // Offsets are relative to the median, so that a single wrong clock stands out.
   const clocks = [...factsById.values()].map(facts => facts.clockAheadMs).sort((a, b) => a - b)
   const medianMs = clocks[Math.floor((clocks.length - 1) / 2)] ?? 0
   return nodeIds.map(nodeId => {
     const facts = factsById.get(nodeId)
     // One that was heard meanwhile lives, though it was too busy to answer in time.
-    const isHeard = silentMs(nodeId) <= (canBeAsked(nodeId) ? RESPONSE_TIMEOUT_MS : ASKED_WITHIN_MS)
+    const isHeard = silentMs(nodeId) <= (canBeAsked(nodeId) ? timeoutMs : ASKED_WITHIN_MS)
     return {
       nodeId,
-      answers: facts !== undefined || isHeard,
+      answers: facts !== undefined || (isHeard && !cutOffIds.includes(nodeId)),
       facts,
       clockOffsetMs: facts === undefined ? null : facts.clockAheadMs - medianMs,
       software: cluster.softwareVersionOf(nodeId),

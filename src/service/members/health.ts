@@ -10,6 +10,7 @@ import {
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { isHeard, memberChangeBlockedReason } from './blockers.js'
+import { connectedGroupSize, type Link, linksOf, linkTrouble } from './links.js'
 import { secretTrouble } from './secret-change.js'
 import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
@@ -24,7 +25,9 @@ export const attentionCodes = [
   'secret',
   'sign-in',
   'unreachable',
+  'link-down',
   'too-old',
+  'slow-disk',
   'lagging',
   'change-held',
   'former-member',
@@ -58,7 +61,9 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   secret: 'high',
   'sign-in': 'high',
   unreachable: 'high',
+  'link-down': 'high',
   'too-old': 'high',
+  'slow-disk': 'high',
   lagging: 'high',
   'change-held': 'medium',
   'former-member': 'high',
@@ -105,7 +110,8 @@ export type Examination = {
 export type Health = {
   readonly reachable: ReadonlySet<number>
   readonly hasMajority: boolean
-  /** How many more voters may fail. */
+  readonly links: readonly Link[]
+  /** How many more voters may fail, whichever they are, so that a quorum of the rest can still reach each other. */
   readonly failuresTolerated: number
   /** The most serious first. */
   readonly attention: readonly Attention[]
@@ -132,11 +138,16 @@ export function healthOf(examination: Examination): Health {
       .map(({ nodeId }) => nodeId),
   )
   const { voters, votersOutgoing } = leader ?? raft.membership
-  const spareOf = (ids: readonly number[]) =>
-    ids.filter(id => reachable.has(id)).length - (Math.floor(ids.length / 2) + 1)
+  const links = linksOf(reports)
   // A joint change needs a majority of the old voters, too.
-  const spare = Math.min(spareOf(voters), spareOf(votersOutgoing.length ? votersOutgoing : voters))
-  const hasMajority = spare >= 0 && !isRemoved
+  const groups = (votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters]).map(ids => ({
+    live: ids.filter(id => reachable.has(id)),
+    quorum: Math.floor(ids.length / 2) + 1,
+  }))
+  const hasMajority = !isRemoved && groups.every(({ live, quorum }) => live.length >= quorum)
+  // The present leader needs only its own links, but its successor will need those between the followers.
+  const spares = groups.map(({ live, quorum }) => connectedGroupSize(live, links) - quorum)
+  const spare = Math.max(0, Math.min(...spares))
   const attention = isRemoved
     ? [ofCluster('removed', 'This node was removed from its cluster: ask a member.')]
     : [
@@ -146,10 +157,12 @@ export function healthOf(examination: Examination): Health {
           ...damageTrouble(report),
           ...clockTrouble(report),
           ...diskTrouble(report),
+          ...slowDiskTrouble(report),
           ...certificateTrouble(report, examination.wallMs),
           ...dnsTrouble(report),
         ]),
         ...foreignNodesOf(reports).map(foreignNodeTrouble),
+        ...linkTrouble(examination, links, reachable),
         ...copyTrouble(reports),
         ...secretTrouble(examination.secrets ?? []),
         ...signInTrouble(reports),
@@ -160,7 +173,7 @@ export function healthOf(examination: Examination): Health {
       ]
   const rank = ({ code }: Attention) => attentionCodes.indexOf(code)
   attention.sort((left, right) => rank(left) - rank(right))
-  return { reachable, hasMajority, failuresTolerated: hasMajority ? spare : 0, attention }
+  return { reachable, links, hasMajority, failuresTolerated: hasMajority ? spare : 0, attention }
 }
 
 function ofCluster(code: Attention['code'], message: string): Attention {
@@ -273,6 +286,12 @@ function diskTrouble({ nodeId, facts }: MemberReport): Attention[] {
   if (roomBytes >= (ratio > DISK_FULL_RATIO ? DISK_AMPLE_BYTES : DISK_LITTLE_BYTES)) return []
   const message = `The disk of node ${nodeId} is ${Math.round(ratio * 100)} % full, with room for ${Math.round(roomBytes / 1e6)} MB. Make room: a full disk stops the node.`
   return [{ code: 'disk', nodeId, message }]
+}
+
+function slowDiskTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  if (facts?.diskSlow !== true) return []
+  const message = `The disk of node ${nodeId} is slow: writes to its log repeatedly take longer than raft.disk_stall. Move other workloads off that disk, or replace it.`
+  return [{ code: 'slow-disk', nodeId, message }]
 }
 
 function certificateTrouble({ nodeId, facts }: MemberReport, wallMs: number): Attention[] {

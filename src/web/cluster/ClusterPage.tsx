@@ -14,6 +14,7 @@ import { Attention } from './Attention'
 import { Backups } from './Backups'
 import { columnsFor } from './columns'
 import { MembershipProgress } from './MembershipProgress'
+import { NodeLinks } from './NodeLinks'
 import { NodePanel } from './NodePanel'
 import { OpenInvitations } from './OpenInvitations'
 import { PausedExpiry } from './PausedExpiry'
@@ -72,6 +73,7 @@ export function ClusterPage({ subpath }: PageProps): ReactNode {
       <MembershipProgress status={status} />
       <SecretChange status={status} />
       <OpenInvitations status={status} />
+      {!status.removed && <NodeLinks status={status} />}
       {!status.removed && <Backups status={status} />}
     </SummaryPage>
   )

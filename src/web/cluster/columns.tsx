@@ -10,10 +10,14 @@ const warningClass = (isWarning: boolean): string => (isWarning ? 'soon-word' : 
 
 export function columnsFor(status: Status): Column<Member>[] {
   const { members } = status
-  const hasValues = (field: keyof Member): boolean => members.some(member => member[field] !== null)
+  const hasValues = (field: keyof Member): boolean => members.some(member => member[field] != null)
   const columns: (Column<Member> | false)[] = [
     { title: t('node'), cell: member => <NodeName member={member} /> },
     { title: t('role'), cell: roleOf },
+    members.some(({ priority }) => (priority ?? 0) !== 0) && {
+      title: t('leaderPriority'),
+      cell: ({ priority }) => priority ?? '–',
+    },
     {
       title: t('replicationLag'),
       cell: member => <ReplicationLag member={member} last={status.last_index} />,
@@ -21,6 +25,18 @@ export function columnsFor(status: Status): Column<Member>[] {
     hasValues('heard_ms') && {
       title: t('lastHeard'),
       cell: ({ heard_ms: ms }) => (ms === null ? '–' : formatAge(ms)),
+    },
+    hasValues('round_trip_ms') && {
+      title: t('roundTrip'),
+      cell: member => milliseconds(member.round_trip_ms),
+    },
+    hasValues('fsync_ms') && {
+      title: t('fsyncTime'),
+      cell: member => (
+        <span className={warningClass(member.disk_slow === true)}>
+          {milliseconds(member.fsync_ms)}
+        </span>
+      ),
     },
     hasValues('disk_used_bytes') && {
       title: t('disk'),
@@ -107,6 +123,11 @@ function ReplicationLag({
       )}
     </>
   )
+}
+
+/** One decimal place below 10 ms. */
+export function milliseconds(ms: number | null): string {
+  return ms === null ? '–' : `${ms < 10 ? tenths(ms) : formatCount(Math.round(ms))}\u00a0ms`
 }
 
 const withSign = (value: number): string =>

@@ -56,12 +56,13 @@ export function healthHeadline(status: Status): string {
   if (status.removed) return t('nodeWasRemoved', { node: status.node_id })
   const names = unreachable.map(({ node_id }) => node_id).join(', ')
   const all = status.members.length
+  const hasBrokenLink = status.attention.some(({ code }) => code === 'link-down')
   const reachability =
     unreachable.length > 0
       ? t('nodesDown', { n: unreachable.length, names })
       : all > voters.length
         ? t('nodesJoining', { all, n: all - voters.length })
-        : t('allNodesUp')
+        : t(hasBrokenLink ? 'someConnectionsDown' : 'allNodesUp')
   if (status.leader_id === null)
     return unreachable.length === 0 ? t('noLeader') : `${reachability}. ${t('noLeader')}`
   if (all === 1) return t('singleNode')

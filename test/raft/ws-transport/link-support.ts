@@ -48,6 +48,7 @@ export function recordingLogger(): { readonly log: Log; readonly lines: LogLine[
 export type NodeSetup = {
   readonly nodeId: NodeId
   readonly port?: number
+  readonly clock?: typeof systemClock
   readonly secret?: Uint8Array
   readonly tls?: PeerTls
   readonly limits?: Partial<LinkLimits>
@@ -100,7 +101,7 @@ export function makeNode(setup: NodeSetup): TestNode {
       ...(setup.tls ? { tls: setup.tls } : {}),
       ...(setup.limits ? { limits: setup.limits } : {}),
     },
-    { policy, clock: systemClock, random: seededRandom(setup.nodeId), log },
+    { policy, clock: setup.clock ?? systemClock, random: seededRandom(setup.nodeId), log },
   )
   const node: TestNode = {
     nodeId: setup.nodeId,

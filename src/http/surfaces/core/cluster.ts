@@ -21,7 +21,13 @@ import { defineRoute, type Route } from '../../route.js'
 import { LastBackup } from './backup-notes.js'
 import { Clock } from './clock.js'
 import { MemberChange, presentMemberChange } from './member-change.js'
-import { apiUrlOf, type Cluster, memberSchema, presentMembers } from './member-view.js'
+import {
+  apiUrlOf,
+  type Cluster,
+  memberSchema,
+  NodeLinkView,
+  presentMembers,
+} from './member-view.js'
 import { SecretChangeView } from './secret-change-view.js'
 
 const tag = 'Cluster'
@@ -172,7 +178,10 @@ const ClusterStatus = view<Status>('ClusterStatus', {
     ({ health }) => health.hasMajority,
   ],
   failures_tolerated: [
-    Type.Integer({ description: 'How many more voters may fail; 0 also without a majority.' }),
+    Type.Integer({
+      description:
+        'How many more voters may fail so that a quorum of the rest can still reach each other; 0 also without a majority.',
+    }),
     ({ health }) => health.failuresTolerated,
   ],
   attention: [
@@ -202,6 +211,12 @@ const ClusterStatus = view<Status>('ClusterStatus', {
       const change = cluster.secrets && secretChangeOf(cluster.secrets, service.nowMs())
       return change ? SecretChangeView.toObject(change) : null
     },
+  ],
+  links: [
+    Type.Array(NodeLinkView.schema, {
+      description: 'The connection from each member to each other member.',
+    }),
+    ({ health }) => health.links.map(link => NodeLinkView.toObject(link)),
   ],
 })
 

@@ -8,6 +8,7 @@ import {
   type MemberReport,
   memberChangeBlockedReason,
   NO_THIRD_NODE,
+  type NodeLink,
   type RaftStatusView,
 } from '../../../service/index.js'
 import { timestampOrNull } from '../../answer/timestamps.js'
@@ -42,6 +43,7 @@ function nodeInfoOf({ app, raft, leader, health }: Cluster, report: MemberReport
     report,
     heardMs: nodeId === app.cluster.nodeId ? 0 : app.cluster.msSinceHeardFrom(nodeId),
     isReachable: health.reachable.has(nodeId),
+    linkToLeader: health.links.find(({ from, to }) => from === nodeId && to === raft.leaderId),
     apiUrl: apiUrlOf(app, nodeId),
   }
 }
@@ -163,7 +165,49 @@ const Member = view<NodeInfo>('Member', {
     Type.String({ nullable: true, description: 'When the first of its certificates ends.' }),
     ({ report }) => timestampOrNull(report.facts?.certificateEndMs ?? null),
   ],
+  round_trip_ms: [
+    Type.Number({
+      nullable: true,
+      description: 'Round-trip time to the leader. Null for the leader, and if unknown.',
+    }),
+    ({ linkToLeader }) => roundedMs(linkToLeader?.roundTripMs),
+  ],
+  fsync_ms: [
+    Type.Number({
+      nullable: true,
+      description: 'Median time of its recent synced writes to the Raft log; null if unknown.',
+    }),
+    ({ report }) => roundedMs(report.facts?.fsyncMs),
+  ],
+  disk_slow: [
+    Type.Boolean({
+      nullable: true,
+      description: 'Whether its disk stalls repeatedly; null if unknown.',
+    }),
+    ({ report }) => report.facts?.diskSlow ?? null,
+  ],
+  priority: [
+    Type.Number({ nullable: true, description: 'Its `raft.priority`; null if unknown.' }),
+    ({ report }) => report.facts?.priority ?? null,
+  ],
 })
+
+export const NodeLinkView = view<NodeLink>(null, {
+  from: [Type.Integer({ description: 'The node that connects and sends.' }), ({ from }) => from],
+  to: [Type.Integer(), ({ to }) => to],
+  state: [
+    Type.String({
+      enum: ['up', 'down', 'unknown'],
+      description: '`unknown` if neither node reports it, or if it is still being established.',
+    }),
+    ({ state }) => state,
+  ],
+  round_trip_ms: [Type.Number({ nullable: true }), ({ roundTripMs }) => roundedMs(roundTripMs)],
+})
+
+function roundedMs(durationMs: number | null | undefined): number | null {
+  return durationMs == null ? null : Number(durationMs.toFixed(2))
+}
 
 export const memberSchema = Member.schema
 

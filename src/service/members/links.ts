@@ -1,0 +1,98 @@
+// Combines the members' reports into the state of every link, and finds out what the broken ones cost.
+import type { LinkState } from '../../gateway/index.js'
+import { nodeList } from '../../lib/index.js'
+import type { Attention, Examination, MemberReport } from './health.js'
+
+/** The connection that node `from` opens to node `to`, and on which it sends. Two nodes need both of theirs. */
+export type Link = {
+  readonly from: number
+  readonly to: number
+  readonly state: LinkState
+  readonly roundTripMs: number | null
+}
+
+/** One link for each ordered pair of members. */
+export function linksOf(reports: readonly MemberReport[]): Link[] {
+  return reports.flatMap(sender =>
+    reports.filter(other => other !== sender).map(receiver => linkBetween({ sender, receiver })),
+  )
+}
+
+/**
+ * Either end can report a link, so it is known even if the other end is cut off or runs an older release. If both
+ * report, it is down only if they agree: a node that has just started or joined says `unknown`, or does not list its
+ * peer yet, while the others have been unable to reach it for a long time.
+ */
+function linkBetween({ sender, receiver }: Record<'sender' | 'receiver', MemberReport>): Link {
+  const atSender = sender.facts?.links?.find(({ nodeId }) => nodeId === receiver.nodeId)
+  const atReceiver = receiver.facts?.links?.find(({ nodeId }) => nodeId === sender.nodeId)
+  const reported = new Set<LinkState>()
+  if (sender.facts?.links) reported.add(atSender?.outgoing ?? 'unknown')
+  if (receiver.facts?.links) reported.add(atReceiver?.incoming ?? 'unknown')
+  const state = agreedState(reported)
+  // A round trip covers both directions, so the receiver's measurement will do.
+  const roundTripMs = atSender?.roundTripMs ?? atReceiver?.roundTripMs ?? null
+  return {
+    from: sender.nodeId,
+    to: receiver.nodeId,
+    state,
+    roundTripMs: state === 'up' ? roundTripMs : null,
+  }
+}
+
+function agreedState(reported: ReadonlySet<LinkState>): LinkState {
+  if (reported.has('down')) return reported.size === 1 ? 'down' : 'unknown'
+  return reported.has('up') ? 'up' : 'unknown'
+}
+
+/**
+ * The size of the largest group of these nodes in which no link is down.
+ *
+ * What this size exceeds the quorum by is exactly the number of failures after which a fully connected quorum is sure
+ * to remain. No other group can do better, because groups of the largest size that hold a majority all have a node in
+ * common (Hajnal's lemma on maximum cliques). For example, if only the link from 2 to 3 is down, {1, 2} and {1, 3} are
+ * both quorums, but both need node 1.
+ */
+export function connectedGroupSize(nodeIds: readonly number[], links: readonly Link[]): number {
+  const broken = links.filter(
+    ({ from, to, state }) => state === 'down' && nodeIds.includes(from) && nodeIds.includes(to),
+  )
+  const pivot = broken[0]?.from
+  if (pivot === undefined) return nodeIds.length
+  // The group lacks either the pivot, or all the nodes to which the pivot cannot connect.
+  const withoutPivot = nodeIds.filter(id => id !== pivot)
+  const withPivot = nodeIds.filter(
+    id => !broken.some(({ from, to }) => from === pivot && to === id),
+  )
+  return Math.max(connectedGroupSize(withoutPivot, broken), connectedGroupSize(withPivot, broken))
+}
+
+/** One item for each running node that cannot connect to other running nodes. A dead node is `unreachable` instead. */
+export function linkTrouble(
+  { reports, cluster }: Examination,
+  links: readonly Link[],
+  reachable: ReadonlySet<number>,
+): Attention[] {
+  const isRunning = (id: number) =>
+    reachable.has(id) ||
+    links.some(link => link.state === 'up' && isOneWay(link, links) && hasEnd(link, id))
+  const leaving = (cluster?.members ?? []).filter(member => member.leaving)
+  const faults = links
+    .filter(({ from, to, state }) => state === 'down' && isRunning(from) && isRunning(to))
+    .filter(link => !leaving.some(({ nodeId }) => hasEnd(link, nodeId)))
+  return reports.flatMap(({ nodeId }) => {
+    const targets = faults.filter(({ from }) => from === nodeId).map(({ to }) => to)
+    if (targets.length === 0) return []
+    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. Every node must reach the Raft port of every other node: check the firewalls and routes between them, and the log of node ${nodeId}.`
+    return [{ code: 'link-down', nodeId, message }]
+  })
+}
+
+function hasEnd({ from, to }: Link, nodeId: number): boolean {
+  return from === nodeId || to === nodeId
+}
+
+/** The links of a node that has just died still look up for a moment, but never in one direction only. */
+function isOneWay({ from, to }: Link, links: readonly Link[]): boolean {
+  return links.some(other => other.from === to && other.to === from && other.state === 'down')
+}

@@ -1,0 +1,39 @@
+// The connection from each node to each other node, with its round-trip time.
+import type { ReactNode } from 'react'
+import { t } from '../look/i18n'
+import { type Column, List } from '../parts/List'
+import { milliseconds } from './columns'
+import type { Member, Status } from './status'
+
+export function NodeLinks({ status }: { readonly status: Status }): ReactNode {
+  // Behind a load balancer, a node of an older release may answer, and it reports no links.
+  const { members, links = [] } = status
+  if (links.length === 0) return null
+  const columns: Column<Member>[] = [
+    { title: t('connectionFrom'), cell: ({ node_id: node }) => <b>{t('nodeN', { node })}</b> },
+    ...members.map(({ node_id: node }) => ({
+      title: t('connectionTo', { node }),
+      cell: ({ node_id: sender }: Member) =>
+        describeLink(links.find(({ from, to }) => from === sender && to === node)),
+    })),
+  ]
+  return (
+    <section>
+      <h2>{t('nodeConnections')}</h2>
+      <List
+        label={t('nodeConnections')}
+        className="node-links"
+        rows={members}
+        columns={columns}
+        keyOf={({ node_id }) => node_id}
+      />
+    </section>
+  )
+}
+
+function describeLink(link: Status['links'][number] | undefined): ReactNode {
+  if (link === undefined) return <span className="quiet">–</span>
+  if (link.state === 'down') return <span className="wrong-word">{t('connectionDown')}</span>
+  if (link.state === 'unknown') return <span className="quiet">{t('connectionUnknown')}</span>
+  return link.round_trip_ms === null ? t('connectionUp') : milliseconds(link.round_trip_ms)
+}
