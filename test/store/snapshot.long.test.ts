@@ -17,7 +17,9 @@ import type { Test } from 'tap'
 import type { ApplyEntry, SnapshotHeader, SnapshotSource } from '../../src/raft/index.js'
 import type { Store } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
+import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
+import { until } from '../system/until.js'
 import {
   createAllocation,
   createNetwork,
@@ -162,6 +164,27 @@ t.test('an interrupted transfer can resume', async t => {
   await transfer(source, behind)
   const other = { ...source.header, sha256: '0'.repeat(64) }
   t.equal((await behind.receive(other)).received, 0, 'a different snapshot starts from zero')
+})
+
+t.test('a partial snapshot is kept for an hour after each break, and then deleted', async t => {
+  const hourMs = 3_600_000
+  const clock = new SimClock()
+  const directory = temporaryDirectory(t)
+  const ahead = await openStore(t, temporaryDirectory(t))
+  const behind = await openStore(t, directory, {}, { clock: clock.node() })
+  ahead.apply(sampleEntries(10))
+  const source = await ahead.take(1)
+  for (const offset of [0, 100, 200]) {
+    const sink = await behind.receive(source.header)
+    t.equal(sink.received, offset)
+    await sink.write(await source.read(offset, 100))
+    await sink.release()
+    await clock.run(hourMs)
+  }
+  await clock.run(hourMs / 6)
+  await until('the file is deleted', () => readdirSync(join(directory, 'receiving')).length === 0)
+  t.equal((await behind.receive(source.header)).received, 0)
+  await transfer(source, behind)
 })
 
 t.test('a snapshot that does not fit on the disk is refused up front', async t => {

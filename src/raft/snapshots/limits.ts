@@ -7,10 +7,17 @@ export const CHUNK_BYTES = 256 * KIB
 export const WINDOW_CHUNKS = 4
 /** Maximum concurrent sends; other followers wait. */
 export const SENDS_MAX = 2
+/** How long the sender keeps the snapshot of an interrupted transfer. */
+export const RESUME_WITHIN_MS = 3_600_000
+/** Maximum snapshots kept for interrupted transfers. Each can be a separate copy of the whole state on disk. */
+export const INTERRUPTED_MAX = 2
 /** The retry delay starts here and doubles up to RETRY_MAX_MS. */
 export const RETRY_MIN_MS = 250
 export const RETRY_MAX_MS = 10_000
-/** A transfer fails if no frame arrives for this long. */
+/**
+ * A transfer fails if no frame arrives for this long. The limit applies to each chunk and not to the whole transfer,
+ * so that a state of any size can cross a slow link: a chunk takes 1 s at 2 Mbit/s, and 30 s only at 70 kbit/s.
+ */
 export const RECEIVE_TIMEOUT_MS = 30_000
 /** Keepalive interval while the receiver is verifying or installing. */
 export const KEEPALIVE_MS = 5_000

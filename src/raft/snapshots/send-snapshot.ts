@@ -4,6 +4,9 @@ import type { PeerStream, SnapshotSource } from '../ports.js'
 import { decodeSnapshotReply, encodeChunk, encodeOffer, type SnapshotReply } from './frames.js'
 import { CHUNK_BYTES, RECEIVE_TIMEOUT_MS, WINDOW_CHUNKS } from './limits.js'
 
+/** The follower has rejected the snapshot, for example because it is damaged or does not fit on the disk. */
+export class SnapshotRefused extends Error {}
+
 /** @throws when the stream breaks or is closed, or the follower refuses. */
 export async function sendSnapshot(
   stream: PeerStream,
@@ -17,6 +20,7 @@ export async function sendSnapshot(
   if (first.type === 'done') return
   let acknowledged = first.type === 'received' ? first.bytes : 0
   let sent = acknowledged
+  onAcknowledged(acknowledged)
   while (acknowledged < header.bytes) {
     while (sent < header.bytes && sent - acknowledged < WINDOW_CHUNKS * CHUNK_BYTES) {
       const data = await source.read(sent, CHUNK_BYTES)
@@ -35,6 +39,7 @@ export async function sendSnapshot(
 
 async function nextAnswer(stream: PeerStream): Promise<SnapshotReply> {
   const answer = decodeSnapshotReply(await stream.receive(RECEIVE_TIMEOUT_MS))
-  if (answer.type === 'refused') throw new Error(`the follower refused it: ${answer.reason}`)
+  if (answer.type === 'refused')
+    throw new SnapshotRefused(`the follower refused it: ${answer.reason}`)
   return answer
 }

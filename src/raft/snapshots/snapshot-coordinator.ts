@@ -98,11 +98,13 @@ export class SnapshotCoordinator {
 
   /**
    * How far the log can be compacted without stranding a follower that is catching up; null if there is no limit. If
-   * the log grows too large, the limit is dropped and those followers start over.
+   * the log grows too large, the limit is dropped and those followers start over. Because this is called regularly,
+   * it also releases the kept snapshots that an earlier compaction has made useless.
    */
   compactionLimit(): Index | null {
     const { core } = this.#dependencies
     const { firstIndex, applied, progress } = core.status()
+    this.#traffic.logCompactedTo(firstIndex - 1)
     const log = { firstIndex, applied, bytes: core.logBytes }
     const tailStart = applied - capForLargeLog(this.#options.tailEntries, log)
     let compactLimit = this.#catchingUp.lowestMatch(progress, tailStart)

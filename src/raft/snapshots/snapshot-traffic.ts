@@ -2,13 +2,14 @@
 import { type Index, memberIds, type NodeId, type SnapshotMessage } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Log, PeerStream, SnapshotSource, SnapshotStore, SnapshotStreams } from '../ports.js'
+import { InterruptedTransfers } from './interrupted-transfers.js'
 import { SENDS_MAX } from './limits.js'
 import {
   type ReceiveDependencies,
   receiveSnapshot,
   type SnapshotProgress,
 } from './receive-snapshot.js'
-import { sendSnapshot } from './send-snapshot.js'
+import { SnapshotRefused, sendSnapshot } from './send-snapshot.js'
 import { TransferBackoff } from './transfer-backoff.js'
 
 export type SnapshotPorts = {
@@ -50,12 +51,14 @@ export class SnapshotTraffic {
   readonly #dependencies: SnapshotTrafficDependencies
   readonly #sending = new Map<NodeId, OutgoingTransfer>()
   readonly #retries = new TransferBackoff()
+  readonly #interrupted: InterruptedTransfers
   #receiving: IncomingTransfer | null = null
   #receiveProgress: SnapshotProgress | null = null
   #isClosed = false
 
   constructor(dependencies: SnapshotTrafficDependencies) {
     this.#dependencies = dependencies
+    this.#interrupted = new InterruptedTransfers(dependencies.clock)
     dependencies.streams.onStream = (from, stream) => this.#accept(from, stream)
   }
 
@@ -107,6 +110,15 @@ export class SnapshotTraffic {
     this.stop(nodeId, 'the peer is disconnected')
   }
 
+  /** Frees the disk space of interrupted transfers that can no longer resume. */
+  logCompactedTo(index: Index): void {
+    this.#interrupted.releaseOlderThan(index)
+  }
+
+  /**
+   * The transfers can still resume later. For example, if the quorum depends on the follower whose link broke, the
+   * leader steps down, but it is elected again when the link returns, because only it has the whole log.
+   */
   stopAll(reason: string): void {
     this.#retries.clear()
     for (const to of this.#sending.keys()) this.stop(to, reason)
@@ -115,6 +127,7 @@ export class SnapshotTraffic {
   close(): void {
     this.#isClosed = true
     this.stopAll('this node is stopping')
+    this.#interrupted.releaseAll()
     this.#receiving?.stream.close()
   }
 
@@ -151,7 +164,9 @@ export class SnapshotTraffic {
     sending: OutgoingTransfer,
   ): Promise<SnapshotSource['header']> {
     const { streams } = this.#dependencies
-    const source = await this.#takeSnapshotFor(message.to, leastIndex)
+    this.#interrupted.releaseOlderThan(leastIndex)
+    const resumed = this.#interrupted.take(message.to)
+    const source = resumed ?? (await this.#takeSnapshotFor(message.to, leastIndex))
     try {
       sending.index = source.header.mark.index
       throwIfStopped(sending)
@@ -167,10 +182,16 @@ export class SnapshotTraffic {
       } finally {
         stream.close()
       }
-      return source.header
-    } finally {
-      source.release()
+    } catch (error) {
+      // An attempt to resume can fail before any reply, as on a flapping link, yet the follower still has its part.
+      const hasPart = resumed !== null || (sending.progress?.bytes ?? 0) > 0
+      const canResume = hasPart && !(error instanceof SnapshotRefused) && !this.#isClosed
+      if (canResume) this.#interrupted.keep(message.to, source)
+      else source.release()
+      throw error
     }
+    source.release()
+    return source.header
   }
 
   /** Takes a new snapshot if the cached one is from before the follower joined: the follower could not use that one. */

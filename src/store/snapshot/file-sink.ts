@@ -9,12 +9,18 @@ import { runSnapshotJob } from './snapshot-job.js'
 
 const FILE = 'state.db'
 
-export type FileSinkDependencies = { readonly signal: AbortSignal; readonly room: DiskSpace }
+export type FileSinkDependencies = {
+  readonly signal: AbortSignal
+  readonly room: DiskSpace
+  /** Called whenever a stream has ended. */
+  readonly onReleased: () => void
+}
 
 export class FileSink implements SnapshotSink {
   readonly #file: FileHandle
   readonly #signal: AbortSignal
   readonly #diskSpace: DiskSpace
+  readonly #onReleased: () => void
   #received = 0
   #state: 'receiving' | 'verified' | 'gone' = 'receiving'
 
@@ -22,11 +28,12 @@ export class FileSink implements SnapshotSink {
     readonly header: SnapshotHeader,
     readonly path: string,
     file: FileHandle,
-    { signal, room }: FileSinkDependencies,
+    { signal, room, onReleased }: FileSinkDependencies,
   ) {
     this.#file = file
     this.#signal = signal
     this.#diskSpace = room
+    this.#onReleased = onReleased
   }
 
   /** Deletes any previously received data. */
@@ -104,8 +111,9 @@ export class FileSink implements SnapshotSink {
     }
   }
 
-  /** Called when a stream ends. Does nothing, so that the next stream can resume from the received data. */
+  /** Called when a stream ends. The received data is kept, so that the next stream can resume from it. */
   release(): Promise<void> {
+    this.#onReleased()
     return Promise.resolve()
   }
 

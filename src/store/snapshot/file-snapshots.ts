@@ -19,8 +19,14 @@ import { makeFolder, outgoingFolder, stateFolderName } from './snapshot-files.js
 import { runSnapshotJob } from './snapshot-job.js'
 import { TakenSnapshot } from './taken-snapshot.js'
 
-/** How long an unused snapshot is kept, for a resumed transfer or another follower. */
+/** How long an unused snapshot is kept, for another follower or a backup. An interrupted transfer counts as a use. */
 const UNUSED_TTL_MS = 60_000
+/**
+ * How long a partly received snapshot waits for its transfer to resume. The sender keeps its copy for an hour, but may
+ * notice the break later. Without a limit, the file would stay until the next restart if, for example, a new leader
+ * with a longer log brought this node up to date without a snapshot.
+ */
+const PARTIAL_TTL_MS = 65 * 60_000
 
 export type FileSnapshotsDependencies = {
   readonly clock: Clock
@@ -45,6 +51,9 @@ export class FileSnapshots {
   #taken: Promise<TakenSnapshot> | null = null
   /** The snapshot being received. */
   #sink: FileSink | null = null
+  #cancelDiscard: () => void = () => {}
+  /** The deletion of an expired sink, which must finish before a new sink creates a file at the same path. */
+  #discarding: Promise<void> = Promise.resolve()
   #cancelDrop: () => void = () => {}
 
   constructor(directory: string, dependencies: FileSnapshotsDependencies) {
@@ -66,12 +75,15 @@ export class FileSnapshots {
   }
 
   async receive(header: SnapshotHeader): Promise<SnapshotSink> {
+    this.#cancelDiscard()
+    await this.#discarding
     const existing = this.#sink
     if (existing === null || existing.isGone || !isSameHeader(existing.header, header)) {
       await existing?.discard()
       const { signal } = this.#closing
       const { room } = this.#dependencies
-      this.#sink = await FileSink.create(this.#directory, header, { signal, room })
+      const onReleased = () => this.#discardLater()
+      this.#sink = await FileSink.create(this.#directory, header, { signal, room, onReleased })
     }
     const sink = this.#sink as FileSink
     await sink.assertRoomForRest()
@@ -120,6 +132,7 @@ export class FileSnapshots {
 
   async close(): Promise<void> {
     this.#closing.abort(new Error('The state was closed.'))
+    this.#cancelDiscard()
     this.#cancelDrop()
     if (this.#taken !== null) await this.#taken.then(taken => taken.drop()).catch(() => {})
     await this.#sink?.discard()
@@ -156,6 +169,16 @@ export class FileSnapshots {
       await assertRoomForCopy(databasePath, this.#dependencies.room)
       return runSnapshotJob({ type: 'copy', databasePath, path }, signal)
     }, signal)
+  }
+
+  #discardLater(): void {
+    this.#cancelDiscard()
+    const sink = this.#sink
+    if (sink === null || this.#closing.signal.aborted) return
+    this.#cancelDiscard = this.#dependencies.clock.after(PARTIAL_TTL_MS, () => {
+      // A file that cannot be removed now is removed by the next transfer or at the next start.
+      this.#discarding = sink.discard().catch(() => {})
+    })
   }
 
   #dropLater(): void {
