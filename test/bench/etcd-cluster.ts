@@ -1,9 +1,9 @@
-// Three etcd processes on loopback with default settings, as the baseline for benchmarks.
+// Three etcd processes with default timings, as the baseline for benchmarks.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { freePorts } from '../support/processes.js'
+import { freePorts, type Site } from '../support/processes.js'
 import { requestBytes } from './raw-client.js'
 
 export type EtcdCluster = {
@@ -14,9 +14,17 @@ export type EtcdCluster = {
   leader(): Promise<number>
   /** SIGKILL, at once; resolves when the process has ended. */
   kill(position: number): Promise<void>
+  /** Starts a killed node with its data, without waiting for it. */
+  start(position: number): void
   /** Restarts the node with its data; resolves when it is healthy. */
   restart(position: number): Promise<void>
   stop(): Promise<void>
+}
+
+type EtcdOptions = {
+  /** One for each node. By default, all nodes run on this machine's loopback. */
+  readonly sites?: readonly Site[]
+  readonly flags?: readonly string[]
 }
 
 const POLLS_MAX = 200
@@ -33,37 +41,48 @@ export function etcdPuts(url: URL, client: number): Buffer[] {
 }
 
 /** @returns null when etcd is not installed. */
-export async function startEtcd(directory: string): Promise<EtcdCluster | null> {
+export async function startEtcd(
+  directory: string,
+  { sites = [], flags = [] }: EtcdOptions = {},
+): Promise<EtcdCluster | null> {
   const probe = spawnSync('etcd', ['--version'], { encoding: 'utf8' })
   if (probe.status !== 0) return null
   const version = /etcd Version: (\S+)/.exec(probe.stdout)?.[1] ?? 'unknown'
   mkdirSync(directory, { recursive: true })
   const ports = await freePorts(6)
   const names = ['e1', 'e2', 'e3']
-  const peers = names.map((name, n) => `${name}=http://127.0.0.1:${ports[3 + n]}`).join(',')
+  await Promise.all(sites.map((site, n) => site.forward(ports[n] as number)))
+  const peerUrl = (n: number) => `http://${sites[n]?.address ?? '127.0.0.1'}:${ports[3 + n]}`
+  const peers = names.map((name, n) => `${name}=${peerUrl(n)}`).join(',')
   const start = (name: string, n: number): ChildProcess => {
     const client = `http://127.0.0.1:${ports[n]}`
-    const peer = `http://127.0.0.1:${ports[3 + n]}`
+    const peer = peerUrl(n)
     const args = [
       ...['--name', name, '--data-dir', join(directory, name)],
       ...['--listen-client-urls', client, '--advertise-client-urls', client],
       ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
       ...['--initial-cluster', peers, '--log-level', 'error'],
     ]
-    return spawn('etcd', args, { stdio: 'ignore' })
+    return spawn('env', [...(sites[n]?.wrapper ?? []), 'etcd', ...args, ...flags], {
+      stdio: 'ignore',
+    })
   }
   const children = names.map(start)
   const urls = names.map((_, n) => new URL(`http://127.0.0.1:${ports[n]}`))
   await Promise.all(urls.map(waitHealthy))
   const kill = (position: number) => killProcess(children[position] as ChildProcess)
+  const startAgain = (position: number) => {
+    children[position] = start(names[position] as string, position)
+  }
   return {
     urls,
     pids: children.map(child => child.pid as number),
     version,
     leader: () => leaderAmong(urls),
     kill,
+    start: startAgain,
     async restart(position) {
-      children[position] = start(names[position] as string, position)
+      startAgain(position)
       await waitHealthy(urls[position] as URL)
     },
     async stop() {
@@ -80,6 +99,7 @@ function killProcess(child: ChildProcess): Promise<void> {
 }
 
 type MemberStatus = {
+  readonly raftTerm: string
   readonly leader?: string
   readonly header: { readonly member_id: string }
 }
@@ -95,7 +115,7 @@ async function leaderAmong(urls: readonly URL[]): Promise<number> {
   throw new Error('the etcd nodes do not agree on a leader')
 }
 
-async function memberStatus(url: URL): Promise<MemberStatus> {
+export async function memberStatus(url: URL): Promise<MemberStatus> {
   const path = new URL('/v3/maintenance/status', url)
   const response = await fetch(path, { method: 'POST', body: '{}' })
   return (await response.json()) as MemberStatus

@@ -6,6 +6,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['bulk', () => import('./bulk.js')],
   ['cli', () => import('./command-line.js')],
   ['dhcp', () => import('./dhcp.js')],
+  ['distance', () => import('./distance/main.js')],
   ['dns', () => import('./dns.js')],
   ['dns-updates', () => import('./dns-updates.js')],
   ['dns-once', () => import('./dns-once.js')],

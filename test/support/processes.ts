@@ -163,6 +163,15 @@ export class Daemon {
   }
 }
 
+/** A network namespace in which one node runs. */
+export type Site = {
+  /** The address at which the other sites reach it. */
+  readonly address: string
+  readonly wrapper: readonly string[]
+  /** Makes a port of the site's loopback reachable from this process. */
+  forward(port: number): Promise<void>
+}
+
 export type ClusterOptions = {
   readonly directory: string
   readonly nodes: number
@@ -174,19 +183,22 @@ export type ClusterOptions = {
   readonly node?: string
   /** The range from which free ports are picked. */
   readonly ports?: typeof PORTS
+  /** One for each node. By default, all nodes run on this machine's loopback. */
+  readonly sites?: readonly Site[]
 }
 
 /** `nodes` daemons with one configuration file, not started yet. */
 export async function makeCluster(options: ClusterOptions): Promise<Daemon[]> {
-  const { directory, nodes, clusterId = 100 } = options
+  const { directory, nodes, clusterId = 100, sites = [] } = options
   mkdirSync(directory, { recursive: true })
   const ports = await freePorts(nodes * 2, options.ports)
+  await Promise.all(sites.map((site, position) => site.forward(ports[position] as number)))
   const secretFile = join(directory, 'secret')
   writeFileSync(secretFile, 'a secret for tests only, long enough')
   const members = Array.from({ length: nodes }, (_, position) => ({
     nodeId: position + 1,
     api: `127.0.0.1:${ports[position]}`,
-    raft: `127.0.0.1:${ports[nodes + position]}`,
+    raft: `${sites[position]?.address ?? '127.0.0.1'}:${ports[nodes + position]}`,
   }))
   const configFile = join(directory, 'cluster.yaml')
   const lines = members.map(
@@ -201,6 +213,7 @@ export async function makeCluster(options: ClusterOptions): Promise<Daemon[]> {
     const dataDirectory = join(directory, `node-${nodeId}`)
     return new Daemon({
       url: `http://${api}`,
+      wrapper: sites[nodeId - 1]?.wrapper ?? [],
       logFile: join(directory, `node-${nodeId}.log`),
       args: ['--config', configFile, '--node', String(nodeId), '--data-dir', dataDirectory],
       ...(options.program === undefined ? {} : { program: options.program }),
