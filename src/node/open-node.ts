@@ -19,7 +19,6 @@ import {
 } from './cluster-connection.js'
 import { createTestDeliveries } from './delivery-transports.js'
 import { startDhcpReport } from './dhcp-report.js'
-import { handOverLeadership } from './hand-over.js'
 import { watchHealthierPeers } from './healthier-peers.js'
 import {
   checkFirstPassword,
@@ -42,6 +41,7 @@ import { NodeSecrets } from './secrets/node-secrets.js'
 import { findStopReason, type Sideline, serveNothing, whenSidelined } from './serve-nothing.js'
 import { notingFirstWrite } from './sibling-stop.js'
 import { startHealthJobs } from './start-health-jobs.js'
+import { startPriorityJob } from './start-member-jobs.js'
 import { upgradeHolders } from './versions.js'
 
 /** By then the members have called a newcomer that they know. */
@@ -204,6 +204,7 @@ async function run(
   if (stopReason !== null) return serveNothing(opened, stopReason)
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
+  const handOver = startPriorityJob(opened, member)
   let unavailable: string | null = null
   const sidelined = whenSidelined(opened)
   await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
@@ -238,8 +239,7 @@ async function run(
       if (reason === 'failed') member.gateway.close()
       else {
         http.drain()
-        const handedOver = handOverLeadership(config, { raft: member.driver, clock: systemClock })
-        await Promise.all([handedOver, drainDelay(config.drainMs, failed)])
+        await Promise.all([handOver(), drainDelay(config.drainMs, failed)])
       }
       await closing.run(log)
     },
