@@ -286,3 +286,14 @@ t.test(
     t.same(wrong, [])
   },
 )
+
+t.test('a pause in its heartbeats does not make a serving, connected node unreachable', async t => {
+  const isReachable = (canServe: boolean, outgoing: LinkState) => {
+    const links = [{ nodeId: 1, outgoing, incoming: 'up', roundTripMs: 600 }] as const
+    const report = { facts: { ...facts, canServe, links } }
+    return health({ progress: { active: false }, report }).reachable.has(2)
+  }
+  t.equal(isReachable(true, 'up'), true)
+  t.equal(isReachable(false, 'up'), false)
+  t.equal(isReachable(true, 'unknown'), false)
+})

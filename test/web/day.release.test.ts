@@ -53,7 +53,10 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     killOnTeardown(t, [joiner])
     joiner.start()
     await page.keyboard.press('Enter')
-    await page.getByRole('row', { name: /Node 4.* Voter/ }).waitFor()
+    await page
+      .locator('.nodes')
+      .getByRole('row', { name: /Node 4.* Voter/ })
+      .waitFor()
     await joiner.ready()
   })
 
@@ -63,7 +66,10 @@ t.test('administration tasks on a three-node cluster', { skip: noBrowser }, asyn
     await page.getByRole('link', { name: `Node ${removedId}` }).click()
     await page.getByText('3 voters will remain; 1 can fail.').waitFor()
     await page.getByRole('button', { name: 'Remove node' }).click()
-    await page.getByRole('row', { name: `Node ${removedId}` }).waitFor({ state: 'detached' })
+    await page
+      .locator('.nodes')
+      .getByRole('row', { name: `Node ${removedId}` })
+      .waitFor({ state: 'detached' })
     const { members } = (await fixture.get('api/v1/cluster/status')) as { members: unknown[] }
     t.equal(members.length, 3)
   })

@@ -14,7 +14,7 @@ t.test('from one node to three in the console', { skip: noBrowser }, async whole
   const lines = page.locator('.panel .snippet pre')
   const openInvitations = page.getByRole('table', { name: 'Open invitations' }).locator('tbody tr')
   const row = (node: number, text: string) =>
-    page.getByRole('row', { name: new RegExp(`^Node ${node}\\b.*${text}`) })
+    page.locator('.nodes').getByRole('row', { name: new RegExp(`^Node ${node}\\b.*${text}`) })
   let url = ''
 
   await whole.test('a single node shows the line that makes it a cluster', async () => {

@@ -25,7 +25,7 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
   joiner.start()
   const page = await world.openAs(t, 'admin', 'cluster')
   const row = (node: number, text = '') =>
-    page.getByRole('row', { name: new RegExp(`Node ${node}\\b.*${text}`) })
+    page.locator('.nodes').getByRole('row', { name: new RegExp(`Node ${node}\\b.*${text}`) })
   const memberIds = async () => {
     const status = await world.get('api/v1/cluster/status')
     return (status as { members: { node_id: number }[] }).members.map(({ node_id: id }) => id)

@@ -9,8 +9,8 @@ import {
   roughDuration,
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
-import { isHeard, memberChangeBlockedReason } from './blockers.js'
-import { connectedGroupSize, type Link, linksOf, linkTrouble } from './links.js'
+import { memberChangeBlockedReason } from './blockers.js'
+import { answersLeader, connectedGroupSize, type Link, linksOf, linkTrouble } from './links.js'
 import { secretTrouble } from './secret-change.js'
 import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
@@ -129,16 +129,14 @@ const KEY_LIFE_MIN_MS = 3_600_000
 
 export function healthOf(examination: Examination): Health {
   const { raft, leader, reports, isRemoved } = examination
+  const links = linksOf(reports)
   // What counts for a majority is who answers the leader.
   const reachable = new Set(
     reports
-      .filter(({ nodeId, answers }) =>
-        leader === null ? answers : nodeId === leader.leaderId || isHeard(leader, nodeId),
-      )
+      .filter(report => (leader === null ? report.answers : answersLeader(report, leader, links)))
       .map(({ nodeId }) => nodeId),
   )
   const { voters, votersOutgoing } = leader ?? raft.membership
-  const links = linksOf(reports)
   // A joint change needs a majority of the old voters, too.
   const groups = (votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters]).map(ids => ({
     live: ids.filter(id => reachable.has(id)),

@@ -1,6 +1,7 @@
 // Combines the members' reports into the state of every link, and finds out what the broken ones cost.
-import type { LinkState } from '../../gateway/index.js'
+import type { LeaderView, LinkState } from '../../gateway/index.js'
 import { nodeList } from '../../lib/index.js'
+import { isHeard } from './blockers.js'
 import type { Attention, Examination, MemberReport } from './health.js'
 
 /** The connection that node `from` opens to node `to`, and on which it sends. Two nodes need both of theirs. */
@@ -43,6 +44,21 @@ function linkBetween({ sender, receiver }: Record<'sender' | 'receiver', MemberR
 function agreedState(reported: ReadonlySet<LinkState>): LinkState {
   if (reported.has('down')) return reported.size === 1 ? 'down' : 'unknown'
   return reported.has('up') ? 'up' : 'unknown'
+}
+
+/**
+ * The leader counts a node as silent after one election timeout. At a round trip of 600 ms, TCP pauses for longer than
+ * that now and then. So a node also counts if it has just said that it can serve, and its links with the leader are up.
+ */
+export function answersLeader(
+  { nodeId, facts }: MemberReport,
+  leader: LeaderView,
+  links: readonly Link[],
+): boolean {
+  if (nodeId === leader.leaderId || isHeard(leader, nodeId)) return true
+  const isUp = (from: number, to: number) =>
+    links.some(link => link.from === from && link.to === to && link.state === 'up')
+  return facts?.canServe === true && isUp(nodeId, leader.leaderId) && isUp(leader.leaderId, nodeId)
 }
 
 /**

@@ -9,7 +9,7 @@ import { t } from '../look/i18n'
 
 const POLL_MS = 5_000
 
-/** Shows the node count and whether any node is unreachable. */
+/** Shows the node count and whether any node is unreachable or degraded. */
 export function ClusterState(): ReactNode {
   const isReachable = connectionProblem.use() === null
   const session = useSession()
@@ -30,7 +30,10 @@ export function ClusterState(): ReactNode {
   useEffect(() => void switchReads(isLeaderless), [isLeaderless])
   if (!data) return null
   const unreachableCount = data.members.filter(({ reachable }) => !reachable).length
-  const isHealthy = isReachable && unreachableCount === 0 && data.leader_id !== null
+  const isDegraded = status.data?.attention.some(
+    ({ code }) => code === 'link-down' || code === 'slow-disk',
+  )
+  const isHealthy = isReachable && !isDegraded && unreachableCount === 0 && data.leader_id !== null
   return (
     <span className="cluster" role="status">
       <i className={isHealthy ? 'well' : 'ill'} />
