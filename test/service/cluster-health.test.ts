@@ -38,6 +38,7 @@ function health(day: Day) {
   }))
   const view = { ...membership, leaderId: 1, term: 1, lastIndex: 5000, progress, clocksAheadMs: 0 }
   return healthOf({
+    nodeId: 1,
     raft: { membership } as unknown as Examination['raft'],
     leader: day.leader === null ? null : { ...view, ...day.leader },
     cluster: { clusterId: 1, clusterUuid: 'c', members: [], ...day.cluster },
@@ -296,4 +297,18 @@ t.test('a pause in its heartbeats does not make a serving, connected node unreac
   t.equal(isReachable(true, 'up'), true)
   t.equal(isReachable(false, 'up'), false)
   t.equal(isReachable(true, 'unknown'), false)
+})
+
+t.test('a leader that is heard, but answers late, is reported as a slow link', async t => {
+  const firstCode = (leader: Pick<MemberReport, 'answers' | 'facts'>) => {
+    const membership = { voters: [1, 2], votersOutgoing: [] }
+    const raft = { leaderId: 1, membership } as unknown as Examination['raft']
+    const links = [{ nodeId: 1, outgoing: 'up', incoming: 'up', roundTripMs: 600 }] as const
+    const own = { nodeId: 2, answers: true, facts: { ...facts, links }, clockOffsetMs: 0, software }
+    const reports = [{ ...own, nodeId: 1, ...leader }, own]
+    return health({ leader: null, more: { nodeId: 2, raft, reports } }).attention[0]?.code
+  }
+  t.equal(firstCode({ answers: true, facts: undefined }), 'slow-link')
+  t.equal(firstCode({ answers: false, facts: undefined }), 'no-leader')
+  t.equal(firstCode({ answers: true, facts }), 'no-leader')
 })

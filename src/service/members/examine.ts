@@ -21,6 +21,7 @@ export async function examineCluster(service: Service): Promise<Examination> {
   ])
   const { reads } = service.nodeView
   return {
+    nodeId: service.cluster.nodeId,
     raft,
     leader,
     reports,

@@ -10,7 +10,14 @@ import {
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { memberChangeBlockedReason } from './blockers.js'
-import { answersLeader, connectedGroupSize, type Link, linksOf, linkTrouble } from './links.js'
+import {
+  answersLeader,
+  connectedGroupSize,
+  type Link,
+  linksOf,
+  linkTrouble,
+  slowLinkTrouble,
+} from './links.js'
 import { secretTrouble } from './secret-change.js'
 import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
@@ -26,6 +33,7 @@ export const attentionCodes = [
   'sign-in',
   'unreachable',
   'link-down',
+  'slow-link',
   'too-old',
   'slow-disk',
   'lagging',
@@ -62,6 +70,7 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   'sign-in': 'high',
   unreachable: 'high',
   'link-down': 'high',
+  'slow-link': 'medium',
   'too-old': 'high',
   'slow-disk': 'high',
   lagging: 'high',
@@ -91,6 +100,8 @@ export type MemberReport = {
 }
 
 export type Examination = {
+  /** The asked node. */
+  readonly nodeId: number
   readonly raft: RaftStatusView
   /** null if no leader answered. */
   readonly leader: LeaderView | null
@@ -149,7 +160,9 @@ export function healthOf(examination: Examination): Health {
   const attention = isRemoved
     ? [ofCluster('removed', 'This node was removed from its cluster: ask a member.')]
     : [
-        ...(leader === null ? [noLeader(examination, hasMajority)] : []),
+        ...(leader === null
+          ? [slowLinkTrouble(examination, links) ?? noLeader(examination, hasMajority)]
+          : []),
         ...reports.flatMap(report => [
           ...replicationTrouble(examination, report, reachable.has(report.nodeId)),
           ...damageTrouble(report),

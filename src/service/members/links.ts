@@ -104,6 +104,23 @@ export function linkTrouble(
   })
 }
 
+/** Explains a missing answer from a leader whose data is still arriving. Returns null if the leader may be gone. */
+export function slowLinkTrouble(
+  { nodeId, raft, reports }: Examination,
+  links: readonly Link[],
+): Attention | null {
+  const { leaderId } = raft
+  const leader = reports.find(report => report.nodeId === leaderId)
+  // A node that sent its facts in time, but no view, has stopped leading.
+  const isLate = leader?.answers === true && leader.facts === undefined
+  const canAsk = links.some(
+    ({ from, to, state }) => from === nodeId && to === leaderId && state === 'up',
+  )
+  if (!isLate || !canAsk) return null
+  const message = `Node ${nodeId} hears the leader, but the leader's answers arrive late, so this status is incomplete. If that lasts, check the link between nodes ${nodeId} and ${leaderId} for congestion and packet loss.`
+  return { code: 'slow-link', nodeId, message }
+}
+
 function hasEnd({ from, to }: Link, nodeId: number): boolean {
   return from === nodeId || to === nodeId
 }
