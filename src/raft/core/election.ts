@@ -12,6 +12,36 @@ import {
 } from './roles.js'
 import type { EntryId, NodeId, Term, VoteMessage, VoteResponseMessage, Write } from './types.js'
 
+/** One tick on a node that does not lead. */
+export function tickElection(node: NodeState): void {
+  node.electionElapsed++
+  if (!node.promotable) return
+  const hasLeader = node.leaderId !== 0
+  const graceTicks = hasLeader ? node.leaderWatch.graceTicks : 0
+  if (node.electionElapsed >= node.electionTimeout + graceTicks) {
+    node.electionElapsed = 0
+    campaign(node, 'pre-vote')
+  } else if (hasLeader && node.leaderWatch.isChallengeDue) {
+    challengeLeader(node)
+  }
+}
+
+/**
+ * Asks for pre-votes while remaining a follower, since a pre-candidate would give up at the stuck leader's next
+ * heartbeat. Nodes with a hung disk do not respond. So if no quorum could commit, nothing changes, and the leader goes
+ * on serving reads.
+ */
+function challengeLeader(node: NodeState): void {
+  if (!isChallenging(node)) return
+  node.votes = new Map([[node.nodeId, true]])
+  requestVotes(node, { pre: true, force: false })
+}
+
+function isChallenging(node: NodeState): boolean {
+  const mayLead = node.promotable && !node.log.hasUnappliedMembership && !node.lacksCommitted
+  return mayLead && node.leaderId !== 0 && node.leaderWatch.isLeaderStuck
+}
+
 /**
  * Starts an election, if this node may lead. It may not while a membership change is committed but not applied,
  * because it would count votes among the wrong voters. Nor may it if another node has committed an entry that it lacks.
@@ -38,7 +68,18 @@ function startPreVote(node: NodeState): void {
 /** The own vote counts, and the others are asked, when term and vote are on disk. */
 function startVote(node: NodeState, force: boolean): void {
   becomeCandidate(node)
+  if (force) extendTimeoutForTransfer(node)
   requestVotes(node, { pre: false, force })
+}
+
+/**
+ * The election of a leadership transfer must succeed at the first attempt, or another node may win. If the target is
+ * 600 ms away, its first heartbeat arrives 600 ms after a voter has voted. With the normal timeout of 400 to 800 ms, two
+ * voters that are close to each other would usually have elected one of themselves by then.
+ */
+function extendTimeoutForTransfer(node: NodeState): void {
+  const { responseTimeouts, electionTicks } = node.options
+  node.electionTimeout += (responseTimeouts - 1) * electionTicks
 }
 
 function requestVotes(node: NodeState, kind: { pre: boolean; force: boolean }): void {
@@ -76,6 +117,7 @@ export function handleVote(node: NodeState, message: VoteMessage): void {
   if (!granted) return
   if (!pre) {
     node.electionElapsed = 0
+    if (message.force && node.vote === 0) extendTimeoutForTransfer(node)
     node.vote = message.from
   } else if (node.role === 'pre-candidate' && isAhead(node, message)) {
     yieldOnce(node, message.from)
@@ -144,11 +186,15 @@ function isAhead(node: NodeState, rival: VoteMessage): boolean {
 }
 
 export function handleVoteResponse(node: NodeState, message: VoteResponseMessage): void {
-  const asked = message.pre ? 'pre-candidate' : 'candidate'
-  if (node.role !== asked) return
-  // A grant of an older pre-vote was given for an older term.
-  if (message.pre && message.granted && message.term !== node.term + 1) return
-  countVote(node, message.from, message.granted)
+  const { from, pre, granted } = message
+  // A late grant of a pre-vote for an earlier term says nothing about the next one.
+  if (pre && granted && message.term !== node.term + 1) return
+  const askingRole = pre ? 'pre-candidate' : 'candidate'
+  if (node.role === askingRole) {
+    countVote(node, from, granted)
+  } else if (pre && isChallenging(node)) {
+    if (recordVote(node, from, granted) === 'won') startVote(node, false)
+  }
 }
 
 function countVote(node: NodeState, from: number, granted: boolean): void {

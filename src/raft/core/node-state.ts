@@ -1,5 +1,6 @@
 // Everything a Raft node remembers, in one place: the step functions beside this file change it, RaftNode shows it.
 import { assert } from '../../lib/index.js'
+import { LeaderWatch } from './leader-watch.js'
 import { membershipFault } from './membership.js'
 import type { RaftNodeOptions, RaftNodeStart } from './options.js'
 import { Outbox } from './outbox.js'
@@ -18,6 +19,7 @@ export class NodeState {
   readonly peers: Peers
   readonly outbox = new Outbox()
   readonly writes: Writes
+  readonly leaderWatch: LeaderWatch
   readonly reads = new ReadRounds()
   readonly forwarded = new ForwardedReads()
 
@@ -89,6 +91,7 @@ export class NodeState {
       applied: applied.index,
     })
     assert(this.term >= this.log.lastTerm, 'the term on disk is not behind the log: it was lost')
+    this.leaderWatch = new LeaderWatch(options)
     this.writes = new Writes(hardState)
     this.membership = applied.membership
     this.membershipIndex = applied.index
@@ -131,9 +134,11 @@ export class NodeState {
     return endsBefore({ lastIndex, lastTerm }, this.knownCommitted)
   }
 
-  /** A leader of this node's term was heard within the shortest election timeout; a leader hears itself. */
+  /** Whether this node leads, or has heard from a working leader within the shortest election timeout. */
   get hearsLeader(): boolean {
-    return this.leaderId !== 0 && this.electionElapsed < this.options.electionTicks
+    const { graceTicks, isLeaderStuck } = this.leaderWatch
+    if (this.leaderId === 0 || isLeaderStuck) return false
+    return this.electionElapsed < this.options.electionTicks + graceTicks
   }
 
   /** Only then is the commit index known to cover all that older leaders committed. Raft §8. */

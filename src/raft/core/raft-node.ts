@@ -1,6 +1,6 @@
 // The Raft algorithm as one deterministic state machine: no I/O, no clock, no await; randomness is passed in.
 import { assert } from '../../lib/index.js'
-import { campaign, learnCommitted, ownVotePersisted } from './election.js'
+import { campaign, learnCommitted, ownVotePersisted, tickElection } from './election.js'
 import { ownLogPersisted, tickLeader, transferTo } from './leader.js'
 import { NodeState } from './node-state.js'
 import type {
@@ -62,15 +62,9 @@ export class RaftNode {
   tick(): void {
     const node = this.#node
     this.#sweepForwardedReads()
-    if (node.role === 'leader') {
-      tickLeader(node)
-      return
-    }
-    node.electionElapsed++
-    if (node.promotable && node.electionElapsed >= node.electionTimeout) {
-      node.electionElapsed = 0
-      campaign(node, 'pre-vote')
-    }
+    node.leaderWatch.tick(node.log)
+    if (node.role === 'leader') tickLeader(node)
+    else tickElection(node)
   }
 
   /** A message from a peer. Never throws on what a peer could send; asserts on what only a bug or lost log could cause. */

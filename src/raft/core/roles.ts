@@ -63,7 +63,7 @@ export function followLeader(node: NodeState, leaderId: NodeId): void {
 
 /** The failure of the new leader must be noticed within the normal timeout, however long its election took. */
 function endElectionBackoff(node: NodeState): void {
-  const wasBackedOff = node.failedElections > 0
+  const wasBackedOff = node.electionTimeout >= 2 * node.options.electionTicks
   node.leaderlessTerms = 0
   node.yieldedTo.clear()
   if (wasBackedOff) node.drawElectionTimeout()
@@ -110,6 +110,7 @@ function leaveRole(node: NodeState, term: Term): void {
     node.term = term
     node.vote = 0
     node.leaderlessTerms++
+    node.leaderWatch.enterTerm()
     node.yieldedTo.clear()
     node.outbox.dropPromises()
   }

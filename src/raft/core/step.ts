@@ -42,7 +42,10 @@ export function stepPartialMessage(node: NodeState, sender: NodeId): void {
     node.peers.get(sender)?.markActive()
     return
   }
-  if (sender === node.leaderId) node.electionElapsed = 0
+  if (sender === node.leaderWatch.termLeaderId) {
+    hearLeader(node, sender)
+    node.leaderWatch.excuseDelay()
+  }
   const { nodeId: from, term } = node
   // Peers take the term of an append response to be on disk, and would report a rollback if a crash lost it.
   if (term !== node.writes.durableTerm) return
@@ -143,12 +146,17 @@ function dispatch(node: NodeState, message: Message): void {
 }
 
 /** The sender leads this term: a candidate gives up, and the election timer starts again. */
+function hearLeader(node: NodeState, leaderId: NodeId): void {
+  if (node.role === 'follower') followLeader(node, leaderId)
+  else becomeFollower(node, node.term, leaderId)
+  node.electionElapsed = 0
+  node.leaderWatch.heard(leaderId)
+}
+
 function followSender(node: NodeState, message: LeaderMessage): void {
   // Another leader of the own term is impossible; such a message is not from this cluster's past.
   if (node.role === 'leader') return
-  if (node.role === 'follower') followLeader(node, message.from)
-  else becomeFollower(node, node.term, message.from)
-  node.electionElapsed = 0
+  hearLeader(node, message.from)
   if (message.type === 'append') handleAppend(node, message)
   else if (message.type === 'heartbeat') handleHeartbeat(node, message)
   else handleSnapshot(node, message)

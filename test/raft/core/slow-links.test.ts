@@ -4,11 +4,14 @@ import { t } from '../../support/tap.js'
 import type { CoreNode } from './core-node.js'
 import {
   acceptedAppendResponse,
+  append,
   drain,
   electWithFakeVotes,
+  entriesOf,
   heartbeat,
   nodeWithLog,
   vote,
+  voteResponse,
 } from './messages.js'
 
 const RESPONSE_TIMEOUTS = 3
@@ -111,4 +114,34 @@ t.test('a pre-candidate yields only once to a rival that never wins', async t =>
     node.core.step(vote({ from: 3, term: 1, pre: true }))
     t.equal(node.core.role, role)
   }
+})
+
+t.test('a follower tolerates longer gaps after a short one, but not after a partition', async t => {
+  const node = nodeWithLog([], { options: { responseTimeouts: 5 } })
+  const hear = (): void => node.core.step(heartbeat({ from: 2, term: 1 }))
+  const keepsLeaderFor = (timeouts: number): boolean => {
+    hear()
+    passTimeouts(node, timeouts)
+    return node.core.status().leaderId === 2
+  }
+  t.notOk(keepsLeaderFor(10))
+  t.notOk(keepsLeaderFor(2), 'the partition earned no grace')
+  t.ok(keepsLeaderFor(3))
+  passTimeouts(node, 80, hear)
+  t.notOk(keepsLeaderFor(2), 'the grace has ended')
+})
+
+t.test('a leader that commits nothing is replaced only if a quorum agrees', async t => {
+  const node = nodeWithLog([], { options: { responseTimeouts: RESPONSE_TIMEOUTS } })
+  const asksForVotes = (): boolean =>
+    passTimeouts(node, 2 * RESPONSE_TIMEOUTS, () =>
+      node.core.step(heartbeat({ from: 2, term: 1 })),
+    ).some(({ type }) => type === 'vote')
+  t.notOk(asksForVotes(), 'an idle leader is not stuck')
+  node.core.step(append({ from: 2, term: 1, entries: entriesOf([1]) }))
+  drain(node)
+  t.ok(asksForVotes())
+  t.match(node.core.status(), { role: 'follower', leaderId: 2 })
+  node.core.step(voteResponse({ from: 3, term: 2, pre: true }))
+  t.match(node.core.status(), { role: 'candidate', term: 2 })
 })
