@@ -161,3 +161,15 @@ t.test('failed transfers are retried less and less often', async t => {
   await world.leaderAfter(360)
   t.same(world.transfers, [3, 3])
 })
+
+t.test('handovers take one election under steady writes at a round trip of 600 ms', async t => {
+  for (const isStopping of [false, true]) {
+    const world = await new World(100).start()
+    const { driver } = world.cluster.node(1)
+    const { term } = driver.roleStatus()
+    await world.writeOverLongLinks()
+    t.equal(await world.leaderAfter(5), 1)
+    t.equal(await (isStopping ? world.handOver() : world.leaderAfter(60)), 3)
+    t.equal(driver.roleStatus().term, term + 1)
+  }
+})
