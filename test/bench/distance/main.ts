@@ -1,7 +1,7 @@
 // npm run bench -- distance [PART...]: three nodes on a simulated WAN, beside three of etcd, with default timings.
 // The parts are latency, failover-lan, failover, catch-up, far and snapshot; the last one runs only when it is named.
 // Needs root, Python 3, iproute2 and /dev/net/tun. A request that fails is shown as taking Infinity.
-// Environment (default): DISTANCE_REQUESTS (11), DISTANCE_FAILOVERS (5), DISTANCE_BREAK_SECONDS (95).
+// Environment (default): DISTANCE_REQUESTS (11), DISTANCE_FAILOVERS (3), DISTANCE_BREAK_SECONDS (95).
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ import {
 import { type Layout, NODE_IDS } from './wan.js'
 
 const REQUESTS = Number(process.env.DISTANCE_REQUESTS ?? 11)
-const FAILOVERS = Number(process.env.DISTANCE_FAILOVERS ?? 5)
+const FAILOVERS = Number(process.env.DISTANCE_FAILOVERS ?? 3)
 const BREAK_MS = 1000 * Number(process.env.DISTANCE_BREAK_SECONDS ?? 95)
 
 const THREE_SITES: Layout = { near: { roundTripMs: 20 }, far: { roundTripMs: 150 } }
@@ -75,7 +75,7 @@ const PARTS: readonly Part[] = [
     async measure(clusters) {
       // Every turn takes seconds here, so there are fewer of them.
       await measureLatency(clusters, { leaderId: 1, at: [1, 2], turns: Math.ceil(REQUESTS / 4) })
-      await measureSilentLeader(clusters, Math.ceil(FAILOVERS / 2))
+      await measureSilentLeader(clusters, FAILOVERS)
     },
   },
   {
