@@ -121,7 +121,7 @@ log:
   level: info
 
 raft:
-  # Interval between the leader's heartbeats. Set it to about the round-trip time between nodes.
+  # Interval between the leader's heartbeats. The default also suits nodes at distant sites.
   heartbeat: 50ms
   # Election timeout. A node starts an election when it has not heard from a leader for between one and two timeouts.
   # The timeout doubles with each failed election, up to 16 times this value. Set it to at least eight heartbeat

@@ -8,7 +8,7 @@ export const raftOptions = [
     default: '50ms',
     min: 10,
     max: 10_000,
-    help: "Interval between the leader's heartbeats. Set it to about the round-trip time between nodes",
+    help: "Interval between the leader's heartbeats. The default also suits nodes at distant sites",
   },
   {
     key: 'raft.election',

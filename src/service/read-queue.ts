@@ -3,6 +3,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { GatewayError } from '../gateway/index.js'
 import { type Access, AS_IT_IS, LINEARIZABLE } from './access.js'
+import { peerTimeoutMs } from './members/peer-timeout.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
 
@@ -14,7 +15,7 @@ export type Reading = {
 }
 
 export type ReadQueueOptions = {
-  /** When a read takes longer, the node counts as cut off. */
+  /** When a read takes longer, not counting its round trips to distant peers, the node counts as cut off. */
   readonly timeoutMs: number
   readonly waitingMax: number
   /** After each read, so that more requests share the next. */
@@ -33,6 +34,7 @@ export const NOBODY = { address: null, userAgent: null, onGone: () => () => {} }
 
 export class ReadQueue<Request> {
   readonly #access: Access
+  readonly #timeoutMs: number
   readonly #waitingMax: number
   readonly #pauseMs: number
   readonly #onlyReads: boolean
@@ -56,6 +58,7 @@ export class ReadQueue<Request> {
     handle: (request: Request, reading: Reading) => void,
   ) {
     this.#access = service.as(NOBODY, options.timeoutMs)
+    this.#timeoutMs = options.timeoutMs
     this.#waitingMax = options.waitingMax
     this.#pauseMs = options.pauseMs ?? 0
     this.#onlyReads = options.onlyReads ?? false
@@ -96,7 +99,9 @@ export class ReadQueue<Request> {
     while (!this.#isClosed && (this.#unread.length > 0 || this.isCutOff)) {
       if (this.#unread.length > 1) await this.#gather()
       const requests = this.#unread.splice(0)
-      const isFresh = (await this.#read(LINEARIZABLE)) !== null
+      const { service } = this.#access
+      const access = service.as(NOBODY, peerTimeoutMs(service, this.#timeoutMs))
+      const isFresh = (await this.#read(LINEARIZABLE, access)) !== null
       this.#cutOffSinceMs = isFresh ? null : (this.#cutOffSinceMs ?? this.#lastContactMs())
       this.#release(isFresh ? requests : requests.concat(this.#unread.splice(0)), isFresh)
       const pauseMs = isFresh ? this.#pauseMs : RETRY_MS
@@ -144,9 +149,9 @@ export class ReadQueue<Request> {
     }
   }
 
-  async #read(consistency: typeof LINEARIZABLE): Promise<View | null> {
+  async #read(consistency: typeof LINEARIZABLE, access = this.#access): Promise<View | null> {
     try {
-      return await this.#access.read(consistency)
+      return await access.read(consistency)
     } catch (error) {
       if (error instanceof GatewayError) return null
       throw error

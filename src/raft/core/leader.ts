@@ -4,7 +4,7 @@ import { isVoter } from './membership.js'
 import type { NodeState } from './node-state.js'
 import type { Progress } from './progress.js'
 import { jointVote } from './quorum.js'
-import { acknowledgeRound } from './reads.js'
+import { acknowledgeRound, overlapRound } from './reads.js'
 import { leaveJointWhenDue } from './reconfiguration.js'
 import { advanceCommit, broadcastHeartbeat } from './replication.js'
 import { becomeFollower } from './roles.js'
@@ -30,6 +30,7 @@ export function tickLeader(node: NodeState): void {
   }
   if (node.heartbeatElapsed >= heartbeatTicks) {
     node.heartbeatElapsed = 0
+    overlapRound(node)
     broadcastHeartbeat(node)
     leaveJointWhenDue(node)
   }

@@ -4,28 +4,35 @@ import type { Index, NodeId } from './types.js'
 /** `from` is the node that asked, the leader itself included. */
 export type WaitingRead = { readonly from: NodeId; readonly context: number }
 
+type Round = {
+  readonly number: number
+  /** The commit index when the round began. */
+  readonly index: Index
+  readonly reads: readonly WaitingRead[]
+}
+
 /**
- * The leader's reads. One round is under way at a time and is shared by all reads that had come before it began;
- * those that come meanwhile gather for the next. A round proves that no newer leader existed as it began, so the
- * commit index of that moment is what its reads must wait for.
+ * The leader's reads. A round of heartbeats is shared by all reads that arrived before it began; later ones gather for
+ * the next round. A round proves that no newer leader existed when it began, so its reads must wait for the commit index
+ * of that moment.
  */
 export class ReadRounds {
   #gathered: WaitingRead[] = []
-  #asked: WaitingRead[] = []
-  #askedIndex: Index = 0
-  #round = 0
+  /** The rounds in progress, oldest first. */
+  #rounds: Round[] = []
+  #lastNumber = 0
 
   get waitingCount(): number {
-    return this.#gathered.length + this.#asked.length
+    return this.#rounds.reduce((count, { reads }) => count + reads.length, this.#gathered.length)
   }
 
   get hasGathered(): boolean {
     return this.#gathered.length > 0
   }
 
-  /** Number of the round under way, which heartbeats carry; 0 when there is none. */
+  /** The number of the newest round in progress, which heartbeats carry; 0 if there is none. */
   get round(): number {
-    return this.#asked.length > 0 ? this.#round : 0
+    return this.#rounds.at(-1)?.number ?? 0
   }
 
   add(read: WaitingRead): void {
@@ -33,23 +40,19 @@ export class ReadRounds {
   }
 
   begin(commit: Index): void {
-    this.#asked = this.#gathered
+    this.#rounds.push({ number: ++this.#lastNumber, index: commit, reads: this.#gathered })
     this.#gathered = []
-    this.#askedIndex = commit
-    this.#round++
   }
 
-  /** The round under way was answered by a quorum. */
-  finish(): { readonly reads: readonly WaitingRead[]; readonly index: Index } {
-    const reads = this.#asked
-    this.#asked = []
-    return { reads, index: this.#askedIndex }
+  /** A quorum has answered this round. That also confirms all earlier rounds, whose responses may have been lost. */
+  finish(answered: number): readonly Round[] {
+    return this.#rounds.splice(0, this.#rounds.findLastIndex(round => round.number <= answered) + 1)
   }
 
-  /** Gives up every read: this node leads no more. */
+  /** Gives up every read, because this node no longer leads. */
   drop(): readonly WaitingRead[] {
-    const reads = [...this.#asked, ...this.#gathered]
-    this.#asked = []
+    const reads = [...this.#rounds.flatMap(round => round.reads), ...this.#gathered]
+    this.#rounds = []
     this.#gathered = []
     return reads
   }

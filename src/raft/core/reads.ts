@@ -61,10 +61,19 @@ function addRead(node: NodeState, read: WaitingRead, quorum: boolean): void {
  */
 export function advanceReads(node: NodeState): void {
   const { reads } = node
-  if (reads.round > 0) finishRound(node)
+  if (reads.round > 0) finishRounds(node)
   if (reads.round > 0 || !reads.hasGathered || !node.ownTermCommitted) return
   reads.begin(node.log.commit)
-  if (!finishRound(node)) broadcastHeartbeat(node)
+  finishRounds(node)
+  if (reads.round > 0) broadcastHeartbeat(node)
+}
+
+/**
+ * Lets the periodic heartbeat carry a further round while one is in progress, which costs no extra message. Otherwise,
+ * at a round trip of 600 ms, a read that just missed a round would take 1.2 s instead of 0.65 s.
+ */
+export function overlapRound({ reads, log }: NodeState): void {
+  if (reads.round > 0 && reads.hasGathered) reads.begin(log.commit)
 }
 
 export function acknowledgeRound(node: NodeState, message: HeartbeatResponseMessage): void {
@@ -74,14 +83,11 @@ export function acknowledgeRound(node: NodeState, message: HeartbeatResponseMess
   if (message.round > 0) node.replicationDue = true
 }
 
-/** @returns whether the round under way is over */
-function finishRound(node: NodeState): boolean {
+function finishRounds(node: NodeState): void {
   const { reads, peers, nodeId: self } = node
   const answered = jointCommitted(node.membership, nodeId =>
     nodeId === self ? reads.round : (peers.get(nodeId)?.round ?? 0),
   )
-  if (answered < reads.round) return false
-  const finished = reads.finish()
-  for (const read of finished.reads) answerRead(node, { ...read, index: finished.index })
-  return true
+  for (const round of reads.finish(answered))
+    for (const read of round.reads) answerRead(node, { ...read, index: round.index })
 }

@@ -145,3 +145,17 @@ t.test('a leader that commits nothing is replaced only if a quorum agrees', asyn
   node.core.step(voteResponse({ from: 3, term: 2, pre: true }))
   t.match(node.core.status(), { role: 'candidate', term: 2 })
 })
+
+t.test('rounds of reads overlap, and each confirms only the reads before it', async t => {
+  const node = newLeader()
+  for (const context of [1, 2, 3]) {
+    node.core.readIndex(context, true)
+    drain(node)
+    for (let tick = 0; tick < node.core.options.heartbeatTicks; tick++) node.core.tick()
+  }
+  node.core.step({ type: 'heartbeat-response', from: 2, to: 1, term: 1, round: 2, clockMs: 0 })
+  t.same(
+    node.take().readStates.map(({ context }) => context),
+    [1, 2],
+  )
+})

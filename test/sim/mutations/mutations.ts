@@ -73,7 +73,7 @@ export const mutations: readonly Mutation[] = [
     foundAt: 26,
     foundIn: 'raft',
     module: 'src/raft/core/reads',
-    edits: [{ find: 'if (answered < reads.round)', replace: 'if (answered < 0)' }],
+    edits: [{ find: 'reads.finish(answered)', replace: 'reads.finish(reads.round)' }],
   },
   {
     name: 'release-a-reader-too-early',
