@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { type Config, formatHostPort } from '../config/index.js'
 import type { ConnectedNode } from '../effects/index.js'
 import type { ForeignNode } from '../gateway/index.js'
-import { type ClusterIdentity, COMMAND_VERSION, type Member } from '../ledger/index.js'
+import { type ClusterIdentity, COMMAND_VERSION } from '../ledger/index.js'
 import { softwareVersion } from '../lib/index.js'
 import {
   type Clock,
@@ -22,6 +22,7 @@ import {
 import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
 import { asForeignNode, OtherClusters, type OwnCluster } from './other-clusters.js'
+import { peersToDial } from './peer-addresses.js'
 import type { NodeSecrets } from './secrets/node-secrets.js'
 import { descentOf } from './siblings.js'
 import { StandaloneTransport } from './standalone-transport.js'
@@ -141,13 +142,8 @@ export function createClusterConnection(
   certificates?.onChange(() => {
     if (transport instanceof WsTransport) transport.renewCertificates()
   })
-  // The configuration of a restored node may still list the old cluster, whose ids its new members get.
-  const configured = config.nodes.filter(node => !formerAddresses.includes(node.raftAddress))
   const peers = (): PeerAddress[] =>
-    peerAddresses(bootstrap.peers(), cluster, configured).filter(
-      // Skip a member that this node replaces at the same address, or this node would dial itself.
-      ({ nodeId, raftAddress }) => nodeId !== self.nodeId && raftAddress !== self.raftAddress,
-    )
+    peersToDial({ self, bootstrap, cluster, configured: config.nodes, formerAddresses })
   const setPeers = (): void => transport.setPeers(peers())
   const ownCluster = (): OwnCluster | null => {
     // After a crash, the state may lack even the first entry until the log is applied again.
@@ -238,43 +234,6 @@ function identifyAll(
   return peers.flatMap(({ nodeId, raftAddress, otherAddresses = [] }) =>
     [raftAddress, ...otherAddresses].map(each => transport.identify({ nodeId, raftAddress: each })),
   )
-}
-
-/**
- * Takes peer addresses from the replicated member list, falling back to configured or discovered addresses. The
- * fallbacks are also tried as alternatives: if many nodes move at once, there is no leader to update the list.
- */
-function peerAddresses(
-  listedOrDiscovered: readonly PeerAddress[],
-  cluster: ClusterIdentity | null,
-  configured: readonly PeerAddress[],
-): readonly PeerAddress[] {
-  const addresses = new Map(listedOrDiscovered.map(peer => [peer.nodeId, peer.raftAddress]))
-  for (const { nodeId, raftAddress } of cluster?.members ?? [])
-    if (raftAddress !== '') addresses.set(nodeId, raftAddress)
-  for (const nodeId of cluster?.removed ?? []) addresses.delete(nodeId)
-  for (const nodeId of displacedNodeIds(cluster?.members ?? [])) addresses.delete(nodeId)
-  return [...addresses].map(([nodeId, raftAddress]) => {
-    const others = [...configured, ...listedOrDiscovered]
-      .filter(other => other.nodeId === nodeId && other.raftAddress !== raftAddress)
-      .map(other => other.raftAddress)
-    const member = cluster?.members.find(each => each.nodeId === nodeId)
-    const isAwaited = member?.invited === true && member.dataUuid === null
-    return { nodeId, raftAddress, otherAddresses: [...new Set(others)], isAwaited }
-  })
-}
-
-/** Members whose replacement has connected from the same address, as after losing the disk of a machine. */
-function displacedNodeIds(members: readonly Member[]): readonly number[] {
-  // An added member has no `dataUuid` until it first connects.
-  const contactedMembers = members.filter(({ dataUuid }) => dataUuid !== null)
-  return members
-    .filter(({ nodeId, leaving, raftAddress }) => {
-      const isSuccessor = (other: Member) =>
-        other.replaces === nodeId && other.raftAddress === raftAddress
-      return leaving === true && contactedMembers.some(isSuccessor)
-    })
-    .map(({ nodeId }) => nodeId)
 }
 
 function ownNodeSpec(config: Config): { nodeId: number; raftAddress: string; apiAddress: string } {
