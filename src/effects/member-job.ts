@@ -9,6 +9,7 @@ import {
   type MemberChange,
   type MemberStep,
   nextMemberStep,
+  type VacateStep,
 } from './member-steps.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
 
@@ -60,10 +61,14 @@ export type MemberJobDependencies = RepeatingTaskDependencies & {
   readonly addressBook: () => readonly Member[] | null
   /** What peers reported about themselves when they connected. */
   readonly connected: () => readonly ConnectedNode[]
+  /** Asks who answers at the node's Raft address; null if nobody does. */
+  readonly identify: (node: ConnectedNode) => Promise<Pick<ConnectedNode, 'dataUuid'> | null>
   readonly log: Pick<Log, 'info' | 'warn'>
 }
 
 const STEP_TIMEOUT_MS = 10_000
+/** The pause before a claimed address is checked again. A check can take seconds, during which other steps wait. */
+const RECHECK_MS = 15_000
 const origin: Origin = { actor: 'system', clientAddress: null, userAgent: null }
 const noContext = new Uint8Array(0)
 
@@ -72,6 +77,8 @@ export class MemberJob {
   readonly #dependencies: MemberJobDependencies
   /** Since when each learner has been caught up, in monotonic ms. */
   readonly #caughtUpSince = new Map<number, number>()
+  /** When to check again each node that did not answer at the address that it claims, in monotonic ms. */
+  readonly #recheckAt = new Map<number, number>()
   #transfersTried = 0
   /** The reason last logged for a blocked removal. */
   #lastLoggedReason = ''
@@ -97,6 +104,7 @@ export class MemberJob {
     const { role, membership } = this.#dependencies.raft.status()
     // Nothing announces that a learner has caught up, or that the voters that a removal waits for are back.
     if (step !== null || (role === 'leader' && membership.learners.length > 0)) return 0
+    if (this.#recheckAt.size > 0) return RECHECK_MS
   }
 
   #nextStep(): MemberStep | null {
@@ -104,6 +112,7 @@ export class MemberJob {
     const status = raft.status()
     if (status.role !== 'leader') {
       this.#caughtUpSince.clear()
+      this.#recheckAt.clear()
       this.#transfersTried = 0
       return null
     }
@@ -121,8 +130,15 @@ export class MemberJob {
       active,
       ready: this.#readyLearners(status),
       connected: connected(),
+      unconfirmed: this.#unconfirmedNodes(),
       transfersTried: this.#transfersTried,
     })
+  }
+
+  #unconfirmedNodes(): ReadonlySet<number> {
+    const nowMs = this.#dependencies.clock.monotonicMs()
+    for (const [nodeId, atMs] of this.#recheckAt) if (atMs <= nowMs) this.#recheckAt.delete(nodeId)
+    return new Set(this.#recheckAt.keys())
   }
 
   #readyLearners({ lastIndex, progress, membership }: MemberJobStatus): ReadonlySet<number> {
@@ -148,6 +164,8 @@ export class MemberJob {
     switch (step.type) {
       case 'update':
         return this.#submit({ type: 'member.update', nodeId: step.nodeId, set: step.set })
+      case 'vacate':
+        return this.#vacate(step)
       case 'forget':
         return this.#submit({ type: 'member.forget', nodeId: step.nodeId })
       case 'change': {
@@ -167,6 +185,22 @@ export class MemberJob {
         await new Promise<void>(resolve => clock.after(TRANSFER_MS, resolve))
       }
     }
+  }
+
+  /** Checks the claim first, so that a mistake in one node's configuration cannot cost another member its address. */
+  async #vacate({ nodeId, set, claimant }: VacateStep): Promise<void> {
+    const { identify, clock, log } = this.#dependencies
+    const facts = { nodeId: claimant.nodeId, address: claimant.raftAddress, recordedFor: nodeId }
+    const answer = await identify(claimant)
+    if (answer?.dataUuid === claimant.dataUuid) {
+      log.info(facts, 'a node has moved to the address of another member')
+      return this.#submit({ type: 'member.update', nodeId, set })
+    }
+    this.#recheckAt.set(claimant.nodeId, clock.monotonicMs() + RECHECK_MS)
+    log.warn(
+      facts,
+      'a node is configured with the address of another member, but does not answer there; check its raft_addr',
+    )
   }
 
   #logBlockedRemoval(nodeId: number, reason: string): void {

@@ -1,7 +1,7 @@
 // Picks the next step that moves the Raft configuration toward the address book, which holds the desired membership. It
 // relies on applied state, so a new leader continues where the old one stopped.
 import { type QuorumRisk, quorumRisk, quorumRiskOfRemoving } from '../gateway/index.js'
-import { awaitsPartner, type Member } from '../ledger/index.js'
+import { awaitsPartner, knownAddressOf, type Member, unknownAddressOf } from '../ledger/index.js'
 import { isWildcardAddress } from '../lib/index.js'
 
 /** A connected node, as it describes itself. */
@@ -31,6 +31,8 @@ export type MembersView = {
   /** Learners that have been caught up for long enough. */
   readonly ready: ReadonlySet<number>
   readonly connected: readonly ConnectedNode[]
+  /** Nodes that recently failed to answer at the address that they claim from another member. */
+  readonly unconfirmed: ReadonlySet<number>
   /** How many leadership transfers the leader has tried before removing itself. */
   readonly transfersTried: number
 }
@@ -40,7 +42,16 @@ export type MemberChange = {
   readonly nodeId: number
 }
 
+/** Takes an outdated address from member `nodeId`, provided that `claimant` really answers there. */
+export type VacateStep = {
+  readonly type: 'vacate'
+  readonly nodeId: number
+  readonly set: { raftAddress: string; apiAddress?: string }
+  readonly claimant: ConnectedNode
+}
+
 export type MemberStep =
+  | VacateStep
   | {
       readonly type: 'update'
       readonly nodeId: number
@@ -58,39 +69,71 @@ export const TRANSFERS_MAX = 5
 
 /** null when there is nothing to do now. */
 export function nextMemberStep(view: MembersView): MemberStep | null {
-  const update = addressBookUpdateStep(view)
+  const update = addressBookUpdateStep(view) ?? vacateStep(view)
   if (update !== null) return update
   if (view.votersOutgoing.length > 0) return null
   return forgetStep(view) ?? addLearnerStep(view) ?? promotionStep(view) ?? removalStep(view)
 }
 
 /** Binds a node id to the first data directory seen with it, and adopts the addresses the node is configured with. */
-function addressBookUpdateStep({ addressBook, connected }: MembersView): MemberStep | null {
-  for (const node of connected) {
-    const member = addressBook.find(({ nodeId }) => nodeId === node.nodeId)
-    if (member === undefined || (member.dataUuid ?? node.dataUuid) !== node.dataUuid) continue
+function addressBookUpdateStep(view: MembersView): MemberStep | null {
+  for (const { member, node } of connectedMembers(view)) {
+    const raftAddress = changedAddress('raftAddress', member, node)
+    const apiAddress = changedAddress('apiAddress', member, node)
+    const isTaken = view.addressBook.some(other => other.raftAddress === raftAddress)
     const set = {
       ...(member.dataUuid === null ? { dataUuid: node.dataUuid } : {}),
-      ...changedAddress('raftAddress', member, node, addressBook),
-      ...changedAddress('apiAddress', member, node, addressBook),
+      ...(raftAddress === null || isTaken ? {} : { raftAddress }),
+      ...(apiAddress === null ? {} : { apiAddress }),
     }
     if (Object.keys(set).length > 0) return { type: 'update', nodeId: node.nodeId, set }
   }
   return null
 }
 
+/**
+ * Frees a Raft address to which one member has moved while it is still recorded for another. Addresses are unique, so
+ * members that have exchanged theirs would otherwise wait for each other for ever.
+ */
+function vacateStep(view: MembersView): VacateStep | null {
+  const { addressBook, connected, unconfirmed } = view
+  for (const { member, node } of connectedMembers(view)) {
+    const address = changedAddress('raftAddress', member, node)
+    const holder = addressBook.find(other => other.raftAddress === address)
+    if (holder === undefined || unconfirmed.has(node.nodeId)) continue
+    const { nodeId } = holder
+    const isDisputed = connected.some(
+      other => other.nodeId === nodeId && other.raftAddress === address,
+    )
+    if (isDisputed) continue
+    const set = {
+      raftAddress: unknownAddressOf(nodeId),
+      ...(holder.apiAddress === member.apiAddress ? { apiAddress: '' } : {}),
+    }
+    return { type: 'vacate', nodeId, set, claimant: node }
+  }
+  return null
+}
+
+/** Omits a node that has a member's id but another data directory. */
+function connectedMembers(view: MembersView): { member: Member; node: ConnectedNode }[] {
+  return view.connected.flatMap(node => {
+    const member = view.addressBook.find(({ nodeId }) => nodeId === node.nodeId)
+    if (member === undefined || (member.dataUuid ?? node.dataUuid) !== node.dataUuid) return []
+    return [{ member, node }]
+  })
+}
+
+/** The address that should replace the recorded one; null if there is none. */
 function changedAddress(
   field: 'raftAddress' | 'apiAddress',
   member: Member,
   node: ConnectedNode,
-  addressBook: readonly Member[],
-): { readonly [Field in typeof field]?: string } {
+): string | null {
   const address = node[field]
-  if (address === '' || address === member[field] || isWildcardAddress(address)) return {}
-  if (!node.named && member[field] !== '') return {}
-  const isTaken =
-    field === 'raftAddress' && addressBook.some(other => other.raftAddress === address)
-  return isTaken ? {} : { [field]: address }
+  if (address === '' || address === member[field] || isWildcardAddress(address)) return null
+  const recorded = field === 'raftAddress' ? knownAddressOf(member) : member.apiAddress
+  return node.named || recorded === '' ? address : null
 }
 
 function forgetStep({ addressBook, voters, learners }: MembersView): MemberStep | null {

@@ -112,6 +112,7 @@ export {
   isRevoked,
   msUntilInvitationsEnd,
 } from './features/cluster/invitations.js'
+export { knownAddressOf, unknownAddressOf } from './features/cluster/unknown-address.js'
 export * from './features/dhcp/commands.js'
 export { SELECTIONS_MAX } from './features/dhcp/dhcp-wires.js'
 export * from './features/dhcp/fill.js'

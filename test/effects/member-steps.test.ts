@@ -8,7 +8,7 @@ import {
   nextMemberStep,
   TRANSFERS_MAX,
 } from '../../src/effects/member-steps.js'
-import type { Member } from '../../src/ledger/index.js'
+import { type Member, unknownAddressOf } from '../../src/ledger/index.js'
 import { t } from '../support/tap.js'
 
 const member = (nodeId: number, set: Partial<Member> = {}): Member => ({
@@ -44,6 +44,7 @@ const view = (set: Partial<MembersView> & { live?: number[] }): MembersView => (
   active: new Set(set.live ?? [1, 2, 3, 4]),
   ready: new Set([4]),
   connected: [connectedNode(1), connectedNode(2), connectedNode(3), connectedNode(4)],
+  unconfirmed: new Set(),
   transfersTried: 0,
   ...set,
 })
@@ -209,7 +210,7 @@ t.test(
     t.equal(stepForNode2({ raftAddress: 'new:1', named: false }), null)
     t.equal(stepForNode2({ raftAddress: '0.0.0.0:5001' }), null)
     t.equal(stepForNode2({ raftAddress: '[::]:5001' }), null)
-    t.equal(stepForNode2({ raftAddress: 'n3:1' }), null, 'another node has it')
+    t.match(stepForNode2({ raftAddress: 'n3:1' }), { type: 'vacate', nodeId: 3 }, 'node 3 has it')
     t.equal(stepForNode2({ dataUuid: 'x', raftAddress: 'new:1' }), null, 'another directory')
     t.equal(stepForNode2({ raftAddress: '' }), null)
   },
@@ -240,4 +241,18 @@ t.test("a sole voter's invitees get their votes in a pair", async t => {
     change(['remove', 2]),
     "a learner's replacement takes its place as a learner",
   )
+})
+
+t.test('a member keeps an address that it still claims, or that a stranger claims', async t => {
+  const stepWith = (...connected: ConnectedNode[]) => nextMemberStep(view({ connected }))
+  const claimant = connectedNode(2, { raftAddress: 'n3:1' })
+  t.equal(stepWith(claimant, connectedNode(3)), null)
+  t.equal(stepWith({ ...claimant, dataUuid: 'x' }), null)
+})
+
+t.test('a member whose address is unknown gets its listen address', async t => {
+  const addressBook = [member(1), member(2), member(3, { raftAddress: unknownAddressOf(3) })]
+  const connected = [connectedNode(3, { named: false })]
+  const update = { type: 'update', nodeId: 3, set: { raftAddress: 'n3:1' } }
+  t.strictSame(nextMemberStep(view({ addressBook, connected })), update)
 })

@@ -2,7 +2,7 @@
 // The address book is the replicated member list. The leader's membership job makes the Raft configuration follow it.
 
 import { jobWakeups, MemberJob } from '../../src/effects/index.js'
-import type { Command } from '../../src/ledger/index.js'
+import { type Command, unknownAddressOf } from '../../src/ledger/index.js'
 import { cases } from '../support/depth.js'
 import {
   allocate,
@@ -32,6 +32,10 @@ class GrowingCluster {
   readonly cluster: GatewayCluster
   networkId = 0
   readonly acknowledged: string[] = []
+  /** The address in the configuration of each node, from node 1 on. */
+  configured = ['1', '2', '3', '4', '5']
+  /** The address at which each node really answers. */
+  listening = this.configured
   #hostCount = 0
 
   constructor(
@@ -69,11 +73,18 @@ class GrowingCluster {
       addressBook: () => store.reads.cluster()?.members ?? null,
       connected: () =>
         this.cluster.nodes.flatMap(({ nodeId, alive }) => {
-          const [address, dataUuid] = [`${nodeId}`, `data-${nodeId}`]
+          const address = this.configured[nodeId - 1] ?? ''
+          const dataUuid = `data-${nodeId}`
           const addresses = { raftAddress: address, apiAddress: address }
           // `named`: the addresses come from the node's configured list of nodes.
           return alive ? [{ nodeId, dataUuid, ...addresses, named: true }] : []
         }),
+      identify: async ({ raftAddress }) => {
+        const there = this.cluster.nodes.find(
+          ({ nodeId, alive }) => alive && this.listening[nodeId - 1] === raftAddress,
+        )
+        return there === undefined ? null : { dataUuid: `data-${there.nodeId}` }
+      },
       onWake: jobWakeups(store, driver),
       clock: process,
       log: node.record.log,
@@ -119,6 +130,19 @@ class GrowingCluster {
   book(node: GatewayNode): readonly number[] {
     const members = node.store.reads.cluster()?.members ?? []
     return members.flatMap(({ nodeId, leaving }) => (leaving === true ? [] : [nodeId]))
+  }
+
+  /** Restarts the leader, whose successor finds the nodes at these addresses. */
+  async move(configured: string[], listening = configured): Promise<void> {
+    const leader = await this.cluster.leader()
+    this.configured = configured
+    this.listening = listening
+    await this.crashAndReturn(leader, 0)
+  }
+
+  async recorded(field: 'raftAddress' | 'apiAddress'): Promise<string[]> {
+    const { store } = await this.cluster.leader()
+    return store.reads.cluster()?.members.map(member => member[field]) ?? []
   }
 
   async crashAndReturn(node: GatewayNode, downMs: number): Promise<void> {
@@ -303,3 +327,34 @@ for (let seed = 1; seed <= cases(3); seed++) {
     t.equal(world.acknowledged.length, 1, 'the invitees go on without the founder')
   })
 }
+
+for (const order of ['132', '213', '321', '231', '312'])
+  t.test(`nodes move to addresses ${order}, and the leader crashes midway`, async t => {
+    const world = await new GrowingCluster(1).begin()
+    const { cluster } = world
+    await world.move([...order])
+    const leader = await cluster.leader()
+    const members = () => leader.store.reads.cluster()?.members ?? []
+    const isMidway = () => members().some(one => one.raftAddress === unknownAddressOf(one.nodeId))
+    await cluster.clock.runUntil(isMidway, 10_000)
+    await world.crashAndReturn(leader, 3_000)
+    await world.write(0)
+    await cluster.clock.run(3_000)
+    t.strictSame(await world.recorded('raftAddress'), [...order])
+    t.strictSame(await world.recorded('apiAddress'), [...order])
+  })
+
+t.test('a member that is down loses its address only to a node that answers there', async t => {
+  const world = await new GrowingCluster(1).begin()
+  const { cluster } = world
+  await cluster.node(3).crash()
+  await world.move(['1', '3', '3'], ['1', '2', '3'])
+  await world.submitUntil(add(4), book => book.includes(4))
+  await world.settled([1, 2, 3, 4])
+  t.strictSame(await world.recorded('raftAddress'), ['1', '2', '3', '4'], 'other changes go on')
+
+  world.listening = world.configured
+  await cluster.clock.run(20_000)
+  t.strictSame(await world.recorded('raftAddress'), ['1', '3', unknownAddressOf(3), '4'])
+  t.strictSame(await world.recorded('apiAddress'), ['1', '3', '', ''])
+})

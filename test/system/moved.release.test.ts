@@ -1,9 +1,15 @@
 // Tests nodes that restart at new addresses, as pods do: they find each other through their configuration.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { freePorts } from '../support/processes.js'
+import { Daemon, freePorts } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { logOf, startCluster } from './cluster-of-three.js'
+import {
+  type ClusterOfThree,
+  killOnTeardown,
+  leaderAmong,
+  logOf,
+  startCluster,
+} from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
 import { until } from './until.js'
 
@@ -30,6 +36,63 @@ for (const count of [3, 2])
       const statusText = JSON.stringify(body)
       return ports.every(port => statusText.includes(`127.0.0.1:${port}`))
     })
+  })
+
+/** The Raft address and API address of each member, in the order of their ids. */
+async function recordedAddresses(url: string): Promise<string[][]> {
+  const { body } = await call(url, '/api/v1/cluster/status')
+  const { members } = body as { members: { addr: string; api_addr: string }[] }
+  return members.map(member => [member.addr, member.api_addr])
+}
+
+/** Configures each node with only its own line under `nodes`, as `join` does. */
+function movedTo({ directory, daemons }: ClusterOfThree, addresses: string[][]): Daemon[] {
+  const shared = join(directory, 'cluster.yaml')
+  const [head] = readFileSync(shared, 'utf8').split('nodes:')
+  return daemons.map(({ options }, position) => {
+    const [raft, api] = addresses[position] ?? []
+    const file = join(directory, `moved-${position + 1}.yaml`)
+    const line = { node_id: position + 1, raft_addr: raft, api_addr: api }
+    writeFileSync(file, `${head}nodes: ${JSON.stringify([line])}\n`)
+    const args = options.args.map(arg => (arg === shared ? file : arg))
+    return new Daemon({ ...options, args, url: `http://${api}` })
+  })
+}
+
+const exchanges = [
+  { name: 'two nodes swap while the third is down', places: [0, 2, 1], down: 0 },
+  { name: 'a node takes the addresses of one that is down', places: [0, 2, 1], down: 2 },
+  { name: 'all three rotate', places: [1, 2, 0], down: null },
+  { name: 'all three rotate, and one starts late', places: [1, 2, 0], down: 1 },
+]
+for (const { name, places, down } of exchanges)
+  t.test(name, async t => {
+    const cluster = await startCluster(t)
+    const [firstUrl = ''] = cluster.urls
+    const network = await createNetwork(firstUrl, '10.0.0.0/16')
+    const before = await recordedAddresses(firstUrl)
+    const after = places.map(place => before[place] ?? [])
+    await Promise.all(cluster.daemons.map(daemon => daemon.end('SIGTERM')))
+    const daemons = movedTo(cluster, after)
+    killOnTeardown(t, daemons)
+    const start = async (daemon: Daemon, position: number): Promise<void> => {
+      daemon.start()
+      await daemon.ready()
+      await until(`the addresses of node ${position + 1} are recorded`, async () => {
+        const recorded = await recordedAddresses(daemon.url)
+        return String(recorded[position]) === String(after[position])
+      })
+    }
+    await Promise.all(
+      daemons.map((daemon, position) => position === down || start(daemon, position)),
+    )
+    if (down !== null) await start(daemons[down] as Daemon, down)
+
+    const leader = await leaderAmong(daemons)
+    await leader.end('SIGKILL')
+    const successor = await leaderAmong(daemons.filter(daemon => daemon !== leader))
+    await allocate(successor.url, { network_id: network.id })
+    t.strictSame(await recordedAddresses(successor.url), after)
   })
 
 t.test('the log names an unreachable peer', async t => {

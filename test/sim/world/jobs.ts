@@ -67,6 +67,8 @@ export function startJobs(node: SimulatedNode, context: ClusterContext): void {
     raft: driver,
     addressBook: () => store.reads.cluster()?.members ?? null,
     connected: () => context.nodes().flatMap(asConnectedNode),
+    // Simulated nodes never move, so each is at the address that it claims.
+    identify: async claimant => claimant,
     onWake: jobWakeups(store, driver),
     clock,
     log,
