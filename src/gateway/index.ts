@@ -1,5 +1,6 @@
 // Entry point for every read and write, whichever node receives it.
 export type { LinkState, PeerLinkHealth } from '../raft/index.js'
+export type { ForeignNode } from '../split-brain/index.js'
 export type { GatewayDependencies, GatewayOptions } from './gateway.js'
 export { Gateway, gatewayDefaults } from './gateway.js'
 export type { QuorumRisk } from './live-quorum.js'
@@ -7,7 +8,6 @@ export { describeRisk, quorumRisk, quorumRiskOfRemoving } from './live-quorum.js
 export { PeerQuestions } from './peer-questions.js'
 export type {
   Availability,
-  ForeignNode,
   GatewayView,
   LeaderView,
   MachineFacts,

@@ -6,10 +6,10 @@ import {
   type NodeId,
   type PeerLinkHealth,
   type Raft,
-  type RefusedCopy,
 } from '../raft/index.js'
+import { type ForeignNode, foreignKinds, type RefusedCopy } from '../split-brain/index.js'
 import { FRAME_LIST_MAX, isCount, packr, unpackFrame } from './frame-fields.js'
-import { type ForeignNode, foreignKinds, type MachineFacts, type NodeFacts } from './types.js'
+import type { MachineFacts, NodeFacts } from './types.js'
 
 type FactsByNode = ReadonlyMap<NodeId, NodeFacts>
 type PendingRequest = {

@@ -1,7 +1,8 @@
 // The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
 import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
 import type { CertificateEnd } from '../lib/index.js'
-import type { PeerLinkHealth, RefusedCopy } from '../raft/index.js'
+import type { PeerLinkHealth } from '../raft/index.js'
+import type { ForeignNode, RefusedCopy } from '../split-brain/index.js'
 
 /**
  * `linearizable`: the leader confirms its commit index with a quorum first.
@@ -90,21 +91,6 @@ export type LeaderView = {
   /** How far the voters' clocks are ahead of the cluster's time; null until a majority of their clocks is known. */
   readonly clocksAheadMs: number | null
 }
-
-/** A node that knows the cluster's secret, but belongs to another cluster. */
-export type ForeignNode = {
-  readonly nodeId: number
-  readonly raftAddress: string
-  readonly clusterUuid: string
-  /**
-   * `recovered`: its cluster was recovered from ours. `former`: ours was restored or recovered from its. `stopped`: it
-   * serves nothing, because of a recovery. `other`: most likely it was restored from a backup of ours.
-   */
-  readonly kind: (typeof foreignKinds)[number]
-  /** Its cluster and ours were made from the same old one. It is no kind, as earlier releases refuse unknown kinds. */
-  readonly isSibling?: true
-}
-export const foreignKinds = ['recovered', 'former', 'stopped', 'other'] as const
 
 /** Information about a node's machine. Unknown fields are null. */
 export type MachineFacts = {

@@ -12,8 +12,8 @@ import {
   readIdentity,
   verifyLogAtStartup,
 } from '../raft/index.js'
+import { describeStop } from '../split-brain/index.js'
 import { type CheckReport, checkState } from '../store/index.js'
-import { describeStop } from './recovery-stop.js'
 
 export type DirectoryReport = {
   readonly ok: boolean

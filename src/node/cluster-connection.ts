@@ -2,29 +2,25 @@
 import { randomUUID } from 'node:crypto'
 import { type Config, formatHostPort } from '../config/index.js'
 import type { ConnectedNode } from '../effects/index.js'
-import type { ForeignNode } from '../gateway/index.js'
 import { type ClusterIdentity, COMMAND_VERSION } from '../ledger/index.js'
 import { softwareVersion } from '../lib/index.js'
 import {
   type Clock,
   ClusterBootstrap,
   createPeerPolicy,
-  type Descent,
-  isUnused,
   type Log,
-  type NodeIdentity,
   type PeerAddress,
   type PeerPolicy,
   type PeerTls,
   type Random,
   WsTransport,
 } from '../raft/index.js'
+import type { Address, OwnCluster } from '../split-brain/index.js'
 import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
-import { asForeignNode, OtherClusters, type OwnCluster } from './other-clusters.js'
 import { peersToDial } from './peer-addresses.js'
 import type { NodeSecrets } from './secrets/node-secrets.js'
-import { descentOf } from './siblings.js'
+import { SplitBrainGuard } from './split-brain-guard.js'
 import { StandaloneTransport } from './standalone-transport.js'
 import type { ProgramVersion } from './versions.js'
 
@@ -33,23 +29,15 @@ export type ClusterConnection = {
   readonly bootstrap: ClusterBootstrap
   /** This node's, as the configuration gives it. */
   readonly raftAddress: string
-  /** null unless this node was restored or recovered. */
-  descent(): Descent | null
   /** Connected nodes and this one, as they describe themselves. */
   connected(): readonly ConnectedNode[]
   /** Software versions of this node and of every peer seen since startup, by node id. */
   peerVersions(): ReadonlyMap<number, ProgramVersion>
   /** Why this node is no longer a member; null if it knows of no removal. */
   removalReason(): string | null
-  readonly otherClusters: OtherClusters
-  /** Nodes of other clusters that this one has met lately. */
-  foreignNodes(): readonly ForeignNode[]
-  /** null until the cluster's first entry was applied here. */
-  ownCluster(): OwnCluster | null
+  readonly guard: SplitBrainGuard
   /** Of the member list; null before the state has one. */
   memberIds(): readonly number[] | null
-  /** Who answers now, at each address that a member may have; null where nobody does. */
-  askMembers(): readonly Promise<NodeIdentity | null>[]
   /** Takes peer addresses from the replicated state from now on. Returns an unsubscribe function. */
   useState(state: MembersState): () => void
 }
@@ -60,7 +48,9 @@ export type MembersState = {
   onApplied(listener: () => void): () => void
 }
 
-type Credentials = {
+type ConnectionOptions = {
+  /** Set when a node that was refused as a copy is opened again. */
+  readonly copyRefusal?: string | null
   readonly certificates?: LiveCertificates | null
   readonly secrets?: NodeSecrets | null
 }
@@ -70,7 +60,7 @@ export function createClusterConnection(
   config: Config,
   { directory, empty }: NodeLog,
   dependencies: { readonly clock: Clock; readonly random: Random; readonly log: Log },
-  { certificates = null, secrets = null }: Credentials = {},
+  { certificates = null, secrets = null, copyRefusal = null }: ConnectionOptions = {},
 ): ClusterConnection {
   const self = ownNodeSpec(config)
   const { dataUuid, bootstrap: recordedBootstrap, formerAddresses = [] } = directory.identity
@@ -102,34 +92,33 @@ export function createClusterConnection(
     clusterUuid: () => cluster?.clusterUuid ?? directory.identity.clusterUuid,
     commandVersion: () => cluster?.commandVersion ?? 1,
   })
-  const otherClusters = new OtherClusters(dependencies.clock)
-  if (directory.identity.stoppedBy !== undefined) otherClusters.onStopped()
-  const descent = (): Descent | null => {
-    const { identity } = directory
-    if (identity.oldCluster === undefined) return null
-    return descentOf(identity.oldCluster, self, isUnused(identity) && !otherClusters.isUsed)
+  const peers = (): PeerAddress[] =>
+    peersToDial({ self, bootstrap, cluster, configured: config.nodes, formerAddresses })
+  const ownCluster = (): OwnCluster | null => {
+    // After a crash, the state may lack even the first entry until the log is applied again.
+    const { clusterUuid, bootstrap: members } = directory.identity
+    return cluster ?? (clusterUuid === null ? null : { clusterUuid, members: members ?? [] })
   }
-  const relations = (): Relations => {
-    const own = descent()
-    const { ignoredRecoveries } = directory.identity
-    return {
-      activity: otherClusters.activity(),
-      ...(own !== null && { descent: own }),
-      ...(secrets !== null && { secrets: secrets.report }),
-      ...(ignoredRecoveries !== undefined && { ignoredRecoveries }),
-    }
-  }
+  const secret = config.peerListen.length === 0 ? null : config.secret
+  const guard = new SplitBrainGuard(
+    { self, hasPeerPort: secret !== null, identity: directory.identity, copyRefusal },
+    {
+      clock: dependencies.clock,
+      directory,
+      view: () => ({ cluster: ownCluster(), peerAddresses: peers().flatMap(allAddressesOf) }),
+    },
+  )
   const transport =
-    config.peerListen.length === 0 || config.secret === null
+    secret === null
       ? new StandaloneTransport()
       : new WsTransport(
           {
             nodeId: config.nodeId,
             listen: config.peerListen,
-            secret: new TextEncoder().encode(config.secret),
+            secret: new TextEncoder().encode(secret),
             ...(certificates === null ? {} : { tls: currentTls(certificates) }),
           },
-          { policy: reportingTo(otherClusters, policy, relations), ...dependencies },
+          { policy: reportingTo(guard, policy, secrets), ...dependencies },
         )
   secrets?.follow(({ main, also }) => {
     const linkSecrets = {
@@ -142,14 +131,7 @@ export function createClusterConnection(
   certificates?.onChange(() => {
     if (transport instanceof WsTransport) transport.renewCertificates()
   })
-  const peers = (): PeerAddress[] =>
-    peersToDial({ self, bootstrap, cluster, configured: config.nodes, formerAddresses })
   const setPeers = (): void => transport.setPeers(peers())
-  const ownCluster = (): OwnCluster | null => {
-    // After a crash, the state may lack even the first entry until the log is applied again.
-    const { clusterUuid, bootstrap: members } = directory.identity
-    return cluster ?? (clusterUuid === null ? null : { clusterUuid, members: members ?? [] })
-  }
   setPeers()
   bootstrap.onChange(() => {
     setPeers()
@@ -159,7 +141,6 @@ export function createClusterConnection(
     transport,
     bootstrap,
     raftAddress: self.raftAddress,
-    descent,
     connected: () => {
       const { nodeId, raftAddress, apiAddress } = self
       // `named`: the addresses come from the `nodes` option and are not just listen addresses.
@@ -179,17 +160,8 @@ export function createClusterConnection(
       const refusal = bootstrap.refusal()
       return refusal?.code === 'removed' ? refusal.message : null
     },
-    otherClusters,
-    ownCluster,
-    foreignNodes() {
-      const own = ownCluster()
-      const oldClusterUuid = directory.identity.oldCluster?.clusterUuid
-      return own === null
-        ? []
-        : otherClusters.peers().flatMap(peer => asForeignNode(peer, own, oldClusterUuid) ?? [])
-    },
+    guard,
     memberIds: () => cluster?.members.map(({ nodeId }) => nodeId) ?? null,
-    askMembers: () => (transport instanceof WsTransport ? identifyAll(transport, peers()) : []),
     useState(state) {
       const refreshCluster = (): void => {
         const previous = cluster
@@ -205,35 +177,32 @@ export function createClusterConnection(
   }
 }
 
-/** What a node tells others of its secrets, and of how it stands to other clusters. */
-type Relations = Pick<NodeIdentity, 'activity' | 'descent' | 'ignoredRecoveries' | 'secrets'>
-
 function reportingTo(
-  otherClusters: OtherClusters,
+  guard: SplitBrainGuard,
   policy: PeerPolicy,
-  relations: () => Relations,
+  secrets: NodeSecrets | null,
 ): PeerPolicy {
   const runId = randomUUID()
   return {
     ...policy,
-    self: () => ({ ...policy.self(), runId, ...relations() }),
+    self: () => ({
+      ...policy.self(),
+      runId,
+      ...guard.report(),
+      ...(secrets !== null && { secrets: secrets.report }),
+    }),
     onRefused(peer, refusal, by) {
-      if (refusal.code === 'wrong-cluster') otherClusters.onMet(peer)
+      if (refusal.code === 'wrong-cluster') guard.dispatch({ type: 'met', peer })
       // What is known of a member must not be replaced by what its copy says.
       if (refusal.code !== 'copy') policy.onRefused(peer, refusal, by)
-      else if (by === 'them' && peer.activity !== 'copy')
-        otherClusters.onCalledCopy(refusal.message)
+      else if (by === 'them')
+        guard.dispatch({ type: 'called-copy', refusal: refusal.message, peer })
     },
   }
 }
 
-function identifyAll(
-  transport: WsTransport,
-  peers: readonly PeerAddress[],
-): Promise<NodeIdentity | null>[] {
-  return peers.flatMap(({ nodeId, raftAddress, otherAddresses = [] }) =>
-    [raftAddress, ...otherAddresses].map(each => transport.identify({ nodeId, raftAddress: each })),
-  )
+function allAddressesOf({ nodeId, raftAddress, otherAddresses = [] }: PeerAddress): Address[] {
+  return [raftAddress, ...otherAddresses].map(each => ({ nodeId, raftAddress: each }))
 }
 
 function ownNodeSpec(config: Config): { nodeId: number; raftAddress: string; apiAddress: string } {

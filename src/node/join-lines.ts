@@ -2,7 +2,7 @@
 import { dirname, resolve } from 'node:path'
 import { type Config, formatHostPort } from '../config/index.js'
 import { isWildcardAddress, shellWord } from '../lib/index.js'
-import type { RecoveredNode } from '../raft/index.js'
+import type { RecoveredNode } from '../split-brain/index.js'
 import type { NodeResources } from './node-resources.js'
 
 type Sibling = NonNullable<RecoveredNode['sibling']>

@@ -38,8 +38,8 @@ import { canServe, readinessChecks } from './readiness.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { addScopeGauges } from './scope-metrics.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
-import { findStopReason, type Sideline, serveNothing, whenSidelined } from './serve-nothing.js'
-import { notingFirstWrite } from './sibling-stop.js'
+import type { Sideline } from './split-brain-guard.js'
+import { guardWrites, serveNothing, startGuard } from './start-guard.js'
 import { startHealthJobs } from './start-health-jobs.js'
 import { startPriorityJob } from './start-member-jobs.js'
 import { upgradeHolders } from './versions.js'
@@ -94,12 +94,14 @@ export async function openNode(
       config,
       nodeLog,
       { clock: systemClock, random: Math.random, log },
-      { certificates: certificates.peers, secrets },
+      {
+        certificates: certificates.peers,
+        secrets,
+        copyRefusal: nodeEnvironment.copyRefusal ?? null,
+      },
     )
     const { transport } = joining
     if (transport instanceof WsTransport) certificates.guardLinks(tls => transport.cutOffBy(tls))
-    if (nodeEnvironment.copyRefusal !== undefined)
-      joining.otherClusters.onCalledCopy(nodeEnvironment.copyRefusal)
     // The tools for authentication: password hasher, signing keys and token cache.
     const identity = {
       ...(await createIdentityTools(config, secrets)),
@@ -200,13 +202,12 @@ async function run(
   servers: readonly Server[],
 ): Promise<Omit<IpamNode, 'httpAddress'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
-  const stopReason = await unlessFailed(findStopReason(opened), failed)
+  const stopReason = await unlessFailed(startGuard(opened), failed)
   if (stopReason !== null) return serveNothing(opened, stopReason)
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
   const handOver = startPriorityJob(opened, member)
   let unavailable: string | null = null
-  const sidelined = whenSidelined(opened)
   await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
   // A new leader checks the cluster's time. A single node leads at once, so wait for that before accepting writes.
   const { voters } = member.driver.status().membership
@@ -229,7 +230,7 @@ async function run(
   return {
     failed,
     ready: ready.promise,
-    sidelined,
+    sidelined: opened.joining.guard.sidelined,
     reload() {
       opened.certificates.reload()
       if (unavailable === null && !state.store.hasFailed()) member.secretWatch?.reload()
@@ -259,7 +260,7 @@ function httpDependencies(
   return {
     service: new Service(serviceOptions(config), {
       timeMs: () => driver.entryTimeMs(),
-      gateway: notingFirstWrite(gateway, opened),
+      gateway: guardWrites(gateway, joining.guard),
       store,
       raft: driver,
       cluster: {
@@ -290,7 +291,7 @@ function httpDependencies(
       // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
       unavailableReason: () =>
         unavailable() ??
-        (joining.otherClusters.isStopped ? 'stopping' : null) ??
+        (joining.guard.isServing ? null : 'stopping') ??
         joining.removalReason() ??
         conflicts.reason() ??
         comparison.divergenceReason() ??

@@ -12,6 +12,7 @@ import type {
   RaftStatus,
   SnapshotsUnderWay,
 } from '../raft/index.js'
+import type { ForeignNode } from '../split-brain/index.js'
 
 type Registry = ReturnType<typeof createRegistry>
 
@@ -177,4 +178,16 @@ function addSnapshots(registry: Registry, { raft }: PeerMetricsParts): void {
 
 function labelled(peer: number, value: number): LabelledValue {
   return { labels: { peer: String(peer) }, value }
+}
+
+export function addOtherClusterGauge(
+  registry: ReturnType<typeof createRegistry>,
+  foreignNodes: () => readonly ForeignNode[],
+): void {
+  addGauge(
+    registry,
+    'ipam_other_cluster_nodes',
+    'Running nodes of another cluster with the same secret that this node meets',
+    () => foreignNodes().filter(({ kind }) => kind !== 'stopped').length,
+  )
 }

@@ -18,6 +18,7 @@ import {
   singleNodeBootstrap,
   verifyLogAtStartup,
 } from '../raft/index.js'
+import { changeIdentity, oldClusterOf } from '../split-brain/index.js'
 import {
   installAsCurrentState,
   type LongRule,
@@ -30,7 +31,6 @@ import {
   resetStateForNewCluster,
   Store,
 } from '../store/index.js'
-import { oldClusterOf } from './siblings.js'
 
 export type RecoveryResult = {
   readonly nodeId: number
@@ -81,12 +81,11 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
     const { applied, cluster, databasePath } = await requireState(directory)
     const notes = readMisplacedNotes(databasePath)
     const longRules = readLongRules(databasePath)
-    const { recovering: _, diverged: __, stoppedBy: ___, ...kept } = marked
+    const { recovering: _, diverged: __, ...kept } = marked
     const finalIdentity = {
-      ...kept,
+      ...changeIdentity(kept, { type: 'recovered' }),
       clusterUuid,
       bootstrap: singleNodeBootstrap(nodeId, dataUuid),
-      unusedAtStart: identity.startCount,
     }
     // Starts a new, empty Raft log at the state's index, and writes the final identity file.
     await createLogForNewCluster(directory, { ...finalIdentity, installing: null }, applied)

@@ -16,6 +16,7 @@ import {
   type SnapshotMark,
   syncDirectory,
 } from '../raft/index.js'
+import { changeIdentity, oldClusterOf } from '../split-brain/index.js'
 import {
   type CheckReport,
   installAsCurrentState,
@@ -28,7 +29,6 @@ import {
 import { checkExtracted } from './check-backup.js'
 import { extractBackup } from './extract-backup.js'
 import { type RestoreSecrets, type SealedReport, settleSealedValues } from './restore-sealed.js'
-import { oldClusterOf } from './siblings.js'
 
 export type RestoreOptions = {
   readonly file: string
@@ -143,9 +143,10 @@ export async function restoreState(
   if (!report.ok) throw new Error(damagedMessage(report))
   const clusterUuid = randomUUID()
   const oldCluster = oldClusterOf(readStateFile(path), 'restored')
-  const formerAddresses = oldCluster.members.map(member => member.raftAddress)
-  const fresh = freshIdentity(nodeId, clusterUuid)
-  const identity = { ...fresh, formerAddresses, oldCluster, unusedAtStart: fresh.startCount }
+  const identity = changeIdentity(freshIdentity(nodeId, clusterUuid), {
+    type: 'restored',
+    oldCluster,
+  })
   const { dataUuid } = identity
   const logPosition = resetStateForNewCluster(path, {
     action: 'cluster.restored',

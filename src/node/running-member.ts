@@ -22,13 +22,12 @@ import { keepMembersFile } from './members-file.js'
 import { addNodeGauges, raftMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
-import { addOtherClusterGauge } from './other-clusters.js'
-import { addLinkHealthMetrics, addPeerMetrics } from './peer-metrics.js'
-import { noteRecoveriesBeside, watchForRecovery } from './recovery-stop.js'
+import { addLinkHealthMetrics, addOtherClusterGauge, addPeerMetrics } from './peer-metrics.js'
 import { SecretWatch } from './secrets/secret-watch.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { signInFacts } from './sign-in-facts.js'
 import { SnapshotGate } from './snapshot-gate.js'
+import { reportToGuard } from './start-guard.js'
 import { noteHold } from './upgrade-hold.js'
 import { type VersionView, versionLimit } from './versions.js'
 
@@ -96,8 +95,7 @@ export function startMember(opened: NodeResources): RunningMember {
   if (config.authority !== null)
     closing.add('list of members', keepMembersFile(config.dataDirectory, store, log))
   driver.start()
-  closing.add('watch for a recovery', watchForRecovery(opened, driver))
-  closing.add('notes of recoveries', noteRecoveriesBeside(opened))
+  reportToGuard(opened, driver)
   closing.add('note of the hold', noteHold(opened))
   const { clusterId } = config
   // `genesis` is the first command in the log, which creates the cluster's identity.
@@ -192,7 +190,7 @@ function createGateway(
       )),
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
-      foreignNodes: opened.joining.foreignNodes(),
+      foreignNodes: opened.joining.guard.foreignNodes(),
       copies: transport instanceof WsTransport ? transport.refusedCopies : [],
       signIn,
       dnsWaiting: opened.dns?.waitingAddresses() ?? [],
@@ -251,13 +249,13 @@ export function versionViewOf(
 }
 
 function addGauges(
-  { state: { store }, joining: { transport, foreignNodes }, certificates }: NodeResources,
+  { state: { store }, joining: { transport, guard }, certificates }: NodeResources,
   { driver, gateway, registry }: RunningMember,
 ): void {
   addNodeGauges(registry, { raft: driver, store, pendingCount: () => gateway.pendingCount() })
   const traffic = () => (transport instanceof WsTransport ? transport.traffic : [])
   addPeerMetrics(registry, { raft: driver, traffic, clock: systemClock })
   addLinkHealthMetrics(registry, () => gateway.peerLinks?.() ?? [])
-  addOtherClusterGauge(registry, foreignNodes)
+  addOtherClusterGauge(registry, () => guard.foreignNodes())
   addCertificateGauge(registry, certificates.ends)
 }

@@ -35,10 +35,8 @@ export { DurableSnapshotStore } from './data-directory/durable-snapshot-store.js
 export type {
   BootstrapMember,
   DirectoryIdentity,
-  OldCluster,
-  RecoveredNode,
 } from './data-directory/identity.js'
-export { identityFile, isUnused } from './data-directory/identity.js'
+export { identityFile } from './data-directory/identity.js'
 export {
   createLogForNewCluster,
   freshIdentity,
@@ -82,8 +80,7 @@ export type { RaftDriverDependencies } from './raft-driver.js'
 export { RaftDriver } from './raft-driver.js'
 export type { SnapshotPorts, SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 export { systemClock } from './system-clock.js'
-export type { RefusedCopy } from './ws-transport/copy-guard.js'
-export type { Activity, Descent, NodeIdentity } from './ws-transport/identity.js'
+export type { NodeIdentity } from './ws-transport/identity.js'
 export type { PeerTls } from './ws-transport/link-context.js'
 export { type LinkState, linkStates, type PeerLinkHealth } from './ws-transport/link-monitor.js'
 export type { PeerPolicy } from './ws-transport/peer-policy.js'

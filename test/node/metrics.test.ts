@@ -16,9 +16,9 @@ import {
   ruleFailureCounter,
   webhookMetrics,
 } from '../../src/node/node-metrics.js'
-import { addOtherClusterGauge } from '../../src/node/other-clusters.js'
 import {
   addLinkHealthMetrics,
+  addOtherClusterGauge,
   addPeerMetrics,
   addToleranceGauge,
   type PeerMetricsParts,

@@ -1,16 +1,15 @@
 // Which of several clusters that were made from one old cluster serves.
 import { createServer, type Server } from 'node:net'
 import { findOwnPlace } from '../../src/node/own-place.js'
-import { findBetterSibling, type Sibling } from '../../src/node/siblings.js'
 import {
   DataDirectory,
-  type Descent,
   freshIdentity,
-  isUnused,
   type NodeIdentity,
   replaceIdentity,
 } from '../../src/raft/index.js'
 import { newCounters } from '../../src/raft/ws-transport/counters.js'
+import { type Descent, isUnused } from '../../src/split-brain/index.js'
+import { findBetterSibling, type Sibling } from '../../src/split-brain/siblings.js'
 import { identityOf } from '../raft/ws-transport/link-support.js'
 import { t } from '../support/tap.js'
 
@@ -79,7 +78,7 @@ t.test(
     }
     await replaceIdentity(path, restored)
     t.ok(await isUnusedAtStart())
-    t.ok(await isUnusedAtStart(directory => directory.recordUsed()))
+    t.ok(await isUnusedAtStart(directory => directory.recordChange({ type: 'used' })))
     t.notOk(await isUnusedAtStart())
     await replaceIdentity(path, { ...restored, startCount: 1 })
     t.notOk(await isUnusedAtStart(), 'that release has counted its start, and noted no write')

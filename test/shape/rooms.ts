@@ -5,10 +5,11 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/lib': [],
   'src/backup': ['src/lib'],
   'src/raft/core': ['src/lib'],
-  'src/raft': ['src/raft/core', 'src/lib'],
+  'src/split-brain': ['src/lib'],
+  'src/raft': ['src/split-brain', 'src/raft/core', 'src/lib'],
   'src/ledger': ['src/lib'],
   'src/store': ['src/ledger', 'src/raft', 'src/lib'],
-  'src/gateway': ['src/raft', 'src/store', 'src/ledger', 'src/lib'],
+  'src/gateway': ['src/split-brain', 'src/raft', 'src/store', 'src/ledger', 'src/lib'],
   'src/effects': ['src/gateway', 'src/ledger', 'src/lib'],
   'src/auth': ['src/ledger', 'src/lib'],
   'src/reports': ['src/lib'],
@@ -51,6 +52,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
   'src/config': ['src/lib'],
   'src/observe': ['src/lib'],
   'src/node': [
+    'src/split-brain',
     'src/lib',
     'src/raft',
     'src/raft/core',
@@ -81,7 +83,7 @@ export const ledgerFloors: readonly string[] = ['records', 'space', 'core', 'fea
 export const aboveSurfaces = /^src\/http\/(server|malformed-request|operations\/surface)\.ts$/
 
 /** Modules that must be deterministic: no clock, no randomness, no async code and no packages. */
-export const pureRooms: readonly string[] = ['src/raft/core', 'src/ledger']
+export const pureRooms: readonly string[] = ['src/raft/core', 'src/split-brain', 'src/ledger']
 
 /** What a pure module may not use. Matched against code without comments and strings. */
 export const impureWords: readonly { readonly pattern: RegExp; readonly what: string }[] = [

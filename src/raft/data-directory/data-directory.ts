@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { assert } from '../../lib/index.js'
+import { changeIdentity, type IdentityChange } from '../../split-brain/index.js'
 import type { Index, NodeId, Term } from '../core/index.js'
 import { DirectoryLock } from './directory-lock.js'
 import { replaceFile, syncDirectory } from './durable-file.js'
@@ -13,8 +14,6 @@ import {
   decodeIdentity,
   encodeIdentity,
   identityFile,
-  isUnused,
-  type RecoveredNode,
 } from './identity.js'
 import { rejoinRemedy } from './remedy.js'
 
@@ -98,9 +97,7 @@ export class DataDirectory {
         const detail = `its state differs from that of the majority at entry ${index}. ${rejoinRemedy}`
         throw new DataDirectoryError('diverged', path, why ?? detail)
       }
-      const startCount = stored.startCount + 1
-      const unused = isUnused(stored) ? { unusedAtStart: startCount } : {}
-      const identity = { ...stored, startCount, ...unused }
+      const identity = changeIdentity(stored, { type: 'started' })
       await writeIdentity(path, identity)
       return new DataDirectory(path, lock, identity)
     } catch (error) {
@@ -164,20 +161,9 @@ export class DataDirectory {
     await this.#update(identity => ({ ...identity, diverged }))
   }
 
-  async recordStopped(stoppedBy: RecoveredNode): Promise<void> {
-    await this.#update(identity => ({ ...identity, stoppedBy }))
-  }
-
-  async recordIgnoredRecovery(clusterUuid: string): Promise<void> {
-    await this.#update(identity => {
-      const ignoredRecoveries = [...new Set([...(identity.ignoredRecoveries ?? []), clusterUuid])]
-      return { ...identity, ignoredRecoveries }
-    })
-  }
-
-  /** Must have resolved before a client's first write enters the log. */
-  async recordUsed(): Promise<void> {
-    await this.#update(({ unusedAtStart: _, ...identity }) => identity)
+  /** Stores a decision of the split-brain rules. */
+  async recordChange(change: IdentityChange): Promise<void> {
+    await this.#update(identity => changeIdentity(identity, change))
   }
 
   /** @param nowMs null if nothing is held; an earlier time stays */

@@ -1,6 +1,7 @@
 // The node's identity file. It is kept outside the log, because a lost log is indistinguishable from a new one.
 import { createHash } from 'node:crypto'
 import type { SecretReport } from '../../lib/index.js'
+import type { StoredIdentity } from '../../split-brain/index.js'
 import type { Index, NodeId, Term } from '../core/index.js'
 
 /** One of the cluster's initial members. */
@@ -11,39 +12,12 @@ export type BootstrapMember = {
   readonly dataUuid: string
 }
 
-/** A node of the cluster that serves in place of this node's. */
-export type RecoveredNode = {
-  readonly clusterUuid: string
-  readonly nodeId: NodeId
-  readonly raftAddress: string
-  /** Set if both clusters were made from the same old one. Otherwise that one was recovered from this node's. */
-  readonly sibling?: {
-    readonly apiAddress: string
-    /** The id under which this node can join it. */
-    readonly freeId: NodeId
-  }
-}
-
-/** The cluster from whose data a restore or a recovery has made this node's. */
-export type OldCluster = {
-  readonly clusterUuid: string
-  /** The last entry that was taken over. */
-  readonly term: Term
-  readonly index: Index
-  readonly members: readonly { readonly nodeId: NodeId; readonly raftAddress: string }[]
-  /** Removed members count too. */
-  readonly highestId: NodeId
-  readonly isRecovered: boolean
-}
-
-export type DirectoryIdentity = {
+export type DirectoryIdentity = StoredIdentity & {
   readonly nodeId: NodeId
   /** Generated once per data directory; the membership binds it to the node id. */
   readonly dataUuid: string
   /** Set by the cluster's first entry; null until this node has applied it. */
   readonly clusterUuid: string | null
-  /** Number of daemon starts on this directory, including this one. Used as the session number of commands. */
-  readonly startCount: number
   /** A copy of the term and vote (0 = none) that the log stores. Those in the log may be newer, but never older. */
   readonly term: Term
   readonly vote: NodeId
@@ -66,26 +40,6 @@ export type DirectoryIdentity = {
   readonly isStateSound?: true
   /** A recovery into a new cluster has begun; until it is finished, no daemon starts here. */
   readonly recovering?: { readonly clusterUuid: string }
-  /** While this is set, the node serves nothing. */
-  readonly stoppedBy?: RecoveredNode
-  /**
-   * UUIDs of clusters that never stop this node: `ipam cluster resume` has called them a mistake, or this node's cluster
-   * has had a leader beside them.
-   */
-  readonly ignoredRecoveries?: readonly string[]
-  /** After a restore: the Raft addresses of the backup's members, whose cluster may still run. */
-  readonly formerAddresses?: readonly string[]
-  readonly oldCluster?: OldCluster
-  /**
-   * Equals `startCount` until a client first writes to a restored or recovered node. It is no flag, because an earlier
-   * release would leave a flag as it is; its starts leave this count behind.
-   */
-  readonly unusedAtStart?: number
-}
-
-/** Whether the node was restored or recovered, and has taken no client's write since. */
-export function isUnused({ unusedAtStart, startCount }: DirectoryIdentity): boolean {
-  return unusedAtStart === startCount
 }
 
 export const identityFile = 'identity.json'

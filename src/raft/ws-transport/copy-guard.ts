@@ -1,19 +1,21 @@
-// Tells a member from a second process with its id, as on a cloned machine. Both have the secret and the same data, so
-// the only evidence is that both are alive at once. The one that was there first stays the member.
-import { deferred, isWildcardAddress } from '../../lib/index.js'
+// Carries out the admission rules of src/split-brain, which tell a member from a second process with its ID.
+import { deferred } from '../../lib/index.js'
+import {
+  type AdmissionState,
+  admit,
+  type Claim,
+  isAnotherProcess,
+  isRival,
+  NO_ADMISSIONS,
+  type Probe,
+  type RefusedCopy,
+  refusedCopies,
+  type Way,
+} from '../../split-brain/index.js'
 import type { NodeId } from '../core/index.js'
 import type { Clock, PeerAddress } from '../ports.js'
 import type { NodeIdentity } from './identity.js'
 import { type PeerRefusal, peerRefusal } from './peer-policy.js'
-
-export type RefusedCopy = {
-  readonly nodeId: NodeId
-  readonly memberAddress: string
-  readonly copyAddress: string
-}
-
-/** `address` is the one that was dialed, or the IP address from which the peer has called. */
-export type Way = { readonly direction: 'dialed' | 'accepted'; readonly address: string }
 
 export type CopyGuardDependencies = {
   readonly clock: Clock
@@ -25,16 +27,9 @@ export type CopyGuardDependencies = {
   readonly identify: (address: PeerAddress) => Promise<NodeIdentity | null>
 }
 
-/** A refused node calls again every second, or after 5 s for each of its other addresses that is dead. */
-const SHOWN_MS = 15_000
-const COPIES_MAX = 100
-
 export class CopyGuard {
   readonly #dependencies: CopyGuardDependencies
-  /** The process that was last admitted under each id. */
-  readonly #members = new Map<NodeId, NodeIdentity>()
-  /** By run id. A copy stays one while its member restarts, when it would otherwise be taken for a move. */
-  readonly #copies = new Map<string, RefusedCopy & { readonly atMs: number }>()
+  #state: AdmissionState = NO_ADMISSIONS
 
   constructor(dependencies: CopyGuardDependencies) {
     this.#dependencies = dependencies
@@ -42,44 +37,44 @@ export class CopyGuard {
 
   /** Those that have called lately. */
   get refused(): RefusedCopy[] {
-    const oldestMs = this.#dependencies.clock.monotonicMs() - SHOWN_MS
-    return [...this.#copies.values()]
-      .filter(({ atMs }) => atMs >= oldestMs)
-      .map(({ atMs: _, ...copy }) => copy)
+    return refusedCopies(this.#state, this.#dependencies.clock.monotonicMs())
   }
 
   /** Whether another process has been admitted under the peer's id. */
-  isRival({ nodeId, runId }: NodeIdentity): boolean {
-    const member = this.#members.get(nodeId)
-    return member !== undefined && member.runId !== runId
+  isRival(peer: NodeIdentity): boolean {
+    return isRival(this.#state, peer)
   }
 
   /** Takes `signOfLifeMs` at most, unless several processes claim the id at once. @returns null if the peer is admitted */
-  async check(peer: NodeIdentity, way: Way): Promise<PeerRefusal | null> {
-    const { nodeId, runId } = peer
-    if (peer.activity === 'copy') return this.#refuse(peer, way)
-    const member = this.#members.get(nodeId)
-    if (member !== undefined && member.runId === runId) return null
-    const recorded = this.#dependencies.recordedAddress(nodeId)
-    const isAtRecordedAddress = way.direction === 'dialed' && way.address === recorded
-    const isKnownCopy = runId !== undefined && this.#copies.has(runId)
-    if (isKnownCopy && !isAtRecordedAddress) return this.#refuse(peer, way)
-    const signs = [...this.#dependencies.pingLinks(nodeId)]
-    if (recorded !== undefined && !isAtRecordedAddress && runId !== undefined)
-      signs.push(this.#isAnotherAt(recorded, peer))
-    if (await this.#anyInTime(signs)) return this.#refuse(peer, way)
-    if (this.#members.get(nodeId) !== member) return this.check(peer, way)
-    this.#dependencies.dropLinks(nodeId)
-    this.#members.set(nodeId, peer)
-    this.#copies.delete(runId ?? '')
+  async check(peer: NodeIdentity, way: Way, probed?: Claim['probed']): Promise<PeerRefusal | null> {
+    const { clock, recordedAddress, dropLinks } = this.#dependencies
+    const { state, effect } = admit(this.#state, {
+      peer,
+      way,
+      probed,
+      recordedAddress: recordedAddress(peer.nodeId),
+      nowMs: clock.monotonicMs(),
+    })
+    this.#state = state
+    if (effect.type === 'refuse') return peerRefusal('copy', effect.message)
+    if (effect.type === 'probe')
+      return this.check(peer, way, {
+        probe: effect,
+        isAnotherAlive: await this.#probe(peer, effect),
+      })
+    if (effect.isNewProcess) dropLinks(peer.nodeId)
     return null
   }
 
-  /** This node may have no link to the member yet, as after its own restart. */
-  async #isAnotherAt(raftAddress: string, peer: NodeIdentity): Promise<boolean> {
-    const there = await this.#dependencies.identify({ nodeId: peer.nodeId, raftAddress })
-    if (there === null || there.activity === 'copy') return false
-    return there.dataUuid === peer.dataUuid && there.runId !== peer.runId
+  #probe(peer: NodeIdentity, { askAt }: Probe): Promise<boolean> {
+    const { pingLinks, identify } = this.#dependencies
+    const { nodeId } = peer
+    const signs = [...pingLinks(nodeId)]
+    if (askAt !== null)
+      signs.push(
+        identify({ nodeId, raftAddress: askAt }).then(there => isAnotherProcess(there, peer)),
+      )
+    return this.#anyInTime(signs)
   }
 
   #anyInTime(signs: readonly Promise<boolean>[]): Promise<boolean> {
@@ -90,24 +85,5 @@ export class CopyGuard {
     const heard = signs.map(async sign => (await sign) && verdict.resolve(true))
     void Promise.all(heard).then(() => verdict.resolve(false))
     return verdict.promise.finally(cancel)
-  }
-
-  #refuse({ nodeId, runId, raftAddress }: NodeIdentity, way: Way): PeerRefusal {
-    const { clock, recordedAddress } = this.#dependencies
-    const own = this.#members.get(nodeId)?.raftAddress
-    const isOwnUseful = own !== undefined && !isWildcardAddress(own)
-    const memberAddress = isOwnUseful ? own : (recordedAddress(nodeId) ?? 'another address')
-    // A clone whose configuration is unchanged claims the member's address.
-    const isClaimUseful = raftAddress !== memberAddress && !isWildcardAddress(raftAddress)
-    const copyAddress = isClaimUseful ? raftAddress : way.address
-    const name = runId ?? `${nodeId} ${copyAddress}`
-    this.#copies.delete(name)
-    this.#copies.set(name, { nodeId, memberAddress, copyAddress, atMs: clock.monotonicMs() })
-    const [oldest] = this.#copies.keys()
-    if (oldest !== undefined && this.#copies.size > COPIES_MAX) this.#copies.delete(oldest)
-    return peerRefusal(
-      'copy',
-      `node ${nodeId} runs at ${memberAddress}, so the process with its id at ${copyAddress} is taken for a copy`,
-    )
   }
 }

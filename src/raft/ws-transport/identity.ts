@@ -1,5 +1,6 @@
 // The identity a node presents in the handshake, and its validation.
 import { isSecretReport, type SecretReport } from '../../lib/index.js'
+import { ACTIVITIES, type Descent, type Report } from '../../split-brain/index.js'
 import type { NodeId } from '../core/index.js'
 import type { BootstrapMember } from '../data-directory/identity.js'
 import { ADDRESS_LENGTH_MAX, LISTED_NODES_MAX, SOFTWARE_VERSION_LENGTH_MAX } from './limits.js'
@@ -11,30 +12,7 @@ export type ListedNode = {
   readonly apiAddress: string
 }
 
-const ACTIVITIES = ['running', 'leaderless', 'stopped', 'copy'] as const
-/**
- * `stopped`: the node serves nothing, because a restored or recovered cluster serves in its place. `copy`: it serves
- * nothing, because a member has told it that another process has its id.
- */
-export type Activity = (typeof ACTIVITIES)[number]
-
-/** What a restored or recovered node tells of the old cluster from which its own was made. */
-export type Descent = {
-  readonly oldClusterUuid: string
-  /** The last entry that it took over. */
-  readonly term: number
-  readonly index: number
-  /** The id that the old cluster's member at its address had. */
-  readonly formerId: NodeId
-  /** The highest id that the old cluster ever had. */
-  readonly highestId: NodeId
-  /** After a recovery the old ids are retired. After a restore they are free. */
-  readonly isRecovered: boolean
-  /** It has taken no client's write. */
-  readonly isUnused: boolean
-}
-
-export type NodeIdentity = {
+export type NodeIdentity = Report & {
   /** Label of the cluster (`cluster_id`). */
   readonly clusterId: number
   /** null until the node has applied the cluster's first entry. */
@@ -58,13 +36,8 @@ export type NodeIdentity = {
   readonly holdsUpgrade?: true
   /** Its cluster's initial members, sorted by id; null before bootstrap. */
   readonly beginning: readonly BootstrapMember[] | null
-  /** At the time of the handshake. Earlier releases do not say. */
-  readonly activity?: Activity
-  readonly descent?: Descent
   /** Earlier releases do not say. */
   readonly secrets?: SecretReport
-  /** UUIDs of recovered clusters that must not stop its cluster. */
-  readonly ignoredRecoveries?: readonly string[]
 }
 
 const UUID = /^[0-9A-Za-z-]{1,64}$/

@@ -1,47 +1,27 @@
 // Siblings are clusters that were restored or recovered from the same old one, as when a backup is restored on every
 // machine. These are the rules by which one yields to another.
-import { assert } from '../lib/index.js'
-import type { Descent, NodeIdentity, OldCluster, RecoveredNode } from '../raft/index.js'
-import type { OfflineState } from '../store/index.js'
+import type { Descent, Peer } from './peers.js'
+import type { OldCluster, RecoveredNode } from './stored-identity.js'
 
-export type Sibling = Pick<NodeIdentity, 'nodeId'> & {
+export type Sibling = Pick<Peer, 'nodeId'> & {
   readonly clusterUuid: string
   readonly descent: Descent
-}
-
-export function oldClusterOf(
-  { cluster, applied }: OfflineState,
-  how: 'restored' | 'recovered',
-): OldCluster {
-  assert(cluster !== null, 'a new cluster is made from the state of an old one')
-  return {
-    clusterUuid: cluster.clusterUuid,
-    term: applied.term,
-    index: applied.index,
-    members: cluster.members.map(({ nodeId, raftAddress }) => ({ nodeId, raftAddress })),
-    highestId: Math.max(
-      1,
-      ...cluster.members.map(({ nodeId }) => nodeId),
-      ...(cluster.removed ?? []),
-    ),
-    isRecovered: how === 'recovered',
-  }
 }
 
 /** @param self this node as it is configured now */
 export function descentOf(
   { clusterUuid, members, ...rest }: OldCluster,
-  self: Pick<NodeIdentity, 'nodeId' | 'raftAddress'>,
+  self: Pick<Peer, 'nodeId' | 'raftAddress'>,
   isUnused: boolean,
 ): Descent {
   const former = members.find(({ raftAddress }) => raftAddress === self.raftAddress) ?? self
   return { ...rest, oldClusterUuid: clusterUuid, formerId: former.nodeId, isUnused }
 }
 
-export function isSiblingOf(
+function isSiblingOf(
   own: Pick<Sibling, 'clusterUuid' | 'descent'>,
-  peer: NodeIdentity,
-): peer is NodeIdentity & Sibling {
+  peer: Peer,
+): peer is Peer & Sibling {
   const isOtherCluster = peer.clusterUuid !== null && peer.clusterUuid !== own.clusterUuid
   return isOtherCluster && peer.descent?.oldClusterUuid === own.descent.oldClusterUuid
 }
@@ -51,10 +31,7 @@ export function isSiblingOf(
  * used, and yields to nobody.
  * @returns the best of the peers to which this node yields; null if it goes on
  */
-export function findBetterSibling(
-  own: Sibling,
-  peers: readonly NodeIdentity[],
-): RecoveredNode | null {
+export function findBetterSibling(own: Sibling, peers: readonly Peer[]): RecoveredNode | null {
   if (!own.descent.isUnused) return null
   const [best] = peers
     .filter(peer => isSiblingOf(own, peer))

@@ -1,0 +1,17 @@
+// Tells the administrator why a node serves nothing.
+import type { RecoveredNode } from './stored-identity.js'
+
+/** A clause, for messages that go on after it. */
+export function describeStop(
+  { nodeId, raftAddress, sibling }: RecoveredNode,
+  directory: string,
+): string {
+  if (sibling !== undefined)
+    return `node ${nodeId} at ${raftAddress} was restored or recovered from the same cluster, and lacks nothing that this node has. This node serves nothing, so that no address is handed out twice, and keeps its data. Make it a member of that cluster, by the lines that it prints when it starts. If this node is to serve instead, stop both, and run: ipam cluster resume --data-dir ${directory}`
+  return `its cluster was recovered without it, and goes on with node ${nodeId} at ${raftAddress}. This node serves nothing, so that no address is handed out twice, and keeps its data. Stop it, and take it out of the balancer. If the recovery was a mistake, stop the recovered cluster too, and run: ipam cluster resume --data-dir ${directory}`
+}
+
+/** A clause, for messages that go on after it. */
+export function describeCopy(refusal: string): string {
+  return `${refusal}. This process serves nothing until it is restarted: stop it. Make a cluster for tests with ipam restore, not from copied disks. If the other process is the copy, stop that one, and restart this one`
+}

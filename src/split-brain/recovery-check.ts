@@ -1,0 +1,91 @@
+// Keeps a node that was given up for lost from serving beside the cluster that was recovered without it.
+import { asForeignNode, type Peer } from './peers.js'
+import { foreignNodes } from './queries.js'
+import { ask, isDue, store } from './step.js'
+import { isIgnored, type RecoveredNode } from './stored-identity.js'
+import type { RecoveryCheck, Step } from './types.js'
+
+/**
+ * How long a dead member delays a start, unless another one answers that it has a leader. It covers a handshake with
+ * TLS, which takes four round trips, at 600 ms each.
+ */
+const ASK_MS = 3_000
+const ASK_AGAIN_MS = 250
+const IDLE: RecoveryCheck = { type: 'idle' }
+
+export function askMembers(step: Step): void {
+  const { state, view } = step
+  const canAsk = state.hasPeerPort && view.cluster !== null && view.peerAddresses.length > 0
+  state.recovery = canAsk
+    ? {
+        type: 'asking',
+        ...ask(step, view.peerAddresses),
+        dueMs: view.nowMs + ASK_MS,
+        recovered: null,
+        ignoredByMembers: [],
+      }
+    : IDLE
+}
+
+export function onMemberAnswer(step: Step, round: number, peer: Peer | null): void {
+  const check = step.state.recovery
+  if (check.type === 'asking' && check.round === round)
+    step.state.recovery = afterAnswer(step, check, peer)
+}
+
+function afterAnswer(
+  step: Step,
+  check: RecoveryCheck & { type: 'asking' },
+  peer: Peer | null,
+): RecoveryCheck {
+  const member = peer?.clusterUuid === step.view.cluster?.clusterUuid ? peer : null
+  // An earlier release does not say whether it has a leader, so it may have one.
+  if (member !== null && (member.activity ?? 'running') === 'running') return IDLE
+  const ignoredByMembers = [...check.ignoredByMembers, ...(member?.ignoredRecoveries ?? [])]
+  const recovered = asRecoveredNode(step, peer) ?? check.recovered
+  if (check.pending > 1) {
+    // Before a stop, a busy member must not be taken for a dead one, so it gets all the time that a handshake may take.
+    const dueMs = recovered === null ? check.dueMs : null
+    return { ...check, pending: check.pending - 1, dueMs, recovered, ignoredByMembers }
+  }
+  if (recovered === null || ignoredByMembers.includes(recovered.clusterUuid)) return IDLE
+  return { type: 'found', recovered }
+}
+
+function asRecoveredNode({ state, view }: Step, peer: Peer | null): RecoveredNode | null {
+  const foreign = peer && view.cluster && asForeignNode(peer, view.cluster)
+  if (foreign?.kind !== 'recovered' || isIgnored(state.identity, foreign.clusterUuid)) return null
+  const { nodeId, raftAddress, clusterUuid } = foreign
+  return { nodeId, raftAddress, clusterUuid }
+}
+
+export function onRecoveryTick(step: Step): void {
+  const check = step.state.recovery
+  if (check.type === 'scheduled' && isDue(step, check.dueMs)) askMembers(step)
+  if (check.type === 'asking' && isDue(step, check.dueMs)) step.state.recovery = IDLE
+}
+
+/**
+ * The recovered node may be unreachable at startup, so the check is repeated until this node sees its first leader.
+ * After that, a recovered cluster is recorded as one that never stops this node, even after a power failure.
+ */
+export function watchForRecovery(step: Step): void {
+  const { state, view } = step
+  const suspects = foreignNodes(state, view)
+    .filter(
+      ({ kind, clusterUuid }) => kind === 'recovered' && !isIgnored(state.identity, clusterUuid),
+    )
+    .map(({ clusterUuid }) => clusterUuid)
+  if (state.hasLeader) ignoreClusters(step, suspects)
+  if (state.hasHadLeader) state.recovery = IDLE
+  else if (state.recovery.type === 'idle' && suspects.length > 0)
+    state.recovery = { type: 'scheduled', dueMs: view.nowMs + ASK_AGAIN_MS }
+}
+
+export function ignoreClusters(step: Step, clusterUuids: readonly string[]): void {
+  for (const clusterUuid of clusterUuids) {
+    if (isIgnored(step.state.identity, clusterUuid)) continue
+    store(step, { type: 'ignored', clusterUuid })
+    step.effects.push({ type: 'announce' })
+  }
+}
