@@ -108,6 +108,8 @@ export type MachineFacts = {
   readonly hasDiverged?: true
   /** Those that it has met in the last seconds. Earlier releases do not say. */
   readonly foreignNodes?: readonly ForeignNode[]
+  /** The address at which a restored or recovered node could not reach itself. Only a sole member has it, so it is never sent. */
+  readonly unconfirmedAddress?: string
   /** Second processes with a member's id that it has refused in the last seconds. Earlier releases do not say. */
   readonly copies?: readonly RefusedCopy[]
   /** The options that decide who gets in, each with its value or a digest of it. Earlier releases do not say. */

@@ -191,8 +191,8 @@ function reportingTo(
       ...guard.report(),
       ...(secrets !== null && { secrets: secrets.report }),
     }),
-    onRefused(peer, refusal, by) {
-      if (refusal.code === 'wrong-cluster') guard.dispatch({ type: 'met', peer })
+    onRefused(peer, refusal, by, calledAs) {
+      if (refusal.code === 'wrong-cluster') guard.dispatch({ type: 'met', peer, calledAs })
       // What is known of a member must not be replaced by what its copy says.
       if (refusal.code !== 'copy') policy.onRefused(peer, refusal, by)
       else if (by === 'them')

@@ -2,13 +2,12 @@
 import { dirname, resolve } from 'node:path'
 import { type Config, formatHostPort } from '../config/index.js'
 import { isWildcardAddress, shellWord } from '../lib/index.js'
-import type { RecoveredNode } from '../split-brain/index.js'
+import type { JoinTarget } from '../split-brain/index.js'
 import type { NodeResources } from './node-resources.js'
 
-type Sibling = NonNullable<RecoveredNode['sibling']>
 type Resources = Pick<NodeResources, 'config' | 'nodeEnvironment' | 'joining' | 'nodeLog'>
 
-export function joinLines(sibling: Sibling, resources: Resources): string {
+export function joinLines(target: JoinTarget, resources: Resources): string {
   const { config, nodeLog } = resources
   const { directory, identity } = nodeLog.directory
   const aside = `${directory}.unused-${identity.dataUuid.slice(0, 8)}`
@@ -16,33 +15,34 @@ export function joinLines(sibling: Sibling, resources: Resources): string {
   const lines = [
     ...(isService ? ['systemctl stop ipam'] : []),
     `mv ${shellWord(directory)} ${shellWord(aside)}`,
-    ...(config.authority === null ? byHand(sibling, resources) : byInvitation(sibling, resources)),
+    ...(config.authority === null ? byHand(target, resources) : byInvitation(target, resources)),
   ]
   const first = isService ? 'run as root' : 'stop this node, and run'
   return `To make this machine a member of the cluster that serves, ${first}:\n${lines.map(line => `  ${line}\n`).join('')}`
 }
 
-function byInvitation({ apiAddress }: Sibling, resources: Resources): string[] {
+function byInvitation({ apiAddress, replaces }: JoinTarget, resources: Resources): string[] {
   const { config, nodeEnvironment } = resources
   const folder = dirname(resolve(nodeEnvironment.configFile ?? 'cluster.yaml'))
   const place = isRunBySystemd(resources) ? '' : ` --dir ${shellWord(folder)}`
   return [
     `ipam login ${serverFlags(config, apiAddress)} --user admin`,
-    'ipam cluster invite    # prints a TOKEN',
+    `ipam cluster invite${replaces === undefined ? '' : ` --replace ${replaces}`}    # prints a TOKEN`,
     `ipam cluster join TOKEN${place}`,
   ]
 }
 
-function byHand({ apiAddress, freeId }: Sibling, resources: Resources): string[] {
+function byHand({ apiAddress, freeId, replaces }: JoinTarget, resources: Resources): string[] {
   const { config, joining } = resources
   const server = serverFlags(config, apiAddress)
+  const change = replaces === undefined ? 'add' : `replace ${replaces}`
   // A node that listens on every address does not know by which the others reach it.
   const isWildcard = isWildcardAddress(joining.raftAddress)
   const raftAddress = isWildcard ? joining.raftAddress.replace(/.*:/, 'HOST:') : joining.raftAddress
   return [
     ...(isRunBySystemd(resources) ? startService(freeId, config) : [serveLine(freeId, resources)]),
     ...(config.coreAuthMode === 'open' ? [] : [`ipam login ${server} --user admin`]),
-    `ipam cluster add ${freeId} ${shellWord(raftAddress)} ${server}`,
+    `ipam cluster ${change} ${freeId} ${shellWord(raftAddress)} ${server}`,
   ]
 }
 

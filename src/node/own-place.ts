@@ -5,6 +5,7 @@ import { networkInterfaces } from 'node:os'
 import { setTimeout } from 'node:timers/promises'
 import { type HostPort, isLoopbackHost, parseHostPort } from '../config/index.js'
 import type { PeerAddress, WsTransport } from '../raft/index.js'
+import type { Place } from '../split-brain/index.js'
 
 const OWN_CALL_MS = 1_000
 const POLL_MS = 20
@@ -16,31 +17,31 @@ export type OwnPlace = {
   readonly transport: Pick<WsTransport, 'addresses' | 'counters'>
 }
 
-/** @returns the one of the former members at whose address this node is; null if it is at none */
-export async function findOwnPlace(
-  former: readonly PeerAddress[],
-  own: OwnPlace,
-): Promise<PeerAddress | null> {
+export async function findOwnPlace(former: readonly PeerAddress[], own: OwnPlace): Promise<Place> {
   const named = former.find(({ raftAddress }) => raftAddress === own.raftAddress)
-  if (named !== undefined) return (await isAt(named, own)) ? named : null
+  if (named !== undefined) return checkPlace(named, own)
   // The same place may have another name now.
-  const verdicts = await Promise.all(former.map(member => isAt(member, own)))
-  return former[verdicts.indexOf(true)] ?? null
+  const verdicts = await Promise.all(former.map(member => checkPlace(member, own)))
+  return verdicts.find(place => place !== null) ?? null
 }
 
-async function isAt({ raftAddress }: PeerAddress, own: OwnPlace): Promise<boolean> {
+async function checkPlace(member: PeerAddress, own: OwnPlace): Promise<Place> {
+  const { raftAddress } = member
   const address = parseHostPort(raftAddress)
-  if (address === null) return false
+  if (address === null) return null
   const isConfigured = raftAddress === own.raftAddress
   const found = await lookup(address.host, { all: true }).catch(() => null)
   // After an outage, the name server may be the last to return.
-  if (found === null) return isConfigured
+  if (found === null) return isConfigured ? member : null
   const localIps = found.map(each => each.address).filter(isOfThisMachine)
-  if (localIps.length === 0) return isConfigured && arrivesHere(address, own)
-  return own.transport.addresses.some(
+  if (localIps.length === 0 && isConfigured)
+    return (await arrivesHere(address, own)) ? member : 'unconfirmed'
+  if (localIps.length === 0) return null
+  const isListening = own.transport.addresses.some(
     ({ host, port }) =>
       port === address.port && (EVERY_ADDRESS.includes(host) || localIps.includes(host)),
   )
+  return isListening ? member : null
 }
 
 function isOfThisMachine(ip: string): boolean {

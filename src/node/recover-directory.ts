@@ -60,7 +60,10 @@ const BATCH_ENTRIES = 256
  * the new state was read back, so a recovery that failed or was interrupted can be rerun.
  * @throws a readable error
  */
-export async function recoverDirectory(path: string): Promise<RecoveryResult> {
+export async function recoverDirectory(
+  path: string,
+  { isForced = false }: { readonly isForced?: boolean } = {},
+): Promise<RecoveryResult> {
   const directory = resolve(path)
   const lock = await DirectoryLock.take(directory)
   try {
@@ -83,7 +86,7 @@ export async function recoverDirectory(path: string): Promise<RecoveryResult> {
     const longRules = readLongRules(databasePath)
     const { recovering: _, diverged: __, ...kept } = marked
     const finalIdentity = {
-      ...changeIdentity(kept, { type: 'recovered' }),
+      ...changeIdentity(kept, { type: 'recovered', isForced }),
       clusterUuid,
       bootstrap: singleNodeBootstrap(nodeId, dataUuid),
     }

@@ -191,6 +191,9 @@ function createGateway(
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
       foreignNodes: opened.joining.guard.foreignNodes(),
+      ...(opened.joining.guard.isAddressUnconfirmed && {
+        unconfirmedAddress: opened.joining.raftAddress,
+      }),
       copies: transport instanceof WsTransport ? transport.refusedCopies : [],
       signIn,
       dnsWaiting: opened.dns?.waitingAddresses() ?? [],

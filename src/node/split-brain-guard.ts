@@ -10,10 +10,12 @@ import {
   type GuardOptions,
   type GuardState,
   initialState,
+  isAddressUnconfirmed,
   isServing,
   isUnused,
   nextTickMs,
   type Peer,
+  type Place,
   type Report,
   reportOf,
   type StopCause,
@@ -30,7 +32,7 @@ export type GuardDependencies = {
 /** The parts of an opened node that the effects need. No effect occurs before `start`. */
 export type GuardHost = {
   ask(address: Address): Promise<Peer | null>
-  locate(former: readonly Address[]): Promise<Address | null>
+  locate(former: readonly Address[]): Promise<Place>
   announce(): void
   serve(): void
   refuse(cause: StopCause): void
@@ -66,6 +68,10 @@ export class SplitBrainGuard {
 
   get isUnused(): boolean {
     return isUnused(this.#state.identity)
+  }
+
+  get isAddressUnconfirmed(): boolean {
+    return isAddressUnconfirmed(this.#state, this.#view())
   }
 
   report(): Report {

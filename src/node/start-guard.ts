@@ -29,7 +29,8 @@ export function startGuard(opened: NodeResources): Promise<string | null> {
       const reason = describe(cause)
       log.error({ reason }, 'this node serves nothing')
       http.refuse(reason)
-      const target = cause.type === 'cluster' ? cause.node.sibling : undefined
+      const target =
+        cause.type === 'cluster' ? (cause.node.sibling ?? cause.node.working) : undefined
       if (target !== undefined) nodeEnvironment.print(joinLines(target, opened))
       verdict.resolve(reason)
     },

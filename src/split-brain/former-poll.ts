@@ -3,7 +3,7 @@
 import type { Address } from './peers.js'
 import { ask, isDue } from './step.js'
 import type { StoredIdentity } from './stored-identity.js'
-import type { Step } from './types.js'
+import type { Place, Step } from './types.js'
 
 /** How long silent addresses delay a start. */
 const FIRST_ANSWERS_MS = 3_000
@@ -18,9 +18,10 @@ export function startPoll({ state, effects, view }: Step): void {
   effects.push({ type: 'locate', former })
 }
 
-export function onLocated(step: Step, place: Address | null): void {
-  if (place === null) {
-    step.state.poll = { type: 'off' }
+export function onLocated(step: Step, place: Place): void {
+  if (place === null || place === 'unconfirmed') {
+    // An unconfirmed node may be a drill, which must not disturb production, so it only warns.
+    step.state.poll = { type: place ?? 'off' }
     step.state.firstPollDueMs = null
   } else askFormerMembers(step, place)
 }

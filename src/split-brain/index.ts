@@ -4,13 +4,14 @@ export { admit, isAnotherProcess, isRival, NO_ADMISSIONS, refusedCopies } from '
 export { describeCopy, describeStop } from './messages.js'
 export type { Activity, Address, Descent, ForeignNode, OwnCluster, Peer, Report } from './peers.js'
 export { ACTIVITIES, foreignKinds } from './peers.js'
-export { foreignNodes, isServing, nextTickMs, reportOf } from './queries.js'
+export { foreignNodes, isAddressUnconfirmed, isServing, nextTickMs, reportOf } from './queries.js'
 export type {
   IdentityChange,
+  JoinTarget,
   OldCluster,
   RecoveredNode,
   StoredIdentity,
 } from './stored-identity.js'
 export { changeIdentity, isUnused, oldClusterOf } from './stored-identity.js'
 export { type GuardOptions, initialState, transition } from './transition.js'
-export type { GuardEffect, GuardEvent, GuardState, StopCause, View } from './types.js'
+export type { GuardEffect, GuardEvent, GuardState, Place, StopCause, View } from './types.js'

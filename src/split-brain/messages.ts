@@ -3,9 +3,11 @@ import type { RecoveredNode } from './stored-identity.js'
 
 /** A clause, for messages that go on after it. */
 export function describeStop(
-  { nodeId, raftAddress, sibling }: RecoveredNode,
+  { nodeId, raftAddress, sibling, working }: RecoveredNode,
   directory: string,
 ): string {
+  if (working !== undefined)
+    return `this node was restored or recovered, but found a working cluster with node ${nodeId} at ${raftAddress}. This node serves nothing, so that no address is allocated twice, and keeps its data. To make it a member of that cluster, run the commands that it prints when it starts. If this node is meant to replace that cluster, stop all nodes of both, and run: ipam cluster resume --data-dir ${directory}`
   if (sibling !== undefined)
     return `node ${nodeId} at ${raftAddress} was restored or recovered from the same cluster, and lacks nothing that this node has. This node serves nothing, so that no address is handed out twice, and keeps its data. Make it a member of that cluster, by the lines that it prints when it starts. If this node is to serve instead, stop both, and run: ipam cluster resume --data-dir ${directory}`
   return `its cluster was recovered without it, and goes on with node ${nodeId} at ${raftAddress}. This node serves nothing, so that no address is handed out twice, and keeps its data. Stop it, and take it out of the balancer. If the recovery was a mistake, stop the recovered cluster too, and run: ipam cluster resume --data-dir ${directory}`

@@ -29,6 +29,8 @@ export type Address = { readonly nodeId: number; readonly raftAddress: string }
 export type Report = {
   readonly activity?: Activity
   readonly descent?: Descent
+  /** The highest node ID that the sender's cluster has used. */
+  readonly highestId?: number
   /** UUIDs of clusters that must not stop the sender's cluster. */
   readonly ignoredRecoveries?: readonly string[]
 }
@@ -49,7 +51,11 @@ export type OwnCluster = {
   /** After a restore or recovery, the UUID of the cluster in which the data originated. */
   readonly idSpace?: string | undefined
   readonly removed?: readonly number[] | undefined
-  readonly members: readonly { readonly dataUuid: string | null; readonly raftAddress?: string }[]
+  readonly members: readonly {
+    readonly nodeId?: number
+    readonly dataUuid: string | null
+    readonly raftAddress?: string
+  }[]
 }
 
 /** A node that knows the cluster secret but belongs to another cluster. */
@@ -64,6 +70,8 @@ export type ForeignNode = {
   readonly kind: (typeof foreignKinds)[number]
   /** Its cluster and ours were made from the same old one. It is no kind, as earlier releases refuse unknown kinds. */
   readonly isSibling?: true
+  /** It was restored or recovered, and has stopped in favour of a working cluster. */
+  readonly hasYielded?: true
 }
 export const foreignKinds = ['recovered', 'former', 'stopped', 'other'] as const
 
@@ -79,7 +87,15 @@ export function asForeignNode(
   const { nodeId, raftAddress, clusterUuid } = peer
   if (clusterUuid === null || clusterUuid === own.clusterUuid) return null
   const isSibling = peer.descent !== undefined && peer.descent.oldClusterUuid === oldClusterUuid
-  if (!isSibling) return { nodeId, raftAddress, clusterUuid, kind: kindOf(peer, own) }
+  const hasYielded = peer.activity === 'stopped' && peer.descent?.isUnused === true
+  if (!isSibling)
+    return {
+      nodeId,
+      raftAddress,
+      clusterUuid,
+      kind: kindOf(peer, own, oldClusterUuid),
+      ...(hasYielded && { hasYielded }),
+    }
   const kind = peer.activity === 'stopped' ? 'stopped' : 'other'
   return { nodeId, raftAddress, clusterUuid, kind, isSibling }
 }
@@ -88,12 +104,23 @@ export function asForeignNode(
  * A recovered cluster begins with one member of the old one, in that member's data directory; a restore makes a new
  * directory. Every node of every release tells how its cluster began, so nothing more need be stored or sent.
  */
-function kindOf(peer: Peer, own: OwnCluster): ForeignNode['kind'] {
+function kindOf(peer: Peer, own: OwnCluster, oldClusterUuid?: string): ForeignNode['kind'] {
   if (peer.activity === 'stopped') return 'stopped'
   // This comes first: if the survivor had also founded the old cluster, both began with the same directory.
   const wasLeftOut = own.idSpace !== undefined && own.removed?.includes(peer.nodeId) === true
-  if (peer.clusterUuid === own.idSpace || wasLeftOut) return 'former'
+  const ancestors = [own.idSpace, oldClusterUuid].filter(uuid => uuid !== own.clusterUuid)
+  if (ancestors.some(uuid => uuid === peer.clusterUuid) || wasLeftOut) return 'former'
+  // A cloned or reverted disk can found several clusters, so the peer's own account of its origin takes precedence.
+  const { descent } = peer
+  const hasOtherOrigin =
+    descent !== undefined && (!descent.isRecovered || ancestors.includes(descent.oldClusterUuid))
+  if (hasOtherOrigin) return 'other'
   const [founder, ...others] = peer.beginning ?? []
   const wasOurMember = own.members.some(({ dataUuid }) => dataUuid === founder?.dataUuid)
   return wasOurMember && others.length === 0 ? 'recovered' : 'other'
+}
+
+/** An earlier release does not say whether it has a leader, so it may have one. */
+export function isRunning({ activity = 'running' }: Peer): boolean {
+  return activity === 'running'
 }

@@ -23,7 +23,13 @@ export function isServing({ phase }: GuardState): boolean {
 export function reportOf(state: GuardState, view: View): Report {
   const descent = ownDescent(state)
   const { ignoredRecoveries } = state.identity
+  const { members = [], removed = [] } = view.cluster ?? {}
   return {
+    highestId: Math.max(
+      state.self.nodeId,
+      ...members.flatMap(({ nodeId }) => nodeId ?? []),
+      ...removed,
+    ),
     activity: activityOf(state, view.nowMs),
     ...(descent !== null && { descent }),
     ...(ignoredRecoveries !== undefined && { ignoredRecoveries }),
@@ -48,7 +54,11 @@ export function ownDescent({ identity, self }: GuardState): Descent | null {
 }
 
 export function recentMeetings({ meetings }: GuardState, { nowMs }: View): Meeting[] {
-  return meetings.filter(({ atMs }) => nowMs - atMs <= FORGOTTEN_AFTER_MS)
+  const isRecent = ({ atMs }: { readonly atMs: number }): boolean =>
+    nowMs - atMs <= FORGOTTEN_AFTER_MS
+  return meetings
+    .filter(isRecent)
+    .map(each => (each.call === null || isRecent(each.call) ? each : { ...each, call: null }))
 }
 
 /** The nodes of other clusters that this node has met recently. */
@@ -61,6 +71,11 @@ export function foreignNodes(state: GuardState, view: View): ForeignNode[] {
   )
 }
 
+/** Whether the status must warn that this node has not looked for siblings. Adding a member ends the warning. */
+export function isAddressUnconfirmed({ poll }: GuardState, { cluster }: View): boolean {
+  return poll.type === 'unconfirmed' && cluster?.members.length === 1
+}
+
 /** When the next `tick` is due; null if no timer is running. Any transition may change it. */
 export function nextTickMs(state: GuardState): number | null {
   const { recovery, poll } = state
@@ -68,6 +83,8 @@ export function nextTickMs(state: GuardState): number | null {
     'dueMs' in recovery ? recovery.dueMs : null,
     'dueMs' in poll ? poll.dueMs : null,
     state.firstPollDueMs,
+    state.callsDueMs,
+    state.electionDueMs,
   ].filter(time => time !== null)
   return times.length === 0 ? null : Math.min(...times)
 }

@@ -1,5 +1,5 @@
 // Keeps a node that was given up for lost from serving beside the cluster that was recovered without it.
-import { asForeignNode, type Peer } from './peers.js'
+import { asForeignNode, isRunning, type Peer } from './peers.js'
 import { foreignNodes } from './queries.js'
 import { ask, isDue, store } from './step.js'
 import { isIgnored, type RecoveredNode } from './stored-identity.js'
@@ -39,8 +39,7 @@ function afterAnswer(
   peer: Peer | null,
 ): RecoveryCheck {
   const member = peer?.clusterUuid === step.view.cluster?.clusterUuid ? peer : null
-  // An earlier release does not say whether it has a leader, so it may have one.
-  if (member !== null && (member.activity ?? 'running') === 'running') return IDLE
+  if (member !== null && isRunning(member)) return IDLE
   const ignoredByMembers = [...check.ignoredByMembers, ...(member?.ignoredRecoveries ?? [])]
   const recovered = asRecoveredNode(step, peer) ?? check.recovered
   if (check.pending > 1) {
@@ -53,7 +52,10 @@ function afterAnswer(
 }
 
 function asRecoveredNode({ state, view }: Step, peer: Peer | null): RecoveredNode | null {
-  const foreign = peer && view.cluster && asForeignNode(peer, view.cluster)
+  const foreign =
+    peer &&
+    view.cluster &&
+    asForeignNode(peer, view.cluster, state.identity.oldCluster?.clusterUuid)
   if (foreign?.kind !== 'recovered' || isIgnored(state.identity, foreign.clusterUuid)) return null
   const { nodeId, raftAddress, clusterUuid } = foreign
   return { nodeId, raftAddress, clusterUuid }

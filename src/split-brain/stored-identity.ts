@@ -6,12 +6,19 @@ export type RecoveredNode = {
   readonly clusterUuid: string
   readonly nodeId: number
   readonly raftAddress: string
-  /** Set if both clusters were made from the same old one. Otherwise that one was recovered from this node's. */
-  readonly sibling?: {
-    readonly apiAddress: string
-    /** The id under which this node can join it. */
-    readonly freeId: number
-  }
+  /** Set if both clusters were made from the same old one. */
+  readonly sibling?: JoinTarget
+  /** Set if this node has yielded to a working cluster. With neither field, that cluster was recovered from this node's. */
+  readonly working?: JoinTarget
+}
+
+/** What a node that has yielded needs in order to join the other cluster. */
+export type JoinTarget = {
+  readonly apiAddress: string
+  /** The ID under which this node can join. */
+  readonly freeId: number
+  /** The member that the other cluster expects at this node's address. */
+  readonly replaces?: number
 }
 
 /** The cluster from whose data a restore or a recovery has made this node's. */
@@ -32,8 +39,8 @@ export type StoredIdentity = {
   /** While this is set, the node serves nothing. */
   readonly stoppedBy?: RecoveredNode
   /**
-   * UUIDs of clusters that never stop this node: `ipam cluster resume` has called them a mistake, or this node's cluster
-   * has had a leader beside them.
+   * UUIDs of clusters that never stop this node: the administrator has overridden them with `cluster resume` or
+   * `cluster recover --force`, or this node's cluster has had a leader beside them.
    */
   readonly ignoredRecoveries?: readonly string[]
   /** After a restore: the Raft addresses of the backup's members, whose cluster may still run. */
@@ -53,7 +60,7 @@ export type IdentityChange =
   | { readonly type: 'ignored'; readonly clusterUuid: string }
   // The administrator's commands, which run while the node is off.
   | { readonly type: 'restored'; readonly oldCluster: OldCluster }
-  | { readonly type: 'recovered' }
+  | { readonly type: 'recovered'; readonly isForced?: boolean }
   | { readonly type: 'resumed' }
 
 /** Whether the node was restored or recovered, and has accepted no client write since. */
@@ -83,9 +90,16 @@ export function changeIdentity<T extends StoredIdentity>(identity: T, change: Id
       const formerAddresses = oldCluster.members.map(member => member.raftAddress)
       return { ...identity, formerAddresses, oldCluster, unusedAtStart: identity.startCount }
     }
-    case 'recovered':
+    case 'recovered': {
       // A recovery stores `oldCluster` in an earlier step, so that it can be interrupted and run again.
-      return { ...without(identity, 'stoppedBy'), unusedAtStart: identity.startCount }
+      const { oldCluster, startCount } = identity
+      // What the old cluster had decided about other clusters does not apply to the new one.
+      const fresh = {
+        ...without(without(identity, 'stoppedBy'), 'ignoredRecoveries'),
+        unusedAtStart: startCount,
+      }
+      return change.isForced && oldCluster ? ignoring(fresh, oldCluster.clusterUuid) : fresh
+    }
     case 'resumed':
       if (identity.stoppedBy === undefined) return identity
       return ignoring(without(identity, 'stoppedBy'), identity.stoppedBy.clusterUuid)

@@ -8,20 +8,26 @@ import {
   onRecoveryTick,
   watchForRecovery,
 } from './recovery-check.js'
-import { findBetterSibling } from './siblings.js'
-import { store } from './step.js'
+import { findBetterSibling, type Sibling } from './siblings.js'
+import { isDue, store } from './step.js'
 import { isIgnored, isUnused, type RecoveredNode } from './stored-identity.js'
 import type {
   GuardEffect,
   GuardEvent,
   GuardState,
+  Meeting,
   Step,
   StopCause,
   Transition,
   View,
 } from './types.js'
+import { findWorkingCluster, isElectionLikely } from './working-cluster.js'
 
 const MEETINGS_MAX = 100
+/** A cluster dials a missing member every second. The rest of the time is for the handshake. */
+const CALLS_MS = 3_000
+/** Long enough for several election rounds, as when all machines start after a power failure. */
+const ELECTION_MS = 15_000
 
 export type GuardOptions = Pick<GuardState, 'self' | 'hasPeerPort' | 'identity' | 'copyRefusal'>
 
@@ -37,6 +43,8 @@ export function initialState(options: GuardOptions): GuardState {
     recovery: { type: 'idle' },
     poll: { type: 'off' },
     firstPollDueMs: null,
+    callsDueMs: null,
+    electionDueMs: null,
     lastRound: 0,
   }
 }
@@ -55,13 +63,13 @@ function record(step: Step, event: GuardEvent): void {
   const { state } = step
   switch (event.type) {
     case 'start':
-      state.phase = 'checking'
-      if (state.identity.stoppedBy === undefined) askMembers(step)
-      startPoll(step)
+      start(step)
       break
     case 'tick':
       onRecoveryTick(step)
       onPollTick(step)
+      if (isDue(step, state.callsDueMs)) state.callsDueMs = null
+      if (isDue(step, state.electionDueMs)) state.electionDueMs = null
       break
     case 'met':
       recordMeeting(step, event)
@@ -90,18 +98,41 @@ function record(step: Step, event: GuardEvent): void {
   }
 }
 
-function recordMeeting({ state, view }: Step, { peer }: GuardEvent & { type: 'met' }): void {
-  const others = recentMeetings(state, view).filter(
-    each => each.peer.clusterUuid !== peer.clusterUuid || each.peer.nodeId !== peer.nodeId,
+function start(step: Step): void {
+  const { state, view } = step
+  const { stoppedBy } = state.identity
+  state.phase = 'checking'
+  if (stoppedBy === undefined) askMembers(step)
+  startPoll(step)
+  if (!state.hasPeerPort || !isUnused(state.identity)) return
+  // After yielding to a working cluster, the calls still matter: they tell which member this machine must replace.
+  if (stoppedBy?.sibling === undefined) state.callsDueMs = view.nowMs + CALLS_MS
+  if (stoppedBy === undefined) state.electionDueMs = view.nowMs + ELECTION_MS
+}
+
+function recordMeeting(
+  { state, view }: Step,
+  { peer, calledAs }: GuardEvent & { type: 'met' },
+): void {
+  const atMs = view.nowMs
+  const recent = recentMeetings(state, view)
+  // The address tells a node from its clone.
+  const previous = recent.find(
+    ({ peer: { clusterUuid, nodeId, raftAddress } }) =>
+      clusterUuid === peer.clusterUuid &&
+      nodeId === peer.nodeId &&
+      raftAddress === peer.raftAddress,
   )
-  state.meetings = [...others, { peer, atMs: view.nowMs }].slice(0, MEETINGS_MAX)
+  const call = calledAs === undefined ? (previous?.call ?? null) : { nodeId: calledAs, atMs }
+  const others = recent.filter(each => each !== previous)
+  state.meetings = [...others, { peer, atMs, call }].slice(0, MEETINGS_MAX)
   if (state.hasLeader && peer.activity !== 'stopped') state.ranBesideAtMs = view.nowMs
 }
 
 function decideAtStart(step: Step): void {
   const { state } = step
   const { recovery, copyRefusal } = state
-  if (recovery.type === 'asking' || state.firstPollDueMs !== null) return
+  if (isStillChecking(step)) return
   const recovered = recovery.type === 'found' ? recovery.recovered : null
   const node = state.identity.stoppedBy ?? recovered ?? findBetterCluster(step)
   if (copyRefusal !== null) refuse(step, { type: 'copy', refusal: copyRefusal })
@@ -110,6 +141,13 @@ function decideAtStart(step: Step): void {
     state.phase = 'serving'
     step.effects.push({ type: 'serve' })
   }
+}
+
+function isStillChecking(step: Step): boolean {
+  const { recovery, firstPollDueMs, callsDueMs, electionDueMs } = step.state
+  if (recovery.type === 'asking' || firstPollDueMs !== null || callsDueMs !== null) return true
+  const own = ownClaim(step)
+  return electionDueMs !== null && own !== null && isElectionLikely(own, relevantMeetings(step))
 }
 
 /** A node yields within the handshake, so it never accepts a write after the other side has learned that it will yield. */
@@ -127,25 +165,34 @@ function decideWhileServing(step: Step): void {
   }
 }
 
-/** The cluster to which this node has yielded may itself yield to a third one. */
+/** The cluster to which this node has yielded may itself yield to a third one, or change its members. */
 function updateAdvice(step: Step): void {
   const { stoppedBy } = step.state.identity
-  if (stoppedBy?.sibling === undefined) return
   const node = findBetterCluster(step)
-  if (node !== null && node.clusterUuid !== stoppedBy.clusterUuid)
-    refuse(step, { type: 'cluster', node })
+  if (stoppedBy === undefined || node === null) return
+  const hasChanged =
+    node.clusterUuid !== stoppedBy.clusterUuid ||
+    node.working?.replaces !== stoppedBy.working?.replaces
+  if (hasChanged) refuse(step, { type: 'cluster', node })
 }
 
-function findBetterCluster({ state, view }: Step): RecoveredNode | null {
+function findBetterCluster(step: Step): RecoveredNode | null {
+  const own = ownClaim(step)
+  if (own === null) return null
+  const meetings = relevantMeetings(step)
+  const peers = meetings.map(({ peer }) => peer)
+  return findWorkingCluster(own, meetings) ?? findBetterSibling(own, peers)
+}
+
+function ownClaim({ state, view }: Step): Sibling | null {
   const descent = ownDescent(state)
   if (descent === null || view.cluster === null) return null
-  const own = { nodeId: state.self.nodeId, clusterUuid: view.cluster.clusterUuid, descent }
-  const meetings = recentMeetings(state, view).filter(
+  return { nodeId: state.self.nodeId, clusterUuid: view.cluster.clusterUuid, descent }
+}
+
+function relevantMeetings({ state, view }: Step): Meeting[] {
+  return recentMeetings(state, view).filter(
     ({ peer }) => !isIgnored(state.identity, peer.clusterUuid),
-  )
-  return findBetterSibling(
-    own,
-    meetings.map(({ peer }) => peer),
   )
 }
 

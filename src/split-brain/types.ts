@@ -12,17 +12,28 @@ export type View = {
   readonly peerAddresses: readonly Address[]
 }
 
+/**
+ * The former member at whose address this node listens, or null if there is none. `unconfirmed`: the configuration names
+ * such an address, but a call to it does not arrive here. That happens behind NAT, and in a drill with a copied file.
+ */
+export type Place = Address | 'unconfirmed' | null
+
 export type GuardEvent =
   /** The state is loaded, and the node asks whether it may start Raft. */
   | { readonly type: 'start' }
   /** The time that `nextTickMs` returned has come. */
   | { readonly type: 'tick' }
   /** A handshake in either direction was refused because the peer belongs to another cluster. */
-  | { readonly type: 'met'; readonly peer: Peer }
+  | {
+      readonly type: 'met'
+      readonly peer: Peer
+      /** Set if the peer dialed this node as the member with this ID. */
+      readonly calledAs?: number | undefined
+    }
   /** The result of one `ask`. If the peer belongs to another cluster, `met` comes first. */
   | { readonly type: 'answer'; readonly round: number; readonly peer: Peer | null }
-  /** The result of `locate`: the former member at whose address this node listens, if any. */
-  | { readonly type: 'located'; readonly place: Address | null }
+  /** The result of `locate`. */
+  | { readonly type: 'located'; readonly place: Place }
   /** A member of this cluster has connected, or has announced a change. */
   | { readonly type: 'member-report'; readonly peer: Pick<Peer, 'ignoredRecoveries'> }
   | { readonly type: 'leader'; readonly hasLeader: boolean }
@@ -59,7 +70,12 @@ export type GuardEffect =
 
 export type Phase = 'opening' | 'checking' | 'serving' | 'closing' | 'refusing'
 
-export type Meeting = { readonly peer: Peer; readonly atMs: number }
+export type Meeting = {
+  readonly peer: Peer
+  readonly atMs: number
+  /** When the peer last dialed this node as a member, and which member it expected. */
+  readonly call: { readonly nodeId: number; readonly atMs: number } | null
+}
 
 /** The search for a cluster that was recovered from this node's. */
 export type RecoveryCheck =
@@ -80,6 +96,7 @@ export type RecoveryCheck =
 export type FormerPoll =
   | { readonly type: 'off' }
   | { readonly type: 'locating' }
+  | { readonly type: 'unconfirmed' }
   | {
       readonly type: 'asking'
       readonly place: Address
@@ -108,6 +125,10 @@ export type GuardState = {
   readonly poll: FormerPoll
   /** Until when the first poll may delay the start; null once it no longer does. */
   readonly firstPollDueMs: number | null
+  /** Until when an unused node waits at startup for calls from a cluster that counts it as a member. */
+  readonly callsDueMs: number | null
+  /** Until when it waits for such a cluster to elect a leader. */
+  readonly electionDueMs: number | null
   /** Numbers the rounds of questions, so that late answers are recognized. */
   readonly lastRound: number
 }

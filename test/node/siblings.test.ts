@@ -100,7 +100,8 @@ t.test('a node is at a former address only if it listens there', async t => {
   ]
   const placeOf = async (raftAddress: string, host: string, port: number) => {
     const transport = { addresses: [{ host, port }], counters: newCounters() }
-    return (await findOwnPlace(former, { raftAddress, transport }))?.nodeId
+    const place = await findOwnPlace(former, { raftAddress, transport })
+    return place === 'unconfirmed' ? place : place?.nodeId
   }
   t.equal(await placeOf(`127.0.0.1:${port}`, '127.0.0.1', port), 1)
   t.equal(await placeOf('127.0.0.1:5002', '127.0.0.1', 5002), 2, 'under another name')

@@ -136,3 +136,18 @@ t.test(
     t.equal(activityOf(node), 'leaderless')
   },
 )
+
+t.test('a second recovery of a reverted disk is not a recovery of the first one', async t => {
+  const first = { clusterUuid: 'first', idSpace: 'old', removed: [1, 2], members: withDisks(3, 4) }
+  const descent = {
+    term: 1,
+    index: 9,
+    formerId: 3,
+    highestId: 3,
+    isRecovered: true,
+    isUnused: true,
+  }
+  const kindFrom = (oldClusterUuid: string): string | undefined =>
+    asForeignNode({ ...recovered, descent: { ...descent, oldClusterUuid } }, first)?.kind
+  t.same(['old', 'first'].map(kindFrom), ['other', 'recovered'])
+})

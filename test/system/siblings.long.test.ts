@@ -1,4 +1,4 @@
-// A backup is restored on every machine, or every node is recovered.
+// A backup is restored on one machine or on all of them, or every node is recovered.
 import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -41,7 +41,7 @@ function untilYielded(node: Daemon, toId: number): Promise<unknown> {
 }
 
 /** Does what the node has printed last. @returns the node that this has started */
-async function followPrintedLines(t: Test, node: Daemon): Promise<Daemon> {
+async function followPrintedLines(t: Test, node: Daemon, change = 'add'): Promise<Daemon> {
   await node.end('SIGTERM')
   const printed = readFileSync(node.options.outputFile ?? '', 'utf8')
   const [move, serve, add, ...rest] = (printed.split('stop this node, and run:').at(-1) ?? '')
@@ -50,13 +50,16 @@ async function followPrintedLines(t: Test, node: Daemon): Promise<Daemon> {
     .map(line => line.trim().split(' '))
   t.match(
     [move, serve, add, rest.length],
-    [['mv'], ['ipam', 'serve'], ['ipam', 'cluster', 'add'], 0],
+    [['mv'], ['ipam', 'serve'], ['ipam', 'cluster', change], 0],
   )
   execFileSync('mv', move?.slice(1))
   const joining = new Daemon({ ...node.options, args: serve?.slice(2, -1) ?? [] })
   killOnTeardown(t, [joining])
   joining.start()
-  t.match(await runIpam(...(add?.slice(1) ?? [])), { code: 0, text: /is a voting member/ })
+  t.match(await runIpam(...(add?.slice(1) ?? [])), {
+    code: 0,
+    text: change === 'add' ? /is a voting member/ : /has taken the place of node 3/,
+  })
   return joining
 }
 
@@ -131,4 +134,21 @@ t.test('a node that has taken a write never yields, and a yield can be lifted', 
   const message = /from the same cluster as this one/
   t.match(await named(one, 'two-clusters', [2]), [{ message }])
   t.match(await named(two, 'two-clusters', [1]), [{ message }])
+})
+
+t.test('restored beside its working cluster: it says how to replace the lost member', async t => {
+  const { nodes, request, restore } = await lostCluster(t)
+  const [one, two, three] = nodes
+  await Promise.all([start(one, two), restore(three)])
+  t.match(await allocate(one.url, request), { ip: '10.0.0.1' })
+  three.start()
+  await until('it has yielded', async () =>
+    /found a working cluster/.test(await textOf(three, '/readyz')),
+  )
+  await until('the cluster reports it', async () =>
+    /found a working cluster/.test(await textOf(one, '/api/v1/cluster/status')),
+  )
+  const replacement = await followPrintedLines(t, three, 'replace')
+  await replacement.ready()
+  t.match(await allocate(replacement.url, request), { ip: '10.0.0.2' })
 })

@@ -132,6 +132,8 @@ t.test('neither a recovery by mistake nor a restore stops the old cluster', asyn
   const flags = ['--data-dir', dataDirectoryOf(three), '--node-id', '3']
   t.match(await runIpam('restore', backup, ...flags), { code: 0 })
   await start(three)
+  // Without a write, the restored node would yield to the old cluster.
+  await allocate(three.url, request)
   await start(one, two)
   t.match(await allocate(one.url, request), { ip: '10.0.0.2' })
   await bothSidesSay(t, nodes, /as after a restore/)

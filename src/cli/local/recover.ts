@@ -48,12 +48,14 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
       if (!options.yes)
         throw new CommandError('nothing was changed; to go ahead, pass --yes', exitCodes.usage)
       const { nodeId, clusterUuid, index, notes, unsureScopeCount, longRules } =
-        await recoverDirectory(dataDir).catch((error: Error) => {
-          throw new CommandError(
-            `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
-            exitCodes.refused,
-          )
-        })
+        await recoverDirectory(dataDir, { isForced: options.force === true }).catch(
+          (error: Error) => {
+            throw new CommandError(
+              `the recovery did not finish (${error.message}). Nothing is lost: correct that, and run the same command again`,
+              exitCodes.refused,
+            )
+          },
+        )
       const text = `\nNode ${nodeId} is the only member of the new cluster ${clusterUuid}; its log begins at ${index}. Start it as usual; add others under new ids, with empty directories: ipam cluster ${canInvite ? 'invite --count 2' : 'add ID HOST:PORT'}`
       if (!options.json) stdout(`${text}\n`)
       const say = options.json ? stderr : stdout

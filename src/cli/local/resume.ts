@@ -28,8 +28,8 @@ export function resumeCommand({ stdout, environment }: ProcessIo): Command {
     })
 }
 
-function describe({ nodeId, raftAddress, sibling }: RecoveredNode): string {
-  if (sibling !== undefined)
+function describe({ nodeId, raftAddress, sibling, working }: RecoveredNode): string {
+  if (sibling !== undefined || working !== undefined)
     return `This node serves again from its next start. Do this on one machine only.\nBefore you start it, stop the other cluster (node ${nodeId} at ${raftAddress}), and take it out of the balancer. What was written there is missing here.\n`
   return `This node serves again from its next start. Do the same on the other nodes that were stopped.\nBefore you start them, stop the recovered cluster (node ${nodeId} at ${raftAddress}), and take it out of the balancer. What was written there since the recovery is missing here.\n`
 }

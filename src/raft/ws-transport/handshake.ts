@@ -45,6 +45,8 @@ export type HandshakeStep =
       readonly by: 'us' | 'them'
       /** null if the other side has not authenticated. */
       readonly peer: NodeIdentity | null
+      /** The member that a refused dialer expected here. Absent if it only asked who is here. */
+      readonly calledAs?: NodeId
     }
 
 /** The acceptor's answer would admit this dialer. Until that is sent, `refuse` gives another step in its place. */
@@ -183,7 +185,9 @@ export class AcceptorHandshake implements Handshake {
     const body = JSON.stringify({ identity, refusal })
     const proof = prove(this.#key, 'acceptor', [this.challenge, hello, body])
     const send = JSON.stringify({ type: 'answer', body, proof })
-    if (refusal !== null) return { type: 'refused', send, refusal, by: 'us', peer: dialer.peer }
+    const call = dialer.channel === IDENTITY_CHANNEL ? {} : { calledAs: dialer.expected }
+    if (refusal !== null)
+      return { type: 'refused', send, refusal, by: 'us', peer: dialer.peer, ...call }
     this.#dialer = { peer: dialer.peer, channel: dialer.channel }
     const refuse = (late: PeerRefusal): HandshakeStep => this.#answer(hello, dialer, late)
     return { type: 'continue', send, welcome: { ...this.#dialer, refuse } }

@@ -59,7 +59,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
   if (listed === null || (beginning === null && value.beginning !== null)) return null
   const activity = ACTIVITIES.find(known => known === value.activity)
   const descent = readDescent(value.descent)
-  const { runId, secrets, ignoredRecoveries } = value
+  const { runId, secrets, ignoredRecoveries, highestId } = value
   return {
     clusterId,
     clusterUuid,
@@ -76,6 +76,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     ...(value.holdsUpgrade === true && { holdsUpgrade: true }),
     ...(isUuid(runId) && { runId }),
     ...(isSecretReport(secrets) && { secrets }),
+    ...(isNodeId(highestId) && { highestId }),
     ...(descent !== null && { descent }),
     ...(isUuidList(ignoredRecoveries) && { ignoredRecoveries }),
   }

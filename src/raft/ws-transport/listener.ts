@@ -213,7 +213,7 @@ export class PeerListener {
     counters.handshakesRefused += 1
     const name = peer === null ? (socket.remoteAddress ?? 'unknown') : `node ${peer.nodeId}`
     refusals.report({ refusal, by, direction: 'accepted', peer: name })
-    if (peer !== null) policy.onRefused(peer, refusal, by)
+    if (peer !== null) policy.onRefused(peer, refusal, by, step.calledAs)
   }
 
   #onError(error: Error & { readonly code?: string }, socket: Socket): void {

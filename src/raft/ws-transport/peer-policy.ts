@@ -30,8 +30,16 @@ export type PeerPolicy = {
   readonly checkPeer: (peer: NodeIdentity) => PeerRefusal | null
   /** The link is up. Also called when a connected peer announces that its identity changed. */
   readonly onAccepted: (peer: NodeIdentity) => void
-  /** Called when the peer has authenticated but either side refuses the connection. */
-  readonly onRefused: (peer: NodeIdentity, refusal: PeerRefusal, by: 'us' | 'them') => void
+  /**
+   * Called when the peer has authenticated but either side refuses the connection.
+   * @param calledAs the member that the peer expected here, if it dialed this node as one
+   */
+  readonly onRefused: (
+    peer: NodeIdentity,
+    refusal: PeerRefusal,
+    by: 'us' | 'them',
+    calledAs?: NodeId,
+  ) => void
   /** Called when a link to the peer breaks. What is known of the peer may be stale until it reconnects. */
   readonly onLinkLost: (nodeId: NodeId) => void
 }
@@ -41,11 +49,6 @@ export type PeerPolicy = {
  * @returns null if the peer passes, in which case the policy decides
  */
 export function checkSameCluster(self: NodeIdentity, peer: NodeIdentity): PeerRefusal | null {
-  if (peer.nodeId === self.nodeId && peer.dataUuid === self.dataUuid)
-    return peerRefusal(
-      'self-connection',
-      `node ${self.nodeId} dialed itself; correct the raft address of the node it meant`,
-    )
   if (peer.clusterId !== self.clusterId)
     return peerRefusal(
       'wrong-cluster',
@@ -57,6 +60,12 @@ export function checkSameCluster(self: NodeIdentity, peer: NodeIdentity): PeerRe
         'wrong-cluster',
         `node ${peer.nodeId} holds data of another cluster (${peer.clusterUuid}) than node ${self.nodeId} (${self.clusterUuid}), though both are labelled ${self.clusterId}; if one of the two was restored or recovered, choose which to keep and stop the other; see docs/operate/recover.md`,
       )
+  // This comes after the cluster checks, because a recovered clone has the same IDs as its original.
+  if (peer.nodeId === self.nodeId && peer.dataUuid === self.dataUuid)
+    return peerRefusal(
+      'self-connection',
+      `node ${self.nodeId} dialed itself; correct the raft address of the node it meant`,
+    )
   if (peer.nodeId === self.nodeId)
     return peerRefusal(
       'same-node-id',

@@ -19,7 +19,12 @@ import {
   slowLinkTrouble,
 } from './links.js'
 import { secretTrouble } from './secret-change.js'
-import { copyTrouble, foreignNodesOf, foreignNodeTrouble } from './strangers.js'
+import {
+  copyTrouble,
+  foreignNodesOf,
+  foreignNodeTrouble,
+  unconfirmedAddressTrouble,
+} from './strangers.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
 export const attentionCodes = [
@@ -39,6 +44,7 @@ export const attentionCodes = [
   'lagging',
   'change-held',
   'former-member',
+  'address-unconfirmed',
   'mixed-versions',
   'upgrade-held',
   'clock',
@@ -76,6 +82,7 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   lagging: 'high',
   'change-held': 'medium',
   'former-member': 'high',
+  'address-unconfirmed': 'high',
   'mixed-versions': 'medium',
   'upgrade-held': 'medium',
   clock: 'medium',
@@ -171,6 +178,7 @@ export function healthOf(examination: Examination): Health {
           ...slowDiskTrouble(report),
           ...certificateTrouble(report, examination.wallMs),
           ...dnsTrouble(report),
+          ...unconfirmedAddressTrouble(report),
         ]),
         ...foreignNodesOf(reports).map(foreignNodeTrouble),
         ...linkTrouble(examination, links, reachable),

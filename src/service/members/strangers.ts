@@ -5,13 +5,19 @@ import type { Attention, MemberReport } from './health.js'
 /** Each once, however many members have met it. */
 export function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
   const met = reports.flatMap(({ facts }) => facts?.foreignNodes ?? [])
-  const byName = new Map(met.map(node => [`${node.clusterUuid} ${node.nodeId}`, node]))
+  const byName = new Map(
+    met.map(node => [`${node.clusterUuid} ${node.nodeId} ${node.raftAddress}`, node]),
+  )
   return [...byName.values()].sort((left, right) => left.nodeId - right.nodeId)
 }
 
 export function foreignNodeTrouble(foreign: ForeignNode): Attention {
-  const { nodeId, raftAddress, clusterUuid, kind, isSibling } = foreign
+  const { nodeId, raftAddress, clusterUuid, kind, isSibling, hasYielded } = foreign
   const node = `Node ${nodeId} at ${raftAddress}`
+  if (hasYielded) {
+    const message = `${node} was restored or recovered, and serves nothing because it found a working cluster. To make it a member, run the commands that it has printed. See "Restored while the cluster is still running" in docs/operate/recover.md.`
+    return { code: 'former-member', nodeId, message }
+  }
   if (kind === 'stopped' && isSibling) {
     const message = `${node} was restored or recovered too, and serves nothing, as this cluster lacks nothing that it has. Make it a member, by the lines that it has printed.`
     return { code: 'former-member', nodeId, message }
@@ -28,6 +34,12 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
   }[isSibling ? 'sibling' : kind]
   const message = `${node} runs in another cluster (${clusterUuid}), ${origin}. Both can hand out the same addresses. Stop one of the two, and take it out of the balancer; see "Two clusters" in docs/operate/recover.md.`
   return { code: 'two-clusters', nodeId, message }
+}
+
+export function unconfirmedAddressTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  if (facts?.unconfirmedAddress === undefined) return []
+  const message = `Node ${nodeId} was restored or recovered, but cannot reach itself at its configured address ${facts.unconfirmedAddress}, as can happen behind NAT. It has therefore not looked for other restored or recovered nodes, which would allocate the same addresses. Make sure that only one such node runs, and then add the other machines to it. In a restore drill, ignore this warning.`
+  return [{ code: 'address-unconfirmed', nodeId, message }]
 }
 
 /** One for each id, however many members have refused a copy of it. */

@@ -1,0 +1,55 @@
+// An unused node yields to a working cluster whose member it would displace, as when a backup is restored on the one
+// machine that has failed. Yielding loses nothing, whereas serving would allocate that cluster's addresses again.
+import { isRunning } from './peers.js'
+import type { Sibling } from './siblings.js'
+import type { RecoveredNode } from './stored-identity.js'
+import type { Meeting } from './types.js'
+
+type Claimant = Meeting & { readonly peer: { readonly clusterUuid: string } }
+
+/** @returns a node of the cluster to which this node yields; null if there is none */
+export function findWorkingCluster(
+  own: Sibling,
+  meetings: readonly Meeting[],
+): RecoveredNode | null {
+  const claimants = claimantsAmong(own, meetings)
+  const peer = claimants.find(each => isRunning(each.peer))?.peer
+  if (peer === undefined) return null
+  const { clusterUuid, nodeId, raftAddress, apiAddress } = peer
+  const { formerId, highestId } = own.descent
+  const ofCluster = claimants.filter(each => each.peer.clusterUuid === clusterUuid)
+  const calledIds = ofCluster.flatMap(({ call }) => call?.nodeId ?? [])
+  const replaces = calledIds.includes(formerId) ? formerId : calledIds[0]
+  const usedIds = ofCluster.map(each => each.peer.highestId ?? each.peer.nodeId)
+  // Adding the old ID gives each of several yielding nodes a different new one.
+  const freeId = Math.max(highestId, ...usedIds, ...calledIds) + (replaces ?? formerId)
+  const working = { apiAddress, freeId, ...(replaces !== undefined && { replaces }) }
+  return { clusterUuid, nodeId, raftAddress, working }
+}
+
+/** Whether such a cluster has no leader but may be about to elect one, because at least two of its nodes are up. */
+export function isElectionLikely(own: Sibling, meetings: readonly Meeting[]): boolean {
+  const peers = claimantsAmong(own, meetings).map(({ peer }) => peer)
+  if (peers.some(isRunning)) return false
+  const clusterUuids = peers
+    .filter(peer => peer.activity === 'leaderless')
+    .map(peer => peer.clusterUuid)
+  return new Set(clusterUuids).size < clusterUuids.length
+}
+
+/**
+ * The nodes of clusters that dial this node as a member, and of the cluster from which its data came. The order does not
+ * depend on who called last, so that the printed instructions stay the same.
+ */
+function claimantsAmong(own: Sibling, meetings: readonly Meeting[]): Claimant[] {
+  if (!own.descent.isUnused) return []
+  const calling = meetings.filter(({ call }) => call !== null).map(({ peer }) => peer.clusterUuid)
+  const clusterUuids = new Set([...calling.sort(), own.descent.oldClusterUuid])
+  return [...clusterUuids]
+    .filter(clusterUuid => clusterUuid !== null && clusterUuid !== own.clusterUuid)
+    .flatMap(clusterUuid =>
+      meetings
+        .filter((each): each is Claimant => each.peer.clusterUuid === clusterUuid)
+        .sort((left, right) => left.peer.nodeId - right.peer.nodeId),
+    )
+}
