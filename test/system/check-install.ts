@@ -110,7 +110,9 @@ export async function checkInstallAndRun(
 
 /** Every page that the installed program or its alert rules cite must be in the package, and be served by the node. */
 async function checkCitedPages(t: Test, installed: string, url: string): Promise<void> {
-  const search = "grep -rohIE 'docs/[a-z/-]+\\.md(#[a-z0-9-]+)?' dist/program deploy"
+  // The bundler wraps long lines with a backslash, even in the middle of a citation.
+  const unwrap = "grep -rhI '' dist/program deploy | sed -z 's/\\\\\\n//g'"
+  const search = `${unwrap} | grep -aoE 'docs/[a-z/-]+\\.md(#[a-z0-9-]+)?'`
   const { printed } = await runBash(search, { directory: installed })
   const citations = new Set(printed.trim().split('\n'))
   t.ok(citations.size > 10, 'messages and alerts cite the manual')
