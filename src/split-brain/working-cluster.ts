@@ -18,7 +18,10 @@ export function findWorkingCluster(
   const { clusterUuid, nodeId, raftAddress, apiAddress } = peer
   const { formerId, highestId } = own.descent
   const ofCluster = claimants.filter(each => each.peer.clusterUuid === clusterUuid)
-  const calledIds = ofCluster.flatMap(({ call }) => call?.nodeId ?? [])
+  // A node without a leader may have an outdated member list, and must not get a healthy member replaced.
+  const calledIds = ofCluster
+    .filter(each => isRunning(each.peer))
+    .flatMap(({ call }) => call?.nodeId ?? [])
   const replaces = calledIds.includes(formerId) ? formerId : calledIds[0]
   const usedIds = ofCluster.map(each => each.peer.highestId ?? each.peer.nodeId)
   // Adding the old ID gives each of several yielding nodes a different new one.

@@ -67,6 +67,8 @@ t.test(
 t.test('it waits for calls, because the backup may not list its address', async t => {
   const node = start().send({ type: 'located', place: null }).wait(2_000)
   const caller = peer(1, { clusterUuid: 'later', highestId: 8 })
+  const outdated = peer(2, { clusterUuid: 'later', activity: 'leaderless' })
+  node.send({ type: 'met', peer: outdated, calledAs: 3 })
   node
     .send({ type: 'met', peer: caller, calledAs: 7 })
     .send({ type: 'met', peer: caller })
