@@ -86,6 +86,8 @@ t.test('lost nodes that come back after a recovery serve nothing, until it is li
     t.match(await offline('resume', node), { code: 0, text: /serves again/ })
   t.match(await offline('resume', one), { code: 0, text: /nothing was changed/ })
   await start(three)
+  // Without a write, the recovered node would yield to the resumed cluster.
+  await allocate(three.url, request)
   await start(one, two)
   t.match(await call(two.url, `/api/v1/allocations/${onlyInOld.id}`), {
     body: { ip: onlyInOld.ip },
