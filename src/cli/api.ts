@@ -15,6 +15,7 @@ export type MemberAnswer = Lacking<
   | 'fsync_ms'
   | 'disk_slow'
   | 'priority'
+  | 'connection_error'
 >
 
 export type ClusterStatusAnswer = Lacking<
@@ -30,6 +31,7 @@ export type ClusterStatusAnswer = Lacking<
   | 'last_backup'
   | 'attention'
   | 'links'
+  | 'notices'
 > & { readonly members: readonly MemberAnswer[] }
 
 export type VersionAnswer = Lacking<Api.Version, 'commit'>

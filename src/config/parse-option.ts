@@ -23,7 +23,7 @@ export function parseOption(spec: OptionSpec, value: unknown, source: string): u
   switch (spec.type) {
     case 'integer': {
       const number = typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value
-      if (!Number.isSafeInteger(number)) return refuse('a whole number')
+      if (!Number.isSafeInteger(number)) return refuse(wholeNumberIn(spec))
       return checkBounds(spec, number as number, refuse)
     }
     case 'duration':
@@ -88,6 +88,12 @@ function isMapping(value: unknown): boolean {
 /** Accepts a YAML list or a comma-separated string. */
 function toList(value: unknown): string[] {
   return Array.isArray(value) ? value.map(String) : String(value).split(',')
+}
+
+function wholeNumberIn({ min = 0, max }: OptionSpec): string {
+  return max === undefined
+    ? `a whole number of ${min} or more`
+    : `a whole number from ${min} to ${max}`
 }
 
 function checkBounds(spec: OptionSpec, value: number, refuse: (expected: string) => never): number {

@@ -214,12 +214,21 @@ function isNumber(value: unknown): value is number {
 }
 
 function isLinkHealth(value: unknown): value is PeerLinkHealth {
-  const { nodeId, outgoing, incoming, roundTripMs } = (value ?? {}) as Record<string, unknown>
+  const { nodeId, outgoing, incoming, roundTripMs, failure } = (value ?? {}) as Record<
+    string,
+    unknown
+  >
   return (
     isCount(nodeId) &&
     [outgoing, incoming].every(state => linkStates.some(known => known === state)) &&
-    (roundTripMs === null || isNumber(roundTripMs))
+    (roundTripMs === null || isNumber(roundTripMs)) &&
+    (failure === undefined || isDialFailure(failure))
   )
+}
+
+function isDialFailure(value: unknown): boolean {
+  const { code, address, reason } = (value ?? {}) as Record<string, unknown>
+  return [code, address, reason].every(field => typeof field === 'string')
 }
 
 function isTextPair(value: unknown): value is [string, string] {

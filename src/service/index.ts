@@ -142,8 +142,15 @@ export {
   withInheritedTags,
 } from './labels.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
+export { correctAddresses } from './members/addition.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
-export { awaitRemoval, requireLiveQuorum, transferLeadership } from './members/checks.js'
+export {
+  awaitRemoval,
+  requireLiveQuorum,
+  requireRemainingVoter,
+  transferLeadership,
+} from './members/checks.js'
+export { type ConnectionError, connectionErrorOf } from './members/connection-error.js'
 export { examineCluster, tryLeaderView } from './members/examine.js'
 export {
   type Attention,

@@ -308,6 +308,11 @@ const refusals: readonly { name: string; text?: string; flags?: object; error: R
     text: 'raft: { heartbeat: 50 }',
     error: /a duration such as 500ms.*not 50/,
   },
+  {
+    name: 'a negative number as text',
+    text: 'raft: { priority: "-1" }',
+    error: /a whole number of 0 or more, not "-1"/,
+  },
   { name: 'too small a number', text: 'http: { connections_max: 1 }', error: /at least 10, not 1/ },
   {
     name: 'an unknown choice',

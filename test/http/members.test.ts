@@ -27,7 +27,7 @@ t.test('a node is added through either path, and an invalid body is refused', as
   })
   t.match(added, { status: 204, text: '' })
   t.match(lastCommand(harness), { type: 'member.add', nodeId: 4, apiAddress: '', replaces: null })
-  t.match(await harness.call('POST', NODES, { node_id: 4, addr: 'n4:5004' }), {
+  t.match(await harness.call('POST', NODES, { node_id: 4, addr: '[2001:db8::4]:5004' }), {
     status: 409,
     json: { code: 409, reason: 'member-exists', error: /Node 4 .*2001:db8::4/ },
   })

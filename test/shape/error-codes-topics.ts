@@ -222,7 +222,7 @@ export const topics: readonly Topic[] = [
       'not-electable':
         'Leadership cannot be transferred, because the target node is non-voting or does not respond, or because no other voting node responds.',
       'quorum-at-risk':
-        'After the removal, too few nodes would be reachable to form a quorum. `force=true` removes the node anyway.',
+        'After the removal, too few nodes would be reachable to form a quorum. `force=true` removes the node anyway, unless no voter would remain.',
     },
   },
   {

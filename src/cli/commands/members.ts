@@ -1,6 +1,7 @@
 // ipam cluster add | remove | replace | keep | transfer: requests the change and shows progress until it completes.
 import { Command } from 'commander'
 import { RefusedError } from '../../client/index.js'
+import { escapeControls } from '../../lib/index.js'
 import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
@@ -19,7 +20,11 @@ export function memberCommands(io: ProcessIo): Command[] {
   const run = (command: Command, change: Change) => runChange(command, io, change)
   const add = memberCommand('add')
     .description('add a node that was started with --join, and wait until it is a voter')
-    .argument('<id>', 'id of the new node; must never have been used in this cluster', wholeNumber)
+    .argument(
+      '<id>',
+      'an unused id, or that of a node that has never connected, to correct its address',
+      wholeNumber,
+    )
     .argument('<address>', 'peer address of the new node, as host:port')
     .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
   add.action((id: number, address: string, options: AddressOption) =>
@@ -79,7 +84,7 @@ function addition(id: number, addr: string, { apiAddress }: AddressOption): Chan
     request: { method: 'POST', path: NODES, body },
     doneMessage: `Node ${id} is a voting member.`,
     removedNodeId: null,
-    isAccepted: status => findMember(status, id) !== undefined,
+    isAccepted: status => findMember(status, id)?.addr === addr,
     progress: status => {
       const member = findMember(status, id)
       if (member === undefined) throw new RefusedError(409, `node ${id} was removed again`)
@@ -96,7 +101,7 @@ function replacement(oldId: number, id: number, added: Change): Change {
     removedNodeId: oldId,
     isAccepted: status => {
       const member = findMember(status, id)
-      return member !== undefined && (member.replaces === oldId || !findMember(status, oldId))
+      return added.isAccepted(status) && (member?.replaces === oldId || !findMember(status, oldId))
     },
     progress: status => {
       const catchUpMessage = added.progress(status)
@@ -157,7 +162,9 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
   else await show(output, { done: wait }, () => text)
 }
 
-function catchUpProgress({ node_id, match_index, lag, active }: MemberAnswer): string {
+function catchUpProgress(member: MemberAnswer): string {
+  const { node_id, match_index, lag, active, connection_error: error } = member
+  if (error != null) return `node ${node_id} does not answer: ${escapeControls(error.message)}`
   if (active === false) return `node ${node_id} does not answer: is it started with --join?`
   if (match_index === 0) return `node ${node_id} is waiting for its copy of the state`
   return lag === null

@@ -25,6 +25,14 @@ const serviceErrors: ServiceErrors = {
       `Without node ${nodeId} ${why}. With force=true it is removed anyway.`,
       risk,
     ),
+  // Clients of release 1.4.0 know this refusal as `quorum-at-risk`.
+  'last-voter': ({ nodeId }) =>
+    new ApiError(
+      409,
+      'quorum-at-risk',
+      `Node ${nodeId} is the last voter and cannot be removed, even by force. Add another node and wait until it has caught up.`,
+      { voters: [], live: [] },
+    ),
   'not-electable': ({ nodeId, isVoter }) => {
     const why = isVoter ? 'does not answer the leader' : 'is not a voter'
     return new ApiError(409, 'not-electable', `Node ${nodeId} cannot lead now: it ${why}.`)

@@ -48,7 +48,7 @@ export const warningsSchema = Type.Array(
   },
 )
 
-function shownWarning(warning: Warning): object {
+export function shownWarning(warning: Warning): object {
   const { code, ...values } = warning
   // The cast is safe because `Sentences` pairs each code with its function.
   const sentence = sentences[code] as (warning: Warning) => string

@@ -22,12 +22,15 @@ export type PlanWarning =
   | { readonly code: 'labels-dropped'; readonly cidr: string; readonly tags: string }
   | { readonly code: 'other-family-stays'; readonly name: string; readonly ip: string }
 
-/** The API gives this warning for a leadership transfer, which is not a command, so it is never stored. */
-type ClusterWarning = {
-  readonly code: 'leader-not-preferred'
-  readonly leader: number
-  readonly preferred: number
-}
+/** The API gives these warnings for changes of the leader or the members. They are never stored. */
+type ClusterWarning =
+  | {
+      readonly code: 'leader-not-preferred'
+      readonly leader: number
+      readonly preferred: number
+    }
+  | { readonly code: 'two-voters' }
+  | { readonly code: 'member-corrected'; readonly node: number; readonly previous: string }
 
 export type Warning =
   | ClusterWarning

@@ -2,6 +2,7 @@
 import { WebSocket } from 'ws'
 import { addressCheckFor } from '../../lib/index.js'
 import type { PeerAddress } from '../ports.js'
+import { causeOfError, causeOfRefusal, type DialCause, dialCause } from './dial-failure.js'
 import {
   type Channel,
   DialerHandshake,
@@ -22,7 +23,8 @@ export type DialTarget = PeerAddress & {
 /** Exactly one of the two is called, once, unless the dial is cancelled. */
 export type DialCallbacks = {
   readonly onOpen: (socket: WebSocket, peer: NodeIdentity) => void
-  readonly onFailed: (reason: string) => void
+  /** `reason` is the original error, for the log. `cause` explains it in the cluster status. */
+  readonly onFailed: (reason: string, cause: DialCause) => void
 }
 
 /**
@@ -44,13 +46,13 @@ export function dialPeer(
     cancelDeadline()
     callback()
   }
-  const fail = (reason: string) =>
+  const fail = (reason: string, cause = dialCause('other', reason)) =>
     settle(() => {
       socket.terminate()
-      callbacks.onFailed(reason)
+      callbacks.onFailed(reason, cause)
     })
   const startDeadline = () =>
-    clock.after(limits.handshakeMs, () => fail('the handshake took too long'))
+    clock.after(limits.handshakeMs, () => fail('the handshake took too long', dialCause('timeout')))
   let cancelDeadline = startDeadline()
   const handshake = new DialerHandshake(
     { key, policy },
@@ -60,10 +62,10 @@ export function dialPeer(
     },
   )
   // Never removed, because an 'error' event without a listener would crash the process.
-  socket.on('error', error => fail(error.message))
-  socket.on('close', () => fail('the connection was closed'))
+  socket.on('error', error => fail(error.message, causeOfError(error)))
+  socket.on('close', () => fail('the connection was closed', dialCause('closed')))
   const onMessage = (data: Buffer, isBinary: boolean) => {
-    if (isBinary) return fail('a frame came before the handshake was done')
+    if (isBinary) return fail('a frame came before the handshake was done', dialCause('not-raft'))
     if (settled) return
     // Each of the peer's two messages renews the deadline. With TLS, a dial takes four round trips, and the peer may
     // spend `signOfLifeMs` on checking for a copy. At a round trip of 600 ms, that does not fit into one deadline.
@@ -84,7 +86,7 @@ export function dialPeer(
     if (step.type !== 'refused') return
     settle(() => {
       closeRefused(context, target, socket, step)
-      callbacks.onFailed(step.refusal.message)
+      callbacks.onFailed(step.refusal.message, causeOfRefusal(step))
     })
   }
   socket.on('message', onMessage)

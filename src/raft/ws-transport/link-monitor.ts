@@ -1,5 +1,6 @@
 // Tracks whether each of the two connections with a peer works, and measures the round trip, for the cluster status.
 import type { NodeId } from '../core/index.js'
+import type { DialFailure } from './dial-failure.js'
 
 /** `unknown`: disconnected or silent, but too briefly to call it a fault, as after a start or a join. */
 export const linkStates = ['up', 'down', 'unknown'] as const
@@ -13,6 +14,8 @@ export type PeerLinkHealth = {
   readonly incoming: LinkState
   /** null unless `outgoing` is up and a ping has been answered. */
   readonly roundTripMs: number | null
+  /** Why the last attempt to connect failed. Absent once an attempt has succeeded. */
+  readonly failure?: DialFailure
 }
 
 type Direction = 'outgoing' | 'incoming'
@@ -28,9 +31,15 @@ const SAMPLES_MAX = 3
 export class LinkMonitor {
   readonly #silentIntervals = { outgoing: 0, incoming: 0 }
   #roundTripsMs: readonly number[] = []
+  #failure: DialFailure | null = null
 
   onHeard(direction: Direction): void {
     this.#silentIntervals[direction] = 0
+    if (direction === 'outgoing') this.#failure = null
+  }
+
+  onDialFailed(failure: DialFailure): void {
+    this.#failure = failure
   }
 
   /** The peer's downtime says nothing about the network, so its new process gets time to connect. */
@@ -60,6 +69,12 @@ export class LinkMonitor {
     const isMeasured = outgoing === 'up' && this.#roundTripsMs.length > 0
     // A busy process answers a ping late, so the shortest recent sample describes the network best.
     const roundTripMs = isMeasured ? Math.min(...this.#roundTripsMs) : null
-    return { nodeId, outgoing, incoming: stateOf('incoming'), roundTripMs }
+    return {
+      nodeId,
+      outgoing,
+      incoming: stateOf('incoming'),
+      roundTripMs,
+      ...(this.#failure !== null && { failure: this.#failure }),
+    }
   }
 }

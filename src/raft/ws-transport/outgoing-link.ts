@@ -3,6 +3,7 @@ import type { WebSocket } from 'ws'
 import type { Message } from '../core/index.js'
 import type { PeerAddress } from '../ports.js'
 import { dialPeer } from './dial.js'
+import { type DialCause, dialCause } from './dial-failure.js'
 import { encodeFrame, type FrameItem } from './frame-codec.js'
 import { writeAnnouncement } from './handshake.js'
 import type { NodeIdentity } from './identity.js'
@@ -99,13 +100,20 @@ export class OutgoingLink {
       channel: MESSAGES_CHANNEL,
       frameBytesMax: limits.handshakeBytesMax,
     }
+    const onFailed = (reason: string, cause: DialCause): void => {
+      // The other addresses are only fallbacks, whose failures would hide the one that matters.
+      if (target.raftAddress === this.recordedAddress)
+        this.monitor.onDialFailed({ ...cause, address: target.raftAddress })
+      this.#retry(reason)
+    }
     try {
       this.#cancelDial = dialPeer(this.#context, target, {
         onOpen: (socket, peer) => this.#open(socket, peer),
-        onFailed: reason => this.#retry(reason),
+        onFailed,
       })
     } catch (error) {
-      this.#retry(error instanceof Error ? error.message : String(error))
+      const reason = error instanceof Error ? error.message : String(error)
+      onFailed(reason, dialCause('other', reason))
     }
   }
 

@@ -8,6 +8,7 @@ import {
   quorumRiskOfRemoving,
 } from '../../gateway/index.js'
 import { awaitsPartner, type Member } from '../../ledger/index.js'
+import type { ConnectionError } from './connection-error.js'
 
 const VOTES_ONCE = 'two voters are weaker than one, so it votes once'
 export const NO_THIRD_NODE = `${VOTES_ONCE} a third node is ready: ipam cluster invite`
@@ -22,6 +23,7 @@ export function memberChangeBlockedReason(
   member: Member,
   members: readonly Member[],
   view: LeaderView,
+  connectionError: ConnectionError | null = null,
 ): string | null {
   const { nodeId, leaving, forced, replaces } = member
   const { voters, learners } = view
@@ -38,6 +40,7 @@ export function memberChangeBlockedReason(
   // The leader takes a new learner for active at first.
   if (member.invited && member.dataUuid === null)
     return 'it has not connected yet, and is removed unless it starts before its invitation ends'
+  if (connectionError !== null) return `it does not answer the leader: ${connectionError.message}`
   if (!isActive(nodeId))
     return `it does not answer the leader: is it started${member.invited ? '' : ' with --join'}?`
   if (awaitsPartner(member, members, voters)) return missingPartner(member, members, view)

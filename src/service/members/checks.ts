@@ -27,6 +27,7 @@ export type MemberRefusal =
       readonly why: string
     }
   | { readonly code: 'not-electable'; readonly nodeId: number; readonly isVoter: boolean }
+  | { readonly code: 'last-voter'; readonly nodeId: number }
   | { readonly code: 'no-successor' }
   | (Pending & { readonly code: 'member-change-pending'; readonly timeoutMs: number })
 
@@ -34,9 +35,27 @@ export type MemberRefusal =
 export async function requireLiveQuorum(access: Access, nodeId: number): Promise<void> {
   const riskIn = (view: LeaderView) =>
     quorumRiskOfRemoving(nodeId, view.voters, id => isHeard(view, id))
-  const risk = riskIn(await leaderViewAfterContact(access, view => riskIn(view) === null))
+  const view = await leaderViewAfterContact(access, view => riskIn(view) === null)
+  if (leavesNoVoter(view, nodeId)) throw new ServiceRefused({ code: 'last-voter', nodeId })
+  const risk = riskIn(view)
   if (risk !== null)
     throw new ServiceRefused({ code: 'quorum-at-risk', nodeId, risk, why: describeRisk(risk) })
+}
+
+/** The check that even a forced removal must pass. @throws ServiceRefused last-voter; GatewayError */
+export async function requireRemainingVoter(access: Access, nodeId: number): Promise<void> {
+  // The ledger has its own refusal for the only member.
+  if (access.view.reads.cluster()?.members.length === 1) return
+  const view = await leaderViewAfterContact(access, view => !leavesNoVoter(view, nodeId))
+  if (leavesNoVoter(view, nodeId)) throw new ServiceRefused({ code: 'last-voter', nodeId })
+}
+
+/** A learner that is replicating counts as a voter, because the leader promotes it before the only voter leaves. */
+function leavesNoVoter({ voters, learners, progress }: LeaderView, nodeId: number): boolean {
+  const hasSuccessor = progress.some(
+    peer => learners.includes(peer.nodeId) && peer.active && peer.match > 0,
+  )
+  return voters.length === 1 && voters[0] === nodeId && !hasSuccessor
 }
 
 /** @throws ServiceRefused member-change-pending */

@@ -25,6 +25,7 @@ import {
   foreignNodeTrouble,
   unconfirmedAddressTrouble,
 } from './strangers.js'
+import { describeUnreachable } from './unreachable.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
 export const attentionCodes = [
@@ -216,10 +217,11 @@ function noLeader(examination: Examination, hasMajority: boolean): Attention {
 /** At most one, as each hides those after it. */
 function replicationTrouble(
   examination: Examination,
-  { nodeId, facts }: MemberReport,
+  report: MemberReport,
   isReachable: boolean,
 ): Attention[] {
-  const { raft, leader, cluster, canInvite, reports } = examination
+  const { raft, leader, cluster } = examination
+  const { nodeId } = report
   const found = (code: Attention['code'], text: string) => [
     { code, nodeId, message: `Node ${nodeId} ${text}` },
   ]
@@ -231,22 +233,8 @@ function replicationTrouble(
   }
   const members = cluster?.members ?? []
   const member = members.find(one => one.nodeId === nodeId)
-  const replacement = canInvite
-    ? `ipam cluster invite --replace ${nodeId}`
-    : `ipam cluster replace ${nodeId} NEW-ID ADDRESS`
-  const isTakenOver = foreignNodesOf(reports).some(node => node.raftAddress === member?.raftAddress)
-  if (!isReachable && isTakenOver && member?.leaving !== true)
-    return found(
-      'unreachable',
-      `is missing: another cluster answers at its address.${leader === null ? '' : ` Once that is stopped: ${replacement}`}`,
-    )
   if (!isReachable && member?.leaving !== true)
-    return found(
-      'unreachable',
-      facts !== undefined
-        ? 'runs, but does not answer the leader. Read its log, and check the Raft port both ways.'
-        : `does not answer. Start it, or check its Raft port${leader === null ? '.' : `; if it is lost: ${replacement}`}`,
-    )
+    return found('unreachable', describeUnreachable(examination, report))
   if (leader === null) return []
   const tooOld = describeTooOld(examination, nodeId)
   if (tooOld !== null) return found('too-old', tooOld)

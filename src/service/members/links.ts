@@ -2,6 +2,7 @@
 import type { LeaderView, LinkState } from '../../gateway/index.js'
 import { nodeList } from '../../lib/index.js'
 import { isHeard } from './blockers.js'
+import { causeSentence, connectionErrorFrom } from './connection-error.js'
 import type { Attention, Examination, MemberReport } from './health.js'
 
 /** The connection that node `from` opens to node `to`, and on which it sends. Two nodes need both of theirs. */
@@ -96,10 +97,12 @@ export function linkTrouble(
   const faults = links
     .filter(({ from, to, state }) => state === 'down' && isRunning(from) && isRunning(to))
     .filter(link => !leaving.some(({ nodeId }) => hasEnd(link, nodeId)))
-  return reports.flatMap(({ nodeId }) => {
+  return reports.flatMap(report => {
+    const { nodeId } = report
     const targets = faults.filter(({ from }) => from === nodeId).map(({ to }) => to)
     if (targets.length === 0) return []
-    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. Every node must reach the Raft port of every other node: check the firewalls and routes between them, and the log of node ${nodeId}.`
+    const causes = targets.map(to => causeSentence(connectionErrorFrom(report, to))).join('')
+    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. Every node must reach the Raft port of every other node: check the firewalls and routes between them, and the log of node ${nodeId}.${causes}`
     return [{ code: 'link-down', nodeId, message }]
   })
 }

@@ -39,6 +39,9 @@ function Joining({ member, status }: Props): ReactNode {
   const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isAdmin = useHasPermission('admin')
   const waitText = useWaitText(status)
+  // The translated hint already covers a node that is not running.
+  const error = member.connection_error
+  const cause = error && error.code !== 'refused' ? error.message : null
   const onlyWaits = isReachable && lag === 0 && waitReason !== null
   const copyProgress = matchIndex === 0 ? t('waitingForData') : t('nEntriesToGo', { n: lag ?? 0 })
   return (
@@ -47,7 +50,9 @@ function Joining({ member, status }: Props): ReactNode {
         <Step state={isReachable ? 'done' : 'now'} name={t('nodeJoins', { node })}>
           {!isReachable && (
             <span className="soon-word">
-              {t(status.can_invite ? 'unreachableInviteeHint' : 'unreachableJoinHint')}
+              {cause === null
+                ? t(status.can_invite ? 'unreachableInviteeHint' : 'unreachableJoinHint')
+                : t('waitingReason', { why: cause })}
             </span>
           )}
         </Step>

@@ -3,6 +3,7 @@ import type { Test } from 'tap'
 import type { Message, NodeId } from '../../../src/raft/core/index.js'
 import type { Log } from '../../../src/raft/index.js'
 import { systemClock } from '../../../src/raft/system-clock.js'
+import type { DialFailure } from '../../../src/raft/ws-transport/dial-failure.js'
 import type { NodeIdentity } from '../../../src/raft/ws-transport/identity.js'
 import type { LinkLimits } from '../../../src/raft/ws-transport/limits.js'
 import type { PeerTls } from '../../../src/raft/ws-transport/link-context.js'
@@ -152,6 +153,16 @@ export async function startPair(
 
 export function isConnected(node: TestNode, peer: NodeId): boolean {
   return node.events.findLast(event => event.startsWith(`${peer} `)) === `${peer} connected`
+}
+
+/** Dials node 2 at the port, and waits until that has failed. */
+export async function dialFailureAt(
+  { transport }: TestNode,
+  port: number,
+): Promise<DialFailure | undefined> {
+  transport.setPeers([{ nodeId: 2, raftAddress: `${HOST}:${port}` }])
+  await until(() => transport.linkHealth[0]?.failure !== undefined)
+  return transport.linkHealth[0]?.failure
 }
 
 export function heartbeat(from: NodeId, to: NodeId, commit: number): Message {

@@ -4,7 +4,15 @@ import { createConnection } from 'node:net'
 import { isPeerPortAnswering } from '../../../src/raft/index.js'
 import { newAuthority } from '../../support/certificates.js'
 import { t } from '../../support/tap.js'
-import { commits, heartbeat, isConnected, startNode, startPair, until } from './link-support.js'
+import {
+  commits,
+  dialFailureAt,
+  heartbeat,
+  isConnected,
+  startNode,
+  startPair,
+  until,
+} from './link-support.js'
 
 const issue = newAuthority('the authority of this cluster')
 const issueElsewhere = newAuthority('another authority')
@@ -97,4 +105,18 @@ t.test('a peer that cannot be reached is warned of, unless it is still awaited',
     warned().map(({ fields }) => (fields as { peer: number }).peer),
     [3],
   )
+})
+
+t.test('a failed dial says what is wrong with TLS', async t => {
+  const one = await startNode(t, { nodeId: 1, tls: issue() })
+  const foreign = await startNode(t, { nodeId: 2, tls: issueElsewhere() })
+  const distrustful = await startNode(t, {
+    nodeId: 2,
+    tls: { ...issue(), ca: issueElsewhere().ca },
+  })
+  const plain = await startNode(t, { nodeId: 3 })
+  t.match(await dialFailureAt(one, foreign.port()), { code: /^tls$/, reason: /CERT|VERIFY/ })
+  t.match(await dialFailureAt(one, distrustful.port()), { reason: /TLS/ })
+  t.has(await dialFailureAt(one, plain.port()), { code: 'closed' })
+  t.has(await dialFailureAt(plain, foreign.port()), { code: 'closed' })
 })

@@ -18,6 +18,7 @@ import { timestampField, view } from '../../answer/view.js'
 import type { App } from '../../app.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
+import { shownWarning, warningsSchema } from '../../warnings/warnings.js'
 import { LastBackup } from './backup-notes.js'
 import { Clock } from './clock.js'
 import { MemberChange, presentMemberChange } from './member-change.js'
@@ -217,6 +218,14 @@ const ClusterStatus = view<Status>('ClusterStatus', {
       description: 'The connection from each member to each other member.',
     }),
     ({ health }) => health.links.map(link => NodeLinkView.toObject(link)),
+  ],
+  notices: [
+    Type.Array(warningsSchema.items, {
+      description:
+        'Warnings about a layout that may be deliberate, such as `two-voters`. Unlike `attention`, they raise no alert.',
+    }),
+    ({ raft, leader }) =>
+      (leader ?? raft.membership).voters.length === 2 ? [shownWarning({ code: 'two-voters' })] : [],
   ],
 })
 

@@ -2,12 +2,12 @@
 import { Type } from '@sinclair/typebox'
 import type { Member } from '../../../ledger/index.js'
 import { admit, Refused, type Welcome } from '../../../service/index.js'
-import { ApiError, invalidValueError } from '../../answer/api-error.js'
+import { ApiError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../answer/send.js'
 import { timestampField, view } from '../../answer/view.js'
 import { defineRoute, type Route } from '../../route.js'
-import { checkAddress, NewMember } from './member-bodies.js'
+import { checkDialable, NewMember } from './member-bodies.js'
 import { ErrorBody } from './schemas.js'
 
 /** Takes unknown fields, so that a newer program is told of its version and not of those. */
@@ -160,13 +160,6 @@ const join = defineRoute({
     return { status: 200, body: JSON.stringify(Joined.toObject(welcome)), headers: noStoreHeaders }
   },
 })
-
-/** @throws ApiError 400 */
-function checkDialable(field: string, address: string): void {
-  checkAddress(field, address)
-  if (/^(0\.0\.0\.0|\[::\]):|%/.test(address))
-    throw invalidValueError(field, address, 'it must be one at which other machines reach the node')
-}
 
 /** The usual words for these refusals are meant for an admin who adds a node by hand. */
 function throwWithCure(error: unknown): never {

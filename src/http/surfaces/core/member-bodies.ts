@@ -58,4 +58,22 @@ export function checkAddress(field: string, text: string): void {
     : /^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/.test(host)
   if (colon < 0 || !isValidHost || !/^[1-9]\d{0,4}$/.test(port) || Number(port) > 65_535)
     throw invalidValueError(field, text, 'it must be host:port, with a port from 1 to 65535')
+  if (host.includes('..') || !URL.canParse(`ws://${text.replace(/%.*\]/, ']')}`))
+    throw invalidValueError(field, text, 'its host must be a valid IP address or host name')
+}
+
+/** Also refuses addresses to which no TCP connection can be opened. @throws ApiError 400 */
+export function checkDialable(field: string, text: string): void {
+  checkAddress(field, text)
+  // Nodes connect by URL, and a URL cannot contain an IPv6 zone.
+  if (text.includes('%') || !isUnicastHost(new URL(`ws://${text}`).hostname))
+    throw invalidValueError(field, text, 'it must be one at which other machines reach the node')
+}
+
+/** @param host as normalised by `URL`, so that each address has only one spelling */
+function isUnicastHost(host: string): boolean {
+  if (isIP(host) !== 4) return !/^\[(::\]|::ffff:0:0\]|ff[\da-f]{2}:)/.test(host)
+  const firstOctet = Number.parseInt(host, 10)
+  const isMulticast = firstOctet >= 224 && firstOctet < 240
+  return !isMulticast && host !== '0.0.0.0' && host !== '255.255.255.255'
 }

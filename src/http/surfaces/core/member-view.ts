@@ -3,6 +3,8 @@
 import { Type } from '@sinclair/typebox'
 import { memberUrl } from '../../../lib/index.js'
 import {
+  type ConnectionError,
+  connectionErrorOf,
   type Health,
   type LeaderView,
   type MemberReport,
@@ -26,7 +28,7 @@ export type Cluster = {
 }
 
 /** Gathers a node's details from Raft, the address book, the leader and the node itself. */
-function nodeInfoOf({ app, raft, leader, health }: Cluster, report: MemberReport) {
+function nodeInfoOf({ app, raft, leader, health, reports }: Cluster, report: MemberReport) {
   const { nodeId } = report
   const { members = [], removed = [] } = app.service.nodeView.reads.cluster() ?? {}
   return {
@@ -43,12 +45,32 @@ function nodeInfoOf({ app, raft, leader, health }: Cluster, report: MemberReport
     report,
     heardMs: nodeId === app.cluster.nodeId ? 0 : app.cluster.msSinceHeardFrom(nodeId),
     isReachable: health.reachable.has(nodeId),
+    connectionError: connectionErrorOf(nodeId, reports, leader?.leaderId),
     linkToLeader: health.links.find(({ from, to }) => from === nodeId && to === raft.leaderId),
     apiUrl: apiUrlOf(app, nodeId),
   }
 }
 
 type NodeInfo = ReturnType<typeof nodeInfoOf>
+
+const ConnectionErrorView = view<ConnectionError>(
+  null,
+  {
+    code: [
+      Type.String({ description: 'Such as `refused`, `timeout`, `tls` or `wrong-secret`.' }),
+      ({ code }) => code,
+    ],
+    from: [
+      Type.Integer({ description: 'The node that tried, usually the leader.' }),
+      ({ from }) => from,
+    ],
+    message: [Type.String(), ({ message }) => message],
+  },
+  {
+    description: 'Why the last attempt to connect to it failed; null if no failure is known.',
+    nullable: true,
+  },
+)
 
 const Member = view<NodeInfo>('Member', {
   node_id: [Type.Integer(), ({ nodeId }) => nodeId],
@@ -115,10 +137,10 @@ const Member = view<NodeInfo>('Member', {
       nullable: true,
       description: 'Why its removal or promotion has to wait; null when it does not.',
     }),
-    ({ member, members, leader }) =>
+    ({ member, members, leader, connectionError }) =>
       member === undefined || leader === null
         ? null
-        : memberChangeBlockedReason(member, members, leader),
+        : memberChangeBlockedReason(member, members, leader, connectionError),
   ],
   awaits_third_node: [
     Type.Boolean({ description: 'Whether it is `held` until a third node joins.' }),
@@ -189,6 +211,10 @@ const Member = view<NodeInfo>('Member', {
   priority: [
     Type.Number({ nullable: true, description: 'Its `raft.priority`; null if unknown.' }),
     ({ report }) => report.facts?.priority ?? null,
+  ],
+  connection_error: [
+    ConnectionErrorView.schema,
+    ({ connectionError }) => connectionError && ConnectionErrorView.toObject(connectionError),
   ],
 })
 

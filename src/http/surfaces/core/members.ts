@@ -7,15 +7,26 @@ import type { AddMemberCommand } from '../../../ledger/index.js'
 import { becauseIt } from '../../../lib/index.js'
 import {
   awaitRemoval,
+  correctAddresses,
   GatewayError,
   requireLiveQuorum,
+  requireRemainingVoter,
   transferLeadership,
 } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
-import { submit } from '../../commands/submit.js'
+import type { Call } from '../../call.js'
+import { type CommandResult, resultOrThrow, submit } from '../../commands/submit.js'
+import { idempotencyOf } from '../../request/request-headers.js'
 import { defineRoute, type Route } from '../../route.js'
 import { requireCluster } from './cluster.js'
-import { checkAddress, KeepRequest, NewMember, Replacement, Transfer } from './member-bodies.js'
+import {
+  checkAddress,
+  checkDialable,
+  KeepRequest,
+  NewMember,
+  Replacement,
+  Transfer,
+} from './member-bodies.js'
 import { priorityWarnings, votersPriorities } from './priority-warnings.js'
 import { ErrorBody } from './schemas.js'
 
@@ -23,7 +34,8 @@ const tag = 'Cluster'
 
 const force = Type.Optional(
   Type.Boolean({
-    description: 'Proceed even if no majority of voters would be reachable.',
+    description:
+      'Proceed even if no majority of voters would be reachable. At least one voter must remain.',
   }),
 )
 const notFound = { description: 'No such member.', schema: ErrorBody }
@@ -36,7 +48,7 @@ const addNode = defineRoute({
   tag,
   summary: 'Add a node',
   description:
-    'It receives the log first (see its lag in the status), and then votes. Start it with --join, before or after this request.',
+    'It receives the log first (see its lag in the status), and then votes. Start it with --join, before or after this request. Posting a node again corrects its addresses if it has never connected. Adding a second voter gives the warning `two-voters`.',
   permission: 'admin',
   guarded: true,
   body: NewMember,
@@ -44,7 +56,12 @@ const addNode = defineRoute({
   answers: { 204: { description: 'It is being added.' }, 409: conflict },
   handle: async (call, { body }) => {
     requireCluster(call)
-    const { headers } = await submit(call, { ...addMemberCommand(body), replaces: null }, body)
+    const { headers } = await addOrCorrect(
+      call,
+      { ...addMemberCommand(body), replaces: null },
+      body,
+    )
+    if (call.view.reads.cluster()?.members.length === 2) call.access.warn([{ code: 'two-voters' }])
     return { status: 204, body: null, headers }
   },
 })
@@ -68,7 +85,8 @@ const removeNode = defineRoute({
   handle: async (call, { query }) => {
     requireCluster(call)
     const nodeId = nodeIdOf(call.param('id'))
-    if (query.force !== true) await requireLiveQuorum(call.access, nodeId)
+    if (query.force === true) await requireRemainingVoter(call.access, nodeId)
+    else await requireLiveQuorum(call.access, nodeId)
     const forced = query.force === true ? ({ forced: true } as const) : {}
     // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
     const asked = query.force === true ? forced : null
@@ -85,7 +103,7 @@ const replaceNode = defineRoute({
   tag,
   summary: 'Replace a node',
   description:
-    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. It may reuse the address of an old node whose disk was lost. The status shows progress.',
+    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected.',
   permission: 'admin',
   guarded: true,
   body: Replacement,
@@ -103,7 +121,7 @@ const replaceNode = defineRoute({
       ...(reusesAddress ? ({ inPlace: true } as const) : {}),
     }
     try {
-      const { headers } = await submit(call, command, body)
+      const { headers } = await addOrCorrect(call, command, body)
       return { status: 204, body: null, headers }
     } catch (error) {
       if (reusesAddress && isVersionGate(error)) throw addressNotReusableError(command)
@@ -157,6 +175,17 @@ const transferLeader = defineRoute({
   },
 })
 
+/** Both commands use the same idempotency key, so a retry gets the outcome of whichever was applied. */
+async function addOrCorrect(
+  call: Call,
+  command: AddMemberCommand,
+  body: unknown,
+): Promise<CommandResult> {
+  const key = idempotencyOf(call, call.access.idempotencyScope, body)
+  const corrected = await correctAddresses(call.access, command, key)
+  return corrected === null ? submit(call, command, body) : resultOrThrow(call, corrected)
+}
+
 /** Whether the command was rejected because some member's software may be too old for it. */
 function isVersionGate(error: unknown): boolean {
   return error instanceof GatewayError && error.code === 'version-gate'
@@ -175,7 +204,7 @@ function addressNotReusableError({ raftAddress, replaces }: AddMemberCommand): A
 }
 
 function addMemberCommand(body: { node_id: number; addr: string; api_addr?: string }) {
-  checkAddress('addr', body.addr)
+  checkDialable('addr', body.addr)
   if (body.api_addr !== undefined) checkAddress('api_addr', body.api_addr)
   const { node_id: nodeId, addr: raftAddress, api_addr: apiAddress = '' } = body
   return { type: 'member.add', nodeId, raftAddress, apiAddress } as const

@@ -1,0 +1,29 @@
+// Describes a member that cannot be reached, with the cause and the remedy.
+import { isCorrectable } from './addition.js'
+import { causeSentence, connectionErrorOf } from './connection-error.js'
+import type { Examination, MemberReport } from './health.js'
+import { foreignNodesOf } from './strangers.js'
+
+/** @returns the text that follows "Node N" */
+export function describeUnreachable(
+  { leader, cluster, canInvite, reports }: Examination,
+  { nodeId, facts }: MemberReport,
+): string {
+  const member = cluster?.members.find(one => one.nodeId === nodeId)
+  const error = connectionErrorOf(nodeId, reports, leader?.leaderId)
+  const cause = causeSentence(error)
+  if (member !== undefined && isCorrectable(member) && leader?.voters.includes(nodeId) === false) {
+    const command = member.replaces === undefined ? 'add' : `replace ${member.replaces}`
+    return `has never connected.${cause} It must run with --join. If its address is wrong: ipam cluster ${command} ${nodeId} ADDRESS`
+  }
+  const replacement = canInvite
+    ? `ipam cluster invite --replace ${nodeId}`
+    : `ipam cluster replace ${nodeId} NEW-ID ADDRESS`
+  if (foreignNodesOf(reports).some(node => node.raftAddress === member?.raftAddress))
+    return `is missing: another cluster answers at its address.${leader === null ? '' : ` Once that is stopped: ${replacement}`}`
+  if (facts !== undefined)
+    return `runs, but does not answer the leader.${cause} Read its log, and check the Raft port both ways.`
+  const mayBeStopped = error === null || ['refused', 'timeout', 'no-route'].includes(error.code)
+  const remedy = mayBeStopped ? 'Start it, or check its Raft port' : 'Correct that, or read its log'
+  return `does not answer.${cause} ${remedy}${leader === null ? '.' : `; if it is lost: ${replacement}`}`
+}
