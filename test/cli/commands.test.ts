@@ -119,11 +119,16 @@ t.test('members are added, replaced and removed, with progress messages', async 
   const cli = (...args: string[]) => ipam(['cluster', ...args], environment)
   const { gateway } = harness
   const addNode2 = ['cluster', 'add', '2', 'n2:5002']
-  // The last argument is called when the command writes to stderr.
-  t.match(await ipam(addNode2, environment, undefined, () => setVoters(1, 2)), {
+  // The first line on stderr is a warning, and the second reports progress.
+  let lineCount = 0
+  const onStderr = (): void => {
+    lineCount += 1
+    if (lineCount === 2) setVoters(1, 2)
+  }
+  t.match(await ipam(addNode2, environment, undefined, onStderr), {
     code: 0,
     out: 'Node 2 is a voting member.\n',
-    err: 'node 2 is catching up, 7 behind …\n',
+    err: /^warning: Two voters .*\nnode 2 is catching up, 7 behind …\n$/,
   })
   const { view } = gateway
   const progress = view.progress.map(peer => (peer.nodeId === 3 ? { ...peer, match: 0 } : peer))

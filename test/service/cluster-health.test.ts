@@ -1,7 +1,7 @@
 // How a cluster is judged: who answers, how many voters may fail, and what needs attention.
 
 import type { LeaderView, LinkState } from '../../src/gateway/index.js'
-import { type ClusterIdentity, COMMAND_VERSION } from '../../src/ledger/index.js'
+import { type ClusterIdentity, COMMAND_VERSION, unknownAddressOf } from '../../src/ledger/index.js'
 import type { Service } from '../../src/service/index.js'
 import { examineMembers } from '../../src/service/members/examine.js'
 import { type Examination, healthOf, type MemberReport } from '../../src/service/members/health.js'
@@ -311,4 +311,26 @@ t.test('a leader that is heard, but answers late, is reported as a slow link', a
   t.equal(firstCode({ answers: true, facts: undefined }), 'slow-link')
   t.equal(firstCode({ answers: false, facts: undefined }), 'no-leader')
   t.equal(firstCode({ answers: true, facts }), 'no-leader')
+})
+
+t.test('a missing member whose address was taken needs a new one', async t => {
+  const members = [{ nodeId: 2, raftAddress: unknownAddressOf(2), apiAddress: '', dataUuid: 'd' }]
+  t.match(health({ dead: [2], cluster: { members } }).attention, [
+    { code: 'unreachable', message: /has taken its address/ },
+  ])
+})
+
+t.test('two serving followers that have no address for each other need attention', async t => {
+  const up = { outgoing: 'up', incoming: 'up', roundTripMs: 1 } as const
+  const reports = [[2, 3], [1], [1]].map((peers, index) => ({
+    nodeId: index + 1,
+    answers: true,
+    facts: { ...facts, canServe: true, links: peers.map(nodeId => ({ ...up, nodeId })) },
+    clockOffsetMs: 0,
+    software,
+  }))
+  t.match(health({ more: { reports } }), {
+    failuresTolerated: 0,
+    attention: [{ code: 'link-down' }, { code: 'link-down' }],
+  })
 })

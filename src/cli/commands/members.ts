@@ -164,7 +164,10 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
 
 function catchUpProgress(member: MemberAnswer): string {
   const { node_id, match_index, lag, active, connection_error: error } = member
-  if (error != null) return `node ${node_id} does not answer: ${escapeControls(error.message)}`
+  if (error != null) {
+    const hint = error.code === 'refused' ? '; is it started with --join?' : ''
+    return `node ${node_id} does not answer: ${escapeControls(error.message)}${hint}`
+  }
   if (active === false) return `node ${node_id} does not answer: is it started with --join?`
   if (match_index === 0) return `node ${node_id} is waiting for its copy of the state`
   return lag === null

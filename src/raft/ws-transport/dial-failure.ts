@@ -45,7 +45,8 @@ export function dialCause(code: Code, detail?: string): DialCause {
 
 export function causeOfError(error: NodeJS.ErrnoException): DialCause {
   // OpenSSL reports this when it reads plain text in place of a TLS record. A Raft port without TLS just closes.
-  if (/wrong version number|packet length too long/.test(error.message)) return dialCause('not-raft')
+  if (/wrong version number|packet length too long/.test(error.message))
+    return dialCause('not-raft')
   const detail = error.code ?? error.message
   const code = ERROR_PATTERNS.find(([pattern]) => pattern.test(detail))?.[1] ?? 'other'
   return code === 'tls' || code === 'other' ? dialCause(code, detail) : dialCause(code)

@@ -28,9 +28,12 @@ export function linksOf(reports: readonly MemberReport[]): Link[] {
 function linkBetween({ sender, receiver }: Record<'sender' | 'receiver', MemberReport>): Link {
   const atSender = sender.facts?.links?.find(({ nodeId }) => nodeId === receiver.nodeId)
   const atReceiver = receiver.facts?.links?.find(({ nodeId }) => nodeId === sender.nodeId)
+  // Once both nodes serve, one that does not list the other has no address for it.
+  const bothServe = sender.facts?.canServe === true && receiver.facts?.canServe === true
+  const ifUnlisted = bothServe ? 'down' : 'unknown'
   const reported = new Set<LinkState>()
-  if (sender.facts?.links) reported.add(atSender?.outgoing ?? 'unknown')
-  if (receiver.facts?.links) reported.add(atReceiver?.incoming ?? 'unknown')
+  if (sender.facts?.links) reported.add(atSender?.outgoing ?? ifUnlisted)
+  if (receiver.facts?.links) reported.add(atReceiver?.incoming ?? ifUnlisted)
   const state = agreedState(reported)
   // A round trip covers both directions, so the receiver's measurement will do.
   const roundTripMs = atSender?.roundTripMs ?? atReceiver?.roundTripMs ?? null

@@ -1,4 +1,5 @@
 // Describes a member that cannot be reached, with the cause and the remedy.
+import { knownAddressOf } from '../../ledger/index.js'
 import { isCorrectable } from './addition.js'
 import { causeSentence, connectionErrorOf } from './connection-error.js'
 import type { Examination, MemberReport } from './health.js'
@@ -23,7 +24,11 @@ export function describeUnreachable(
     return `is missing: another cluster answers at its address.${leader === null ? '' : ` Once that is stopped: ${replacement}`}`
   if (facts !== undefined)
     return `runs, but does not answer the leader.${cause} Read its log, and check the Raft port both ways.`
+  const ending = leader === null ? '.' : `; if it is lost: ${replacement}`
+  const hasLostAddress = member !== undefined && knownAddressOf(member) !== member.raftAddress
+  if (hasLostAddress)
+    return `does not answer, and another member has taken its address. Start it with its new address under \`nodes\` in its cluster.yaml${ending}`
   const mayBeStopped = error === null || ['refused', 'timeout', 'no-route'].includes(error.code)
   const remedy = mayBeStopped ? 'Start it, or check its Raft port' : 'Correct that, or read its log'
-  return `does not answer.${cause} ${remedy}${leader === null ? '.' : `; if it is lost: ${replacement}`}`
+  return `does not answer.${cause} ${remedy}${ending}`
 }
