@@ -1,7 +1,9 @@
-// Each seed runs seven simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
+// Each seed runs eight simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
 // is the main one, with reliable disks, and RestoreSimulation restores disks from older backups. The fourth is the main one
 // with the commands of the walk. DhcpSimulation checks that no two DHCP clients hold one address.
 // RaftSimulation runs Raft and its driver without the ledger. LivenessSimulation checks progress under lasting faults.
+// AdminSimulation tests the split-brain protection against an administrator's mistakes.
+import { AdminSimulation } from './admin/admin-simulation.js'
 import { DhcpSimulation } from './dhcp/dhcp-simulation.js'
 import { LivenessSimulation } from './liveness/liveness-simulation.js'
 import { walkPlan } from './plan.js'
@@ -12,6 +14,7 @@ import { Simulation } from './simulation.js'
 import { ClockSimulation } from './wrong-clocks/clock-simulation.js'
 
 const scenarios = {
+  admin: (seed: number) => new AdminSimulation(seed),
   raft: (seed: number) => new RaftSimulation(seed),
   liveness: (seed: number) => new LivenessSimulation(seed),
   'wrong-clocks': (seed: number) => new ClockSimulation(seed),

@@ -1,5 +1,6 @@
 // Bugs that the simulator must find, as small edits to the product's source. mutate.ts applies them at load time.
 import type { ScenarioName } from '../run-seed.js'
+import { splitBrainMutations } from './split-brain-mutations.js'
 
 export type Mutation = {
   readonly name: string
@@ -20,12 +21,13 @@ export type Edit = {
 }
 
 export const mutations: readonly Mutation[] = [
+  ...splitBrainMutations,
   {
     name: 'skip-an-fsync',
     foundAt: 1,
     module: 'src/raft/log-writer',
     edits: [
-      { find: 'sync: mustSync || entries.length > 0', replace: 'sync: entries.length === 0' },
+      { find: 'sync = mustSync || entries.length > 0', replace: 'sync = entries.length === 0' },
     ],
   },
   {
