@@ -78,9 +78,10 @@ export class Repair {
   #handleCopy(daemon: Daemon): boolean {
     if (daemon.describe().activity !== 'copy') return false
     const { dataUuid } = daemon.disk.identity
-    const hasTwin = this.#world.daemons.some(
-      other => other !== daemon && other.disk.identity.dataUuid === dataUuid,
-    )
+    const isTwin = ({ nodeId, clusterUuid, disk }: Daemon): boolean =>
+      nodeId === daemon.nodeId &&
+      (clusterUuid === daemon.clusterUuid || disk.identity.dataUuid === dataUuid)
+    const hasTwin = this.#world.daemons.some(other => other !== daemon && isTwin(other))
     this.#follow(hasTwin ? 'stop the copy' : 'restart the original', daemon.machine)
     if (hasTwin) this.#commands.stop([daemon.machine])
     else this.#commands.restart([daemon.machine])
