@@ -18,7 +18,7 @@ function start(t: Test, onHandle = () => {}, waitingMax = 3) {
     as: (): object => ({ read, service }),
     startedMs: 0,
     cluster: { nodeId: 1 },
-    internal: { clock: { monotonicMs: () => node.nowMs } },
+    internal: { gateway: {}, clock: { monotonicMs: () => node.nowMs } },
     raft: {
       status: () => ({ role: 'leader', leaderHeardMs: null }),
       onStatus(listener: typeof node.onStatus) {
