@@ -92,19 +92,42 @@ export function refusedCopies({ copies }: AdmissionState, nowMs: number): Refuse
   return copies.filter(({ atMs }) => nowMs - atMs <= FORGOTTEN_AFTER_MS).map(({ copy }) => copy)
 }
 
-function refuse(state: AdmissionState, { peer, way, recordedAddress, nowMs }: Claim): Admission {
-  const { nodeId, runId, raftAddress } = peer
-  const own = state.members.get(nodeId)?.raftAddress
+/**
+ * Lists a copy in the status without holding it against that process, which has not asked to be admitted. For example,
+ * clones of nodes 1 and 2 have elected their own leader, and the clone of node 1 runs at the address of the lost node 3.
+ * Every handshake with it fails because another node was expected, yet that is the only sign of the split brain.
+ * @param member a process with the same ID that is known to be alive
+ */
+export function reportCopy(state: AdmissionState, claim: Claim, member: Peer): AdmissionState {
+  const copy = describeCopy(claim, member)
+  return withCopy(state, { name: `${copy.nodeId} ${copy.copyAddress}`, copy, atMs: claim.nowMs })
+}
+
+function refuse(state: AdmissionState, claim: Claim): Admission {
+  const { nodeId, runId } = claim.peer
+  const copy = describeCopy(claim, state.members.get(nodeId))
+  const name = runId ?? `${nodeId} ${copy.copyAddress}`
+  const message = `node ${nodeId} runs at ${copy.memberAddress}, so the process with its id at ${copy.copyAddress} is taken for a copy`
+  return {
+    state: withCopy(state, { name, copy, atMs: claim.nowMs }),
+    effect: { type: 'refuse', message },
+  }
+}
+
+function describeCopy(
+  { peer, way, recordedAddress }: Claim,
+  member: Peer | undefined,
+): RefusedCopy {
+  const { nodeId, raftAddress } = peer
+  const own = member?.raftAddress
   const isOwnUseful = own !== undefined && !isWildcardAddress(own)
   const memberAddress = isOwnUseful ? own : (recordedAddress ?? 'another address')
   // A clone whose configuration is unchanged claims the member's address.
   const isClaimUseful = raftAddress !== memberAddress && !isWildcardAddress(raftAddress)
-  const copyAddress = isClaimUseful ? raftAddress : way.address
-  const name = runId ?? `${nodeId} ${copyAddress}`
-  const copies = [
-    ...state.copies.filter(each => each.name !== name),
-    { name, copy: { nodeId, memberAddress, copyAddress }, atMs: nowMs },
-  ].slice(-COPIES_MAX)
-  const message = `node ${nodeId} runs at ${memberAddress}, so the process with its id at ${copyAddress} is taken for a copy`
-  return { state: { ...state, copies }, effect: { type: 'refuse', message } }
+  return { nodeId, memberAddress, copyAddress: isClaimUseful ? raftAddress : way.address }
+}
+
+function withCopy(state: AdmissionState, added: AdmissionState['copies'][number]): AdmissionState {
+  const others = state.copies.filter(({ name }) => name !== added.name)
+  return { ...state, copies: [...others, added].slice(-COPIES_MAX) }
 }

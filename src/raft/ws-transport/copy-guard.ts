@@ -10,6 +10,7 @@ import {
   type Probe,
   type RefusedCopy,
   refusedCopies,
+  reportCopy,
   type Way,
 } from '../../split-brain/index.js'
 import type { NodeId } from '../core/index.js'
@@ -64,6 +65,28 @@ export class CopyGuard {
       })
     if (effect.isNewProcess) dropLinks(peer.nodeId)
     return null
+  }
+
+  /** A handshake that reached an unexpected node ends before `check`, but may still reveal a copy. */
+  async onRefused(
+    self: NodeIdentity,
+    peer: NodeIdentity,
+    { code }: PeerRefusal,
+    way: Way,
+  ): Promise<void> {
+    if (code !== 'wrong-node' && code !== 'self-connection') return
+    const { clock, recordedAddress, pingLinks } = this.#dependencies
+    const { nodeId } = peer
+    const member = nodeId === self.nodeId ? self : this.#state.members.get(nodeId)
+    if (member === undefined || !isAnotherProcess(member, peer)) return
+    if (member !== self && !(await this.#anyInTime(pingLinks(nodeId)))) return
+    const claim = {
+      peer,
+      way,
+      recordedAddress: recordedAddress(nodeId),
+      nowMs: clock.monotonicMs(),
+    }
+    this.#state = reportCopy(this.#state, claim, member)
   }
 
   #probe(peer: NodeIdentity, { askAt }: Probe): Promise<boolean> {

@@ -120,5 +120,8 @@ function closeRefused(
   const { refusal, by, peer } = step
   context.counters.handshakesRefused += 1
   context.refusals.report({ refusal, by, direction: 'dialed', peer: `node ${target.nodeId}` })
-  if (peer !== null) context.policy.onRefused(peer, refusal, by)
+  if (peer === null) return
+  context.policy.onRefused(peer, refusal, by)
+  const way = { direction: 'dialed', address: target.raftAddress } as const
+  void context.copies.onRefused(context.policy.self(), peer, refusal, way)
 }

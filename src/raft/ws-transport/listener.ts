@@ -213,7 +213,10 @@ export class PeerListener {
     counters.handshakesRefused += 1
     const name = peer === null ? (socket.remoteAddress ?? 'unknown') : `node ${peer.nodeId}`
     refusals.report({ refusal, by, direction: 'accepted', peer: name })
-    if (peer !== null) policy.onRefused(peer, refusal, by, step.calledAs)
+    if (peer === null) return
+    policy.onRefused(peer, refusal, by, step.calledAs)
+    const way = { direction: 'accepted', address: socket.remoteAddress ?? '' } as const
+    void this.#context.copies.onRefused(policy.self(), peer, refusal, way)
   }
 
   #onError(error: Error & { readonly code?: string }, socket: Socket): void {

@@ -132,3 +132,18 @@ t.test(
     t.same([one.transport.refusedCopies, one.refused], [[], []])
   },
 )
+
+t.test('a copy that answers at the address of a different member is reported', async t => {
+  const one = await startProcess(t, 1, 'one')
+  const two = await startProcess(t, 2, 'two')
+  const copy = await startProcess(t, 2, 'copy')
+  await link(one, two)
+  const lostNode = { nodeId: 3, raftAddress: `${HOST}:${copy.transport.addresses[0]?.port}` }
+  for (const { transport } of [one, two]) {
+    transport.setPeers([...transport.links, lostNode])
+    await until(() => transport.refusedCopies.length > 0)
+    t.same(transport.refusedCopies, [
+      { nodeId: 2, memberAddress: 'two:5001', copyAddress: 'copy:5001' },
+    ])
+  }
+})
