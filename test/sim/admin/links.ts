@@ -120,6 +120,12 @@ export class Links {
     if (refusal !== null) {
       acceptor.onRefused(hello, refusal, byAcceptor === null ? 'them' : 'us', nodeId)
       dialer.onRefused(answer, refusal, byAcceptor === null ? 'us' : 'them')
+      const accepted = { direction: 'accepted', address: dialer.machine.address } as const
+      void acceptor.links.copies.onRefused(answer, hello, refusal, accepted)
+      void this.copies.onRefused(hello, answer, refusal, {
+        direction: 'dialed',
+        address: raftAddress,
+      })
       return
     }
     this.#outgoing.set(nodeId, acceptor)

@@ -190,14 +190,6 @@ export class Properties {
   #checkFork(node: Daemon, other: Daemon): void {
     if (!node.serves || !other.serves || node.leader === other.leader) return
     if (!listsAddressOf(node, other) || !this.#world.canReach(node.machine, other.machine)) return
-    const expected = node.cluster.members.find(
-      ({ raftAddress }) => raftAddress === other.machine.address,
-    )
-    if (expected?.nodeId !== other.nodeId) {
-      // The handshake ends with `wrong-node` before it checks for a copy. See the README.
-      this.#world.count('events', 'known gap: a clone answers at the address of another member')
-      return
-    }
     this.#expect(
       'two clusters with one UUID that are in contact report a conflict',
       node,
