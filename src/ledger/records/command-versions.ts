@@ -1,7 +1,7 @@
 // The command versions. A node can apply a command only if its release supports that version.
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 18
+export const COMMAND_VERSION = 19
 
 /** The version that introduced requests with a principal (an authenticated caller). */
 export const PRINCIPAL_VERSION = 4
