@@ -1,6 +1,6 @@
 // Keeps a node that was given up for lost from serving beside the cluster that was recovered without it.
 import { asForeignNode, isRunning, type Peer } from './peers.js'
-import { foreignNodes } from './queries.js'
+import { recentMeetings } from './queries.js'
 import { ask, isDue, store } from './step.js'
 import { isIgnored, type RecoveredNode } from './stored-identity.js'
 import type { RecoveryCheck, Step } from './types.js'
@@ -21,7 +21,7 @@ export function askMembers(step: Step): void {
         type: 'asking',
         ...ask(step, view.peerAddresses),
         dueMs: view.nowMs + ASK_MS,
-        recovered: null,
+        recovered: [],
         ignoredByMembers: [],
       }
     : IDLE
@@ -41,14 +41,14 @@ function afterAnswer(
   const member = peer?.clusterUuid === step.view.cluster?.clusterUuid ? peer : null
   if (member !== null && isRunning(member)) return IDLE
   const ignoredByMembers = [...check.ignoredByMembers, ...(member?.ignoredRecoveries ?? [])]
-  const recovered = asRecoveredNode(step, peer) ?? check.recovered
+  const recovered = check.recovered.concat(asRecoveredNode(step, peer) ?? [])
   if (check.pending > 1) {
     // Before a stop, a busy member must not be taken for a dead one, so it gets all the time that a handshake may take.
-    const dueMs = recovered === null ? check.dueMs : null
+    const dueMs = recovered.length === 0 ? check.dueMs : null
     return { ...check, pending: check.pending - 1, dueMs, recovered, ignoredByMembers }
   }
-  if (recovered === null || ignoredByMembers.includes(recovered.clusterUuid)) return IDLE
-  return { type: 'found', recovered }
+  const found = recovered.findLast(({ clusterUuid }) => !ignoredByMembers.includes(clusterUuid))
+  return found === undefined ? IDLE : { type: 'found', recovered: found }
 }
 
 function asRecoveredNode({ state, view }: Step, peer: Peer | null): RecoveredNode | null {
@@ -73,12 +73,18 @@ export function onRecoveryTick(step: Step): void {
  */
 export function watchForRecovery(step: Step): void {
   const { state, view } = step
-  const suspects = foreignNodes(state, view)
-    .filter(
-      ({ kind, clusterUuid }) => kind === 'recovered' && !isIgnored(state.identity, clusterUuid),
+  const peers = recentMeetings(state, view).map(({ peer }) => peer)
+  const suspects = peers.flatMap(peer => asRecoveredNode(step, peer) ?? [])
+  if (state.hasLeader) {
+    // A recovered node that has yielded counts too, because it may be resumed later with its older data.
+    const beside = peers.flatMap(
+      peer => asRecoveredNode(step, { ...peer, activity: 'running' }) ?? [],
     )
-    .map(({ clusterUuid }) => clusterUuid)
-  if (state.hasLeader) ignoreClusters(step, suspects)
+    ignoreClusters(
+      step,
+      beside.map(({ clusterUuid }) => clusterUuid),
+    )
+  }
   if (state.hasHadLeader) state.recovery = IDLE
   else if (state.recovery.type === 'idle' && suspects.length > 0)
     state.recovery = { type: 'scheduled', dueMs: view.nowMs + ASK_AGAIN_MS }

@@ -116,16 +116,20 @@ function recordMeeting(
 ): void {
   const atMs = view.nowMs
   const recent = recentMeetings(state, view)
-  // The address tells a node from its clone.
-  const previous = recent.find(
+  const namesakes = recent.filter(
     ({ peer: { clusterUuid, nodeId, raftAddress } }) =>
       clusterUuid === peer.clusterUuid &&
       nodeId === peer.nodeId &&
       raftAddress === peer.raftAddress,
   )
+  // A new process at the same address is usually a restart, and replaces the old one. If the old one is met again,
+  // one of them is a clone with a copied configuration, and a stopped clone must not hide its serving twin.
+  const sameRun = namesakes.find(each => each.peer.runId === peer.runId)
+  const previous = sameRun ?? namesakes.find(each => each.replacedRunId !== peer.runId)
+  const replacedRunId = sameRun ? sameRun.replacedRunId : previous?.peer.runId
   const call = calledAs === undefined ? (previous?.call ?? null) : { nodeId: calledAs, atMs }
   const others = recent.filter(each => each !== previous)
-  state.meetings = [...others, { peer, atMs, call }].slice(0, MEETINGS_MAX)
+  state.meetings = [...others, { peer, atMs, call, replacedRunId }].slice(0, MEETINGS_MAX)
   if (state.hasLeader && peer.activity !== 'stopped') state.ranBesideAtMs = view.nowMs
 }
 

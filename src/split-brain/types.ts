@@ -71,6 +71,8 @@ export type GuardEffect =
 export type Phase = 'opening' | 'checking' | 'serving' | 'closing' | 'refusing'
 
 export type Meeting = {
+  /** The earlier process that this peer seemed to have replaced by a restart. */
+  readonly replacedRunId?: string | undefined
   readonly peer: Peer
   readonly atMs: number
   /** When the peer last dialed this node as a member, and which member it expected. */
@@ -87,7 +89,7 @@ export type RecoveryCheck =
       readonly pending: number
       /** null once a recovered node has answered. */
       readonly dueMs: number | null
-      readonly recovered: RecoveredNode | null
+      readonly recovered: readonly RecoveredNode[]
       readonly ignoredByMembers: readonly string[]
     }
   | { readonly type: 'found'; readonly recovered: RecoveredNode }

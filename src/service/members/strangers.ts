@@ -5,6 +5,8 @@ import type { Attention, MemberReport } from './health.js'
 /** Each once, however many members have met it. */
 export function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {
   const met = reports.flatMap(({ facts }) => facts?.foreignNodes ?? [])
+  // The last entry of a name is kept, so that a stopped clone does not hide its serving twin.
+  met.sort((left, right) => Number(right.kind === 'stopped') - Number(left.kind === 'stopped'))
   const byName = new Map(
     met.map(node => [`${node.clusterUuid} ${node.nodeId} ${node.raftAddress}`, node]),
   )

@@ -60,6 +60,13 @@ t.test('no sequence of mistakes defeats the split-brain protection', async t => 
   t.same(rare, [], 'every situation occurs several times')
 })
 
+for (const [seed, rule] of [
+  [30380, 'an ignored recovery does not hide another one'],
+  [47840, 'a stopped clone with a copied configuration does not hide its serving twin'],
+  [53229, 'a recovered node that yielded and was resumed does not stop the working cluster'],
+] as const)
+  t.test(rule, async t => t.same((await new AdminSimulation(seed).run()).findings, []))
+
 t.test('the same seed gives the same trace', async t => {
   const first = await new AdminSimulation(1).run()
   const second = await new AdminSimulation(1).run()

@@ -28,7 +28,7 @@ export const splitBrainMutations: readonly Mutation[] = [
     foundAt: 8,
     foundIn: 'admin',
     module: 'src/split-brain/recovery-check',
-    edits: [{ find: 'ignoreClusters(step, suspects)', replace: 'ignoreClusters(step, [])' }],
+    edits: [{ find: 'if (state.hasLeader)', replace: 'if (false)' }],
   },
   {
     name: 'overlook-a-recovery',
