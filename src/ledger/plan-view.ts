@@ -24,7 +24,7 @@ import { gapsIn, momentOf, openStretches, passedOver, without } from './core/dhc
 import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
-import type { Allocation, Network, NumberClaim } from './core/entities.js'
+import type { Allocation, Network, NumberClaim, NumberPool } from './core/entities.js'
 import type { Change } from './core/history/change.js'
 import { type HostsAt, hostsAt } from './core/names/hosts-at.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
@@ -202,6 +202,18 @@ export class PlanView extends RangeView {
   networksWithVlanNumber(vlanId: number): readonly Network[] {
     const networks = Array.from(this.state().space.vlans.of(vlanId), node => node.network)
     return networks.sort((a, b) => a.id - b.id)
+  }
+
+  /** The pools that have allocated this VLAN number, by id. */
+  poolsWithVlanNumber(vlanId: number): readonly NumberPool[] {
+    return this.state().numbers.poolsWithVlanNumber(vlanId)
+  }
+
+  /** The pools of these kinds, by id, from memory. */
+  numberPools(kinds: readonly NumberPool['kind'][]): readonly NumberPool[] {
+    return this.state()
+      .numbers.pools()
+      .filter(({ kind }) => kinds.includes(kind))
   }
 
   claimsOfClient(network: Network, client: DhcpClient): ClientClaims {

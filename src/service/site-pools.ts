@@ -2,7 +2,6 @@
 import type { NumberKind, NumberPool, WantedLabel } from '../ledger/index.js'
 import { tagValue } from '../lib/index.js'
 import type { Reads } from '../store/index.js'
-import { allPages } from './all-pages.js'
 
 /** Those that are tagged with the site or named like it; if there are none, those whose VLANs its networks use. */
 export function poolsOfSite(
@@ -10,7 +9,7 @@ export function poolsOfSite(
   kinds: readonly NumberKind[],
   reads: Reads,
 ): NumberPool[] {
-  const pools = [...allPages(page => reads.numberPoolPage(kinds, page))]
+  const pools = reads.plan.numberPools(kinds)
   const named = pools.filter(({ details, name, administrator: domain }) => {
     const tagged = tagValue(details?.tags ?? [], 'site')
     return tagged === null ? site.matches(name) || site.matches(domain) : site.matches(tagged)

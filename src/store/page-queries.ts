@@ -48,6 +48,7 @@ export class PageQueries {
   readonly #numberCount: Statement<[number], number>
   readonly #numberPools: PreparedSelect<number[], NumberPool>
   readonly #numbers: Statement<[number, number, number], NumberRaw>
+  readonly #numbersNamed: Statement<[number, string], NumberRaw>
   readonly #number: Statement<[number], NumberRaw>
   readonly #numberAt: Statement<[number, number], NumberRaw>
 
@@ -112,6 +113,10 @@ export class PageQueries {
       `SELECT ${NUMBER_COLUMNS} FROM number_claims INDEXED BY number_claims_by_pool
        WHERE pool_id = ? AND id > ? ORDER BY id LIMIT ?`,
     )
+    this.#numbersNamed = prepare(
+      `SELECT ${NUMBER_COLUMNS} FROM number_claims INDEXED BY number_claims_by_pool
+       WHERE pool_id = ? AND name = ? ORDER BY id`,
+    )
     this.#number = prepare(`SELECT ${NUMBER_COLUMNS} FROM number_claims WHERE id = ?`)
     this.#numberAt = prepare(
       `SELECT ${NUMBER_COLUMNS} FROM number_claims INDEXED BY number_claims_by_value
@@ -169,6 +174,10 @@ export class PageQueries {
 
   number(id: number): NumberClaim | null {
     return this.#unlessPoolDeleted(this.#number.get(id))
+  }
+
+  numbersNamed(poolId: number, name: string): NumberClaim[] {
+    return this.#numbersNamed.all(poolId, name).flatMap(raw => this.#unlessPoolDeleted(raw) ?? [])
   }
 
   numberAt(poolId: number, value: number): NumberClaim | null {

@@ -233,6 +233,8 @@ export interface NumberReads {
   /** A live claim, by its id or by its number. */
   number(id: number): NumberClaim | null
   numberAt(poolId: number, value: number): NumberClaim | null
+  /** Live claims of a pool with exactly this name, in id order. Names have no index, so this scans the pool. */
+  numbersNamed(poolId: number, name: string): readonly NumberClaim[]
   /** Live claims of a pool in id order. */
   numberPage(poolId: number, page: PageRequest): readonly NumberClaim[]
 }

@@ -313,6 +313,10 @@ export class SqliteReads extends AlertPages implements Reads {
     return this.#pages.number(id)
   }
 
+  numbersNamed(poolId: number, name: string): readonly NumberClaim[] {
+    return this.#pages.numbersNamed(poolId, name)
+  }
+
   numberAt(poolId: number, value: number): NumberClaim | null {
     return this.#pages.numberAt(poolId, value)
   }

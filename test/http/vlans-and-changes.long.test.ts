@@ -1,5 +1,6 @@
 // The list of VLANs, editing a number, the history that readers may search, and the capacity of regions.
 import type { Test } from 'tap'
+import type { Api } from '../../src/client/index.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
@@ -37,6 +38,70 @@ t.test('VLANs are listed with their networks, and renamed', async t => {
     vlans: [{ name: 'staff', description: 'First floor', networks: only('10.1.0.0/24') }],
     bare_numbers: [{ value: '100', networks: only('10.2.0.0/24') }],
   })
+})
+
+t.test('VLANs and networks are filtered, searched and paged', async t => {
+  const { admin } = await start(t)
+  await admin('POST', '/api/v1/vrfs', { name: 'lab' })
+  for (const name of ['oslo', 'rome']) {
+    const pool = { name, kind: 'vlan', admin_value: name, range_start: 1, range_end: 99 }
+    await admin('POST', '/api/v1/number-pools', pool)
+    for (const vlan of [
+      { value: '20', name: 'Voice' },
+      { value: '10', name: 'staff' },
+    ])
+      await admin('POST', `/api/v1/number-pools/${name}/allocate`, vlan)
+  }
+  for (const network of [
+    { cidr: '10.1.0.0/16', site: 'oslo' },
+    { cidr: '10.1.1.0/24', vrf: 'lab', vlan_id: 10 },
+    { cidr: '10.1.1.0/24', vlan: 'num-1', description: 'Phones' },
+  ])
+    await admin('POST', '/api/v1/networks', network)
+  const vlansOf = ({ vlans, bare_numbers: bare }: Api.Vlans) => [
+    ...vlans.map(vlan => `${vlan.pool_name}/${vlan.value}`),
+    ...bare.map(({ value }) => value),
+  ]
+  async function check(path: string, expected: string): Promise<void> {
+    const namesOf = (json: Api.Vlans | Api.Network[]) =>
+      Array.isArray(json) ? json.map(({ id }) => id) : vlansOf(json)
+    const paged: string[] = []
+    for (let next: string | undefined = `/api/v1/${path}&limit=1`; next !== undefined; ) {
+      const { json, headers } = await admin('GET', next)
+      paged.push(...namesOf(json))
+      next = /<(.*)>/.exec(headers.get('link') ?? '')?.[1]
+    }
+    t.equal(paged.join(' '), expected, path)
+    t.strictSame(
+      namesOf((await admin('GET', `/api/v1/${path}`)).json).sort(),
+      paged.sort(),
+      `${path}, unpaged`,
+    )
+  }
+  await check('vlans?q=', 'oslo/10 rome/10 10 oslo/20 rome/20')
+  await check('vlans?q=voice+10.1.', 'oslo/20')
+  await check('vlans?q=1', '')
+  await check('vlans?value=10&bare=false', 'oslo/10 rome/10')
+  await check('vlans?bare=true', '10')
+  await check('vlans?site=rome', 'rome/10 rome/20')
+  await check('vlans?name=Voice', 'oslo/20 rome/20')
+  await check('vlans?pool=rome&value=20', 'rome/20')
+  await check('vlans?id=num-2', 'oslo/10')
+  await check('vlans?id=num-2&value=20', '')
+  await check('networks?all_vrfs=true', 'net-1 net-2 net-3')
+  await check('networks?q=OSLO+phone', 'net-3')
+  await check('networks?for_hosts=true', 'net-3')
+  await check('networks?ids=net-3,net-2,net-99', 'net-2 net-3')
+  await check('networks?ids=net-3,net-2&site=oslo&inherited=true', 'net-3')
+  await check('networks?contains=10.1.1.7', 'net-1 net-3')
+  await check('networks?contains=10.1.1.0/24&vrf=lab', 'net-2')
+  for (const query of ['ids=oslo', 'contains=oslo'])
+    t.equal((await admin('GET', `/api/v1/networks?${query}`)).status, 400, query)
+  const { json: all } = await admin('GET', '/api/v1/vlans?totals=true')
+  t.strictSame(vlansOf(all), ['oslo/20', 'oslo/10', 'rome/20', 'rome/10', '10'])
+  t.strictSame(all.totals, { vlans: 4, bare_numbers: 1 })
+  await admin('POST', '/api/v1/number-pools/oslo/release', { value: '20' })
+  await check('vlans?value=20', 'rome/20 20')
 })
 
 t.test('a reader searches the changes of /api/v1, and no others', async t => {

@@ -11,8 +11,12 @@ const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
 const COMPRESS_CHARS_MIN = 10_000
 
 /** Sends the body compressed and returns null. Returns a plain response if it is small or the client lacks Brotli. */
-export async function sendCompressed(call: Call, body: string): Promise<Answer | null> {
-  const headers = ['Vary', 'Accept-Encoding']
+export async function sendCompressed(
+  call: Call,
+  body: string,
+  extraHeaders: readonly string[] = [],
+): Promise<Answer | null> {
+  const headers = [...extraHeaders, 'Vary', 'Accept-Encoding']
   if (body.length < COMPRESS_CHARS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))
     return { status: 200, body, headers }
   const compressedBody = await compress(body, { params })

@@ -150,7 +150,7 @@ function pageAnswer<T>(
 }
 
 /** Cursors are opaque to clients: the id after which the page starts. */
-function writeCursor(afterId: number): string {
+export function writeCursor(afterId: number): string {
   return Buffer.from(`after:${afterId}`).toString('base64url')
 }
 

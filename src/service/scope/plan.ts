@@ -87,6 +87,9 @@ export function scopedPlan(sight: Sight): PlanReads {
     networksInVlan: claim =>
       sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
     networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
+    poolsWithVlanNumber: vlanId =>
+      plan.poolsWithVlanNumber(vlanId).filter(({ id }) => sight.showsPool(id)),
+    numberPools: kinds => plan.numberPools(kinds).filter(({ id }) => sight.showsPool(id)),
     imported: ifShown(sight, plan.imported.bind(plan), []),
     hasClients: ifShown(sight, plan.hasClients.bind(plan), false),
     dhcpLeaseCount: ifShown(sight, plan.dhcpLeaseCount.bind(plan), 0),

@@ -45,6 +45,7 @@ export function scopedPools(sight: Sight): PoolReads & NumberReads {
     nextNumber: id => (sight.showsPool(id) ? whole.nextNumber(id) : null),
     freeNumbers: (id, limit) => (sight.showsPool(id) ? whole.freeNumbers(id, limit) : []),
     numberPage: (id, page) => (sight.showsPool(id) ? whole.numberPage(id, page) : []),
+    numbersNamed: (id, name) => (sight.showsPool(id) ? whole.numbersNamed(id, name) : []),
     number: id => claimIfShown(whole.number(id)),
     numberAt: (id, value) => claimIfShown(whole.numberAt(id, value)),
   }

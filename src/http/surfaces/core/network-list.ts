@@ -1,18 +1,28 @@
 // GET /api/v1/networks: all networks of a VRF, or those that match the filters.
 
 import { Type } from '@sinclair/typebox'
-import { DEFAULT_VRF_NAME, type Network, type NetworkFilter } from '../../../ledger/index.js'
+import {
+  DEFAULT_VRF_NAME,
+  formatCidr,
+  type Network,
+  type NetworkFilter,
+  type Vrf,
+} from '../../../ledger/index.js'
+import { allPages, type PageRequest, visitInSlices } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
-import { answerList, type ListSource, pageParameters } from '../../lists/lists.js'
+import { answerList, inMemoryList, pageParameters, pageRequestOf } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
-import { networksWithCidr } from './lookups.js'
+import { networksWithCidr, vrfsNamed } from './lookups.js'
 import { type NetworkFilterBody, networkConditions, networkFilterOf } from './network-filter.js'
 import { storedValue } from './network-labels.js'
+import { directLookupOf, NetworkSelection, selectionTest } from './network-selection.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
+
+const WHOLE_LIST: PageRequest = { afterId: 0, limit: Number.POSITIVE_INFINITY }
 
 export const listNetworks = defineRoute({
   method: 'GET',
@@ -35,6 +45,7 @@ export const listNetworks = defineRoute({
     inherited: Type.Optional(
       Type.Boolean({ description: 'true: also networks that only inherit the tenant or site.' }),
     ),
+    ...NetworkSelection.properties,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Networks.', schema: listOf(views.Network.schema) } },
@@ -44,6 +55,15 @@ export const listNetworks = defineRoute({
       views.Network.toJson(network, { reads: call.view.reads, isListed: true })
     const filter = filterOf(call, query)
     const options = { inherited: query.inherited === true }
+    if (hasAny(query, NetworkSelection.properties)) {
+      const isPaged = (query.limit ?? query.cursor) !== undefined
+      const page = isPaged ? pageRequestOf(call, query) : WHOLE_LIST
+      return answerList(
+        call,
+        query,
+        inMemoryList(await selectNetworks(call, query, filter, page), render),
+      )
+    }
     if (query.cidr !== undefined) {
       const inAnyVrf = await networksWithCidr(call, query.cidr, query.vrf)
       const matches = inAnyVrf.flatMap(({ vrfId }) => {
@@ -55,15 +75,15 @@ export const listNetworks = defineRoute({
     }
     const vrf = reads.vrfNamed(query.vrf ?? DEFAULT_VRF_NAME)
     if (vrf === null && query.vrf !== undefined) return notFound('VRF', query.vrf)
-    const list = { idOf: (network: Network) => network.id, render }
-    if (Object.keys(networkConditions).some(name => Reflect.get(query, name) !== undefined)) {
+    if (hasAny(query, networkConditions)) {
       const matches = reads.plan.networksMatching(filter, options)
-      return answerList(call, query, { ...list, ...inIdOrder(matches) })
+      return answerList(call, query, inMemoryList(inIdOrder(matches), render))
     }
     // A caller from whom the default VRF is hidden did not ask for it by name.
     if (vrf === null) return { status: 200, body: '[]' }
     return answerList(call, query, {
-      ...list,
+      idOf: network => network.id,
+      render,
       page: page => reads.networkPage(vrf.id, page),
       scan: signal => scans.networks(vrf.id, signal),
     })
@@ -80,13 +100,58 @@ function filterOf({ view: { reads } }: Call, query: NetworkFilterBody): NetworkF
   return { ...filter, tenant: label('tenant'), site: label('site'), role: label('role') }
 }
 
-function inIdOrder(networks: readonly Network[]): Pick<ListSource<Network>, 'page' | 'scan'> {
-  const found = networks.toSorted((a, b) => a.id - b.id)
-  return {
-    page: ({ afterId, limit }) => found.filter(({ id }) => id > afterId).slice(0, limit),
-    async *scan() {
-      for (let start = 0; start < found.length; start += PAGE_LIMIT_MAX)
-        yield found.slice(start, start + PAGE_LIMIT_MAX)
-    },
+/** @returns in id order, up to a page of each VRF @throws ApiError 400, 404 */
+async function selectNetworks(
+  call: Call,
+  query: NetworkSelection & NetworkFilterBody & { readonly inherited?: boolean },
+  filter: NetworkFilter,
+  { afterId, limit }: PageRequest,
+): Promise<Network[]> {
+  const { reads } = call.view
+  const options = { inherited: query.inherited === true }
+  const lookUp = directLookupOf(query, reads)
+  const candidatesIn = ({ id, name: vrf }: Vrf): Iterable<Network> => {
+    const matching = (cidr: string | null) =>
+      reads.plan.networksMatching({ ...filter, vrf, cidr }, options)
+    const meetsFilter = (network: Network): boolean =>
+      matching(filter.cidr ?? formatCidr(network))[0]?.id === network.id
+    if (lookUp !== null) return inIdOrder(lookUp(id).filter(meetsFilter))
+    if (filter.cidr !== null || hasAny(query, networkConditions))
+      return inIdOrder(matching(filter.cidr))
+    // A text may match nothing, and going through all networks is much faster in memory.
+    if (query.q) return inIdOrder(reads.networksInTreeOrder(id))
+    return allPages(page =>
+      reads.networkPage(id, { ...page, afterId: Math.max(afterId, page.afterId) }),
+    )
   }
+  const leavesDefaultVrf =
+    query.all_vrfs || (query.vrf ?? query.ids ?? query.cidr ?? filter.parentId) !== null
+  const vrfs = vrfsNamed(call, query.vrf).filter(
+    ({ name }) => leavesDefaultVrf || name === DEFAULT_VRF_NAME,
+  )
+  const isSelected = selectionTest(query, reads)
+  const found: Network[] = []
+  function* candidates(): Generator<Network | null> {
+    for (const vrf of vrfs) {
+      const enough = found.length + limit
+      for (const network of candidatesIn(vrf)) {
+        if (found.length >= enough) break
+        yield network
+      }
+      // Many VRFs without a candidate need pauses too.
+      yield null
+    }
+  }
+  await visitInSlices(call.access, candidates(), network => {
+    if (network !== null && network.id > afterId && isSelected(network)) found.push(network)
+  })
+  return inIdOrder(found)
+}
+
+function hasAny(query: object, parameters: object): boolean {
+  return Object.keys(parameters).some(name => Reflect.get(query, name) !== undefined)
+}
+
+function inIdOrder(networks: Iterable<Network>): Network[] {
+  return [...networks].sort((a, b) => a.id - b.id)
 }

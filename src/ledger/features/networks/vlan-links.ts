@@ -5,6 +5,7 @@ import { invalid, type Refused, refuse } from '../../core/decision.js'
 import type { NumberClaim, NumberPool, SubnetFacet } from '../../core/entities.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
+import { linkOf } from '../../space/networks/vlan-users.js'
 
 /** IEEE 802.1Q; 0 and 4095 are reserved. */
 export const VLAN_ID_MAX = 4094
@@ -22,8 +23,8 @@ export function vlanOf(context: Lookup, subnet: SubnetFacet | null): Vlan | null
 /** The networks that name the VLAN, by id. */
 export function networksInVlan({ space }: Lookup, { claim, pool }: Vlan): NetworkNode[] {
   if (pool.kind !== 'vlan') return []
-  return [...space.vlans.of(claim.value)]
-    .filter(({ network: { subnet } }) => subnet !== null && linkOf(subnet) === claim.id)
+  return [...space.vlans.linkedTo(claim.id)]
+    .filter(({ network: { subnet } }) => subnet?.vlanId === claim.value)
     .sort((a, b) => a.network.id - b.network.id)
 }
 
@@ -85,11 +86,6 @@ function linked(facet: SubnetFacet, id: number | null): SubnetFacet {
   if (linkOf(facet) === id) return facet
   const misleads = linkOf({ ...facet, vlanClaimId: null }) !== null
   return { ...facet, vlanClaimId: id ?? (misleads ? 0 : null) }
-}
-
-/** Before version 10, NetBox's API kept the claim's id in the custom field `vlan`. 0 says that it is no such id. */
-function linkOf({ vlanClaimId, customFields: { vlan } }: SubnetFacet): number | null {
-  return (vlanClaimId ?? (Number.isSafeInteger(vlan) ? Number(vlan) : 0)) || null
 }
 
 export function vlanWithId({ rows, numbers }: Lookup, id: number): Vlan | null {

@@ -1,21 +1,42 @@
-// The networks that have each VLAN number.
+// The networks that have each VLAN number, and those that name each VLAN.
+import type { SubnetFacet } from '../../core/entities.js'
 import type { NetworkNode } from './network-node.js'
 
 export class VlanUsers {
   readonly #byNumber = new Map<number, Set<NetworkNode>>()
+  readonly #byLink = new Map<number, Set<NetworkNode>>()
 
   /** In no fixed order. */
   of(vlanId: number): Iterable<NetworkNode> {
     return this.#byNumber.get(vlanId) ?? []
   }
 
+  /** The networks that name this claim and have any VLAN number, in no fixed order. */
+  linkedTo(claimId: number): Iterable<NetworkNode> {
+    return this.#byLink.get(claimId) ?? []
+  }
+
   put(node: NetworkNode): void {
-    const vlanId = node.network.subnet?.vlanId ?? null
-    if (vlanId !== null)
-      this.#byNumber.set(vlanId, (this.#byNumber.get(vlanId) ?? new Set()).add(node))
+    const { subnet } = node.network
+    if (subnet?.vlanId == null) return
+    this.#byNumber.set(subnet.vlanId, (this.#byNumber.get(subnet.vlanId) ?? new Set()).add(node))
+    const link = linkOf(subnet)
+    if (link !== null) this.#byLink.set(link, (this.#byLink.get(link) ?? new Set()).add(node))
   }
 
   delete(node: NetworkNode): void {
-    this.#byNumber.get(node.network.subnet?.vlanId ?? 0)?.delete(node)
+    const { subnet } = node.network
+    if (subnet?.vlanId == null) return
+    this.#byNumber.get(subnet.vlanId)?.delete(node)
+    const link = linkOf(subnet)
+    if (link === null) return
+    const linked = this.#byLink.get(link)
+    linked?.delete(node)
+    if (linked?.size === 0) this.#byLink.delete(link)
   }
+}
+
+/** Before version 10, NetBox's API kept the claim's id in the custom field `vlan`. 0 says that it is no such id. */
+export function linkOf({ vlanClaimId, customFields: { vlan } }: SubnetFacet): number | null {
+  return (vlanClaimId ?? (Number.isSafeInteger(vlan) ? Number(vlan) : 0)) || null
 }

@@ -16,6 +16,8 @@ export class NumberSpaces {
   private readonly byName = new Map<string, PoolEntry>()
   /** Tracks RTs and RDs that are written the same in two formats, such as `65000:100`. */
   private readonly sameText = new CrossFormatNumbers()
+  /** The ids of the pools that have allocated each VLAN number, including deleted pools. */
+  private readonly vlanHolders = new Map<number, Set<number>>()
 
   /** @param undo each change pushes its inverse onto this list */
   constructor(private readonly undo: UndoList) {}
@@ -111,6 +113,12 @@ export class NumberSpaces {
     )
   }
 
+  /** The pools that have allocated this VLAN number, in creation order. */
+  poolsWithVlanNumber(number: number): NumberPool[] {
+    const ids = [...(this.vlanHolders.get(number) ?? [])]
+    return ids.sort((a, b) => a - b).flatMap(id => this.pool(id) ?? [])
+  }
+
   /** Its numbers must be free in that domain. */
   moveVlanPool(pool: NumberPool, domain: string | null): void {
     const moved = { ...pool, administrator: domain }
@@ -143,6 +151,8 @@ export class NumberSpaces {
   private take(pool: NumberPool, number: number): void {
     this.spaceOf(pool).take(number, pool.id)
     this.sameText.take(pool, number)
+    if (pool.kind === 'vlan')
+      this.vlanHolders.set(number, (this.vlanHolders.get(number) ?? new Set()).add(pool.id))
     const entry = this.byId.get(pool.id)
     if (entry !== undefined) entry.allocated += 1
   }
@@ -151,6 +161,7 @@ export class NumberSpaces {
     const space = this.spaceOf(pool)
     space.release(number)
     this.sameText.release(pool, number)
+    this.vlanHolders.get(number)?.delete(pool.id)
     const entry = this.byId.get(pool.id)
     if (entry !== undefined) entry.allocated -= 1
     this.dropIfEmpty(pool, space)
