@@ -125,3 +125,12 @@ export const RECORD_DIFFERENCE_VERSION = 18
 
 /** From this version, a zone has keys, with which programs update its records (RFC 2136). */
 export const DNS_UPDATE_VERSION = 18
+
+/** From this version, a filter with too many candidates to sort is searched in address order instead of refused. */
+export const WIDE_FILTER_VERSION = 19
+
+/** From this version, a node can report more than 256 DHCP relays. */
+export const MANY_RELAYS_VERSION = 19
+
+/** From this version, previews and applied imports are counted separately, so that a preview evicts no undo. */
+export const PREVIEW_LIMIT_VERSION = 19

@@ -4,10 +4,13 @@ import {
   ANY_NETWORK,
   NETWORKS_EXAMINED_MAX,
   type NetworkFilter,
+  WIDE_FILTER_VERSION,
 } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
 import { Caller, grant, MAX, MIA, worldOfMembers } from '../granted.js'
-import { allocate, network, type World } from '../world.js'
+import { allocate, network, World } from '../world.js'
+
+const TOO_MANY = { code: 'too-many-networks', max: NETWORKS_EXAMINED_MAX }
 
 const matching = (filter: Partial<NetworkFilter>) => ({
   ...allocate(0),
@@ -59,13 +62,7 @@ t.test('only the networks that an index cannot rule out count against the limit'
   addMany(world, 2, ['role=b'])
   t.equal(world.allocation(matching({ site: 'a' })).networkId, 1, 'at the limit')
   const both = world.network(network('10.3.0.0/24', { tags: ['site=a', 'role=b', 'new'] })).id
-  for (const command of [
-    matching({ site: 'a' }),
-    matching({ family: 4 }),
-    matching({ parentCidr: '10.0.0.0/8' }),
-    listed(...ids, both),
-  ])
-    t.same(world.refusal(command), { code: 'too-many-networks', max: NETWORKS_EXAMINED_MAX })
+  t.same(world.refusal(listed(...ids, both)), TOO_MANY)
   for (const filter of [{ role: 'b' }, { tags: ['new'] }, { parentCidr: '10.3.0.0/16' }])
     t.equal(world.allocation(matching({ site: 'a', ...filter })).networkId, both)
   world.result(grant(MIA, 'allocate', '10.3.0.0/16'))
@@ -88,16 +85,21 @@ t.test('only the networks that an index cannot rule out count against the limit'
     held.at(-1)?.id,
     'a holder that is everywhere',
   )
+  t.same(
+    world.refusal({ ...matching({ family: 4 }), holder: 'gateway' }),
+    TOO_MANY,
+    'gets no second address',
+  )
 })
 
-t.test('inheriting networks are found by the indexes too, within the same limit', async t => {
+t.test('inheriting networks are found by the indexes too', async t => {
   const world = worldOfMembers()
   const tags = ['site=a', 'status=container']
   world.network(network('10.1.0.0/16', { tags }))
-  addMany(world, 1, [])
+  const [first] = addMany(world, 1, [])
   addMany(world, 2, ['role=b'])
   const guests = world.network(network('10.1.200.0/24', { tags: ['role=guests'] })).id
-  t.match(world.refusal(matching({ site: 'a' })), { code: 'too-many-networks' })
+  t.equal(world.allocation(matching({ site: 'a' })).networkId, first)
   t.equal(world.allocation(matching({ site: 'a', role: 'guests' })).networkId, guests)
 
   world.network(network('10.3.0.0/16', { tags: ['site=c'] }))
@@ -110,4 +112,57 @@ t.test('inheriting networks are found by the indexes too, within the same limit'
   world.network(network('10.4.0.0/24'))
   world.result(grant(MIA, 'allocate', '10.4.0.0/16'))
   t.equal(tries(), 'ok', "others' networks do not count")
+})
+
+const wideFilters: Partial<NetworkFilter>[] = [
+  { role: 'b' },
+  { family: 4 },
+  { role: 'b', tenant: 'a' },
+  { role: 'b', parentCidr: '10.0.0.0/8' },
+]
+
+/** Adds 1,026 networks with one role. The lowest is created last, and two containers pass on the same tenant. */
+function addWidePlan(world: World) {
+  for (const cidr of ['10.1.0.0/16', '10.0.0.0/8'])
+    world.network(network(cidr, { tags: ['tenant=a', 'status=container'] }))
+  const ids = addMany(world, 1, ['role=b'])
+  const highest = world.network(network('10.2.0.0/27', { tags: ['role=b'] })).id
+  const lowest = world.network(network('10.0.0.0/28', { tags: ['role=b'] })).id
+  return { ids: [lowest, ...ids], highest }
+}
+
+t.test('a wide filter takes the first network with room, in address order', async t => {
+  const world = worldOfMembers()
+  const { ids, highest } = addWidePlan(world)
+  const run = (filter: Partial<NetworkFilter>, count: number) => ({
+    ...matching(filter),
+    place: { count },
+  })
+  t.same(world.refusal(run({ role: 'b' }, 20)), TOO_MANY, 'searches for space are limited')
+  for (const filter of wideFilters)
+    t.equal(world.allocation(run(filter, 14)).networkId, ids.shift())
+  const held = world.allocation({ ...allocate(highest), holder: 'vm' })
+  t.equal(world.allocation({ ...matching({ role: 'b' }), holder: 'vm' }).id, held.id)
+
+  for (const id of ids) world.result(allocate(id, { count: 14 }))
+  for (const filter of wideFilters) {
+    t.equal(world.allocation(matching(filter)).networkId, highest, 'full networks are skipped')
+    t.match(world.refusal(run(filter, 30)), { code: 'networks-full', networks: 1026 })
+  }
+  for (const cidr of ['10.1.0.0/16', '10.2.0.0/16']) world.result(grant(MIA, 'allocate', cidr))
+  t.equal(new Caller(world, MIA).tries(run({ role: 'b' }, 30)), 'networks-full 1025 30')
+
+  world.network(network('10.3.0.0/24', { tags: ['role=b'] }))
+  const steps = Array.from({ length: 40 }, () => matching({ role: 'b' }))
+  t.match(
+    world.refusal({ type: 'transaction', steps }),
+    { refusal: { code: 'too-many-networks', max: 65_536 } },
+    'the scans of a transaction share a budget',
+  )
+})
+
+t.test('earlier command versions refuse a wide filter', async t => {
+  const world = new World(true, WIDE_FILTER_VERSION - 1)
+  addWidePlan(world)
+  for (const filter of wideFilters) t.same(world.refusal(matching(filter)), TOO_MANY)
 })

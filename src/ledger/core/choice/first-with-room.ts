@@ -25,6 +25,7 @@ export type Wish<Plain extends Command> = {
 
 /** Most holders have one thing in each family, so few rows are read at first. */
 const HOLDING_PAGES = [4, 32, NETWORKS_EXAMINED_MAX]
+const SCAN_TOO_LONG = refuse({ code: 'too-many-networks', max: READS_MAX })
 
 /** @returns the command for the chosen network, checked against the caller's grants */
 export function inFirstWithRoom<Plain extends Command>(
@@ -40,31 +41,50 @@ export function inFirstWithRoom<Plain extends Command>(
   const own = offer.examined()
   const isGranted = ({ network }: NetworkNode) =>
     context.rights?.allows(level, knownPlaceOf(network)) ?? true
-  const home = homeOfHolder(context, offer, wish, isGranted)
+  const holdings = holdingsOf(context, wish, () => offer.wider?.examined() ?? own ?? [])
+  const home = homeOfHolder(context, offer, holdings.rows, wish.kind, isGranted)
   if (home !== null) return refuseUngranted(context, wish.naming(home)) ?? wish.naming(home)
-  if (own === null) return TOO_MANY
 
+  // An inner network may have its parent's first and last address, which do not count as free.
+  const isNotFull = (node: NetworkNode) =>
+    wish.kind === 'network' || offeredSpace(node).freeCount > 0n
   const offered: NetworkNode[] = []
   let obstacle: Refused | null = null
+  const commandFor = (node: NetworkNode): Plain | null => {
+    const room = wish.hasRoom(node)
+    if (room === false) return null
+    const command = wish.naming(node)
+    const refused = refuseUngranted(context, command) ?? (room === true ? null : room)
+    obstacle ??= refused
+    return refused === null ? command : null
+  }
   for (const round of offer.wider === undefined ? [offer] : [offer, offer.wider]) {
-    const examined = round.examined()
-    if (examined === null) return obstacle ?? TOO_MANY
     const wasTried = (node: NetworkNode) => round !== offer && offer.test.matches(node)
     const isOffered = (node: NetworkNode) =>
       round.test.matches(node) && !wasTried(node) && isGranted(node)
-    // An inner network may have its parent's first and last address, which do not count as free.
-    const notFull = examined.filter(
-      node => wish.kind === 'network' || offeredSpace(node).freeCount > 0n,
-    )
-    for (const node of notFull.sort(round.order)) {
-      const room = isOffered(node) && isOpen(node, wish.kind) && wish.hasRoom(node)
-      if (room === false) continue
-      const command = wish.naming(node)
-      const refused = refuseUngranted(context, command) ?? (room === true ? null : room)
-      if (refused === null) return command
-      obstacle ??= refused
+    const examined = round.examined()
+    if (examined !== null) {
+      for (const node of examined.filter(isNotFull).sort(round.order)) {
+        const command = isOffered(node) && isOpen(node, wish.kind) && commandFor(node)
+        if (command) return command
+      }
+      offered.push(...examined.filter(isOffered))
+      continue
     }
-    offered.push(...examined.filter(isOffered))
+    // Unless all of the holder's addresses are known, a scan could give it a second one.
+    if (round.scan === undefined || !holdings.isComplete) return obstacle ?? TOO_MANY
+    let tried = 0
+    for (const node of round.scan()) {
+      spendReads(context, 'networks', 1)
+      if (readsSpent(context, 'networks') > READS_MAX) return obstacle ?? SCAN_TOO_LONG
+      if (!isOffered(node)) continue
+      offered.push(node)
+      if (!isNotFull(node) || !isOpen(node, wish.kind)) continue
+      tried += 1
+      if (tried > NETWORKS_EXAMINED_MAX) return obstacle ?? TOO_MANY
+      const command = commandFor(node)
+      if (command !== null) return command
+    }
   }
   if (obstacle !== null) return obstacle
   const networks = offered.filter(node => isOpen(node, wish.kind)).length
@@ -84,19 +104,16 @@ function isOpen(node: NetworkNode, kind: Wish<Command>['kind']): boolean {
 function homeOfHolder(
   context: CommandContext,
   offer: Offer,
-  { holder, kind }: Wish<Command>,
+  holdings: readonly HolderRow[],
+  kind: HolderRow['kind'],
   isGranted: (node: NetworkNode) => boolean,
 ): NetworkNode | null {
-  if (holder === undefined) return null
   // What it got from an inheriting network stays its own when another network has room again.
   const { test, order } = offer.wider ?? offer
-  const examined = () => offer.wider?.examined() ?? offer.examined() ?? []
   const outwards = (nodes: readonly NetworkNode[]) => [
     ...new Set(nodes.flatMap(({ parent }) => parent ?? [])),
   ]
-  const places = holdingsOf(context, holder, kind, examined).flatMap(
-    row => context.space.node(row.placeId) ?? [],
-  )
+  const places = holdings.flatMap(row => context.space.node(row.placeId) ?? [])
   // An inner network that was made since may have adopted it.
   for (
     let nodes = kind === 'network' ? outwards(places) : places;
@@ -114,21 +131,22 @@ function homeOfHolder(
 /** A name such as `gateway` may hold an address in every network. It is then looked up only in those that are examined. */
 function holdingsOf(
   context: CommandContext,
-  name: string,
-  kind: HolderRow['kind'],
+  { holder: name, kind }: Wish<Command>,
   examined: () => readonly NetworkNode[],
-): readonly HolderRow[] {
+): { readonly rows: readonly HolderRow[]; readonly isComplete: boolean } {
+  if (name === undefined) return { rows: [], isComplete: true }
   const { holders } = context.rows
   if (kind === 'network') {
     const all = holders.named(name, kind, null)
     spendReads(context, 'networks', all.length)
-    return all
+    return { rows: all, isComplete: true }
   }
   for (const limit of HOLDING_PAGES) {
     const page = holders.page({ name, kind, placeId: 0, id: 0 }, null, limit)
     const own = page.filter(row => row.name === name && row.kind === kind)
     spendReads(context, 'networks', own.length)
-    if (own.length < limit) return own
+    if (own.length < limit) return { rows: own, isComplete: true }
   }
-  return examined().flatMap(({ network }) => holders.named(name, kind, network.id))
+  const rows = examined().flatMap(({ network }) => holders.named(name, kind, network.id))
+  return { rows, isComplete: false }
 }

@@ -2,7 +2,7 @@
 import { DEFAULT_STATUS, isFailure, statusOf, tagValue } from '../../../lib/index.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
-import { type Cidr, networkRange, rangeContains } from '../../space/address/range.js'
+import { type Cidr, lastAddress, networkRange, rangeContains } from '../../space/address/range.js'
 import {
   type IsShown,
   labelValueOf,
@@ -17,7 +17,7 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { seenNetwork, seenVrfId } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
-import type { NetworkFilter } from './terms.js'
+import { NETWORKS_EXAMINED_MAX, type NetworkFilter } from './terms.js'
 import { type WantedLabel, wantedLabel } from './wanted-label.js'
 
 type Place = { readonly vrfId: number; readonly cidr: Cidr | null; readonly parent: Cidr | null }
@@ -112,8 +112,7 @@ export class NetworkSearch {
     }
     if (fewest !== null && parent === null) return fewest
     const isUnbounded = conditions.length + inherited.length === 0 && !parent
-    const whole = this.#families.map(family => ({ family, first: 0n, prefixLength: 0 }))
-    for (const cidrs of [parent && [parent], bounds, isUnbounded ? whole : null]) {
+    for (const cidrs of [parent && [parent], bounds, isUnbounded ? this.#wholeSpace() : null]) {
       const trees = cidrs
         ?.filter(one => this.#families.includes(one.family))
         .map(one => nodesWithin(space, vrfId, one))
@@ -122,6 +121,37 @@ export class NetworkSearch {
       fewest = (trees && unionOf(trees, limit)) ?? fewest
     }
     return fewest
+  }
+
+  /** Yields all networks that match, and others between them, lazily and in address order. */
+  *inAddressOrder(bounds: readonly Cidr[] | null): Generator<NetworkNode> {
+    let previous: Cidr | null = null
+    for (const cidr of this.#smallestCover(bounds).toSorted(compareCidrs)) {
+      if (previous?.family === cidr.family && cidr.first <= lastAddress(previous)) continue
+      previous = cidr
+      yield* nodesWithin(this.context.space, this.place.vrfId, cidr)
+    }
+  }
+
+  /** CIDRs that contain every match: the parent, the bounds, or the networks that pass on the tenant or site. */
+  #smallestCover(bounds: readonly Cidr[] | null): readonly Cidr[] {
+    const { parent } = this.place
+    const owners = this.#labels
+      .filter(label => this.#mayBeInherited(label))
+      .map(({ key, value }) =>
+        unionOf(this.#setsOf([labelTerm(key, value)]), NETWORKS_EXAMINED_MAX),
+      )
+      .map(nodes => nodes?.map(node => node.network))
+    let smallest = this.#wholeSpace()
+    for (const cidrs of [parent && [parent], bounds, ...owners]) {
+      const cover = cidrs?.filter(one => this.#families.includes(one.family))
+      if (cover && addressCountOf(cover) < addressCountOf(smallest)) smallest = cover
+    }
+    return smallest
+  }
+
+  #wholeSpace(): readonly Cidr[] {
+    return this.#families.map(family => ({ family, first: 0n, prefixLength: 0 }))
   }
 
   /** For each condition that has an index, the sets of the networks that meet it. */
@@ -151,6 +181,16 @@ export class NetworkSearch {
       }
     return sets
   }
+}
+
+/** IPv4 comes first, and a network comes before those inside it. */
+export function compareCidrs(a: Cidr, b: Cidr): number {
+  if (a.family !== b.family) return a.family - b.family
+  return a.first === b.first ? a.prefixLength - b.prefixLength : a.first < b.first ? -1 : 1
+}
+
+function addressCountOf(cidrs: readonly Cidr[]): bigint {
+  return cidrs.reduce((sum, cidr) => sum + lastAddress(cidr) - cidr.first + 1n, 0n)
 }
 
 function readCidr(field: string, text: string | null): Cidr | Refused | null {

@@ -1,6 +1,6 @@
 // The networks that a command offers, by a list or by a filter, in one form.
 import { isFailure, lazy } from '../../../lib/index.js'
-import { INHERIT_VERSION } from '../../records/command-versions.js'
+import { INHERIT_VERSION, WIDE_FILTER_VERSION } from '../../records/command-versions.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { Level } from '../access/entities.js'
@@ -9,12 +9,14 @@ import { sees } from '../access/touch.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
 import { spendReads } from '../read-budget.js'
-import { NetworkSearch } from './network-search.js'
+import { compareCidrs, NetworkSearch } from './network-search.js'
 import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
 
 export type Offer = {
   /** In no fixed order; null if they are too many. They are found, and paid for, when first asked. */
   readonly examined: () => readonly NetworkNode[] | null
+  /** Replaces `examined` if there are too many. It yields in address order, and the caller must bound the work. */
+  readonly scan?: () => Iterable<NetworkNode>
   readonly test: Pick<NetworkSearch, 'matches' | 'matchesInAnyStatus'>
   readonly order: (a: NetworkNode, b: NetworkNode) => number
   /** These and then the networks that only inherit the filter's tenant or site. */
@@ -32,15 +34,19 @@ export function offerOf(
   const search = NetworkSearch.of(context, filter)
   if (isFailure(search)) return search
   const bounds = grantedCidrs(context, search.place.vrfId, level)
-  const examinedBy = (one: NetworkSearch) =>
-    examinedOnce(context, () => one.candidates(NETWORKS_EXAMINED_MAX, bounds))
-  const offer = { examined: examinedBy(search), test: search, order: byAddress }
+  const offerBy = (one: NetworkSearch): Offer => ({
+    examined: examinedOnce(context, () => one.candidates(NETWORKS_EXAMINED_MAX, bounds)),
+    ...(context.version >= WIDE_FILTER_VERSION && { scan: () => one.inAddressOrder(bounds) }),
+    test: one,
+    order: byAddress,
+  })
+  const offer = offerBy(search)
   if (!mayInherit || context.version < INHERIT_VERSION) return offer
   const wider = search.withInherited(network => sees(context, placeOfNetwork(network)))
   if (wider === null) return offer
   const rankOf = (node: NetworkNode) => (search.matchesInAnyStatus(node) ? 0 : 1)
   const order: Offer['order'] = (a, b) => rankOf(a) - rankOf(b) || byAddress(a, b)
-  return { ...offer, wider: { examined: examinedBy(wider), test: wider, order } }
+  return { ...offer, wider: { ...offerBy(wider), order } }
 }
 
 function examinedOnce(context: CommandContext, find: Offer['examined']): Offer['examined'] {
@@ -79,7 +85,6 @@ function grantedCidrs(
   return rights.reach(level).cidrs.get(vrfId) ?? []
 }
 
-function byAddress({ network: a }: NetworkNode, { network: b }: NetworkNode): number {
-  if (a.family !== b.family) return a.family - b.family
-  return a.first === b.first ? a.prefixLength - b.prefixLength : a.first < b.first ? -1 : 1
+function byAddress(a: NetworkNode, b: NetworkNode): number {
+  return compareCidrs(a.network, b.network)
 }
