@@ -114,7 +114,7 @@ export {
 } from './features/cluster/invitations.js'
 export { knownAddressOf, unknownAddressOf } from './features/cluster/unknown-address.js'
 export * from './features/dhcp/commands.js'
-export { SELECTIONS_MAX } from './features/dhcp/dhcp-wires.js'
+export { RELAYS_MAX, relaysMaxAt, SELECTIONS_MAX } from './features/dhcp/dhcp-wires.js'
 export * from './features/dhcp/fill.js'
 export type { TakenOver } from './features/dhcp/take-over-preview.js'
 export * from './features/failures/entities.js'

@@ -6,6 +6,8 @@ import {
   type MemberDhcp,
   PROMISE_VERSION,
   parseIpv4,
+  RELAYS_MAX,
+  relaysMaxAt,
   SELECTIONS_MAX,
 } from '../ledger/index.js'
 import { type Log, SETTINGS_VERSION } from '../lib/index.js'
@@ -24,6 +26,12 @@ export function startDhcpReport(service: Service, server: DhcpServer | null, log
   let timer: NodeJS.Timeout | null = null
   let isStopped = false
   let refused: MemberDhcp | null = null
+  const relayCount = server?.wires().relays.length ?? 0
+  if (relayCount > RELAYS_MAX)
+    log.warn(
+      { entries: relayCount, max: RELAYS_MAX },
+      'dhcp.relays is too long to report in full, so other nodes may show scopes as not served by this node; combine addresses into CIDRs',
+    )
 
   /** null while it cannot be reported. */
   const recorded = (): MemberDhcp | null => {
@@ -76,7 +84,7 @@ function reportOf(service: Service, server: DhcpServer | null, old: MemberDhcp):
     ...(selections.length > 0 && { selections }),
     addresses,
     wires: now.wires.slice(0, ENTRIES_MAX),
-    relays: now.relays.slice(0, ENTRIES_MAX),
+    relays: now.relays.slice(0, relaysMaxAt(commandVersionOf(service))),
     canProbe: now.canProbe,
     allAnswer: now.allAnswer.toSorted((a, b) => a - b).slice(0, ENTRIES_MAX),
   }
@@ -85,8 +93,7 @@ function reportOf(service: Service, server: DhcpServer | null, old: MemberDhcp):
 /** One for each scope. Those from before a restart stay, while their relays are trusted. */
 function selectionsOf(service: Service, old: MemberDhcp, now: MemberDhcp): string[] {
   const all = [...(old.selections ?? []), ...(now.selections ?? [])]
-  const version = service.nodeView.reads.cluster()?.commandVersion ?? 1
-  if (all.length === 0 || version < SETTINGS_VERSION) return []
+  if (all.length === 0 || commandVersionOf(service) < SETTINGS_VERSION) return []
   const isRelay = allowList(now.relays)
   const byScope = new Map<number, string>()
   for (const pair of all) {
@@ -95,4 +102,8 @@ function selectionsOf(service: Service, old: MemberDhcp, now: MemberDhcp): strin
     if (id !== null && !byScope.has(id) && isRelay(relay)) byScope.set(id, pair)
   }
   return [...byScope.values()].slice(0, SELECTIONS_MAX)
+}
+
+function commandVersionOf(service: Service): number {
+  return service.nodeView.reads.cluster()?.commandVersion ?? 1
 }

@@ -14,6 +14,7 @@ import {
   wirePlaceOf,
 } from '../ledger/index.js'
 import type { Access } from './access.js'
+import { relaysOverlapping, type Span } from './dhcp-relays.js'
 import { peerTimeoutMs } from './members/peer-timeout.js'
 import type { Service } from './service.js'
 
@@ -149,20 +150,15 @@ function reportsOf({ nodeView, cluster, internal }: Service): Reported[] {
 }
 
 /** Every scope is compared with the same lists, so each list is parsed only once. A list that changes is replaced. */
-function cachedParser<Item>(
-  parse: (text: string) => Item | Item[],
-): (texts: readonly string[] | undefined) => readonly Item[] {
-  const cache = new WeakMap<readonly string[], readonly Item[]>()
-  return texts => {
-    if (texts === undefined) return []
-    const items = cache.get(texts) ?? texts.flatMap(parse)
-    cache.set(texts, items)
-    return items
-  }
-}
+const parsedLinks = new WeakMap<readonly string[], readonly number[]>()
 
-const linksOf = cachedParser<number>(pair => parseIpv4(pair.replace(/ .*/, '')))
-const relaySpansOf = cachedParser<Span>(relay => (relay.includes(':') ? [] : spanOfRelay(relay)))
+function linksOf(selections: readonly string[] | undefined): readonly number[] {
+  if (selections === undefined) return []
+  const links =
+    parsedLinks.get(selections) ?? selections.map(pair => parseIpv4(pair.replace(/ .*/, '')))
+  parsedLinks.set(selections, links)
+  return links
+}
 
 function serverOf(access: Asker, network: Network, report: Reported): ScopeServer | null {
   const { service, sight } = access
@@ -180,12 +176,7 @@ function serverOf(access: Asker, network: Network, report: Reported): ScopeServe
     const isShown = sight === null || scopeIdAt(service, parseIpv4(onWire)) === network.id
     return { nodeId, address: isShown ? onWire : null, via: 'wire', canProbe }
   }
-  // Comparing plain numbers first keeps a long list of relays cheap.
-  const lowest = Math.min(...spans.map(({ first }) => first))
-  const highest = Math.max(...spans.map(({ last }) => last))
-  const relays = relaySpansOf(report.relays).filter(
-    ({ first, last }) => first <= highest && lowest <= last,
-  )
+  const relays = spans.flatMap(span => relaysOverlapping(report.relays, span))
   const isRelayed =
     report.links.some(isOnWire) ||
     relays.some(
@@ -199,16 +190,6 @@ function serverOf(access: Asker, network: Network, report: Reported): ScopeServe
   const [address] = addresses
   if (address === undefined || !isRelayed) return null
   return { nodeId, address: sight === null ? address : null, via: 'relay', canProbe }
-}
-
-type Span = { readonly first: number; readonly last: number }
-
-/** @param relay an address or CIDR of `dhcp.relays` */
-function spanOfRelay(relay: string): Span {
-  const [address = '', length = '32'] = relay.split('/')
-  const size = 2 ** (32 - Number(length))
-  const first = Math.floor(parseIpv4(address) / size) * size
-  return { first, last: first + size - 1 }
 }
 
 function mayRelay(service: Service, network: Network, { first, last }: Span): boolean {

@@ -1,6 +1,6 @@
 // What a scope says of who serves it, of probing and of its fullness, and the warnings about its ranges.
 import type { Test } from 'tap'
-import type { MemberDhcp } from '../../src/ledger/index.js'
+import { type MemberDhcp, RELAYS_MAX } from '../../src/ledger/index.js'
 import { t } from '../support/tap.js'
 import { lease } from './dhcp-leases.js'
 import { leaderlessFollower } from './harness.js'
@@ -50,6 +50,21 @@ t.test('a scope is served only from its wire or through a relay in it', async t 
   t.has(await read(), { served: false }, 'which also takes the relays in it')
   report({ wires: elsewhere, relays: ['10.1.2.1/32'] })
   t.has((await anna(`GET ${DHCP}`)).json.served_by, [{ node_id: 1, address: null }])
+})
+
+t.test('every entry of a long list of relays counts', async t => {
+  const { report, read } = await start(t)
+  const others = Array.from({ length: RELAYS_MAX - 1 }, (_, n) => `10.${(n >> 8) * 2}.${n & 255}.1`)
+  for (const [relay, served] of [
+    ['10.1.1.0/24', false],
+    ['10.1.2.0', true],
+    ['10.1.2.255', true],
+    ['10.1.3.0', false],
+    ['10.1.0.0/22', true],
+  ] as const) {
+    report({ wires: ['192.0.2.1/24'], relays: [...others, relay] })
+    t.has(await read(), { served }, relay)
+  }
 })
 
 t.test(

@@ -46,3 +46,17 @@ export function promise(id: number, n: number, seconds: number) {
 export function setHost(id: number, set: AllocationFacts) {
   return { type: 'allocation.update', id, ifRevision: null, set } as const
 }
+
+/** Node 1 reports this many relays. */
+export function reportRelays(count: number): Command<'dhcp.wires'> {
+  const relays = Array.from({ length: count }, (_, n) => `10.${n >> 8}.${n & 255}.1`)
+  return {
+    type: 'dhcp.wires',
+    nodeId: 1,
+    addresses: [],
+    wires: [],
+    relays,
+    canProbe: true,
+    allAnswer: [],
+  }
+}

@@ -4,23 +4,31 @@ import { because } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, refuse } from '../../core/decision.js'
+import { MANY_RELAYS_VERSION } from '../../records/command-versions.js'
 import { parseAddress } from '../../space/address/address-text.js'
 
 const ADDRESSES_MAX = 256
 export const SELECTIONS_MAX = 1024
+export const RELAYS_MAX = 16_384
+
+/** How many entries of `dhcp.relays` a node can report at this command version. */
+export function relaysMaxAt(version: number): number {
+  return version < MANY_RELAYS_VERSION ? ADDRESSES_MAX : RELAYS_MAX
+}
 
 /** It is no part of history: nobody did anything. */
 export function recordWires(
-  { rows, state }: CommandContext,
+  { rows, state, version }: CommandContext,
   command: Command<'dhcp.wires'>,
 ): Decision {
   const { nodeId, addresses, wires, relays, canProbe, allAnswer, selections = [] } = command
   const { cluster } = state
   if (!cluster?.members.some(member => member.nodeId === nodeId))
     return refuse({ code: 'member-not-found', nodeId })
-  for (const [field, list] of Object.entries({ addresses, wires, relays, allAnswer }))
-    if (list.length > ADDRESSES_MAX)
-      return invalid(field, list.length, `must have at most ${ADDRESSES_MAX} entries`)
+  for (const [field, list] of Object.entries({ addresses, wires, relays, allAnswer })) {
+    const max = field === 'relays' ? relaysMaxAt(version) : ADDRESSES_MAX
+    if (list.length > max) return invalid(field, list.length, `must have at most ${max} entries`)
+  }
   if (selections.length > SELECTIONS_MAX)
     return invalid('selections', selections.length, `must have at most ${SELECTIONS_MAX} entries`)
   const isIpv4 = (text: string) => parseAddress(text.replace(/\/\d\d?$/, ''))?.family === 4
