@@ -17,17 +17,18 @@ export function importRow(set: Partial<Import> = {}): Import {
 }
 
 export function testImportRows(withRows: WithRows): void {
-  withRows('the oldest import that is not under way is found', (t, { rows }) => {
+  withRows('imports are listed newest first, then by uid', (t, { rows }) => {
     const { imports } = rows.imports
-    t.equal(imports.oldestIdle(), null)
+    t.strictSame(imports.newest(), [])
     imports.save(importRow({ uid: 'a', state: 'applying' }))
     imports.save(importRow({ uid: 'b', state: 'undoing' }))
     imports.save(importRow({ uid: 'd', createdMs: 20 }))
     imports.save(importRow({ uid: 'c', createdMs: 20, state: 'applied' }))
-    t.strictSame(imports.oldestIdle(), importRow({ uid: 'c', createdMs: 20, state: 'applied' }))
-    imports.save(importRow({ uid: 'c', createdMs: 30 }))
-    t.equal(imports.oldestIdle()?.uid, 'd')
-    t.equal(imports.count(), 4)
+    t.strictSame(imports.newest()[0], importRow({ uid: 'c', createdMs: 20, state: 'applied' }))
+    t.strictSame(
+      imports.newest().map(({ uid }) => uid),
+      ['c', 'd', 'a', 'b'],
+    )
   })
 
   withRows('deleting the parts of one import leaves the others', (t, { rows }) => {

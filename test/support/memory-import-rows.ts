@@ -7,22 +7,8 @@ class MemoryImports extends MemoryRecordRows<Import, string> {
     super(({ uid }) => uid)
   }
 
-  count(): number {
-    return this.map.size
-  }
-
   newest(): Import[] {
     return this.all().sort((a, b) => b.createdMs - a.createdMs || (a.uid < b.uid ? -1 : 1))
-  }
-
-  oldestIdle(userId?: number): Import | null {
-    const idle = this.all()
-      .filter(one => userId === undefined || one.userId === userId)
-      .filter(({ state }) => state !== 'applying' && state !== 'undoing')
-    const [oldest = null] = idle.sort(
-      (a, b) => a.createdMs - b.createdMs || a.revision - b.revision || (a.uid < b.uid ? -1 : 1),
-    )
-    return oldest
   }
 }
 

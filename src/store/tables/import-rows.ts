@@ -17,28 +17,13 @@ export class SqliteImportRows implements ImportRows {
 }
 
 class ImportTable extends RecordTable<Import, string> {
-  readonly #countAll = this.prepareCount<[]>('')
-  readonly #oldest: PreparedSelect<[number | null, number | null], Import>
   readonly #underWay: PreparedSelect<[number], Import>
   readonly #newest: PreparedSelect<[], Import>
 
   constructor(db: Database) {
     super(db, storedTables.imports)
-    this.#oldest = this.select(
-      `WHERE state NOT IN ${UNDER_WAY} AND (? IS NULL OR user_id = ?)
-       ORDER BY created_ms, revision, uid LIMIT 1`,
-    )
     this.#underWay = this.select(`WHERE state IN ${UNDER_WAY} ORDER BY revision, uid LIMIT ?`)
     this.#newest = this.select('ORDER BY created_ms DESC, uid')
-  }
-
-  count(): number {
-    return this.#countAll()
-  }
-
-  /** The oldest import that is not being applied or undone. */
-  oldestIdle(userId: number | null = null): Import | null {
-    return this.#oldest.get(userId, userId)
   }
 
   underWay(limit: number): Import[] {

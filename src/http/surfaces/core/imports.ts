@@ -53,7 +53,7 @@ const createImport = defineRoute({
   id: 'createImport',
   tag,
   summary: 'Upload a file and preview its import, row by row',
-  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). A third field, \`included\`, has the files that a DHCP configuration or a zone file includes: JSON, [{path, content}], with the content in base64. No address or network changes until the import is applied. The last ${IMPORTS_MAX} imports are kept.`,
+  description: `Send the raw file, up to ${IMPORT_BYTES_MAX / 1024 / 1024} MiB: a spreadsheet, an export from another IPAM, or a DHCP or DNS server's file. Or send multipart/form-data with \`file\` and \`choices\`: JSON with the query's options, plus \`columns\` (header: meaning) and corrected \`cells\` ([{sheet, row, column, text}]). A third field, \`included\`, has the files that a DHCP configuration or a zone file includes: JSON, [{path, content}], with the content in base64. No address or network changes until the import is applied. The last ${IMPORTS_MAX} applied imports and the last ${IMPORTS_MAX} previews are kept.`,
   permission: 'update',
   scoped: true,
   file: true,

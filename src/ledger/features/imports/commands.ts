@@ -10,7 +10,7 @@ export const PART_STEPS_MAX = 250
 export const PART_CHARACTERS_MAX = 512 * 1024
 /** `about` is JSON that describes the import for display. */
 export const ABOUT_BYTES_MAX = 64 * 1024
-/** The most imports that a cluster keeps. At the limit, the oldest one not in progress is deleted. */
+/** A cluster keeps this many applied imports, and as many previews. The oldest one not in progress makes room. */
 export const IMPORTS_MAX = 50
 /** What a user's earlier imports may take beside a new one. The new one does not count, so the largest fits. */
 export const USER_IMPORT_BYTES_MAX = 512 * 2 ** 20

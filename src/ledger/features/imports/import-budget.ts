@@ -52,6 +52,15 @@ function canBeUndone({ state }: Import): boolean {
   return state === 'applied' || state === 'stopped'
 }
 
+export function isRunning({ state }: Import): boolean {
+  return state === 'applying' || state === 'undoing'
+}
+
+/** False for a preview and for an import that was undone, which can be deleted without losing an undo. */
+export function hasEffects(one: Import): boolean {
+  return canBeUndone(one) || isRunning(one)
+}
+
 function isUnderWay(one: Import, nowMs: number): boolean {
-  return one.state === 'applying' || one.state === 'undoing' || isBeingUploaded(one, nowMs)
+  return isRunning(one) || isBeingUploaded(one, nowMs)
 }

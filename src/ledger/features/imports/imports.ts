@@ -8,6 +8,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { isAdmin, isShownToToken, tokenOf, tokenOfRun } from '../../core/ownership.js'
+import { PREVIEW_LIMIT_VERSION } from '../../records/command-versions.js'
 import {
   ABOUT_BYTES_MAX,
   IMPORT_PARTS_MAX,
@@ -16,7 +17,7 @@ import {
   PART_CHARACTERS_MAX,
 } from './commands.js'
 import { type Import, type ImportState, partId } from './entities.js'
-import { importsToDrop } from './import-budget.js'
+import { hasEffects, importsToDrop, isRunning } from './import-budget.js'
 import { noExceptions } from './steps.js'
 
 export function createImport(context: CommandContext, command: Command<'import.create'>): Decision {
@@ -31,13 +32,11 @@ export function createImport(context: CommandContext, command: Command<'import.c
   const dropped = importsToDrop(context, importBytesOf(command))
   if (isFailure(dropped)) return dropped
   for (const old of dropped) remove(context, old.uid)
-  while (rows.imports.imports.count() >= IMPORTS_MAX) {
-    // Whoever depends on grants gives up their own first, and so cannot push out everybody else's.
-    const own = context.rights && rows.imports.imports.oldestIdle(context.rights.userId)
-    const oldest = own ?? rows.imports.imports.oldestIdle()
-    if (oldest === null) return refuse({ code: 'too-many-imports', max: IMPORTS_MAX })
-    remove(context, oldest.uid)
-  }
+  const full = makeRoomAmong(
+    context,
+    one => context.version < PREVIEW_LIMIT_VERSION || !hasEffects(one),
+  )
+  if (full !== null) return full
   rows.imports.parts.save(newPart(uid, 0, command))
   rows.imports.imports.save({
     uid,
@@ -88,6 +87,10 @@ export function applyImport(context: CommandContext, { uid }: Command<'import.ap
   // If all steps have run, it was an undo that stopped, and only the undo can be resumed.
   if (found.state === 'stopped' && found.taken === found.stepCount && found.stepCount > 0)
     return refuse({ code: 'import-state', uid, state: found.state })
+  if (found.state === 'planned' && context.version >= PREVIEW_LIMIT_VERSION) {
+    const full = makeRoomAmong(context, hasEffects)
+    if (full !== null) return full
+  }
   // If the import is already running or applied, this does nothing.
   if (found.state === 'planned' || found.state === 'stopped') begin(context, found, 'applying')
   return done()
@@ -121,6 +124,24 @@ function begin(context: CommandContext, found: Import, state: ImportState): void
     endedMs: null,
     revision,
   })
+}
+
+/** Deletes the oldest of the counted imports until one more fits within `IMPORTS_MAX`. */
+function makeRoomAmong(
+  context: CommandContext,
+  isCounted: (one: Import) => boolean,
+): Refused | null {
+  const counted = context.rows.imports.imports.newest().filter(isCounted)
+  const excess = counted.length + 1 - IMPORTS_MAX
+  if (excess <= 0) return null
+  // Whoever depends on grants gives up their own first, and so cannot push out everybody else's.
+  const rankOf = ({ userId }: Import) => (userId === context.rights?.userId ? 0 : 1)
+  const idle = counted
+    .filter(one => !isRunning(one))
+    .sort((a, b) => rankOf(a) - rankOf(b) || a.createdMs - b.createdMs || a.revision - b.revision)
+  if (idle.length < excess) return refuse({ code: 'too-many-imports', max: IMPORTS_MAX })
+  for (const { uid } of idle.slice(0, excess)) remove(context, uid)
+  return null
 }
 
 function remove({ rows }: CommandContext, uid: string): void {

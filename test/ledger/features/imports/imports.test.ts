@@ -8,6 +8,7 @@ import {
   type Import,
   type ImportCommand,
   type ImportExceptions,
+  PREVIEW_LIMIT_VERSION,
   partId,
 } from '../../../../src/ledger/index.js'
 import { t } from '../../../support/tap.js'
@@ -232,8 +233,8 @@ t.test('an import is private to its user, and stops if that user is deactivated'
   t.end()
 })
 
-t.test('beyond the limit, the oldest import that is not running is deleted', t => {
-  const world = new World()
+t.test('earlier command versions delete the oldest import that is not running', t => {
+  const world = new World(true, PREVIEW_LIMIT_VERSION - 1)
   const uid = (at: number) => `import-${at}`
   for (let at = 0; at < IMPORTS_MAX; at++) world.result(create([], { uid: uid(at) }))
   world.result({ type: 'import.apply', uid: uid(0) })
@@ -242,4 +243,26 @@ t.test('beyond the limit, the oldest import that is not running is deleted', t =
   t.equal(world.rows.imports.parts.byKey(partId(uid(1), 0)), null)
   t.match(storedImport(world, uid(0)), { state: 'applying' })
   t.end()
+})
+
+t.test('a preview evicts only previews, and applying one evicts an applied import', async t => {
+  const world = new World()
+  const uidsOf = (name: string) => Array.from({ length: IMPORTS_MAX }, (_, at) => `${name}-${at}`)
+  const applied = uidsOf('applied')
+  const previews = uidsOf('preview')
+  const evicted = () => [...applied, ...previews].filter(uid => storedImport(world, uid) === null)
+  for (const uid of applied) {
+    world.result(create([], { uid }))
+    world.result({ type: 'import.apply', uid })
+  }
+  for (const uid of previews) world.result(create([], { uid }))
+  t.match(world.refusal({ type: 'import.apply', uid: 'preview-0' }), { code: 'too-many-imports' })
+  for (const uid of applied.slice(1))
+    world.result({ type: 'import.advance', uid, part: 0, step: 0 })
+  world.result(create([]))
+  t.same(evicted(), ['preview-0'])
+  for (const attempt of ['the running import stays', 'a retry evicts nothing']) {
+    world.result({ type: 'import.apply', uid: UID })
+    t.same(evicted(), ['applied-1', 'preview-0'], attempt)
+  }
 })
