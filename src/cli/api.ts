@@ -47,4 +47,13 @@ export function isUnknownPath(error: unknown): boolean {
   return error instanceof RefusedError && Object(error.body).reason === 'no-such-path'
 }
 
+/**
+ * For a request whose filters only save work. An older server refuses a filter that it lacks, and any server may
+ * refuse a value; the caller then reads the unfiltered list, which reports any real mistake.
+ */
+export function nullIfUnsupported(error: unknown): null {
+  if (isUnknownPath(error) || (error instanceof RefusedError && error.status === 400)) return null
+  throw error
+}
+
 export type WatchEvent = Lacking<Api.WatchEvent, 'details'>

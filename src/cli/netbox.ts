@@ -1,7 +1,7 @@
 // Downloads the data of a running NetBox as a single import file.
 
 import { setTimeout as wait } from 'node:timers/promises'
-import { describeConnectionError, send } from '../client/index.js'
+import { describeConnectionError, describeTimeout, IdleTimeout, send } from '../client/index.js'
 import { CommandError, exitCodes, UsageError } from './errors.js'
 
 export type NetBox = {
@@ -204,15 +204,16 @@ async function fetchPatiently(address: URL, request: Request, onProgress: (text:
 }
 
 async function fetchText(address: URL, request: Request) {
+  const idle = new IdleTimeout(PAGE_TIMEOUT_MS)
+  const { signal } = idle
   try {
-    const signal = AbortSignal.timeout(PAGE_TIMEOUT_MS)
     const { status, headers, body } = await send(address, { ...request, signal })
-    const chunks: Buffer[] = []
-    for await (const chunk of body) chunks.push(chunk as Buffer)
+    const chunks: Uint8Array[] = []
+    for await (const chunk of idle.watch(body)) chunks.push(chunk)
     return { status, headers, text: Buffer.concat(chunks).toString() }
   } catch (error) {
     throw new CommandError(
-      `${address.origin} cannot be read: ${describeConnectionError(error, '', '--ca')}`,
+      `${address.origin} cannot be read: ${describeTimeout(signal) ?? describeConnectionError(error, '', '--ca')}`,
       exitCodes.unreachable,
     )
   }

@@ -1,6 +1,7 @@
 // Finds the network in which an address, or a network that is yet to be made, lies.
 import { BlockList } from 'node:net'
 import type { Api, Client } from '../client/index.js'
+import { nullIfUnsupported } from './api.js'
 import { familyOf } from './parse.js'
 
 /** @param inner an address or a CIDR */
@@ -13,12 +14,19 @@ export function cidrHolds(cidr: string, inner: string): boolean {
   return Number(length) <= Number(innerLength) && block.check(address, family)
 }
 
-/** The innermost one. It reads the whole tree, so it is for rare cases. */
+/** The innermost one. An older server has to send its whole tree. */
 export async function readNetworkAround(
   client: Client,
   vrf: string,
   inner: string,
-): Promise<Api.NetworkInTree | undefined> {
-  const tree = await client.call({ method: 'GET', path: '/api/v1/networks/tree', query: { vrf } })
-  return tree.findLast(({ cidr }) => cidrHolds(cidr, inner))
+): Promise<Api.Network | Api.NetworkInTree | undefined> {
+  const query = { vrf, contains: inner.trim() }
+  const around = await client
+    .call({ method: 'GET', path: '/api/v1/networks', query })
+    .catch(nullIfUnsupported)
+  const lengthOf = ({ cidr }: Api.Network): number => Number(cidr.split('/')[1])
+  const outermostFirst =
+    around?.toSorted((a, b) => lengthOf(a) - lengthOf(b)) ??
+    (await client.call({ method: 'GET', path: '/api/v1/networks/tree', query: { vrf } }))
+  return outermostFirst.findLast(({ cidr }) => cidrHolds(cidr, inner))
 }

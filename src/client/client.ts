@@ -1,6 +1,7 @@
 // The API's HTTP client. Tries the servers in order until one responds. Every write carries an Idempotency-Key, so it
 // can be retried on another server if the connection breaks.
 import { escapeControls } from '../lib/index.js'
+import { describeTimeout, IdleTimeout } from './idle-timeout.js'
 import { describeConnectionError, type HttpAnswer, mayHaveArrived, send } from './request.js'
 import { readTokenFile } from './token-file.js'
 import type {
@@ -28,7 +29,7 @@ export type ClientOptions = {
    * changed nothing, and stays with the one that answered.
    */
   readonly failover?: boolean
-  /** Timeout per attempt; default: 30 seconds. */
+  /** How long a server may be silent, before or during its response; default: 30 seconds. */
   readonly timeoutMs?: number
   /** Trusted CA certificates in PEM; default: the system's. */
   readonly ca?: string | null
@@ -73,6 +74,9 @@ export type Stream = {
   /** Throws UnreachableError if the response is cut short. */
   readonly body: AsyncIterable<Uint8Array>
 }
+
+/** Reading the body throws UnreachableError if it is cut short or times out. */
+type Response = Omit<HttpAnswer, 'body'> & Pick<Stream, 'body'>
 
 const PAGE_ROWS = 1000
 const TIMEOUT_MS = 30_000
@@ -125,7 +129,10 @@ export class Client {
     request: ApiRequest,
   ): Promise<{ answer: Body; status: number; revision: number; link: string }> {
     const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs ?? TIMEOUT_MS
-    const response = await this.#send(request, () => AbortSignal.timeout(timeoutMs))
+    const response = await this.#send(
+      request,
+      () => new IdleTimeout(timeoutMs, request.totalTimeoutMs),
+    )
     const text = await textOf(response)
     if (response.status >= 300) throw refusedError(request, response, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)
@@ -170,11 +177,11 @@ export class Client {
     const response = await this.#send(request, () => signal)
     if (response.status >= 300) throw refusedError(request, response, await textOf(response))
     const header = (name: string) => response.headers[name]?.toString() ?? null
-    return { header, body: chunksOf(response) }
+    return { header, body: response.body }
   }
 
-  /** @param newSignal called for each server, so that one that hangs does not use up the time of the others */
-  async #send(request: ApiRequest, newSignal: () => AbortSignal): Promise<HttpAnswer> {
+  /** @param newLimit called for each server, so that one that hangs does not use up the time of the others */
+  async #send(request: ApiRequest, newLimit: () => IdleTimeout | AbortSignal): Promise<Response> {
     const { method } = request
     const { ca = null, caOptionName, failover = false } = this.#options
     const body = request.file ?? (request.body === undefined ? null : JSON.stringify(request.body))
@@ -186,13 +193,19 @@ export class Client {
     let refusal: { readonly server: string; readonly error: RefusedError } | null = null
     let doubted: string | null = null
     for (const server of servers) {
-      const signal = newSignal()
+      const limit = newLimit()
+      const idle = limit instanceof IdleTimeout ? limit : null
+      const signal = limit instanceof IdleTimeout ? limit.signal : limit
       if (signal.aborted) break
       const hasNext = failover && server !== servers.at(-1)
       const connectTimeoutMs = hasNext ? CONNECT_TIMEOUT_MS : undefined
       try {
         const sent = { method, headers, body, signal, ca, connectTimeoutMs }
-        const response = await send(urlOf(server, request), sent)
+        const answer = await send(urlOf(server, request), sent)
+        const response = {
+          ...answer,
+          body: chunksOf(idle?.watch(answer.body) ?? answer.body, signal),
+        }
         if (response.status !== 503 || (!failover && doubted === null)) {
           if (failover) this.#prefer(server)
           return response
@@ -203,6 +216,7 @@ export class Client {
         // Any other node would take as long, or could hide that the write may yet be applied.
         if (!failover || !isUnchanged || reason === 'timeout') break
       } catch (error) {
+        idle?.stop()
         failures.push(`${server}: ${describeConnectionError(error, server, caOptionName)}`)
         timedOut ||= signal.aborted
         if (method !== 'GET' && mayHaveArrived(error)) doubted = server
@@ -242,7 +256,7 @@ function inDoubt({ status, path, body, reason }: RefusedError, server: string): 
 }
 
 /** An answer without an object for a body has them in a header. */
-function warningsOf({ headers }: HttpAnswer, answer: unknown): readonly Api.Warning[] {
+function warningsOf({ headers }: Response, answer: unknown): readonly Api.Warning[] {
   const header = headers['ipam-warnings']
   if (typeof header === 'string') return JSON.parse(header)
   const { warnings } = (answer ?? {}) as { readonly warnings?: unknown }
@@ -274,16 +288,20 @@ function exactNumber(text: string): number | bigint {
 }
 
 /** @throws UnreachableError if the response is cut short */
-async function textOf(response: HttpAnswer): Promise<string> {
+async function textOf(response: Response): Promise<string> {
   const chunks: Uint8Array[] = []
-  for await (const chunk of chunksOf(response)) chunks.push(chunk)
+  for await (const chunk of response.body) chunks.push(chunk)
   return Buffer.concat(chunks).toString()
 }
 
-async function* chunksOf({ body }: HttpAnswer): AsyncIterable<Uint8Array> {
+async function* chunksOf(body: Stream['body'], signal: AbortSignal): AsyncIterable<Uint8Array> {
   try {
     yield* body
   } catch (error) {
+    // Node reports the client's own abort as ECONNRESET, which would blame the server.
+    const timeout = describeTimeout(signal)
+    if (timeout !== null)
+      throw new UnreachableError(`the response is incomplete (${timeout})`, true)
     throw new UnreachableError(`the response was cut off (${describeConnectionError(error)})`)
   }
 }
@@ -301,7 +319,7 @@ function urlOf(server: string, { path, params, query }: ApiRequest): URL {
 
 function refusedError(
   { path }: ApiRequest,
-  { status, headers }: HttpAnswer,
+  { status, headers }: Response,
   text: string,
 ): RefusedError {
   let message = text.trim()

@@ -9,4 +9,5 @@ export {
   type Stream,
   UnreachableError,
 } from './client.js'
+export { describeTimeout, IdleTimeout } from './idle-timeout.js'
 export { describeConnectionError, send } from './request.js'

@@ -63,7 +63,10 @@ export class Cluster {
       const client = this.#clients[position] as Client
       const timeoutMs = Math.max(1, Math.ceil(Math.min(ATTEMPT_MS, deadline - performance.now())))
       try {
-        const { answer } = await client.callWithHeaders<Answer>({ ...asked, timeoutMs })
+        const { answer } = await client.callWithHeaders<Answer>({
+          ...asked,
+          totalTimeoutMs: timeoutMs,
+        })
         this.#preferred = position
         return answer
       } catch (error) {

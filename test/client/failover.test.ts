@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import { type AddressInfo, createServer as createSilentServer, type Socket } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { Client } from '../../src/client/index.js'
 import { t } from '../support/tap.js'
@@ -84,4 +85,28 @@ t.test('a frozen node does not use up the time of a request', async t => {
   const client = new Client({ servers, failover: true, timeoutMs: 3_600_000 })
   await client.call(WRITE)
   t.equal(client.server, url)
+})
+
+t.test('a timeout measures silence, and is told apart from a broken connection', async t => {
+  const read = { method: 'GET', path: '/api/v1/vrfs' } as const
+  const clientOf = async (listener: RequestListener) =>
+    new Client({ servers: [(await serve(t, listener)).url], timeoutMs: 1000 })
+  const slow = await clientOf(async (_, response) => {
+    for (let chunk = 0; chunk < 30; chunk++) {
+      response.write(' ')
+      await sleep(50)
+    }
+    response.end('[]')
+  })
+  const stalled = await clientOf((_, response) => response.write('['))
+  const broken = await clientOf((_, response) => response.write('[', () => response.destroy()))
+  await Promise.all([
+    slow.call(read).then(rows => t.strictSame(rows, [])),
+    t.rejects(slow.call({ ...read, totalTimeoutMs: 300 }), { timedOut: true }),
+    t.rejects(stalled.call(read), {
+      message: /the client timed out: nothing arrived for 1 s/,
+      timedOut: true,
+    }),
+    t.rejects(broken.call(read), { message: /cut off/, timedOut: false }),
+  ])
 })

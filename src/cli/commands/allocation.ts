@@ -1,7 +1,8 @@
 // ipam release and list, and how commands describe an allocation.
 
 import { Command, Option } from 'commander'
-import type { Api, Client } from '../../client/index.js'
+import type { Api, ApiRequest, Client } from '../../client/index.js'
+import { nullIfUnsupported } from '../api.js'
 import { type BothOptions, takeOneOrBoth, withBothOption } from '../both-families.js'
 import {
   type Context,
@@ -15,7 +16,7 @@ import { isHostName, readAllocation } from '../host-names.js'
 import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../label-options.js'
 import { named } from '../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
-import { type NetworkColumns, readNetworkColumns } from '../network-columns.js'
+import { type NetworkColumns, readNetworkColumns, readNetworks } from '../network-columns.js'
 import { type Column, formatCell, show, showList } from '../output.js'
 import { nonEmpty, wholeNumber } from '../parse.js'
 import { applyNamedSteps } from '../refused-step.js'
@@ -237,24 +238,49 @@ async function findAllocations(client: Client, options: ListOptions): Promise<Ap
       ? await client
           .fetchAllPages(PATH, { ...host, ...labels, conflict, expires_before: expiresBefore })
           .then(all => all.filter(row => !id || row.network_id === id))
-      : await client.call({ method: 'GET', path: PATH, query })
+      : await readNarrowed(client, query, options)
   // This request fails if the network does not exist, which would otherwise look like an empty list.
   if (rows.length === 0 && id) await readNetwork(client, id)
-  const vrfNetworkIds = vrf === undefined || id || ip ? null : await networkIdsInVrf(client, vrf)
-  const isWanted = rowFilter(options)
-  return rows.filter(
-    row => isWanted(row) && (vrfNetworkIds === null || vrfNetworkIds.has(row.network_id)),
-  )
+  const wanted = rows.filter(rowFilter(options))
+  return vrf === undefined || id || ip ? wanted : onlyInVrf(client, wanted, vrf)
 }
 
-async function networkIdsInVrf(client: Client, vrf: string): Promise<Set<string>> {
-  const query = { vrf }
-  const networks = await client.call({
+/** Adds the filters that an older server lacks. The caller must apply them too, as they are dropped if refused. */
+async function readNarrowed(
+  client: Client,
+  query: NonNullable<ApiRequest['query']>,
+  { hostname, tag, vrf }: ListOptions,
+): Promise<readonly Api.Allocation[]> {
+  const read = async (filters: object): Promise<readonly Api.Allocation[]> => {
+    const request = { method: 'GET', path: PATH, query: { ...query, ...filters } } as const
+    return (await client.callWithHeaders<Api.Allocation[]>(request)).answer
+  }
+  const filters = {
+    hostname_contains: hostname,
+    tag,
+    vrf: query.network_id || query.all ? undefined : vrf,
+  }
+  if (query.ip !== undefined || !Object.values(filters).some(Boolean)) return read({})
+  return (await read(filters).catch(nullIfUnsupported)) ?? read({})
+}
+
+/** Keeps the rows that lie in a network of the VRF. @throws RefusedError if there is no such VRF */
+async function onlyInVrf(
+  client: Client,
+  rows: readonly Api.Allocation[],
+  vrf: string,
+): Promise<Api.Allocation[]> {
+  const [first] = await client.call({
     method: 'GET',
     path: '/api/v1/networks',
-    query,
+    query: { vrf, limit: 1 },
   })
-  return new Set(networks.map(({ id }) => id))
+  if (first === undefined) return []
+  const networks = await readNetworks(client, new Set(rows.map(row => row.network_id)))
+  return rows.filter(row => {
+    const network = networks.get(row.network_id)
+    return network?.vrf === first.vrf && !network.outside
+  })
 }
 
 function rowFilter({ hostname, tag, status }: ListOptions): (row: Api.Allocation) => boolean {

@@ -10,6 +10,7 @@ import {
   type Api,
   type ApiRequest,
   type Client,
+  IdleTimeout,
   RefusedError,
   type Stream,
   UnreachableError,
@@ -116,17 +117,9 @@ async function readWarnings(client: Client, request: ApiRequest): Promise<string
 }
 
 async function download(client: Client, request: ApiRequest): Promise<Stream> {
-  const stalled = new AbortController()
-  const timer = setTimeout(() => stalled.abort(), IDLE_TIMEOUT_MS).unref()
-  const { header, body } = await client.open(request, stalled.signal)
-  async function* chunks(): Stream['body'] {
-    for await (const chunk of body) {
-      timer.refresh()
-      yield chunk
-    }
-    clearTimeout(timer)
-  }
-  return { header, body: chunks() }
+  const idle = new IdleTimeout(IDLE_TIMEOUT_MS)
+  const { header, body } = await client.open(request, idle.signal)
+  return { header, body: idle.watch(body) }
 }
 
 function formatOf(file: string | undefined): string {

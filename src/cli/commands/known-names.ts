@@ -4,8 +4,8 @@ import type { Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { type NameKind, nameKinds } from '../named-argument.js'
 import { readProfiles } from '../profiles.js'
-import { readVlans } from './network-fields.js'
 import { listTokens } from './tokens-api.js'
+import { readVlans } from './vlan-lookup.js'
 
 /** More candidates than this are useless for tab completion. */
 const LIMIT = 1000
@@ -55,7 +55,6 @@ export function namesCommand(io: ProcessIo): Command {
 async function namesOf(client: Client, kind: NameKind): Promise<string[]> {
   if (kind === 'tokens') return (await listTokens(client)).map(token => token.token_id)
   const source = nameSources[kind]
-  // VLANs are in no single list.
   if (source === undefined)
     return (await readVlans(client)).map(vlan => `${vlan.pool_name}/${vlan.value}`)
   const { path, fields, rowsField, paged } = source

@@ -4,6 +4,7 @@ import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { isUnknownParameter } from '../api.js'
 import { textOrNull, wholeNumber } from '../parse.js'
 import { type DetailOptions, detailsOf, withDetailOptions } from './details.js'
+import { readVlansCalled } from './vlan-lookup.js'
 
 export const LABELS = ['tenant', 'site', 'role', 'status'] as const
 
@@ -80,9 +81,7 @@ export async function findVlan(
   text: string,
   findSite?: SiteFinder,
 ): Promise<Api.NumberClaim> {
-  const found = (await readVlans(client)).filter(({ id, name, value, pool_name: pool }) =>
-    [id, name, value, `${pool}/${value}`, `${pool}/${name}`].includes(text),
-  )
+  const found = await readVlansCalled(client, text)
   const [vlan, ...others] = found
   if (vlan === undefined)
     throw new RefusedError(404, `no pool has handed out a VLAN ${text}; see ipam vlan list`)
@@ -104,13 +103,4 @@ export async function poolsOfSite(client: Client, site: string | undefined): Pro
     if (isUnknownParameter(error, 'site')) return []
     throw error
   }
-}
-
-export async function readVlans(client: Client): Promise<Api.NumberClaim[]> {
-  const vlans: Api.NumberClaim[] = []
-  for (const { name } of await client.fetchAllPages('/api/v1/number-pools', { kind: 'vlan' })) {
-    const path = '/api/v1/number-pools/{name}/allocations'
-    vlans.push(...(await client.call({ method: 'GET', path, params: { name } })))
-  }
-  return vlans
 }

@@ -69,7 +69,7 @@ export function listCommand(io: ProcessIo): Command {
     }
     const columns = columnsOf(new Set(answer.map(network => network.vrf)).size > 1)
     const isTree = isHumanReadable(output)
-    const tree = isTree ? await inTreeOrder(client, answer) : answer
+    const tree = isTree ? inTreeOrder(answer) : answer
     const rows = isTree && output.sort === null ? withDepths(tree) : tree
     await showList(output, { answer, rows, columns, emptyText: 'No networks found.' })
     if (!isTree || output.columns === null || (vrf ?? cidr ?? parent ?? allVrfs) !== undefined)
@@ -83,18 +83,13 @@ async function vrfNames(client: Client): Promise<string[]> {
   return (await client.fetchAllPages('/api/v1/vrfs')).map(({ name }) => name)
 }
 
-/** Parents before their children, each with its fullness. */
-async function inTreeOrder(client: Client, networks: readonly Api.Network[]): Promise<Row[]> {
-  const byId = new Map(networks.map(network => [network.id, network]))
-  const rows: Row[] = []
-  for (const vrf of new Set(networks.map(network => network.vrf))) {
-    const tree = await client.call({ method: 'GET', path: `${NETWORKS_PATH}/tree`, query: { vrf } })
-    for (const { id, fullness } of tree) {
-      const network = byId.get(id)
-      if (network !== undefined) rows.push({ ...network, fullness })
-    }
-  }
-  return rows
+/** Within each VRF by address, with parents before their children. */
+function inTreeOrder(networks: readonly Api.Network[]): Row[] {
+  const vrfs = [...new Set(networks.map(network => network.vrf))]
+  return networks
+    .map(network => ({ network, vrf: vrfs.indexOf(network.vrf), bits: prefixBits(network.cidr) }))
+    .sort((a, b) => a.vrf - b.vrf || (a.bits < b.bits ? -1 : 1))
+    .map(({ network }) => network)
 }
 
 function withDepths(networks: readonly Row[]): Row[] {

@@ -15,6 +15,7 @@ import {
   snmpAccessOf,
   type Target,
 } from '../../scan/index.js'
+import { nullIfUnsupported } from '../api.js'
 import { counted } from '../confirm.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes, UsageError } from '../errors.js'
@@ -95,19 +96,31 @@ async function offerNetworks({ client, io, options, vrf }: Job, { yes }: Flags):
   }
 }
 
-/** The targets that no network touches. The whole list is read only for one that is no network itself. */
+/** The targets that no network touches. An older server may have to send its whole list. */
 async function unplanned(
   client: Client,
   targets: readonly Target[],
   vrf: string,
 ): Promise<Target[]> {
-  for (const { text: cidr } of targets) {
-    const same = await client.call({ method: 'GET', path: NETWORKS_PATH, query: { cidr, vrf } })
-    if (same.length > 0) continue
-    const networks = await client.fetchAllPages(NETWORKS_PATH, { vrf })
-    return targets.filter(target => !networks.some(network => isOverlapping(target, network.cidr)))
+  const hasNetwork = async (filter: {
+    cidr?: string
+    contains?: string
+    parent?: string
+  }): Promise<boolean> => {
+    const query = { ...filter, vrf, limit: 1 }
+    return (await client.call({ method: 'GET', path: NETWORKS_PATH, query })).length > 0
   }
-  return []
+  const found: Target[] = []
+  for (const target of targets) {
+    if (await hasNetwork({ cidr: target.text })) continue
+    const isInside = await hasNetwork({ contains: target.text }).catch(nullIfUnsupported)
+    if (isInside === null) {
+      const networks = await client.fetchAllPages(NETWORKS_PATH, { vrf })
+      return targets.filter(one => !networks.some(network => isOverlapping(one, network.cidr)))
+    }
+    if (!isInside && !(await hasNetwork({ parent: target.text }))) found.push(target)
+  }
+  return found
 }
 
 /** Outlasts a cluster that is away, but not a refusal that would only come again. */

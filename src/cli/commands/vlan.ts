@@ -2,7 +2,7 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { escapeControls } from '../../lib/index.js'
-import { isUnknownPath } from '../api.js'
+import { isUnknownPath, nullIfUnsupported } from '../api.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
@@ -11,7 +11,8 @@ import { type Column, formatFields, isHumanReadable, show, showList } from '../o
 import { textOrNull, wholeNumber } from '../parse.js'
 import { requireChange } from './details.js'
 import { type HolderOptions, take, withHolderOption } from './holder.js'
-import { findVlan, readVlans } from './network-fields.js'
+import { findVlan } from './network-fields.js'
+import { readVlans, readVlansOfPool } from './vlan-lookup.js'
 
 type Vlan = Api.NumberClaim
 type ListedVlan = Pick<Vlan, 'value'> & Partial<Vlan>
@@ -70,7 +71,7 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async ({ pool }: PoolOption) => {
     const { client, output } = contextOf(command, io)
     if (pool !== undefined) await requireVlanPool(client, pool)
-    const vlans = await readVlans(client)
+    const vlans = await (pool === undefined ? readVlans(client) : readVlansOfPool(client, pool))
     // Programs expect every row to have an id and a pool, so only a terminal gets the bare numbers.
     const isTerminalTable = isHumanReadable(output) && output.columns !== null
     const bare = isTerminalTable && pool === undefined ? await readBareNumbers(client) : []
@@ -86,7 +87,11 @@ function listCommand(io: ProcessIo): Command {
 /** VLAN numbers that are set on networks without coming from a pool. An older server cannot list them. */
 async function readBareNumbers(client: Client): Promise<ListedVlan[]> {
   try {
-    const { bare_numbers: numbers } = await client.call({ method: 'GET', path: '/api/v1/vlans' })
+    const request = { method: 'GET', path: '/api/v1/vlans' } as const
+    const filtered = await client
+      .call({ ...request, query: { bare: true } })
+      .catch(nullIfUnsupported)
+    const { bare_numbers: numbers } = filtered ?? (await client.call(request))
     return numbers.map(number => ({ ...number, name: '(number only)' }))
   } catch (error) {
     if (isUnknownPath(error)) return []
