@@ -1,7 +1,9 @@
 // Resolves what is given by id, name, CIDR or address. If a name matches in several VRFs, the command
 // changes nothing and lists the matches.
+import { isIP } from 'node:net'
 import type { Api } from '../client/index.js'
 import { type Client, RefusedError } from '../client/index.js'
+import { nullIfUnsupported } from './api.js'
 import { findHost, type HostFilter, isHostName } from './host-names.js'
 import { formatCell } from './output.js'
 import { addressSpan } from './parse.js'
@@ -190,7 +192,11 @@ export async function findRange(client: Client, name: string, scope: Scope): Pro
   if (/^range-\d+$/.test(name))
     return client.call({ method: 'GET', path: '/api/v1/ranges/{id}', params: { id: name } })
   const { first, last } = addressSpan(name)
-  const found = (await findRanges(client, scope)).filter(
+  const candidates =
+    scope.network === undefined
+      ? await rangesCalled(client, name, scope).catch(nullIfUnsupported)
+      : null
+  const found = (candidates ?? (await findRanges(client, scope))).filter(
     range =>
       range.name === name ||
       (isSameAddress(range.first, first) && isSameAddress(range.last, last ?? range.last)),
@@ -206,6 +212,14 @@ export async function findRange(client: Client, name: string, scope: Scope): Pro
     409,
     `there are several ranges ${name}: ${matches}; give the id, --network or --vrf`,
   )
+}
+
+/** The ranges that have the text as their name, or contain its first address. */
+async function rangesCalled(client: Client, name: string, { vrf }: Scope): Promise<Api.Range[]> {
+  const { first: ip } = addressSpan(name)
+  const named = await client.fetchAllPages('/api/v1/ranges', { vrf, name })
+  const around = isIP(ip) ? await client.fetchAllPages('/api/v1/ranges', { vrf, ip }) : []
+  return [...named, ...around.filter(range => range.name !== name)]
 }
 
 export function rangeText({ first, last, name }: Api.Range): string {

@@ -102,7 +102,7 @@ t.test('a timeout measures silence, and is told apart from a broken connection',
   const broken = await clientOf((_, response) => response.write('[', () => response.destroy()))
   await Promise.all([
     slow.call(read).then(rows => t.strictSame(rows, [])),
-    t.rejects(slow.call({ ...read, totalTimeoutMs: 300 }), { timedOut: true }),
+    t.rejects(slow.call({ ...read, totalTimeoutMs: 300 }), { message: /time/, timedOut: true }),
     t.rejects(stalled.call(read), {
       message: /the client timed out: nothing arrived for 1 s/,
       timedOut: true,

@@ -102,6 +102,11 @@ t.test('VLANs and networks are filtered, searched and paged', async t => {
   t.strictSame(all.totals, { vlans: 4, bare_numbers: 1 })
   await admin('POST', '/api/v1/number-pools/oslo/release', { value: '20' })
   await check('vlans?value=20', 'rome/20 20')
+  // More networks than a small page reads before it searches in memory.
+  for (let octet = 0; octet < 80; octet++)
+    await admin('POST', '/api/v1/networks', { cidr: `10.2.${octet}.0/24` })
+  await admin('POST', '/api/v1/networks', { cidr: 'fd00::/64' })
+  await check('networks?family=6&status=active', 'net-84')
 })
 
 t.test('a reader searches the changes of /api/v1, and no others', async t => {

@@ -36,6 +36,18 @@ export function scopedPlan(sight: Sight): PlanReads {
     const range = rangeIfShown(use.range)
     return { ...(use.occupant && sight.showsOccupant(use.occupant) ? use : UNUSED), range }
   }
+  const byVlanNumber = sight.untilNextEntry(() => {
+    const groups = new Map<number, Network[]>()
+    for (const id of sight.networkIds().toSorted((a, b) => a - b)) {
+      const network = whole.network(id)
+      const vlanId = network?.subnet?.vlanId
+      if (network === null || !vlanId) continue
+      const group = groups.get(vlanId) ?? []
+      group.push(network)
+      groups.set(vlanId, group)
+    }
+    return groups
+  })
   return {
     useOf,
     sightings: scopedSightings(sight),
@@ -86,7 +98,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     },
     networksInVlan: claim =>
       sight.showsPool(claim.poolId) ? shown(plan.networksInVlan(claim)) : [],
-    networksWithVlanNumber: vlanId => shown(plan.networksWithVlanNumber(vlanId)),
+    networksWithVlanNumber: vlanId => byVlanNumber().get(vlanId) ?? [],
     poolsWithVlanNumber: vlanId =>
       plan.poolsWithVlanNumber(vlanId).filter(({ id }) => sight.showsPool(id)),
     numberPools: kinds => plan.numberPools(kinds).filter(({ id }) => sight.showsPool(id)),

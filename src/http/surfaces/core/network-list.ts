@@ -8,7 +8,8 @@ import {
   type NetworkFilter,
   type Vrf,
 } from '../../../ledger/index.js'
-import { allPages, type PageRequest, visitInSlices } from '../../../service/index.js'
+import { DEFAULT_STATUS, statusOf } from '../../../lib/index.js'
+import { type PageRequest, type Reads, visitInSlices } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { answerList, inMemoryList, pageParameters, pageRequestOf } from '../../lists/lists.js'
@@ -22,6 +23,9 @@ import { directLookupOf, NetworkSelection, selectionTest } from './network-selec
 import * as schemas from './schemas.js'
 import * as views from './views.js'
 
+const PROBES_MAX = 4
+/** Lets a small page get past a run of networks that do not match. */
+const PROBE_EXTRA_ROWS = 16
 const WHOLE_LIST: PageRequest = { afterId: 0, limit: Number.POSITIVE_INFINITY }
 
 export const listNetworks = defineRoute({
@@ -55,8 +59,9 @@ export const listNetworks = defineRoute({
       views.Network.toJson(network, { reads: call.view.reads, isListed: true })
     const filter = filterOf(call, query)
     const options = { inherited: query.inherited === true }
-    if (hasAny(query, NetworkSelection.properties)) {
-      const isPaged = (query.limit ?? query.cursor) !== undefined
+    const isPaged = (query.limit ?? query.cursor) !== undefined
+    const isBroadPage = isPaged && hasAny(query, networkConditions) && isBroad(filter)
+    if (isBroadPage || hasAny(query, NetworkSelection.properties)) {
       const page = isPaged ? pageRequestOf(call, query) : WHOLE_LIST
       return answerList(
         call,
@@ -116,13 +121,8 @@ async function selectNetworks(
     const meetsFilter = (network: Network): boolean =>
       matching(filter.cidr ?? formatCidr(network))[0]?.id === network.id
     if (lookUp !== null) return inIdOrder(lookUp(id).filter(meetsFilter))
-    if (filter.cidr !== null || hasAny(query, networkConditions))
-      return inIdOrder(matching(filter.cidr))
-    // A text may match nothing, and going through all networks is much faster in memory.
-    if (query.q) return inIdOrder(reads.networksInTreeOrder(id))
-    return allPages(page =>
-      reads.networkPage(id, { ...page, afterId: Math.max(afterId, page.afterId) }),
-    )
+    if (!isBroad(filter)) return inIdOrder(matching(filter.cidr))
+    return broadMatches(reads, id, filter, { afterId, limit })
   }
   const leavesDefaultVrf =
     query.all_vrfs || (query.vrf ?? query.ids ?? query.cidr ?? filter.parentId) !== null
@@ -146,6 +146,34 @@ async function selectNetworks(
     if (network !== null && network.id > afterId && isSelected(network)) found.push(network)
   })
   return inIdOrder(found)
+}
+
+/** Whether it asks for no more than a family and the default status, which have no index. */
+function isBroad({ vrf: _vrf, family: _family, status, tags, ...others }: NetworkFilter): boolean {
+  const hasIndexed = tags.length > 0 || Object.values(others).some(value => value !== null)
+  return !hasIndexed && (status ?? DEFAULT_STATUS) === DEFAULT_STATUS
+}
+
+/** In id order. The next few rows usually fill the page; if not, going through all is faster in memory. */
+function* broadMatches(
+  reads: Reads,
+  vrfId: number,
+  filter: NetworkFilter,
+  page: PageRequest,
+): Generator<Network> {
+  const matches = ({ family, tags }: Network): boolean =>
+    family === (filter.family ?? family) &&
+    (filter.status === null || statusOf(tags) === filter.status)
+  const limit = Math.min(page.limit + PROBE_EXTRA_ROWS, PAGE_LIMIT_MAX)
+  let { afterId } = page
+  for (let probe = 0; probe < PROBES_MAX; probe++) {
+    const rows = reads.networkPage(vrfId, { afterId, limit })
+    yield* rows.filter(matches)
+    if (rows.length < limit) return
+    afterId = rows.at(-1)?.id ?? afterId
+  }
+  for (const network of inIdOrder(reads.networksInTreeOrder(vrfId)))
+    if (network.id > afterId && matches(network)) yield network
 }
 
 function hasAny(query: object, parameters: object): boolean {

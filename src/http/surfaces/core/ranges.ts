@@ -71,11 +71,15 @@ const listRanges = defineRoute({
     network_id: Type.Optional(idSchema('net-1')),
     vrf: Type.Optional(vrfName),
     ip: Type.Optional(Type.String({ ...addressText, description: 'Only those that contain it.' })),
+    name: Type.Optional(
+      Type.String({ maxLength: 1024, description: 'Only those with exactly this name.' }),
+    ),
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Ranges, oldest first.', schema: listOf(Range.schema) } },
   handle: async (call, { query }) => {
-    const ranges = await findRanges(call, vrfsNamed(call, query.vrf), query)
+    const found = await findRanges(call, vrfsNamed(call, query.vrf), query)
+    const ranges = found.filter(({ name }) => name === (query.name ?? name))
     ranges.sort((a, b) => a.id - b.id)
     return answerList(call, query, {
       page: ({ afterId, limit }) => ranges.filter(({ id }) => id > afterId).slice(0, limit),
