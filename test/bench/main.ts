@@ -5,6 +5,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['apply', () => import('./apply.js')],
   ['bulk', () => import('./bulk.js')],
   ['cli', () => import('./command-line.js')],
+  ['company', () => import('./company/main.js')],
   ['dhcp', () => import('./dhcp.js')],
   ['distance', () => import('./distance/main.js')],
   ['dns', () => import('./dns.js')],
