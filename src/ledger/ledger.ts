@@ -183,9 +183,10 @@ export class Ledger {
   }
 
   /** Counts the live allocations directly in the network: single addresses, or runs of consecutive addresses. */
-  claimCount(networkId: number, kind: 'address' | 'run'): number {
+  claimCount(networkId: number, kind: 'address' | 'run' | 'block'): number {
     const node = this.state.space.nodeOfClaims(networkId)
     if (node === null || kind === 'run') return node?.liveRangeCount ?? 0
+    if (kind === 'block') return node.liveBlocks
     return node.liveClaims - node.liveBlocks - node.liveRangeCount
   }
 

@@ -22,6 +22,7 @@ export {
   type AlertReads,
   addressOrders,
   assertDiskSpace,
+  beginningSpans,
   type ChangePosition,
   type ChangeQuery,
   type ChangeRow,
@@ -52,6 +53,7 @@ export {
   ScanError,
   type SearchField,
   type Surroundings,
+  splitSearchWords,
   systemDiskSpace,
 } from '../store/index.js'
 export {
@@ -69,6 +71,14 @@ export {
   occupantPages,
 } from './addresses.js'
 export { allPages } from './all-pages.js'
+export {
+  allocationsAfter,
+  type FilterTerm,
+  findCandidates,
+  readCandidates,
+  type TermGroups,
+  tagCountsIn,
+} from './candidates.js'
 export { startPosition, WHOLE_REVISION } from './changes/position.js'
 export { changeSeenBy, isForEveryone } from './changes/readers.js'
 export type { WatchEnd, WatchSink } from './changes/watcher.js'
@@ -109,8 +119,10 @@ export {
   servingOf,
 } from './dhcp-serving.js'
 export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-list.js'
-export { type ExportFilter, type ExportSelection, scanExportEntries } from './exports/entries.js'
+export { scanExportEntries } from './exports/entries.js'
 export { hasLabelEverExisted, hasTagEverExisted } from './exports/former-tags.js'
+export { networksOverlapping } from './exports/narrowing.js'
+export type { ExportFilter, ExportSelection } from './exports/selection.js'
 export { factNames } from './fact-names.js'
 export {
   countDataPoints,
@@ -122,6 +134,7 @@ export {
 } from './forecast.js'
 export { gatewayHostOf, gatewayNameSteps, namingStep } from './gateway-names.js'
 export { asNamesake, fullNameOf, HostNameRule, isLease, type Namesake } from './hosts/host-names.js'
+export { namesakeReadings } from './hosts/namesake-reading.js'
 export { freeKept } from './imports/free-kept.js'
 export { readNameAddresses } from './imports/name-addresses.js'
 export type { ListedLoss } from './imports/row-losses.js'
@@ -248,7 +261,7 @@ export { dependsOnProvider } from './stored-password.js'
 export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'
 export { previewTakeOver, withoutTheirRanges } from './take-over/take-over.js'
 export { type TakenWire, wiresToTakeOver } from './take-over/wires.js'
-export { networksOf, TimeSlicer, visitInSlices } from './time-slicer.js'
+export { networksOf, TimeSlicer, upToLimit, visitInSlices } from './time-slicer.js'
 export { mayBeUndone } from './undo/steps.js'
 export { undoRevision } from './undo/undo.js'
 export type { View } from './view.js'

@@ -55,6 +55,18 @@ export async function visitInSlices<T>(
   }
 }
 
+/** Yields items until the caller has put `limit` of them in `collected`. */
+export function* upToLimit<Item>(
+  items: Iterable<Item>,
+  collected: readonly unknown[],
+  limit: number,
+): Generator<Item> {
+  for (const item of items) {
+    if (collected.length >= limit) return
+    yield item
+  }
+}
+
 /** Yields the networks of all the VRFs in one sequence, so that time slicing also works across many small VRFs. */
 export function* networksOf(
   reads: NetworkReads,

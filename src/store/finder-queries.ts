@@ -10,7 +10,7 @@ import type {
   Image,
   Visible,
 } from '../ledger/index.js'
-import type { ListingPage, ListingQuery } from './listing-queries.js'
+import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
 import type { ChangeRow, Occupant, OffsetPage } from './reads.js'
 
 /** `total` is the number of matches. It is a lower bound if the search hit its counting limit. */
@@ -221,6 +221,8 @@ export interface Finder {
   ): Promise<readonly DayCount[]>
   hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>>
   listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage>
+  /** For callers that can scan instead: it waits only briefly before it throws FinderBusyError. */
+  candidates(query: CandidateQuery, signal: AbortSignal): Promise<Candidates>
   /** Days with activity, in order. */
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]>
 }

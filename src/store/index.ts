@@ -9,8 +9,8 @@ export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { removeDatabase } from './directory-layout.js'
 export { lostLabelKey, lostTagKey } from './finder/loss-table.js'
-export { occupantMatcher } from './finder/occupant-words.js'
-export { beginningTest } from './finder/partial-addresses.js'
+export { occupantMatcher, splitSearchWords } from './finder/occupant-words.js'
+export { beginningSpans, beginningTest } from './finder/partial-addresses.js'
 export { FinderBusyError } from './finder-busy-error.js'
 export { FinderFailedError } from './finder-failed-error.js'
 export type {
@@ -31,6 +31,9 @@ export type {
 } from './finder-queries.js'
 export { addressOrders, periodEnds } from './finder-queries.js'
 export {
+  type CandidateQuery,
+  type Candidates,
+  type IndexTerm,
   type ListedLabel,
   type ListingOrder,
   type ListingPage,

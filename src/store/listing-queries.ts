@@ -1,5 +1,5 @@
 // Queries of the listing: the allocations, holds and reservations of all VRFs as one sorted list.
-import type { Cidr, LabelKey } from '../ledger/index.js'
+import type { Allocation, Cidr, LabelKey, Span } from '../ledger/index.js'
 import type { FinderScope } from './finder-queries.js'
 import type { Occupant } from './reads.js'
 
@@ -61,4 +61,38 @@ export type ListingPage = {
   readonly total: number | null
   /** null on the last page. */
   readonly next: ListingPlace | null
+}
+
+/** A condition that the search index can test. Texts are compared in any case, except for tags. */
+export type IndexTerm =
+  /** `key` also matches `key=value`. */
+  | { readonly type: 'tag'; readonly text: string }
+  /** A part of the host name, owner, device type, location or description, or of a searchable custom field. */
+  | { readonly type: 'text'; readonly text: string }
+  /** A part of the host name, of the address in canonical spelling, or of the hexadecimal digits of a MAC. */
+  | { readonly type: 'hostname' | 'address' | 'mac'; readonly text: string }
+  /** One word of `ListingFilter.text`. */
+  | { readonly type: 'word'; readonly text: string }
+  | { readonly type: 'field'; readonly name: string; readonly value: string | null }
+  | { readonly type: 'starts-in' | 'overlaps'; readonly span: Span }
+  | { readonly type: 'vrf'; readonly id: number }
+  | { readonly type: 'label'; readonly label: ListedLabel }
+
+/** Asks for the live allocations that meet at least one term of each group. */
+export type CandidateQuery = {
+  readonly scope?: FinderScope
+  readonly groups: readonly (readonly IndexTerm[])[]
+  /** `address` sorts by VRF first. */
+  readonly order: 'id' | 'address'
+  /** Only allocations with a higher id. */
+  readonly afterId: number
+  /** Adds every hold, because the index does not list their details. */
+  readonly withHolds: boolean
+}
+
+/** A superset of the matches at one revision, so the caller must still apply its own filter. */
+export type Candidates = {
+  readonly ids: Float64Array
+  /** The allocations with these ids at that revision; null if there are too many to send between threads. */
+  readonly rows: readonly Allocation[] | null
 }

@@ -164,8 +164,8 @@ export interface NetworkReads {
 export interface AddressReads {
   allocation(id: number): Allocation | null
   allocationPage(filter: AllocationFilter, page: PageRequest): readonly Allocation[]
-  /** Counts live single addresses, or runs of addresses, directly in the network. From memory. */
-  claimCount(networkId: number, kind: 'address' | 'run'): number
+  /** Counts live single addresses, runs or blocks directly in the network. From memory. */
+  claimCount(networkId: number, kind: Allocation['kind']): number
   /** A page of the network's own addresses: those that are usable and not in a child network. */
   ownAddresses(networkId: number, skip: bigint, limit: number): readonly AddressRange[]
   /** Like `ownAddresses`, but only free ones. */

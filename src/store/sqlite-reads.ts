@@ -182,7 +182,7 @@ export class SqliteReads extends AlertPages implements Reads {
     return this.#ledger.surroundings(vrfId, cidr, insideMax)
   }
 
-  claimCount(networkId: number, kind: 'address' | 'run'): number {
+  claimCount(networkId: number, kind: Allocation['kind']): number {
     return this.#ledger.claimCount(networkId, kind)
   }
 

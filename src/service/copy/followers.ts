@@ -2,7 +2,7 @@
 import { Shift } from '../../export/index.js'
 import { type Cidr, cidrOfReverseName, parseAddress, type Zone } from '../../ledger/index.js'
 import type { Access } from '../access.js'
-import { contains, overlaps } from '../exports/entries.js'
+import { contains, overlaps } from '../exports/selection.js'
 import { zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
 import type { CopyNotes } from './notes.js'
 import { cidrOf } from './places.js'

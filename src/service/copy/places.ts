@@ -14,7 +14,7 @@ import {
 import { isFailure, type Why } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { overlaps } from '../exports/entries.js'
+import { overlaps } from '../exports/selection.js'
 import { Refused } from '../refusals.js'
 
 /** All are CIDRs. With `parent`, the target is the next free block in that network. */

@@ -1,4 +1,5 @@
 // Reads the sources of a copy as an export does, and gives what an import needs to make the copy.
+
 import { type Entry, type EntryKind, entryKinds, Shift } from '../../export/index.js'
 import {
   type Cidr,
@@ -11,7 +12,8 @@ import {
   type Vrf,
 } from '../../ledger/index.js'
 import type { Access } from '../access.js'
-import { contains, scanExportEntries } from '../exports/entries.js'
+import { scanExportEntries } from '../exports/entries.js'
+import { contains } from '../exports/selection.js'
 import { visitInSlices } from '../time-slicer.js'
 import { zonesSeenBy } from '../zones.js'
 import { EntryCopier, placeOf, tagsOf } from './entry-copier.js'
@@ -31,7 +33,7 @@ export type Copy = {
 }
 
 const all = () => true
-const UNFILTERED = { mayBeIn: all, network: all, occupant: all, other: all }
+const UNFILTERED = { terms: [], mayBeIn: all, network: all, occupant: all, other: all }
 
 /** @param cidr null for what has no address @throws the signal's reason */
 export async function* entriesOf(

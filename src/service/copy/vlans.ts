@@ -3,7 +3,7 @@ import { type Entry, numberEntry, poolEntry } from '../../export/index.js'
 import type { Cidr, NumberClaim, NumberPool } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
-import { contains } from '../exports/entries.js'
+import { contains } from '../exports/selection.js'
 
 export type SiteNames = {
   readonly site: string

@@ -1,5 +1,6 @@
 // What a firewall's list covers, at one revision. The state moves on while it is read in slices, so the allocations
-// that changed meanwhile are read again. If the networks changed, it begins anew.
+// that changed meanwhile are read again. If the networks changed, it begins anew. The search index answers from a
+// revision at or after the start, so an allocation that it does not propose either never matched or is read again.
 import { rangeEntry } from '../../export/index.js'
 import {
   type Allocation,
@@ -14,18 +15,18 @@ import {
 import type { ChangePosition, Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { occupantPages } from '../addresses.js'
+import { findCandidates } from '../candidates.js'
 import { WHOLE_REVISION } from '../changes/position.js'
 import { isLease } from '../hosts/host-names.js'
 import { sortInSlices } from '../sort-in-slices.js'
 import { TimeSlicer, visitInSlices } from '../time-slicer.js'
-import { contains, type ExportSelection, overlaps, withHiddenNetworks } from './entries.js'
+import { ExportNarrowing } from './narrowing.js'
+import { byAddress, contains, type ExportSelection, overlaps } from './selection.js'
 
 /** Before neighbours are joined. All are held in memory. */
 export const ADDRESS_LIST_ENTRIES_MAX = 250_000
 const ATTEMPTS_MAX = 3
 const ROWS_PER_READ = 256
-/** Beyond this, looking at a network's tags first saves nothing. */
-const TAGS_COMPARED_MAX = 4096
 /** A change of one of these may change the answer for addresses that have no change of their own. */
 const PLAN_ENTITIES: readonly string[] = ['network', 'range', 'vrf', 'tag']
 const ENTRY_KINDS = { address: 'address', run: 'range', block: 'block' } as const
@@ -45,6 +46,8 @@ export async function readAddressList(
 ): Promise<AddressList> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const reading = new ListReading(access, select())
+    await reading.consultIndex(signal)
+    if (reading.isOfReplacedState()) continue
     const slicer = new TimeSlicer(access.service.internal.clock, signal)
     for (const _ of reading.steps()) {
       if (reading.size > ADDRESS_LIST_ENTRIES_MAX) return { failure: 'too-long' }
@@ -63,10 +66,14 @@ class ListReading {
   /** Set once everything is as it was at that revision. */
   revision: number | null = null
   readonly #reads: Reads
-  /** For history and the counts of tags. What is listed comes from `#reads` alone. */
+  /** For history. What is listed comes from `#reads` alone. */
   readonly #whole: Reads
   readonly #byAllocation = new Map<number, Span>()
   readonly #others: Span[] = []
+  readonly #start: ChangePosition
+  readonly #narrowing: ExportNarrowing
+  /** The allocations to read; null to read them network by network. */
+  #candidateIds: Iterable<number> | null = null
 
   constructor(
     private readonly access: Access,
@@ -74,6 +81,22 @@ class ListReading {
   ) {
     this.#reads = access.view.reads
     this.#whole = access.service.internal.store.reads
+    this.#start = { revision: access.view.appliedIndex(), n: WHOLE_REVISION }
+    this.#narrowing = new ExportNarrowing(access, selection)
+  }
+
+  /** @throws the signal's reason */
+  async consultIndex(signal: AbortSignal): Promise<void> {
+    const { kinds, vrf, cidr, filter } = this.selection
+    if (!Object.values(ENTRY_KINDS).some(kind => kinds.has(kind))) this.#candidateIds = []
+    else if (filter.terms.length > 0) {
+      const groups = [...filter.terms]
+      groups.push([{ type: 'vrf', id: vrf.id }])
+      if (cidr !== null)
+        groups.push([{ type: 'overlaps', span: { family: cidr.family, ...networkRange(cidr) } }])
+      const found = await findCandidates(this.access.view, { groups, order: 'id' }, signal)
+      this.#candidateIds = found?.ids ?? null
+    }
   }
 
   get size(): number {
@@ -91,13 +114,18 @@ class ListReading {
 
   /** Each yield is a chance to pause. */
   *steps(): Generator<void> {
-    const { vrf, cidr } = this.selection
-    const start = { revision: this.access.view.appliedIndex(), n: WHOLE_REVISION }
-    for (const network of withHiddenNetworks(this.#reads, vrf)) {
+    const { vrf, cidr, kinds } = this.selection
+    const needsNetworks =
+      this.#candidateIds === null || kinds.has('network') || kinds.has('named-range')
+    for (const network of needsNetworks ? this.#narrowing.networks(vrf) : []) {
       if (cidr === null || overlaps(cidr, network)) yield* this.#readNetwork(network)
       yield
     }
-    yield* this.#catchUp(start)
+    for (const id of this.#candidateIds ?? []) {
+      this.#readAllocation(id)
+      yield
+    }
+    yield* this.#catchUp(this.#start)
   }
 
   *#readNetwork(network: Network): Generator<void> {
@@ -112,7 +140,7 @@ class ListReading {
       : [])
       if (filter.other(rangeEntry(vrf.name, undefined, range), network.id))
         this.#others.push(this.#cut(range) ?? range)
-    if (!this.#mayHaveAllocations(network)) return
+    if (this.#candidateIds !== null || !this.#narrowing.mayHaveAddresses(network)) return
     for (const page of occupantPages(this.#reads, network.id, within, ROWS_PER_READ)) {
       for (const occupant of page)
         if (occupant.kind === 'allocation') this.#note(occupant.allocation)
@@ -120,11 +148,10 @@ class ListReading {
     }
   }
 
-  #mayHaveAllocations({ id }: Network): boolean {
-    const { kinds, filter } = this.selection
-    if (!Object.values(ENTRY_KINDS).some(kind => kinds.has(kind))) return false
-    const tags = this.#whole.tagUses().inNetwork(id) ?? new Map<string, number>()
-    return tags.size > TAGS_COMPARED_MAX || filter.mayBeIn(id, [...tags.keys()])
+  #readAllocation(id: number): void {
+    this.#byAllocation.delete(id)
+    const allocation = this.#reads.allocation(id)
+    if (allocation !== null) this.#note(allocation)
   }
 
   *#catchUp(start: ChangePosition): Generator<void> {
@@ -132,10 +159,7 @@ class ListReading {
       const changes = this.#whole.changesAfter(position, ROWS_PER_READ)
       for (const { entity, entityId } of changes) {
         if (PLAN_ENTITIES.includes(entity)) return
-        if (entity !== 'allocation') continue
-        this.#byAllocation.delete(entityId)
-        const allocation = this.#reads.allocation(entityId)
-        if (allocation !== null) this.#note(allocation)
+        if (entity === 'allocation') this.#readAllocation(entityId)
       }
       const last = changes[ROWS_PER_READ - 1]
       if (last === undefined) break
@@ -172,8 +196,4 @@ async function joined(access: Access, spans: readonly Span[]): Promise<Span[]> {
     else if (span.last > before.last) before.last = span.last
   })
   return result
-}
-
-function byAddress(a: Span, b: Span): number {
-  return a.family - b.family || (a.first < b.first ? -1 : Number(a.first > b.first))
 }

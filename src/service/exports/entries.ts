@@ -18,7 +18,6 @@ import {
 } from '../../export/index.js'
 import {
   type AddressRange,
-  type Cidr,
   dhcpOf,
   formatCidr,
   isDhcpLease,
@@ -31,45 +30,16 @@ import {
   rangeContains,
   usableRange,
   type Vrf,
-  type Zone,
 } from '../../ledger/index.js'
-import { type Occupant, type Reads, rangeOfOccupant } from '../../store/index.js'
+import { type Reads, rangeOfOccupant } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
+import { ExportNarrowing } from './narrowing.js'
 import { natInsideOf } from './nat.js'
+import { contains, type ExportSelection, overlaps } from './selection.js'
 import { publishedEntries, zoneEntries } from './zones.js'
-
-export type ExportFilter = {
-  /** False if no allocation of the network can match. @param tags all that its allocations have */
-  readonly mayBeIn: (networkId: number, tags: readonly string[]) => boolean
-  readonly network: (network: Network, vrf: Vrf) => boolean
-  /** Filters whatever takes up an address: allocations, holds, reservations and gateways. */
-  readonly occupant: (occupant: Occupant) => boolean
-  /** Filters VRFs, named ranges, pools, numbers, zones and definitions. A range comes with its network. */
-  readonly other: (entry: Entry, networkId?: number | null) => boolean
-}
-
-export type ExportSelection = {
-  readonly kinds: ReadonlySet<EntryKind>
-  /** null exports all VRFs, plus entries that belong to no VRF. */
-  readonly vrf: Vrf | null
-  /** Limits the export to this range. null exports everything, including entries without an address. */
-  readonly cidr: Cidr | null
-  /** Limits the export to this pool and its allocations; null exports everything. */
-  readonly pool: string | null
-  readonly filter: ExportFilter
-  /** The zones, as far as the caller may see them. */
-  readonly zones: readonly Zone[]
-  /** For a zone file: an address gives the records that it publishes in this zone, which is the only one in `zones`. */
-  readonly servedZone: Zone | null
-  /**
-   * For a DHCP server, which must know these whatever the filter: a named range gives an entry for each stretch that is
-   * free or leased, and a network's contents carry its gateway and DHCP settings.
-   */
-  readonly handsOutAddresses: boolean
-}
 
 const PAGE_ROWS = 512
 /** A /24 in one read, which takes about a millisecond. */
@@ -84,9 +54,11 @@ export async function* scanExportEntries(
   selection: ExportSelection,
   signal: AbortSignal,
 ): AsyncGenerator<readonly Entry[], void, void> {
+  const narrowing = new ExportNarrowing(access, selection)
+  if (allocationKinds.some(kind => selection.kinds.has(kind))) await narrowing.consultIndex(signal)
   const slicer = new TimeSlicer(access.service.internal.clock, signal)
   let entries: Entry[] = []
-  for (const entry of allEntries(access.view.reads, selection)) {
+  for (const entry of allEntries(access.view.reads, selection, narrowing)) {
     // A null entry is only a chance to check whether the time slice is used up.
     if (entry !== null && entries.push(entry) % ENTRIES_PER_CHECK !== 0) continue
     const pause = slicer.pauseIfDue()
@@ -101,16 +73,20 @@ export async function* scanExportEntries(
 function* allEntries(
   reads: Reads,
   selection: ExportSelection,
+  narrowing: ExportNarrowing,
 ): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = selection
   const vrfs = selection.vrf === null ? reads.vrfs() : [selection.vrf]
   const isPartial = cidr !== null || pool !== null
   if (kinds.has('vrf') && !isPartial) yield* vrfs.map(vrfEntry).filter(entry => filter.other(entry))
   if (networkKinds.some(kind => kinds.has(kind)))
-    for (const vrf of vrfs) yield* networks(reads, vrf, selection)
+    for (const vrf of vrfs) yield* networks(reads, vrf, selection, narrowing)
   if (kinds.has('reservation') && pool === null) yield* reservations(reads, vrfs, selection)
-  if (cidr === null && selection.vrf === null) yield* numbers(reads, selection)
-  if (!isPartial || selection.servedZone !== null) yield* zoneEntries(reads, selection)
+  if (cidr === null && selection.vrf === null) yield* numbers(reads, selection, narrowing)
+  // Zones and records have neither tags nor labels.
+  const needsTag = filter.terms.flat().some(({ type }) => type === 'tag' || type === 'label')
+  if ((!isPartial && !needsTag) || selection.servedZone !== null)
+    yield* zoneEntries(reads, selection)
   if (!isPartial && selection.vrf === null) yield* definitions(reads, selection)
 }
 
@@ -134,9 +110,10 @@ function* networks(
   reads: Reads,
   vrf: Vrf,
   selection: ExportSelection,
+  narrowing: ExportNarrowing,
 ): Generator<Entry | null, void, void> {
   const { kinds, cidr, pool, filter } = selection
-  for (const network of withHiddenNetworks(reads, vrf)) {
+  for (const network of narrowing.networks(vrf)) {
     yield null
     if (cidr !== null && !overlaps(cidr, network)) continue
     if (pool !== null && network.pool?.name !== pool) continue
@@ -150,7 +127,8 @@ function* networks(
       ? networkEntry(vrf.name, network, null, reads.plan)
       : null
     const carried = own && { gateway: own.gateway, dhcp_settings: own.dhcp_settings }
-    for (const contents of [namedRanges, allocations])
+    const readers = narrowing.mayHaveAddresses(network) ? [namedRanges, allocations] : [namedRanges]
+    for (const contents of readers)
       for (const entry of contents(reads, vrf, network, within, selection))
         yield entry === null || carried === null ? entry : { ...entry, ...carried }
   }
@@ -198,11 +176,6 @@ function* dynamicStretches(
     }
   }
   if (first <= last) yield { first, last }
-}
-
-export function* withHiddenNetworks(reads: Reads, vrf: Vrf): Generator<Network, void, void> {
-  yield* reads.networksInTreeOrder(vrf.id)
-  yield* reads.plan.allOutsideNetworks(vrf.id)
 }
 
 function cidrTextOf(network: Network): string | undefined {
@@ -253,25 +226,23 @@ function* reservations(
   }
 }
 
-function* numbers(reads: Reads, selection: ExportSelection): Generator<Entry | null, void, void> {
+function* numbers(
+  reads: Reads,
+  selection: ExportSelection,
+  narrowing: ExportNarrowing,
+): Generator<Entry | null, void, void> {
   const { kinds, filter } = selection
-  if (!kinds.has('pool') && !kinds.has('number')) return
+  const hasPools = kinds.has('pool') && narrowing.mayHaveLabels('number-pool')
+  const hasNumbers = kinds.has('number') && narrowing.mayHaveLabels('number')
+  if (!hasPools && !hasNumbers) return
   for (const pool of allPages(page => reads.numberPoolPage(numberKinds, page))) {
     if (selection.pool !== null && pool.name !== selection.pool) continue
     const entry = poolEntry(pool)
-    yield kinds.has('pool') && filter.other(entry) ? entry : null
-    if (!kinds.has('number')) continue
+    yield hasPools && filter.other(entry) ? entry : null
+    if (!hasNumbers) continue
     for (const allocatedNumber of allPages(page => reads.numberPage(pool.id, page))) {
       const number = numberEntry(pool, allocatedNumber)
       yield filter.other(number) ? number : null
     }
   }
-}
-
-export function contains(outer: Cidr, inner: Cidr): boolean {
-  return outer.family === inner.family && rangeContains(networkRange(outer), networkRange(inner))
-}
-
-export function overlaps(left: Cidr, right: Cidr): boolean {
-  return contains(left, right) || contains(right, left)
 }

@@ -11,7 +11,7 @@ import {
 } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
-import type { ExportSelection } from './entries.js'
+import type { ExportSelection } from './selection.js'
 
 export function* zoneEntries(
   reads: Reads,

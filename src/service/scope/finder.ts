@@ -19,6 +19,8 @@ export function scopedFinder(store: Pick<StoreView, 'finder'>, sight: Sight): Fi
     searchOtherVrfs: (query, signal) =>
       inScope(scope => store.finder.searchOtherVrfs({ ...query, scope }, signal)),
     listing: (query, signal) => inScope(scope => store.finder.listing({ ...query, scope }, signal)),
+    candidates: (query, signal) =>
+      inScope(scope => store.finder.candidates({ ...query, scope }, signal)),
     changes: (query, signal) => store.finder.changes({ ...query, scope: sight.visible }, signal),
     periods: (query, signal) => store.finder.periods({ ...query, scope: sight.visible }, signal),
     vrfsWithChanges: (address, signal) =>

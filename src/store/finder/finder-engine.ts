@@ -33,6 +33,8 @@ import { ScopeTable } from './scope-table.js'
 export const QUERY_TIMEOUT_MS = 10_000
 /** More than a client may ask for: a numbered page is read with the rows around the page before it. */
 const PAGE_MAX = 5000
+/** For more candidates than this, only the ids are sent. */
+const CANDIDATE_ROWS_MAX = 1000
 
 type Tables = {
   readonly db: Database
@@ -156,6 +158,15 @@ export class FinderEngine {
     switch (question.type) {
       case 'addresses':
         return this.#occupants(tables, question.query, checkDeadline)
+      case 'candidates': {
+        const deleted = tables.updater.deletedNetworks()
+        const ids = tables.listing.candidates(question.query, deleted, checkDeadline)
+        const rows =
+          ids.length > CANDIDATE_ROWS_MAX
+            ? null
+            : ids.flatMap(id => this.#rows.allocation(id) ?? [])
+        return { ids: Float64Array.from(ids), rows }
+      }
       case 'changes':
         return this.#changes(tables, question.query, checkDeadline)
       case 'days':

@@ -1,18 +1,18 @@
 // Translates the filter of a listing to checks of one row.
+
 import { type Cidr, lastAddress, parseAddress, parseCidr } from '../../ledger/index.js'
 import { foldCase, isFailure } from '../../lib/index.js'
-import type { ListingFilter } from '../listing-queries.js'
+import type { IndexTerm, ListingFilter } from '../listing-queries.js'
 import { joinSql, type Sql, type SqlValue, sql } from './conditions.js'
 import { otherMacParts } from './full-text.js'
+import { labelCheck } from './listing-labels.js'
 import { fieldToken, listingKey, tagStart } from './listing-row.js'
 import { macDigits } from './occupant-words.js'
 import { beginningSpans } from './partial-addresses.js'
 
 /** @param deletedNetworks their occupants may still be in the table */
 export function listingChecks(filter: ListingFilter, deletedNetworks: readonly number[]): Sql[] {
-  const { text, vlanId, vrfId, within, states, tags, owner, field } = filter
-  const words = new Set(foldCase(text).split(/[\s\0]+/u))
-  const tagTokens = tags.flatMap(tag => [`${tagStart(tag)}\n`, `${tagStart(tag)}=`])
+  const { vlanId, vrfId, within, states, owner } = filter
   const checks = [
     vrfId !== null && sql('vrf_id = ?', vrfId),
     within !== null && withinCheck(within),
@@ -21,12 +21,59 @@ export function listingChecks(filter: ListingFilter, deletedNetworks: readonly n
     deletedNetworks.length > 0 && listCheck('network_id NOT IN', deletedNetworks),
     ...nameBounds(filter),
     owner !== null && contains('owner', foldCase(owner)),
-    tags.length > 0 && anyOf(tagTokens.map(token => contains('tags', token))),
-    field !== null && contains('fields', fieldToken(field.name, field.value)),
-    ...[...words].map(word => word !== '' && wordCheck(word)),
+    ...termGroupsOf(filter).map(groupCheck),
     vlanId !== null && sql("instr(text, 'vlan') > 0 AND mentions_vlan(text, ?)", vlanId),
   ]
   return checks.filter(check => check !== false)
+}
+
+/** The conditions of the filter for which a full-text index may supply the rows. */
+export function termGroupsOf({ text, tags, owner, field }: ListingFilter): IndexTerm[][] {
+  const groups: IndexTerm[][] = []
+  if (tags.length > 0) groups.push(tags.map(tag => ({ type: 'tag', text: tag })))
+  if (owner !== null) groups.push([{ type: 'text', text: owner }])
+  if (field !== null) groups.push([{ type: 'field', ...field }])
+  for (const word of new Set(foldCase(text).split(/[\s\0]+/u)))
+    if (word !== '') groups.push([{ type: 'word', text: word }])
+  return groups
+}
+
+/** A row passes if it meets any of the terms. */
+export function groupCheck(terms: readonly IndexTerm[]): Sql {
+  return anyOf(terms.map(termCheck))
+}
+
+export function termCheck(term: IndexTerm): Sql {
+  switch (term.type) {
+    case 'tag':
+      return anyOf(['\n', '='].map(end => contains('tags', tagStart(term.text) + end)))
+    case 'text':
+    case 'address':
+      return contains('text', foldCase(term.text))
+    case 'hostname':
+      return contains('hostname', foldCase(term.text))
+    case 'mac':
+      // Further MACs are lines of the text.
+      return anyOf(['mac', 'text'].map(column => contains(column, foldCase(term.text))))
+    case 'word':
+      return wordCheck(foldCase(term.text))
+    case 'field':
+      return contains('fields', fieldToken(term.name, term.value))
+    case 'starts-in':
+    case 'overlaps': {
+      const { family, first, last } = term.span
+      const column = term.type === 'overlaps' ? 'last' : 'first'
+      return sql(
+        `${column} >= ? AND first <= ?`,
+        listingKey(family, first),
+        listingKey(family, last),
+      )
+    }
+    case 'vrf':
+      return sql('vrf_id = ?', term.id)
+    case 'label':
+      return labelCheck(term.label)
+  }
 }
 
 /** The first line of `text` is the address. */
@@ -78,5 +125,5 @@ function keysOf(cidr: Cidr): Uint8Array[] {
 
 const contains = (column: string, part: string): Sql => sql(`instr(${column}, ?) > 0`, part)
 const anyOf = (checks: readonly Sql[]): Sql => joinSql(checks, ' OR ', '0')
-const listCheck = (test: string, values: readonly SqlValue[]): Sql =>
+export const listCheck = (test: string, values: readonly SqlValue[]): Sql =>
   sql(`${test} (${values.map(() => '?').join(', ')})`, ...values)

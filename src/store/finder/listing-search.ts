@@ -1,13 +1,29 @@
 // Reads pages of the table `listing`. A page is first sought along the index of its order. If matches are too rare for
 // that, one pass over the table is cheaper, since the index visits its rows at random.
-import type { ListingOrder, ListingPage, ListingPlace, ListingQuery } from '../listing-queries.js'
+
+import type {
+  CandidateQuery,
+  IndexTerm,
+  ListingOrder,
+  ListingPage,
+  ListingPlace,
+  ListingQuery,
+} from '../listing-queries.js'
 import type { Database } from '../open.js'
 import { joinSql, type Sql, sql } from './conditions.js'
 import type { CancellationCheck } from './found-ids.js'
-import { listingChecks, nameBounds, startBounds } from './listing-checks.js'
+import {
+  groupCheck,
+  listCheck,
+  listingChecks,
+  nameBounds,
+  startBounds,
+  termGroupsOf,
+} from './listing-checks.js'
 import { labelCheck, labelExtentOf } from './listing-labels.js'
 import { KINDS } from './listing-row.js'
 import { extentOf, type ListingExtent } from './listing-scope.js'
+import { groupExtentOf } from './listing-sources.js'
 import type { Reference } from './other-vrf-index.js'
 import { scopeCheck } from './scope-checks.js'
 
@@ -16,6 +32,8 @@ const ORDERED_ROWS_MAX = 20_000
 /** A scope with fewer rows is sorted at once. Up to the second number, reading its rows beats a pass over the table. */
 const SMALL_SCOPE_ROWS = 2000
 const SCOPE_ROWS_MAX = 200_000
+/** From this many rows on, a pass over the table finds candidates faster than a full-text index does. */
+const TERM_ROWS_MAX = 10_000
 /** Lets a long statement be cancelled. It asks at every 1,024th allocation. */
 const GOES_ON = sql(`id % ${1024 * KINDS} OR goes_on()`)
 
@@ -53,7 +71,12 @@ export class ListingSearch {
   ): Omit<ListingPage, 'rows'> & { readonly references: readonly Reference[] } {
     this.#tick = tick
     const { scope, labels = [] } = asked
-    const extent = this.#smallestExtent(asked, deletedNetworks)
+    const groups = asked.hostname ? [] : termGroupsOf(asked)
+    const extent = this.#narrowed(
+      this.#smallestExtent(asked, deletedNetworks),
+      groups,
+      SMALL_SCOPE_ROWS,
+    )
     if (extent?.rowCount === 0)
       return { references: [], total: asked.after === null ? 0 : null, next: null }
     const query = { ...asked, extent }
@@ -73,9 +96,52 @@ export class ListingSearch {
     }
   }
 
+  /** @returns the ids of the allocations */
+  candidates(
+    query: CandidateQuery,
+    deletedNetworks: readonly number[],
+    tick: CancellationCheck,
+  ): number[] {
+    this.#tick = tick
+    const { scope, groups, order, afterId, withHolds } = query
+    const extent = this.#narrowed(
+      this.#smallestExtent(query, deletedNetworks),
+      withHolds ? [] : groups,
+      TERM_ROWS_MAX,
+    )
+    if (extent?.rowCount === 0) return []
+    const isLiveMatch = allOf([...groups.map(groupCheck), sql("state NOT IN ('held', 'reserved')")])
+    const rows = matchingRows({ within: null, extent }, [
+      withHolds ? joinSql([sql("state = 'held'"), isLiveMatch], ' OR ', '0') : isLiveMatch,
+      sql('id > ?', afterId * KINDS),
+      listCheck('network_id NOT IN', deletedNetworks),
+      ...(scope === undefined ? [] : [scopeCheck(scope)]),
+    ])
+    const keys = order === 'id' ? 'id' : 'vrf_id, first, id'
+    const statement = this.#db.prepare(`SELECT id / ${KINDS} ${rows.text} ORDER BY ${keys}`)
+    return statement.pluck().all(...rows.values) as number[]
+  }
+
+  /** Replaces a large extent by that of a group of terms with fewer than `countMax` rows, if there is one. */
+  #narrowed(
+    extent: ListingExtent | null,
+    groups: readonly (readonly IndexTerm[])[],
+    countMax: number,
+  ): ListingExtent | null {
+    let smallest = extent
+    for (const terms of groups) {
+      if (smallest !== null && smallest.rowCount < SMALL_SCOPE_ROWS) break
+      this.#tick()
+      smallest =
+        groupExtentOf(this.#db, terms, Math.min(countMax, smallest?.rowCount ?? countMax)) ??
+        smallest
+    }
+    return smallest
+  }
+
   /** Of the scope and the labels; null if the query has neither. */
   #smallestExtent(
-    { scope, labels = [] }: ListingQuery,
+    { scope, labels = [] }: Pick<ListingQuery, 'scope' | 'labels'>,
     deletedNetworks: readonly number[],
   ): ListingExtent | null {
     const extents = labels.map(label => labelExtentOf(this.#db, label, SCOPE_ROWS_MAX + 1))
@@ -135,7 +201,10 @@ function networkBounds({ within, after, descending, extent }: Search): Sql[] {
   return startsAtCursor ? bounds.toSpliced(descending ? 1 : 0, 1) : bounds
 }
 
-function matchingRows({ within, extent, hostname }: Search, checks: readonly Sql[]): Sql {
+function matchingRows(
+  { within, extent, hostname }: Pick<Search, 'within' | 'extent' | 'hostname'>,
+  checks: readonly Sql[],
+): Sql {
   if (hostname) {
     const { text, values } = allOf([GOES_ON, ...checks])
     return sql(`FROM listing INDEXED BY listing_by_hostname WHERE ${text}`, ...values)

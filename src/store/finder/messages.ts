@@ -13,7 +13,7 @@ import type {
   RegionDayQuery,
   VrfsQuery,
 } from '../finder-queries.js'
-import type { ListingPage, ListingQuery } from '../listing-queries.js'
+import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 
 /** Asks for the number of allocations and releases per day. */
@@ -26,6 +26,7 @@ export type DayQuery = {
 
 export type FinderQuery =
   | { readonly type: 'addresses'; readonly query: AddressQuery }
+  | { readonly type: 'candidates'; readonly query: CandidateQuery }
   | { readonly type: 'changes'; readonly query: ChangeQuery }
   | { readonly type: 'days'; readonly query: DayQuery }
   /** A search outside the default VRF. */
@@ -44,6 +45,7 @@ export function isSearch({ type, query }: FinderQuery): boolean {
 
 export type Answers = {
   addresses: FinderResult<Occupant>
+  candidates: Candidates
   changes: FinderResult<ChangeRow>
   days: readonly DayCount[]
   elsewhere: readonly Occupant[]

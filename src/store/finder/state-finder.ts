@@ -20,7 +20,7 @@ import type {
   RegionDayQuery,
   VrfsQuery,
 } from '../finder-queries.js'
-import type { ListingPage, ListingQuery } from '../listing-queries.js'
+import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 import { ScanError } from '../scan/scan-slots.js'
 import { BurstPause, type WriteProgress } from './burst-pause.js'
@@ -39,6 +39,9 @@ import {
 const CATCH_UP_INTERVAL_MS = 1000
 /** The pause after a failure doubles up to this, because each attempt may build most of the index. */
 const RETRY_PAUSE_MS_MAX = 300_000
+/** How long a caller that can scan instead waits for the index: once it is built, and before that. */
+const CANDIDATES_WAIT_MS = 3000
+const CANDIDATES_BUILD_WAIT_MS = 100
 /** A cancellation flag that is never set, for index updates, which belong to no single query. */
 const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
@@ -64,6 +67,8 @@ export class StateFinder implements Finder {
   #occupantsReady: Deferred<void> | null = null
   /** How much of the index has been built. */
   #percent = 0
+  /** Whether the occupants have caught up at least once. */
+  #isBuilt = false
   /** The log index up to which the search index is known to be current. */
   #caughtUpIndex = 0
   #cancelCatchUpTimer: (() => void) | null = null
@@ -106,6 +111,21 @@ export class StateFinder implements Finder {
 
   listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage> {
     return this.#query({ type: 'listing', query }, signal)
+  }
+
+  async candidates(query: CandidateQuery, signal: AbortSignal): Promise<Candidates> {
+    const timeout = new AbortController()
+    const waitMs = this.#isBuilt ? CANDIDATES_WAIT_MS : CANDIDATES_BUILD_WAIT_MS
+    const cancel = this.#dependencies.clock.after(waitMs, () => timeout.abort(this.#busyError()))
+    try {
+      return await this.#query(
+        { type: 'candidates', query },
+        AbortSignal.any([signal, timeout.signal]),
+      )
+    } finally {
+      cancel()
+      this.startIndexing()
+    }
   }
 
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {
@@ -162,6 +182,7 @@ export class StateFinder implements Finder {
       deadline.start()
       const reply = await this.#call({ question, cancelFlag, isSearchWaiting }, signal)
       this.#percent = reply.percent
+      this.#isBuilt ||= reply.hasOccupants
       this.startIndexing()
       if (reply.answer !== null) return reply.answer
       deadline.pause()
@@ -228,6 +249,7 @@ export class StateFinder implements Finder {
       )
       this.#percent = reply.percent
       if (reply.hasOccupants) {
+        this.#isBuilt = true
         this.#occupantsReady?.resolve()
         this.#occupantsReady = null
       }

@@ -16,7 +16,7 @@ import type {
   RegionDayQuery,
   VrfsQuery,
 } from '../finder-queries.js'
-import type { ListingPage, ListingQuery } from '../listing-queries.js'
+import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
 import type { DayQuery } from './messages.js'
 import type { StateFinder } from './state-finder.js'
@@ -64,6 +64,10 @@ export class StoreFinder implements Finder {
 
   listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage> {
     return this.#query(finder => finder.listing(query, signal), signal)
+  }
+
+  candidates(query: CandidateQuery, signal: AbortSignal): Promise<Candidates> {
+    return this.#query(finder => finder.candidates(query, signal), signal)
   }
 
   /** How many regions and hosts were created and removed, per day. */

@@ -274,7 +274,7 @@ const listAllocations = defineRoute({
     vrf: Type.Optional(
       Type.String({
         ...schemas.vrfName,
-        description: 'The VRF to look up the address, host name, MAC or label in.',
+        description: 'Only current ones in this VRF.',
       }),
     ),
     conflict: Type.Optional(
@@ -301,12 +301,6 @@ const listAllocations = defineRoute({
       )
       return { status: 200, body: `[${matching.map(render).join(',')}]` }
     }
-    if (query.vrf !== undefined)
-      throw invalidValueError(
-        'vrf',
-        query.vrf,
-        'it can only be used with ip, hostname or mac_address',
-      )
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
     const { reads, scans } = call.view

@@ -12,6 +12,7 @@ import {
 import { foldCase, searchableValues, tagValue } from '../../../lib/index.js'
 import {
   type ExportFilter,
+  type FilterTerm,
   hasAllLabels,
   indexTerms,
   matchesTerms,
@@ -20,10 +21,11 @@ import {
   type Reads,
   type SearchTerms,
   searchTerms,
+  splitSearchWords,
   withInheritedTags,
 } from '../../../service/index.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
-import { tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
+import { requestedTags, tagMatcher, tagsParameter } from '../../lists/tag-filter.js'
 import { parsePeriodStartMs } from '../../request/dates.js'
 import { ownFields } from './address-table-rows.js'
 import { detailParameters, fieldConditionOf } from './detail-filter.js'
@@ -90,6 +92,7 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
     hasAllLabels({ tags: [], networkId }, [label], reads) ||
     tags.some(tag => label.matches(tagValue([tag], label.key)))
   return {
+    terms: termsOf(conditions, labels),
     mayBeIn: (networkId, tags) =>
       hasTag(tags) && labels.every(label => mayHaveLabel(networkId, tags, label)),
     network: (network, vrf) =>
@@ -107,6 +110,20 @@ export function exportFilter(conditions: Conditions, reads: Reads): ExportFilter
       isTagged(Array.isArray(entry.tags) ? entry.tags : [], networkId) &&
       matchesEntry(entry),
   }
+}
+
+/** What the search index can test of the conditions for allocations. */
+function termsOf(conditions: Conditions, labels: readonly WantedLabel[]): FilterTerm[][] {
+  const { q = '', owner } = conditions
+  const groups: FilterTerm[][] = labels.map(label => [{ type: 'label', label }])
+  const tags = requestedTags(conditions.tags)
+  if (tags.length > 0) groups.push(tags.map(text => ({ type: 'tag', text })))
+  if (owner !== undefined) groups.push([{ type: 'text', text: owner }])
+  const field = fieldConditionOf(conditions)
+  if (field !== null) groups.push([{ type: 'field', ...field }])
+  for (const text of splitSearchWords(indexTerms(searchTerms(q)).text))
+    groups.push([{ type: 'word', text }])
+  return groups
 }
 
 /** As in the list of addresses. @throws ApiError 400 */

@@ -1,4 +1,4 @@
-// The list of allocations with exactly one host name or MAC address, or with a tenant, site or role.
+// The list of allocations filtered by host name, MAC address, tag, VRF, tenant, site or role.
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
 import {
@@ -10,16 +10,21 @@ import {
 } from '../../../ledger/index.js'
 import { foldCase } from '../../../lib/index.js'
 import {
+  allocationsAfter,
+  type FilterTerm,
+  findCandidates,
   hasAllLabels,
   type ListingPlace,
   type ListingQuery,
-  listingWithLabels,
+  readCandidates,
+  upToLimit,
+  visitInSlices,
 } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { answerByExpiry } from '../../lists/expiry-lists.js'
-import { answerList, inMemoryList } from '../../lists/lists.js'
+import { answerList, inMemoryList, pageRequestOf } from '../../lists/lists.js'
 import { parseId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
 import type { AllocationsQuery } from './allocation-selections.js'
@@ -37,6 +42,20 @@ export const hostParameters = {
       description: 'Only current ones with exactly this host name, in any case.',
     }),
   ),
+  hostname_contains: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 255,
+      description: 'Only current ones whose host name contains this text, in any case.',
+    }),
+  ),
+  tag: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 1000,
+      description: 'Only current ones with exactly this tag.',
+    }),
+  ),
   mac_address: Type.Optional(
     Type.String({
       maxLength: 64,
@@ -45,30 +64,37 @@ export const hostParameters = {
   ),
 }
 
-type Query = AllocationsQuery &
-  Slugs & { readonly hostname?: string; readonly mac_address?: string }
+type Query = AllocationsQuery & Slugs & { readonly [Name in keyof typeof hostParameters]?: string }
 /** Rows are read again when they are sent, so that a very common name takes little memory. */
 type Match = Pick<Allocation, 'id' | 'expiresMs'>
+type Matcher = (row: Allocation) => boolean
 type Batches = AsyncGenerator<readonly Allocation[], void, void>
 
-export function isSearch({ hostname, mac_address, tenant, site, role }: Query): boolean {
-  return (hostname ?? mac_address ?? tenant ?? site ?? role) !== undefined
+export function isSearch(query: Query): boolean {
+  const { hostname, hostname_contains, tag, mac_address, tenant, site, role, vrf, ip } = query
+  const isWholeVrf = vrf !== undefined && ip === undefined && !isByExpiry(query) && !query.conflict
+  return (
+    isWholeVrf ||
+    (hostname ?? hostname_contains ?? tag ?? mac_address ?? tenant ?? site ?? role) !== undefined
+  )
 }
 
 /** @param query for which `isSearch` holds @throws ApiError 400, 404 */
 export async function listFound(call: Call, query: Query): Promise<Answer | null> {
   const labels = wantedLabelsOf(query, call.view.reads)
   if (query.all === true) {
-    const others = labels[0]?.key ?? 'hostname or mac_address'
+    const isHost = (query.hostname ?? query.mac_address) !== undefined
+    const others =
+      labels[0]?.key ?? (isHost ? 'hostname or mac_address' : 'hostname_contains, tag or vrf')
     throw invalidValueError('all', 'true', `it cannot be combined with ${others}`)
   }
   const mac = query.mac_address === undefined ? null : requireMac(query.mac_address)
   const isWanted = await matcherOf(call, query, mac, labels)
-  const matches: Match[] = []
-  const batches = mac === null ? listed(call, query.hostname ?? null, labels) : withMac(call, mac)
-  for await (const rows of batches)
-    for (const { id, expiresMs } of rows.filter(isWanted)) matches.push({ id, expiresMs })
-  matches.sort((a, b) => a.id - b.id)
+  const ofName = query.hostname === undefined ? null : named(call, query.hostname)
+  const ofHost = mac === null ? ofName : withMac(call, mac)
+  const matches = await (ofHost === null
+    ? filteredMatches(call, query, labels, isWanted)
+    : sortedMatches(ofHost, isWanted))
   const { reads } = call.view
   const current = ({ id }: Match): Allocation[] => {
     const row = reads.allocation(id)
@@ -81,6 +107,49 @@ export async function listFound(call: Call, query: Query): Promise<Answer | null
     query,
     inMemoryList(matches, match => current(match).map(toJson)[0] ?? null),
   )
+}
+
+async function sortedMatches(batches: Batches, isWanted: Matcher): Promise<Match[]> {
+  const matches: Match[] = []
+  for await (const rows of batches)
+    for (const { id, expiresMs } of rows.filter(isWanted)) matches.push({ id, expiresMs })
+  return matches.sort((a, b) => a.id - b.id)
+}
+
+/** In id order. For a page, only as many as it needs. */
+async function filteredMatches(
+  call: Call,
+  query: Query,
+  labels: readonly WantedLabel[],
+  isWanted: Matcher,
+): Promise<Match[]> {
+  const isPage = (query.limit ?? query.cursor) !== undefined && !isByExpiry(query)
+  const { afterId, limit } = isPage
+    ? pageRequestOf(call, query)
+    : { afterId: 0, limit: Number.POSITIVE_INFINITY }
+  const groups = termsOf(call, query, labels).map(term => [term])
+  const found = await withSignal(call, signal =>
+    findCandidates(call.view, { groups, order: 'id', afterId }, signal),
+  )
+  const rows =
+    found === null ? allocationsAfter(afterId, call.view) : readCandidates(found, call.view)
+  const matches: Match[] = []
+  await visitInSlices(call.access, upToLimit(rows, matches, limit), row => {
+    if (row !== null && isWanted(row)) matches.push({ id: row.id, expiresMs: row.expiresMs })
+  })
+  return matches
+}
+
+function termsOf(
+  call: Call,
+  { hostname_contains: part, tag, vrf }: Query,
+  labels: readonly WantedLabel[],
+): FilterTerm[] {
+  const terms: FilterTerm[] = labels.map(label => ({ type: 'label', label }))
+  if (part !== undefined) terms.push({ type: 'hostname', text: part })
+  if (tag !== undefined) terms.push({ type: 'tag', text: tag })
+  if (vrf !== undefined) for (const { id } of vrfsNamed(call, vrf)) terms.push({ type: 'vrf', id })
+  return terms
 }
 
 const isByExpiry = (query: Query): boolean => (query.sort ?? query.expires_before) !== undefined
@@ -100,13 +169,15 @@ async function matcherOf(
   query: Query,
   mac: string | null,
   labels: readonly WantedLabel[],
-): Promise<(row: Allocation) => boolean> {
-  const { hostname, network_id: network, vrf, ip } = query
+): Promise<Matcher> {
+  const { hostname, hostname_contains: part, tag, network_id: network, vrf, ip } = query
   const vrfId = vrf === undefined ? null : vrfsNamed(call, vrf)[0]?.id
   const atAddress = ip === undefined ? null : await allocationsAt(call, ip, vrf)
   return row =>
     row.status === 'allocated' &&
     (hostname === undefined || foldCase(row.hostname ?? '') === foldCase(hostname)) &&
+    (part === undefined || foldCase(row.hostname ?? '').includes(foldCase(part))) &&
+    (tag === undefined || row.tags.includes(tag)) &&
     (mac === null || hasMac(row, mac)) &&
     hasAllLabels(row, labels, call.view.reads) &&
     (network === undefined || row.networkId === parseId('Network', network)) &&
@@ -117,15 +188,7 @@ async function matcherOf(
 }
 
 /** Asks the finder, since the state's index of names lacks those that are not published in DNS. */
-export function named(call: Call, hostname: string): Batches {
-  return listed(call, hostname, [])
-}
-
-async function* listed(
-  call: Call,
-  hostname: string | null,
-  labels: readonly WantedLabel[],
-): Batches {
+export async function* named(call: Call, hostname: string): Batches {
   const unset = { vlanId: null, vrfId: null, within: null, owner: null, field: null }
   const filter = { ...unset, text: '', states: [], tags: [], hostname }
   let after: ListingPlace | null = null
@@ -137,9 +200,7 @@ async function* listed(
       after,
       limit: BATCH_ROWS,
     }
-    const { rows, next } = await withSignal(call, signal =>
-      listingWithLabels(call.view, query, labels, signal),
-    )
+    const { rows, next } = await withSignal(call, signal => call.view.finder.listing(query, signal))
     yield rows.flatMap(row => (row.kind === 'allocation' ? [row.allocation] : []))
     after = next
   } while (after !== null)

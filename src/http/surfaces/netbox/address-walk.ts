@@ -9,6 +9,7 @@ import {
   networkRange,
 } from '../../../ledger/index.js'
 import { occupantPages, type Reads } from '../../../service/index.js'
+import type { MatchCounter } from './address-counts.js'
 import { inTreeOrder, isWithin } from './cidr-fields.js'
 import type { Context } from './context.js'
 
@@ -51,13 +52,15 @@ type WalkStart = {
   readonly skip: number
   /** Only networks that overlap this CIDR; null for all. */
   readonly cidr: Cidr | null
+  readonly matches: (address: Allocation) => boolean
+  readonly countIn: MatchCounter['countIn']
 }
 
-/** Yields the addresses after the cursor. The first `skip` are yielded as null, so the caller may pause. */
+/** Yields the matches after the cursor. Other addresses and the first `skip` are yielded as null, so the caller may pause. */
 export function* addressesFrom(
   reads: Reads,
   vrfIds: readonly number[],
-  { after, skip, cidr }: WalkStart,
+  { after, skip, cidr, matches, countIn }: WalkStart,
 ): Generator<Allocation | null> {
   const remaining = { skip }
   for (const vrfId of vrfIds) {
@@ -67,10 +70,12 @@ export function* addressesFrom(
     for (const allocation of walkNetworks(reads, networks, {
       kind: 'address',
       remaining,
+      countIn,
       after: afterInVrf,
     })) {
-      yield remaining.skip === 0 ? allocation : null
-      if (allocation !== null) remaining.skip = Math.max(0, remaining.skip - 1)
+      const isMatch = allocation !== null && matches(allocation)
+      yield isMatch && remaining.skip === 0 ? allocation : null
+      if (isMatch) remaining.skip = Math.max(0, remaining.skip - 1)
     }
   }
 }
@@ -83,6 +88,8 @@ type WalkOptions = {
   readonly after?: AddressCursor | undefined
   /** The remaining offset, shared with the caller so that whole networks can be skipped unread. */
   readonly remaining?: { skip: number }
+  /** How many of a network's allocations the caller wants; by default, all. */
+  readonly countIn?: MatchCounter['countIn']
 }
 
 /** A partly read network and its next allocation. */
@@ -96,7 +103,7 @@ type NetworkCursor = {
 function* walkNetworks(
   reads: Reads,
   networks: Iterable<Network>,
-  { kind, cidr, after, remaining }: WalkOptions,
+  { kind, cidr, after, remaining, countIn }: WalkOptions,
 ): Generator<Allocation | null> {
   let cursors: NetworkCursor[] = []
   // Let the caller pause even if the VRF or network is empty.
@@ -104,9 +111,11 @@ function* walkNetworks(
   for (const network of networks) {
     yield null
     cursors = yield* drainUpTo(cursors, network)
-    const count = reads.claimCount(network.id, kind)
-    if (count === 0 || isBefore(network, after)) continue
-    const canSkipAll = remaining !== undefined && count <= remaining.skip && after === undefined
+    if (isBefore(network, after)) continue
+    const count = countIn ? countIn(network) : reads.claimCount(network.id, kind)
+    if (count === 0) continue
+    const canSkipAll =
+      remaining !== undefined && count !== null && count <= remaining.skip && after === undefined
     // Skip the network unread only if no parent's or child's addresses can lie between its own.
     // `below` is the number of networks inside it.
     const isLeaf = () => !network.isOutside && reads.nesting(network.id)?.below === 0

@@ -156,7 +156,7 @@ function itemTestOf<Item>(
   return test === null ? null : item => test(read(item, context))
 }
 
-function splitSuffix(parameter: string): readonly string[] {
+export function splitSuffix(parameter: string): readonly string[] {
   const [, name = parameter, suffix = ''] = /^(.+?)__([a-z]+)$/.exec(parameter) ?? []
   return [name, suffix]
 }

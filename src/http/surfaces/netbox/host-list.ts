@@ -1,13 +1,21 @@
-// Pages the hosts of the inventory. Which address stands for a name follows from all addresses, so the first page
-// finds the ids, and the node keeps them for the pages that follow. Each page reads its hosts again.
+// Pages the hosts of the inventory. Which address stands for a name follows from all addresses with that name, so the
+// first page finds the ids, and the node keeps them for the pages that follow. Each page reads its hosts again.
+
 import { createHash, randomUUID } from 'node:crypto'
-import { asNamesake, type Namesake, visitInSlices } from '../../../service/index.js'
+import type { Allocation } from '../../../ledger/index.js'
+import {
+  asNamesake,
+  type Namesake,
+  namesakeReadings,
+  visitInSlices,
+} from '../../../service/index.js'
 import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import { withSignal } from '../../call-signal.js'
 import { asLongList } from '../../lists/lists.js'
 import type { Answer, Route } from '../../route.js'
+import { hostTerms, searchAddresses } from './address-search.js'
 import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { invalidBody } from './errors.js'
@@ -30,6 +38,8 @@ import {
 } from './query.js'
 
 export const HOSTS_MAX = 250_000
+/** With more names than this, one scan of all addresses is cheaper than a lookup for each. */
+const NAME_LOOKUPS_MAX = 50_000
 const KEPT_LISTS_MAX = 16
 const KEPT_MS = 10 * 60_000
 /** The offset that it is for, the last id that was sent, and a name for the list. */
@@ -108,7 +118,7 @@ async function keptIds(
   const key = createHash('sha256').update(question).digest('base64url')
   const kept = lists.get(key)
   if (kept !== undefined && kept.untilMs > app.clock.monotonicMs()) return kept
-  const found = await asLongList(call, () => findIds(context, matches))
+  const found = await asLongList(call, () => findIds(context, filters, matches))
   if (found.ids.length > limit)
     lists.set(key, { ...found, untilMs: app.clock.monotonicMs() + KEPT_MS })
   const [oldest] = lists.keys()
@@ -117,20 +127,24 @@ async function keptIds(
 }
 
 type Candidate = Namesake & { readonly isMatch: boolean }
+type HostName = { readonly fullName: string; readonly candidates: Candidate[] }
 
 /** A name stands for its oldest representative of each family, whatever the filter. @throws ApiError 400 */
-async function findIds(context: Context, matches: (host: Host) => boolean): Promise<HostIds> {
+async function findIds(
+  context: Context,
+  filters: ListQuery['filters'],
+  matches: (host: Host) => boolean,
+): Promise<HostIds> {
   // The names come first, so that only those of the answer are held in memory.
-  const byName = new Map<string, { fullName: string; candidates: Candidate[] }>()
-  await visitHosts(context, host => {
+  const byName = new Map<string, HostName>()
+  const groups = await hostTerms(filters, context)
+  const indexHits = await searchAddresses(context, { groups, order: 'id' })
+  await visitHosts(context, indexHits, host => {
     if (matches(host)) byName.set(host.name, { fullName: host.fullName, candidates: [] })
     if (byName.size > HOSTS_MAX)
       throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
   })
-  await visitHosts(context, host => {
-    const candidates = byName.get(host.name)?.candidates
-    candidates?.push({ isMatch: matches(host), ...asNamesake(host, context.reads) })
-  })
+  await addCandidates(context, byName, matches)
   const rule = hostNameRuleOf(context.call)
   const others = new Map<number, number>()
   await visitInSlices(context.call.access, byName.values(), ({ fullName, candidates }) => {
@@ -144,12 +158,46 @@ async function findIds(context: Context, matches: (host: Host) => boolean): Prom
   return { ids, otherIds: ids.map(id => others.get(id) ?? 0) }
 }
 
-/** In id order. */
-function visitHosts({ call, reads }: Context, visit: (host: Host) => void): Promise<void> {
+/** Gives each name all of its addresses in id order, including those that the filter rejects. */
+async function addCandidates(
+  context: Context,
+  byName: ReadonlyMap<string, HostName>,
+  matches: (host: Host) => boolean,
+): Promise<void> {
+  const { call, reads } = context
+  const candidateOf = (host: Host) => ({ isMatch: matches(host), ...asNamesake(host, reads) })
+  if (byName.size > NAME_LOOKUPS_MAX)
+    return visitHosts(context, null, host =>
+      byName.get(host.name)?.candidates.push(candidateOf(host)),
+    )
+  const found = new Map<number, { name: string; candidate: Candidate }>()
+  const fullNames = Array.from(byName.values(), ({ fullName }) => fullName)
+  await visitInSlices(call.access, namesakeReadings(call.access, fullNames), reading => {
+    if (reading === null) return
+    const host = reading.address && hostAt(reading.address, reads)
+    if (host === null || !byName.has(host.name)) found.delete(reading.id)
+    else found.set(host.id, { name: host.name, candidate: candidateOf(host) })
+  })
+  await visitInSlices(call.access, Float64Array.from(found.keys()).sort(), id => {
+    const entry = found.get(id)
+    if (entry !== undefined) byName.get(entry.name)?.candidates.push(entry.candidate)
+  })
+}
+
+/** @param addresses null to scan all of them, in id order */
+function visitHosts(
+  { call, reads }: Context,
+  addresses: Iterable<Allocation | null> | null,
+  visit: (host: Host) => void,
+): Promise<void> {
   return withSignal(call, async signal => {
-    for await (const rows of call.view.scans.allocations({ networkId: null, ended: false }, signal))
+    const batches =
+      addresses === null
+        ? call.view.scans.allocations({ networkId: null, ended: false }, signal)
+        : [addresses]
+    for await (const rows of batches)
       await visitInSlices(call.access, rows, address => {
-        const host = hostAt(address, reads)
+        const host = address && hostAt(address, reads)
         if (host !== null) visit(host)
       })
   })

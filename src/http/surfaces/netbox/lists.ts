@@ -1,7 +1,7 @@
 // Filters, sorts and pages a list, and builds its `next` and `previous` links.
 // A `kind` is a NetBox object type. `StoredObject` is one of its objects as stored, and `ResponseObject` is one as sent in a response.
 
-import { sortInSlices, visitInSlices } from '../../../service/index.js'
+import { sortInSlices, upToLimit, visitInSlices } from '../../../service/index.js'
 import { pathAndParameters } from '../../lists/lists.js'
 import { TopK } from '../../lists/top-k.js'
 import type { Answer } from '../../route.js'
@@ -69,7 +69,9 @@ async function pageByOffset(list: List) {
   const after = previousPageCursor(kind.path, query, context)
   // Fetch one extra row to see whether another page follows.
   const window = { after, skip: after === null ? offset : 0, count: limit + 1 }
-  const fastPage = order.isDefault ? await kind.page?.(filters, window, context) : null
+  const fastPage = order.isDefault
+    ? await kind.page?.(filters, window, context, list.matches)
+    : null
   const { items, total } = fastPage ?? (await scanForPage(list, order, window))
   const last = items.length > limit ? order.positionOf(items[limit - 1] as StoredObject) : null
   const cursor = cacheCursor(kind.path, query, last, context)
@@ -94,9 +96,9 @@ async function pageById(list: List, start: number) {
   } else {
     await visitInSlices(
       context.call.access,
-      upToLimit(kind.inIdOrder(start, context), collected, count),
+      upToLimit(await kind.inIdOrder(start, context, query.filters), collected, count),
       item => {
-        if (matches(item)) collected.push(item)
+        if (item !== null && matches(item)) collected.push(item)
       },
     )
   }
@@ -115,7 +117,8 @@ async function scanForPage(
   const candidates = await candidatesOf(list)
   // Streamed candidates (not an array) arrive in the default order. If that is the order wanted, the rows before the
   // page can be dropped as they arrive.
-  const dropped = order.isDefault && !Array.isArray(candidates) ? skip : 0
+  const isSorted = order.isDefault && !Array.isArray(candidates)
+  const dropped = isSorted ? skip : 0
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   // Keeps only this many rows: those that sort first.
   const lowest = new TopK(skip - dropped + count, compare)
@@ -123,7 +126,8 @@ async function scanForPage(
   await visitInSlices(call.access, candidates, item => {
     if (item === null || !list.matches(item)) return
     total += 1
-    if (total <= dropped) return
+    const isPageFull = isSorted && lowest.count >= count
+    if (total <= dropped || isPageFull) return
     const position = order.positionOf(item)
     if (after === null || order.compare(position, after) > 0) lowest.add({ item, position })
   })
@@ -135,18 +139,6 @@ function candidatesOf({ kind, query: { filters }, context }: List) {
   const ids = filters.get('id')
   if (ids === undefined) return kind.all(context, filters)
   return ids.flatMap(id => kind.find(Number(id), context) ?? [])
-}
-
-/** Yields items until the caller has put `limit` of them in `collected`. */
-export function* upToLimit<Item>(
-  items: Iterable<Item>,
-  collected: readonly unknown[],
-  limit: number,
-): Generator<Item> {
-  for (const item of items) {
-    if (collected.length >= limit) return
-    yield item
-  }
 }
 
 /** A page URL, absolute because clients follow it unchanged. @param changes parameters to set; null removes one */

@@ -21,6 +21,7 @@ import { type FieldErrors, notFound, WrongFields } from './errors.js'
 import type { FieldTable } from './fields.js'
 import type { FilterTable } from './filters.js'
 import { type AnyKind, defineKind } from './object-kind.js'
+import type { ListQuery } from './query.js'
 import { referenceFilters } from './tag-references.js'
 
 /** An allocated number (`claim`) together with its pool. */
@@ -56,6 +57,8 @@ export type NumberKindOptions = {
   ) => { readonly choice: PoolChoice; readonly value: string }
   /** Returns an error for each immutable field that the update would change. */
   readonly immutableErrors: (item: PooledNumber, input: NumberBody) => FieldErrors
+  /** The candidates for a list; by default, all numbers of the kind. */
+  readonly all?: (context: Context, filters: ListQuery['filters']) => Iterable<PooledNumber | null>
   /** Name of the field that holds the number. */
   readonly field: string
 }
@@ -86,7 +89,7 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
     },
     find: (id, context) => numberWithId(id, kind, context),
     defaultSortKey: ({ pool }) => pool.id,
-    all: context => numbersOf(kind, context),
+    all: objects.all ?? (context => numbersOf(kind, context)),
     common: (item, { reads }) => {
       const { details, description, allocatedMs, revision } = item.claim
       return {

@@ -67,12 +67,17 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
     filters: ListQuery['filters'],
   ) => Iterable<Item | null> | Promise<Iterable<Item | null>>
   /** Iterates in id order, starting at `from`. Without it, paging by id scans everything. */
-  readonly inIdOrder?: (from: number, context: Context) => Iterable<Item>
+  readonly inIdOrder?: (
+    from: number,
+    context: Context,
+    filters: ListQuery['filters'],
+  ) => Promise<Iterable<Item | null>>
   /** A fast path that gets a page and total without a scan. Returns null if the filters rule that out. */
   readonly page?: (
     filters: ListQuery['filters'],
     window: Window,
     context: Context,
+    matches: (item: Item) => boolean,
   ) => Promise<Page<Item> | null>
   /** Extracts the values for the common fields. */
   readonly common: (item: Item, context: Context) => CommonValues

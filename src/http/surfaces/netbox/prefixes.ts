@@ -14,8 +14,10 @@ import {
   parseCidr,
 } from '../../../ledger/index.js'
 import { isFailure, networkStatuses, statusOf, tagsAfter } from '../../../lib/index.js'
+import { networksOverlapping } from '../../../service/index.js'
 import { newCustomFields } from '../../commands/address-facts.js'
 import { expectNetwork } from '../../commands/submit.js'
+import { requestedLabels } from './address-search.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
 import {
   cidrField,
@@ -78,9 +80,7 @@ const filters: FilterTable<Network> = {
     return network => isWithin(network, outer)
   }),
   contains: byPredicate(wanted => {
-    const inner = cidrOf(
-      wanted.includes('/') ? wanted : `${wanted}/${wanted.includes(':') ? 128 : 32}`,
-    )
+    const inner = cidrOrAddressOf(wanted)
     return network => isWithin(inner, network)
   }),
   family: byNumber(({ family }) => family),
@@ -274,18 +274,42 @@ function customFieldValuesOf({ family, subnet }: Network) {
   }
 }
 
-/** Yields networks by VRF and address. A `prefix` filter uses direct lookups instead of a scan. */
-function* candidates(
+/** @throws WrongValue */
+function cidrOrAddressOf(text: string): Cidr {
+  return cidrOf(text.includes('/') ? text : `${text}/${text.includes(':') ? 128 : 32}`)
+}
+
+/** Filters by CIDR use the tree of networks, and those by tenant, site or role use the index of labels. */
+async function candidates(
+  context: Context,
+  listFilters: ListQuery['filters'],
+): Promise<Iterable<Network | null>> {
+  const isLookup = listFilters.has('prefix') || listFilters.has('contains')
+  const groups = isLookup ? [] : await requestedLabels(listFilters, context)
+  const [rarest] = groups
+    .map(labels => labels.flatMap(label => context.reads.plan.networksLabelled(label)))
+    .sort((a, b) => a.length - b.length)
+  return rarest ?? networksInTree(context, listFilters)
+}
+
+/** Yields networks by VRF and address. */
+function* networksInTree(
   context: Context,
   listFilters: ListQuery['filters'],
 ): Generator<Network | null> {
   const { reads } = context
   const parsed = listFilters.get('prefix')?.map(text => parseCidr(text))
   const wantedCidrs = parsed && inTreeOrder(parsed.flatMap(cidr => (isFailure(cidr) ? [] : [cidr])))
+  const [overlapped] = ['contains', 'within', 'within_include'].flatMap(name => {
+    const values = listFilters.get(name)
+    return values?.length === 1 ? values.map(name === 'contains' ? cidrOrAddressOf : cidrOf) : []
+  })
   for (const vrfId of requestedVrfIds(context, listFilters)) {
     // `surroundings(…).exact` is the network with exactly that CIDR, or null.
-    if (wantedCidrs === undefined) yield* reads.networksInTreeOrder(vrfId)
-    else for (const cidr of wantedCidrs) yield reads.surroundings(vrfId, cidr, 0).exact
+    if (wantedCidrs !== undefined)
+      for (const cidr of wantedCidrs) yield reads.surroundings(vrfId, cidr, 0).exact
+    else if (overlapped !== undefined) yield* networksOverlapping(reads, vrfId, overlapped)
+    else yield* reads.networksInTreeOrder(vrfId)
   }
 }
 

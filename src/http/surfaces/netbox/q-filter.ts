@@ -31,7 +31,7 @@ export const networkQ: Filter<Network> = byPredicate(wanted => {
 })
 
 /** Several words are one phrase here. */
-function termsOf(wanted: string): SearchTerms {
+export function termsOf(wanted: string): SearchTerms {
   const terms = searchTerms(wanted)
   if (terms.words.length <= 1) return terms
   return {

@@ -20,12 +20,20 @@ import {
   text,
   wholeNumber,
 } from './fields.js'
-import { absentFilters, byNumber, byPredicate, byText } from './filters.js'
+import {
+  absentFilters,
+  byNumber,
+  byPredicate,
+  byText,
+  type FilterTable,
+  matcher,
+} from './filters.js'
 import { definePoolKind, nameOf, siteOf, slugOfPool } from './number-pools.js'
 import {
   defineNumberKind,
   isHiddenPool,
   type NumberBody,
+  numbersIn,
   numbersOf,
   numberWithId,
   type PooledNumber,
@@ -33,6 +41,7 @@ import {
   tagsOf,
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
+import type { ListQuery } from './query.js'
 import {
   onlyMatch,
   parseReference,
@@ -151,6 +160,7 @@ export const vlanKind = defineNumberKind({
   fields: vlanFields,
   brief: ['vid', 'name'],
   field: 'vid',
+  all: candidateVlans,
   filters: {
     q: byPredicate(wanted => {
       const { words, vlanId } = searchTerms(wanted)
@@ -163,8 +173,8 @@ export const vlanKind = defineNumberKind({
     vid: byNumber(({ claim }) => claim.value),
     name: byText(({ claim }) => claim.name),
     status: byText(item => statusOf(tagsOf(item))),
-    group: byText(({ pool }) => (isHiddenPool(pool) ? null : slugOfPool(pool))),
-    group_id: byNumber(({ pool }) => (isHiddenPool(pool) ? null : pool.id)),
+    group: byText(({ pool }) => groupSlugOf(pool)),
+    group_id: byNumber(({ pool }) => groupIdOf(pool)),
     available_at_site: byPredicate((wanted, context) => {
       const site = referenceField('site').read(Number(wanted), context)
       return item => (tagValue(tagsOf(item), 'site') ?? siteOf(item.pool) ?? site) === site
@@ -203,6 +213,29 @@ export const vlanKind = defineNumberKind({
       ? {}
       : { group: ['A VLAN stays in its group; delete this one and create another.'] },
 })
+
+function groupSlugOf(pool: NumberPool): string | null {
+  return isHiddenPool(pool) ? null : slugOfPool(pool)
+}
+
+function groupIdOf(pool: NumberPool): number | null {
+  return isHiddenPool(pool) ? null : pool.id
+}
+
+/** Reads only the VLANs of the requested groups. Yields null for any other pool, so that the caller can pause. */
+function* candidateVlans(
+  context: Context,
+  filters: ListQuery['filters'],
+): Generator<PooledNumber | null> {
+  const table: FilterTable<NumberPool> = {
+    group: byText(groupSlugOf),
+    group_id: byNumber(groupIdOf),
+  }
+  const byGroup = new Map([...filters].filter(([name]) => Object.hasOwn(table, name)))
+  const isRequested = matcher(name => table[name], byGroup, context)
+  for (const pool of poolsOf('vlan', context))
+    yield* isRequested(pool) ? numbersIn(pool, context) : [null]
+}
 
 /** The group as a nested object in responses. */
 export function presentVlanGroup(pool: NumberPool, context: Context) {
