@@ -2,7 +2,7 @@
 import {
   type Change,
   DamagedHistoryError,
-  isReverseName,
+  parentNameOf,
   recordsOf,
   type Zone,
   type ZoneView,
@@ -26,7 +26,9 @@ export function slotOf(name: string): number {
 export class ChangedNames {
   readonly #slots = new Float64Array(SLOTS)
   /** By id. */
-  #wholeZones = new Map<number, number>()
+  readonly #wholeZones = new Map<number, number>()
+  /** When any name of any reverse zone may last have changed. */
+  #reverseZones = 0
   /** A snapshot, and loading again after a throw, make a new table. */
   readonly #zones: ZoneView
   #revision: number
@@ -47,8 +49,9 @@ export class ChangedNames {
   }
 
   /** When any name of the zone may last have changed. Changes of zones raise the floor. */
-  ofZone({ id, floor }: Zone): number {
-    return Math.max(floor, this.#wholeZones.get(id) ?? 0)
+  ofZone({ id, name, floor }: Zone): number {
+    const ofKind = name.endsWith('.arpa') ? this.#reverseZones : 0
+    return Math.max(floor, ofKind, this.#wholeZones.get(id) ?? 0)
   }
 
   /** @returns false if this is another load of the state, about which it knows nothing */
@@ -58,10 +61,10 @@ export class ChangedNames {
     if (revision === this.#revision) return true
     const since = this.#revision
     const changes = changesSince(reads, since)
-    if (changes === null) this.#markZones(revision, zone => zone.changed > since)
-    // A PTR is found through the tree of networks.
-    else if (changes.some(({ entity }) => entity === 'network'))
-      this.#markZones(revision, zone => isReverseName(zone.name))
+    if (changes === null) this.#markChangedZones(since, revision)
+    // A PTR is found through the tree of networks, and a new zone can hide the PTR that a released host had.
+    else if (changes.some(({ entity }) => entity === 'network' || entity === 'zone'))
+      this.#reverseZones = revision
     for (const change of changes ?? [])
       if (change.entity === 'allocation') this.#markHost(change)
       else if (change.entity === 'record') this.#markRecord(change)
@@ -69,9 +72,11 @@ export class ChangedNames {
     return true
   }
 
-  #markZones(revision: number, hasChanged: (zone: Zone) => boolean): void {
-    const revisionOf = (zone: Zone) => Math.max(hasChanged(zone) ? revision : 0, this.ofZone(zone))
-    this.#wholeZones = new Map(this.#zones.all().map(zone => [zone.id, revisionOf(zone)]))
+  #markChangedZones(since: number, revision: number): void {
+    for (const id of this.#wholeZones.keys())
+      if (this.#zones.byId(id) === null) this.#wholeZones.delete(id)
+    for (const { id, changed } of this.#zones.all())
+      if (changed > since) this.#wholeZones.set(id, revision)
   }
 
   #markHost({ before, after, revision }: Change): void {
@@ -91,7 +96,7 @@ export class ChangedNames {
       const zone = image && this.#zones.longestFor(String(image.name))
       if (image === null || zone === null) continue
       // A delegation changes the answer for every name below it.
-      if (image.type === 'NS') this.#markZones(revision, ({ id }) => id === zone.id)
+      if (image.type === 'NS') this.#wholeZones.set(zone.id, revision)
       else this.#markUpwards(String(image.name), zone, revision)
     }
   }
@@ -99,13 +104,9 @@ export class ChangedNames {
   /** The names above it may exist only through it. The zone's own always exists. */
   #markUpwards(name: string, zone: Zone, revision: number): void {
     this.#slots[slotOf(name)] = revision
-    for (let rest = parentOf(name); rest.length > zone.name.length; rest = parentOf(rest))
+    for (let rest = parentNameOf(name); rest.length > zone.name.length; rest = parentNameOf(rest))
       this.#slots[slotOf(rest)] = revision
   }
-}
-
-function parentOf(name: string): string {
-  return name.includes('.') ? name.slice(name.indexOf('.') + 1) : ''
 }
 
 /** null if they are too many, or the history cannot tell. */

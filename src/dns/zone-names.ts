@@ -88,8 +88,7 @@ export class ZoneNames {
     if (entered !== undefined) return true
     for (const record of this.#published(this.reads.names.claimsBelow(key)))
       if (record.name.endsWith(suffix)) return true
-    const zones = this.reads.zones().all()
-    return zones.some(zone => zone.name.endsWith(suffix))
+    return this.reads.zones().hasZoneBelow(name)
   }
 
   /** The `*` child of the closest ancestor that exists (RFC 4592). @param name does not exist */

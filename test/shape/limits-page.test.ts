@@ -24,6 +24,7 @@ import { VRFS_MAX } from '../../src/ledger/features/networks/vrfs.js'
 import * as personal from '../../src/ledger/features/personal/commands.js'
 import * as regions from '../../src/ledger/features/regions/commands.js'
 import * as webhooks from '../../src/ledger/features/webhooks/commands.js'
+import { ZONES_MAX } from '../../src/ledger/features/zones/entities.js'
 import {
   BULK_STEPS_MAX,
   COMMAND_ROWS_MAX,
@@ -43,6 +44,7 @@ const expected: readonly (readonly [row: string, ...numbers: number[]])[] = [
   ['nodes', MEMBERS_MAX],
   ['ids of removed nodes', REMOVED_MEMBERS_MAX],
   ['invitations', INVITATIONS_MAX],
+  ['DNS zones', ZONES_MAX],
   ['VRFs', VRFS_MAX],
   ['allocations and reservations inside', COMMAND_ROWS_MAX],
   ['blocks inside', COMMAND_ROWS_MAX],

@@ -17,7 +17,8 @@ export function memoryNameRows(
   const ofZone = (id: number) => records().filter(({ zoneId }) => zoneId === id)
   return {
     claimsNamed: key => allocations().filter(claim => claimKey(claim) === key),
-    claimsBelow: key => below(allocations(), claimKey, key),
+    claimsBelow: (key, afterKey = '') =>
+      below(allocations(), claimKey, key).filter(claim => claimKey(claim) > afterKey),
     recordsNamed: key => records().filter(record => recordKey(record) === key),
     briefsNamed: key => records().filter(record => recordKey(record) === key),
     recordsBelow: key => below(records(), recordKey, key),
@@ -38,6 +39,8 @@ export function memoryNameRows(
         .filter(({ id }) => id > afterId)
         .slice(0, limit),
     recordCount: zoneId => ofZone(zoneId).length,
+    zoneIdsWithRecords: () =>
+      [...new Set(records().map(({ zoneId }) => zoneId))].sort((a, b) => a - b),
     hasCname: name => records().some(record => record.name === name && record.type === 'CNAME'),
   }
 }

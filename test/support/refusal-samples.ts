@@ -203,7 +203,7 @@ export const refusalSamples: {
   },
   'zone-has-records': { code: 'zone-has-records', name: 'corp.example' },
   'zone-network-taken': { code: 'zone-network-taken', name: 'corp.example', cidr: '10.0.0.0/24' },
-  'too-many-zones': { code: 'too-many-zones', max: 500 },
+  'too-many-zones': { code: 'too-many-zones', max: 50_000 },
   'vrf-has-zones': { code: 'vrf-has-zones', vrf: 'lab', name: 'corp.example' },
   'record-not-found': { code: 'record-not-found', name: 'corp.example', id: 7 },
   'record-exists': { code: 'record-exists', name: 'www.corp.example', value: 'A 10.0.0.5' },

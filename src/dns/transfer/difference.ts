@@ -38,11 +38,12 @@ export async function readDifference(
   for (let readCount = 0; readCount <= CHANGES_MAX; ) {
     await nextTurn()
     const reads = await read()
-    // While the floor stays, so do the zones by which a change is judged.
+    // While the floor stays, the zones give each host the same records in this zone.
     const floor = reads.zones().byName(zone.name)?.floor ?? Infinity
     if (since < floor || since + 1 < reads.oldestRevision()) return null
     const changes = reads.changesAfter(position, SLICE_CHANGES)
     for (const change of changes) histories.add(change, reads.zones())
+    if (!histories.isReliable) return null
     readCount += changes.length
     position = changes.at(-1) ?? position
     // Names are read only in a turn in which the history has been read to its end.

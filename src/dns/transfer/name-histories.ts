@@ -2,7 +2,9 @@
 import {
   type Change,
   type Image,
+  isReverseName,
   keyOfName,
+  nameKeyOf,
   overrulesPtr,
   recordsOf,
   recordText,
@@ -33,20 +35,37 @@ export class NameHistories {
   readonly #events = new Map<string, Event[]>()
   /** Those that changed between the two revisions, and are not taken yet. */
   readonly #due = new Set<string>()
+  /** The keys of the host names in the changes so far. */
+  readonly #hostKeys = new Set<string | null>()
+  #isReliable = true
 
   constructor(
     private readonly zone: Zone,
     private readonly since: number,
   ) {}
 
+  /**
+   * False if a zone was added or deleted whose first label a host had as its name. That decides whether the host had a
+   * PTR record, but the ledger raises the floor only for hosts that still have the name.
+   */
+  get isReliable(): boolean {
+    return this.#isReliable
+  }
+
   /** Call it for each change after `since`, in order. */
   add({ entity, revision, before, after }: Change, zones: ZoneView): void {
+    const addsOrDeletesZone = entity === 'zone' && (before === null || after === null)
+    if (addsOrDeletesZone && isReverseName(this.zone.name)) {
+      const [label = ''] = String((before ?? after)?.name).split('.', 1)
+      if (this.#hostKeys.has(label)) this.#isReliable = false
+    }
     if (entity !== 'record' && entity !== 'allocation') return
     const source = entity === 'record' ? 'entered' : 'hosts'
     for (const [image, begins] of [
       [before, false],
       [after, true],
     ] as const) {
+      if (typeof image?.hostname === 'string') this.#hostKeys.add(nameKeyOf(image.hostname))
       const record = image && this.#recordIn(image, source, zones)
       if (!record) continue
       valueAt(this.#events, record.name, []).push({ revision, source, record, begins })

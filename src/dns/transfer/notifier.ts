@@ -1,5 +1,5 @@
 // The leader's job of telling secondaries that a zone has changed (RFC 1996). With nothing to tell, it has no timer.
-import type { Secondary, Zone } from '../../ledger/index.js'
+import { ChangedZones, type Secondary, type Zone } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
 import type { Service } from '../../service/index.js'
 import { keyOf } from './authenticate.js'
@@ -17,7 +17,7 @@ type Notice = {
 
 const TRIES = 6
 const PAUSE_MS = 1000
-/** An edit of a zone changes all serials, which may make 8,000 messages. */
+/** A new leader notifies the secondaries of every zone, which may take many thousands of messages. */
 const MESSAGES_PER_TURN = 50
 
 export class Notifier {
@@ -28,6 +28,7 @@ export class Notifier {
   /** By zone id, the `changed` that has notices. */
   readonly #noticed = new Map<number, number>()
   readonly #notices = new Map<string, Notice>()
+  readonly #changedZones = new ChangedZones()
   #isLeader = false
   #timer: NodeJS.Timeout | undefined
   #wakeMs = Infinity
@@ -56,6 +57,7 @@ export class Notifier {
   #forget(): void {
     clearTimeout(this.#timer)
     this.#wakeMs = Infinity
+    this.#changedZones.reset()
     this.#noticed.clear()
     this.#notices.clear()
     this.#sender.close()
@@ -74,10 +76,10 @@ export class Notifier {
   #notice(): void {
     if (!this.#isLeader) return
     const { reads } = this.#service.nodeView
-    for (const zone of reads.zones().all()) {
+    // A restored copy may be only a trial, and must not call on the real secondaries.
+    if (reads.cluster()?.effects === 'off') return
+    for (const zone of this.#changedZones.take(reads.zones())) {
       if (zone.secondaries.length === 0 || this.#noticed.get(zone.id) === zone.changed) continue
-      // A restored copy may be only a trial, and must not call on the real secondaries.
-      if (reads.cluster()?.effects === 'off') return
       this.#noticed.set(zone.id, zone.changed)
       for (const secondary of zone.secondaries) {
         const key = `${zone.id} ${secondary.address} ${secondary.port}`
@@ -103,9 +105,15 @@ export class Notifier {
     const nowMs = performance.now()
     let [left, nextMs] = [MESSAGES_PER_TURN, Infinity]
     for (const [key, notice] of this.#notices) {
-      if (notice.dueMs <= nowMs && left-- > 0 && !this.#advance(notice, nowMs))
+      if (notice.dueMs > nowMs) nextMs = Math.min(nextMs, notice.dueMs)
+      else if (left-- === 0) {
+        nextMs = nowMs
+        break
+      } else {
+        // The notice moves to the end, so that the next turn finds those that are still due at the front.
         this.#notices.delete(key)
-      else nextMs = Math.min(nextMs, notice.dueMs)
+        if (this.#advance(notice, nowMs)) this.#notices.set(key, notice)
+      }
     }
     this.#wakeMs = Infinity
     this.#wakeAt(nextMs)

@@ -31,6 +31,7 @@ export class AddressRecords {
   *load(): Generator<null> {
     if (this.#addresses.size > 0) return
     for (const zone of this.zones.stored.all()) {
+      yield null
       const ofVrf = valueAt(this.#records, zone.vrfId, new Map<bigint, DnsRecord[]>())
       for (const record of this.zones.state.recordsOf(zone)) {
         const address = parseAddress(addressTextOf(zone, record) ?? '')

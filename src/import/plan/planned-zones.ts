@@ -49,7 +49,8 @@ class StoredRecords {
 export class PlannedZones {
   /** As they are before the import. */
   readonly stored: ZoneView
-  planned: ZoneView
+  readonly #planned: ZoneTable
+  #visible: ZoneTable | null = null
   /** Stand-ins for the ids of the VRFs that the import creates. */
   readonly #newVrfIds = new Map<string, number>()
   /** By zone id and name. */
@@ -57,11 +58,26 @@ export class PlannedZones {
 
   constructor(readonly state: PlanningState) {
     this.stored = ZoneTable.of(state.zones())
-    this.planned = this.stored
+    this.#planned = ZoneTable.of(this.stored.all())
+  }
+
+  get planned(): ZoneView {
+    return this.#planned
+  }
+
+  /** The planned zones, with only the networks that the caller may see. */
+  get visible(): ZoneView {
+    this.#visible ??= ZoneTable.of(this.#planned.all().map(zone => this.#visiblePart(zone)))
+    return this.#visible
   }
 
   put(zone: Zone): void {
-    this.planned = ZoneTable.of([...this.planned.all(), zone])
+    this.#planned.put(zone)
+    this.#visible?.put(this.#visiblePart(zone))
+  }
+
+  #visiblePart(zone: Zone): Zone {
+    return { ...zone, networks: this.state.zoneNetworks(zone) }
   }
 
   vrfIdOf(name: string): number {

@@ -89,6 +89,7 @@ export interface PlanningState {
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
+  readonly zonesMax: number
   /** Whether a host can remember which file gave it its name. */
   readonly hasNameSources: boolean
   /** Whether a hold can be put around networks, so that it does not stand in the way of their undo. */

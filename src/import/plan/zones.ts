@@ -14,9 +14,7 @@ import {
   readNewZoneName,
   serialOf,
   ZONE_LIST_LIMITS,
-  ZONES_MAX,
   type Zone,
-  ZoneTable,
   zoneNameOf,
 } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
@@ -104,8 +102,7 @@ export class ZonePlanner {
     const mayDelete = networks === null && this.merger.mode !== 'keep' && !state.needsGrants
     if (!mayDelete || upper === null || upper.name === name) return []
     const atTop = zones.recordsAt(upper, name).all
-    if (!atTop.some(({ type }) => type === 'NS') || zones.stored.all().length >= ZONES_MAX)
-      return []
+    if (!atTop.some(({ type }) => type === 'NS') || zones.stored.size >= state.zonesMax) return []
     const below = [...state.names().recordsBelow(keyOfName(name))]
     return [...atTop, ...below.filter(({ zoneId }) => zoneId === upper.id)]
   }
@@ -114,9 +111,7 @@ export class ZonePlanner {
   #verdict(row: number, vrf: string, item: ZoneItem, isCleared: boolean): Verdict {
     const { state } = this
     // A reason must name no network that the caller does not see.
-    const zones = ZoneTable.of(
-      this.zones.planned.all().map(zone => ({ ...zone, networks: state.zoneNetworks(zone) })),
-    )
+    const zones = this.zones.visible
     const known = zones.byName(zoneNameOf(item.zone) ?? '')
     const firstRow = this.#zoneRows.get(known?.name ?? '')
     if (firstRow !== undefined) return leftOut(clause('row-row-has-it', { row: firstRow }))

@@ -123,6 +123,9 @@ export const LONG_SETTINGS_VERSION = 18
 /** From this version, the history tells what a changed record did to its zone, so secondaries get only the difference. */
 export const RECORD_DIFFERENCE_VERSION = 18
 
+/** From this version, there may be more than 500 zones, and changing one leaves the serials of unaffected zones alone. */
+export const MANY_ZONES_VERSION = 19
+
 /** From this version, a zone has keys, with which programs update its records (RFC 2136). */
 export const DNS_UPDATE_VERSION = 18
 

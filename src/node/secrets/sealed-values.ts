@@ -5,7 +5,7 @@ import {
   TSIG_SECRET_PURPOSE,
   WEBHOOK_SECRET_PURPOSE,
 } from '../../auth/index.js'
-import type { Command, SigningKey } from '../../ledger/index.js'
+import type { Command, SigningKey, Zone } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 
 /** `what` and `id` name it as `secret.seal` does. */
@@ -19,10 +19,14 @@ export function sealedKeyOf({ id, secret }: SigningKey): SealedValue {
 }
 
 /** All but the keys for logins. Some may be plain text, from an early release. */
-export function* sealedSettings(reads: Reads, afterWebhookId = 0): Generator<SealedValue> {
+export function* sealedSettings(
+  reads: Reads,
+  afterWebhookId = 0,
+  zones: Iterable<Zone> = reads.zones().all(),
+): Generator<SealedValue> {
   for (const { id, secret } of reads.webhooks.secretsAfter(afterWebhookId))
     yield { what: 'webhook', id: `${id}`, text: secret, purpose: WEBHOOK_SECRET_PURPOSE }
-  for (const { id, revision, tsig } of reads.zones().all())
+  for (const { id, revision, tsig } of zones)
     if (tsig !== null)
       yield {
         what: 'tsig',

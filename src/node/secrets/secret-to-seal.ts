@@ -1,12 +1,14 @@
 // Finds stored secrets (signing keys, webhook and TSIG secrets, the mail password) that need encrypting with the cluster
 // secret. They are unencrypted, or encrypted with the second secret or the one that this node used while standalone.
 import type { Sealer } from '../../auth/index.js'
-import type { Command } from '../../ledger/index.js'
+import { ChangedZones, type Command, type Zone, type ZoneView } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { type SealedValue, sealedKeyOf, sealedSettings } from './sealed-values.js'
 
 /** The first command version that supports `secret.seal`. */
 const SEALING_VERSION = 7
+/** Checking a zone decrypts its secret, so a call leaves any further zones to the next one. */
+const ZONES_PER_CALL = 500
 
 export class SecretsToSeal {
   readonly #sealer: Sealer
@@ -14,6 +16,10 @@ export class SecretsToSeal {
   #doneWebhookId = 0
   /** Under which that was found. */
   #conditions = ''
+  readonly #uncheckedZoneIds = new Set<number>()
+  readonly #changedZones = new ChangedZones()
+  /** Zones that were created together share one sealed text. They keep sharing it, which keeps counting them cheap. */
+  #lastResealed: (SealedValue & { readonly sealed: string }) | null = null
 
   constructor(sealer: Sealer) {
     this.#sealer = sealer
@@ -28,14 +34,19 @@ export class SecretsToSeal {
     const isSupported = (reads.cluster()?.commandVersion ?? 1) >= SEALING_VERSION
     if (!this.#sealer.hasSecret || !isSupported) return null
     const conditions = `${this.#sealer.generation} ${isAgreed}`
-    if (conditions !== this.#conditions) this.#doneWebhookId = 0
+    if (conditions !== this.#conditions) {
+      this.#doneWebhookId = 0
+      this.#changedZones.reset()
+      this.#lastResealed = null
+    }
     this.#conditions = conditions
     // Whoever had the old secret knows the keys for logins that it has sealed. They are replaced, not sealed anew.
     for (const key of reads.identities().signingKeys()) {
       const command = this.#commandFor(sealedKeyOf(key), false)
       if (command !== null) return command
     }
-    for (const value of sealedSettings(reads, this.#doneWebhookId)) {
+    const zones = this.#uncheckedZones(reads.zones())
+    for (const value of sealedSettings(reads, this.#doneWebhookId, zones)) {
       const command = this.#commandFor(value, isAgreed)
       if (command !== null) return command
       if (value.what === 'webhook') this.#doneWebhookId = Number(value.id)
@@ -43,10 +54,26 @@ export class SecretsToSeal {
     return null
   }
 
+  /** A zone counts as checked once the caller asks for the next one. */
+  *#uncheckedZones(zones: ZoneView): Generator<Zone> {
+    for (const { id, tsig } of this.#changedZones.take(zones))
+      if (tsig !== null) this.#uncheckedZoneIds.add(id)
+    let count = 0
+    for (const id of this.#uncheckedZoneIds) {
+      if (++count > ZONES_PER_CALL) return
+      const zone = zones.byId(id)
+      if (zone !== null) yield zone
+      this.#uncheckedZoneIds.delete(id)
+    }
+  }
+
   #commandFor(value: SealedValue, mayLeaveSecond: boolean): Command<'secret.seal'> | null {
     const { what, id, text, purpose } = value
-    const sealed = this.#sealer.reseal(text, purpose)
+    const last = this.#lastResealed
+    const isRepeated = last?.text === text && last.purpose === purpose
+    const sealed = isRepeated ? last.sealed : this.#sealer.reseal(text, purpose)
     if (sealed === null) return null
+    if (what === 'tsig') this.#lastResealed = { sealed, ...value }
     if (!mayLeaveSecond && this.#sealer.sealedWith(text, purpose) === 'second') return null
     return { type: 'secret.seal', what, id, sealed }
   }

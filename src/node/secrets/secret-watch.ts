@@ -94,7 +94,11 @@ export class SecretWatch implements SecretFacts {
 
   countSealedWith(fingerprint: string): number {
     const values = neededValues(this.#opened.state.store.reads)
-    return values.filter(value => this.#sealerOf(value) === fingerprint).length
+    // Thousands of reverse zones can share one sealed text, which is decrypted only once.
+    const sealers = new Map<string, string | undefined>()
+    for (const value of values)
+      if (!sealers.has(value.text)) sealers.set(value.text, this.#sealerOf(value))
+    return values.filter(({ text }) => sealers.get(text) === fingerprint).length
   }
 
   loginsEndMs(keptFingerprint: string): number | null {

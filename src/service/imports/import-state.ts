@@ -43,6 +43,7 @@ import {
   type Vrf,
   ZONE_VERSION,
   type Zone,
+  zonesMaxOf,
 } from '../../ledger/index.js'
 import { entryKeyOf, isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant, type Surroundings } from '../../store/index.js'
@@ -63,6 +64,7 @@ export class ImportState implements PlanningState {
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
+  readonly zonesMax: number
   readonly hasNameSources: boolean
   readonly hasDomainTexts: boolean
   readonly hasGiveBack: boolean
@@ -81,6 +83,7 @@ export class ImportState implements PlanningState {
     this.hasEditVersion = version >= IMPORT_EDIT_VERSION
     this.hasHostVersion = version >= HOST_VERSION
     this.hasRecordVersion = version >= RECORD_VERSION
+    this.zonesMax = zonesMaxOf(version)
     this.hasNameSources = version >= NAME_SOURCE_VERSION
     this.hasGiveBack = version >= GIVE_BACK_VERSION
     this.hasDomainTexts = version >= DOMAIN_TEXT_VERSION

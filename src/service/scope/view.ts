@@ -59,6 +59,10 @@ function scopedReads(sight: Sight): Reads {
       recordsTo: (type, data, limit) =>
         shownRecords(whole.names.recordsTo(type, data, RECORDS_SEARCHED_MAX)).slice(0, limit),
       recordPage: (id, page) => (sight.showsZone(id) ? whole.names.recordPage(id, page) : []),
+      zoneIdsWithRecords: () =>
+        [...sight.visible.zoneIds]
+          .filter(id => whole.names.recordCount(id) > 0)
+          .sort((a, b) => a - b),
       recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
     }),
     publishersNamed: refuse,

@@ -7,16 +7,14 @@ import {
   fqdnOf,
   type Image,
   parseAddress,
-  ZoneTable,
   type ZoneView,
 } from '../../ledger/index.js'
 import { lazy } from '../../lib/index.js'
 import { ChangeScope, type ChangeSubject } from '../change-scope.js'
 import type { HostPeriod, PeriodEnd, PeriodQuery } from '../finder-queries.js'
 import type { Database, Statement } from '../open.js'
-import { RecordReader } from '../records/record-table.js'
-import { storedTables } from '../records/stored-tables.js'
 import { revisionOf } from '../tables/change-encoding.js'
+import { readZonesRelevantTo } from '../tables/zone-rows.js'
 import type { CancellationCheck } from './found-ids.js'
 import { HistoryReader } from './history-reader.js'
 import { KINDS } from './listing-row.js'
@@ -46,7 +44,7 @@ export class PeriodSearch {
   readonly #rows: OccupantRows
   readonly #chain: HistoryReader
   readonly #scope: ChangeScope
-  readonly #readZones: () => ZoneView
+  readonly #readZones: (name: string) => ZoneView
   readonly #named: Statement<[Keys], number>
   readonly #withMac: Statement<[Keys], number>
   readonly #losses: Statement<[Keys], number>
@@ -59,8 +57,7 @@ export class PeriodSearch {
     this.#rows = rows
     this.#chain = new HistoryReader(state)
     this.#scope = new ChangeScope(state)
-    const zones = new RecordReader(state, storedTables.zones).select<[]>('')
-    this.#readZones = () => ZoneTable.of(zones.all())
+    this.#readZones = name => readZonesRelevantTo(state, name)
     this.#named = column(
       db,
       `SELECT id / ${KINDS} FROM listing WHERE ${nameCheck('hostname')} AND id % ${KINDS} = ${KIND_ALLOCATION}`,
@@ -86,7 +83,7 @@ export class PeriodSearch {
   find(query: PeriodQuery, tick: CancellationCheck): HostPeriod[] {
     const name = hostKeyOf(query.name)
     const keys = { name, label: name.split('.')[0] ?? name, mac: query.mac }
-    const zones = lazy(this.#readZones)
+    const zones = lazy(() => this.#readZones(name))
     const found: HostPeriod[] = []
     for (const candidate of this.#candidates(query, keys)) {
       tick()

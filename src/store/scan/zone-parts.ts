@@ -4,18 +4,14 @@ import {
   ADDRESS_BYTES,
   type Allocation,
   addressToBytes,
-  type Cidr,
-  cidrOfReverseName,
+  cidrsOfZone,
   delegationsOf,
   entryOf,
   lastAddress,
-  parseCidr,
   transferFaultOf,
   type Zone,
   type ZoneEntry,
-  ZoneTable,
 } from '../../ledger/index.js'
-import { isFailure } from '../../lib/index.js'
 import type { Database } from '../open.js'
 import { RecordReader } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
@@ -25,15 +21,18 @@ import {
   allocationFromRaw,
 } from '../tables/allocation-row.js'
 import { SqliteNameRows } from '../tables/name-rows.js'
+import { readZonesRelevantTo } from '../tables/zone-rows.js'
 
 /** `records` may be empty, and never has the zone's own SOA or NS. */
 export type ZonePart = { readonly zone: Zone; readonly records: readonly ZoneEntry[] }
 
 /** At least one part, unless there is no such zone. */
 export function* zoneParts(db: Database, zoneId: number, limit: number): Generator<ZonePart, void> {
-  const zones = ZoneTable.of(new RecordReader(db, storedTables.zones).select<[]>('').all())
-  const zone = zones.byId(zoneId)
-  if (zone === null) return
+  const [zone] = new RecordReader(db, storedTables.zones)
+    .select<[number]>('WHERE id = ?')
+    .all(zoneId)
+  if (zone === undefined) return
+  const zones = readZonesRelevantTo(db, zone.name)
   const names = new SqliteNameRows(db)
   for (let afterId: number | undefined = 0; afterId !== undefined; ) {
     const page = names.recordPage(zoneId, { afterId, limit })
@@ -54,10 +53,7 @@ function* candidatePages(db: Database, zone: Zone, limit: number): Generator<All
          AND first BETWEEN ? AND ? AND status = 0 AND name_key IS NOT NULL ORDER BY id LIMIT ?`,
     )
     .raw()
-  const cidrs = [
-    ...zone.networks.map(text => parseCidr(text)),
-    cidrOfReverseName(zone.name),
-  ].filter((cidr): cidr is Cidr => cidr !== null && !isFailure(cidr))
+  const cidrs = cidrsOfZone(zone)
   for (const family of [4, 6] as const) {
     const ends = cidrs
       .flatMap(cidr => (cidr.family === family ? [cidr.first, lastAddress(cidr)] : []))

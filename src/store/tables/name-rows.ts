@@ -21,6 +21,7 @@ const BETWEEN = `name_key > ? AND name_key < ? ORDER BY name_key, id LIMIT ${PAG
 
 export class SqliteNameRows implements NameRows {
   readonly recordCount: NameRows['recordCount']
+  readonly zoneIdsWithRecords: NameRows['zoneIdsWithRecords']
   readonly otherClaimsNamed: NameRows['otherClaimsNamed']
   readonly recordsTo: NameRows['recordsTo']
   readonly hasType: NameRows['hasType']
@@ -43,6 +44,10 @@ export class SqliteNameRows implements NameRows {
     )
     this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT ?')
     this.recordCount = reader.prepareCount('WHERE zone_id = ?')
+    const zoneIds = db
+      .prepare<[], number>('SELECT DISTINCT zone_id FROM dns_records ORDER BY zone_id')
+      .pluck()
+    this.zoneIdsWithRecords = () => zoneIds.all()
     // For `IN (?, ?)`, SQLite would build a temporary table each time. The index gives each half in id order.
     const other = 'name_key = ? AND id != ?'
     const others = claims(`${other} UNION ALL ${live} ${other} LIMIT ${NAMESAKES_MAX}`)
@@ -70,8 +75,8 @@ export class SqliteNameRows implements NameRows {
     return this.#claims.named(key)
   }
 
-  claimsBelow(key: string): Iterable<Allocation> {
-    return this.#claims.below(key)
+  claimsBelow(key: string, afterKey?: string): Iterable<Allocation> {
+    return this.#claims.below(key, afterKey)
   }
 
   recordsNamed(key: string): Iterable<DnsRecord> {
@@ -128,8 +133,8 @@ class ByKey<Row extends { readonly id: number }> {
     }
   }
 
-  *below(key: string): Generator<Row> {
-    for (let after = `${key}.`; ; ) {
+  *below(key: string, afterKey = `${key}.`): Generator<Row> {
+    for (let after = afterKey; ; ) {
       // The slash is the character after the dot.
       const page = this.#between(after, `${key}/`)
       yield* page

@@ -1,8 +1,20 @@
 // The zones. Each named allocation advances one or two serials, so those wait in memory and are written once a commit.
-import type { Zone } from '../../ledger/index.js'
+import { type Zone, ZoneTable, type ZoneView } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
-import { RecordTable } from '../records/record-table.js'
+import { RecordReader, RecordTable } from '../records/record-table.js'
 import { storedTables } from '../records/stored-tables.js'
+
+/**
+ * Reads the zones that decide what is published at or below a name, for threads that have no ledger. Most zones of a
+ * large plan are reverse zones, and those matter only if they lie above or below the name.
+ */
+export function readZonesRelevantTo(db: Database, name: string): ZoneView {
+  const relevant = new RecordReader(db, storedTables.zones).select<[string, string]>(
+    `WHERE (substr(name, -13) != '.in-addr.arpa' AND substr(name, -9) != '.ip6.arpa')
+        OR instr(?, name) > 0 OR instr(name, ?) > 0`,
+  )
+  return ZoneTable.of(relevant.all(name, `.${name}`))
+}
 
 export class ZoneRows extends RecordTable<Zone> {
   readonly #setChanged: Statement<[changed: number, id: number]>

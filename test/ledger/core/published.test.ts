@@ -90,7 +90,6 @@ t.test('a host name is published by the table of cases', async t => {
 
 t.test('a serial moves when its zone publishes something else', async t => {
   const world = planned()
-  const all = [CORP, LAB, REVERSE, OTHER]
   const steps: [Command, changed: string[], floor?: string[]][] = [
     [allocate(2), []],
     [rename(1, 'web'), [CORP, REVERSE]],
@@ -107,9 +106,9 @@ t.test('a serial moves when its zone publishes something else', async t => {
     [renew(2, 1), []],
     [expire(), [CORP, REVERSE]],
     [editZone(LAB, { ttl: 60 }), []],
-    [editZone(LAB, { ttl: 5 }), all, all],
-    [zone('x'), [...all, 'x'], [...all, 'x']],
-    [deleteZone('x'), all, all],
+    [editZone(LAB, { ttl: 5 }), [LAB], [LAB]],
+    [zone('x'), ['x'], ['x']],
+    [deleteZone('x'), []],
   ]
   for (const [command, changed, floor = []] of steps) {
     world.timeMs += 1000

@@ -11,7 +11,7 @@ import {
   type User,
 } from '../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../lib/index.js'
-import { requireZone, zonesSeenBy } from '../../../service/index.js'
+import { requireZone, zoneSeenBy } from '../../../service/index.js'
 import { callerOf, requirePermission } from '../../access/authorize.js'
 import { ApiError, invalidValueError, quoted } from '../../answer/api-error.js'
 import { enumSchemaOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
@@ -86,7 +86,7 @@ export function namedScope(
 ): NamedScope {
   if (kind === 'zone')
     return {
-      zone: zonesSeenBy(access).find(zone => zone.id === id)?.name ?? formatId.other('zone', id),
+      zone: zoneSeenBy(access, id)?.name ?? formatId.other('zone', id),
     }
   if (kind === 'number-pool')
     return { pool: reads.rows.numberPools.byKey(id)?.name ?? formatId.pool('number', id) }

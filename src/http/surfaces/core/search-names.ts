@@ -15,6 +15,7 @@ import {
   type Reads,
   type SearchTerms,
   visitInSlices,
+  zoneSeenBy,
   zonesSeenBy,
 } from '../../../service/index.js'
 import type { Call } from '../../call.js'
@@ -46,7 +47,9 @@ export function findZones(call: Call, { words, vlanId }: SearchTerms): Result[] 
 /** Those with exactly that name come first. */
 export async function findRecords(call: Call, terms: SearchTerms): Promise<SomeResults> {
   const { names } = call.view.reads
-  const zoneNames = new Map(zonesSeenBy(call.access).map(({ id, name }) => [id, name]))
+  const zoneNames = new Map(
+    names.zoneIdsWithRecords().map(id => [id, zoneSeenBy(call.access, id)?.name]),
+  )
   const named = names.recordsNamed(keyOfName(onlyWord(terms)?.text ?? ''))
   const found = new Map(Array.from(named, record => [record.id, record]))
   let readCount = 0

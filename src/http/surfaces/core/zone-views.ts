@@ -195,6 +195,9 @@ export const ZoneList = Type.Object(
   {
     zones: listOf(Zone.schema),
     listening: { ...strings, description: 'Where this node answers DNS: its option dns.listen.' },
+    total: Type.Optional(
+      Type.Integer({ description: 'How many zones match. Only a page has this field.' }),
+    ),
   },
   { title: 'ZoneList', ...noExtraFields },
 )

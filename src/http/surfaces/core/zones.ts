@@ -9,33 +9,18 @@ import {
   reverseZoneNamesOf,
 } from '../../../ledger/index.js'
 import { isFailure, omitUndefined } from '../../../lib/index.js'
-import { expectResult, requireZone, zonesSeenBy } from '../../../service/index.js'
+import { expectResult, requireZone } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { submit, throwWithoutStep } from '../../commands/submit.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
 import { etagWith, notModified } from './networks.js'
-import { CreatedZone, NewZone, type ShownZone, Zone, ZoneList, ZonePatch } from './zone-views.js'
+import { listZonesRoute } from './zone-list.js'
+import { CreatedZone, NewZone, type ShownZone, Zone, ZonePatch } from './zone-views.js'
 
 const tag = 'DNS'
 const PATH = '/api/v1/zones'
-
-const listZones = defineRoute({
-  method: 'GET',
-  paths: [PATH],
-  id: 'listZones',
-  tag,
-  summary: 'List zones, and where this node answers DNS',
-  permission: 'read',
-  scoped: true,
-  reads: true,
-  answers: { 200: { description: 'All zones.', schema: ZoneList } },
-  handle: call => {
-    const zones = zonesSeenBy(call.access).map(zone => Zone.toObject(zone, call))
-    return { status: 200, body: JSON.stringify({ zones, listening: call.app.options.dnsListen }) }
-  },
-})
 
 const createZone = defineRoute({
   method: 'POST',
@@ -169,7 +154,7 @@ function zoneAnswer(call: Call, zone: ShownZone, headers: string[]): Answer {
 }
 
 export const zoneRoutes: readonly Route[] = [
-  listZones,
+  listZonesRoute,
   createZone,
   readZone,
   updateZone,

@@ -82,7 +82,8 @@ export function areTwins(a: Publisher, b: Publisher): boolean {
 function isReserved({ rows, state: { zones } }: CommandContext, name: string): boolean {
   return (
     isTrustedLabel(name.split('.', 1)[0] ?? '') ||
-    zones.all().some(zone => zone.name === name || zone.ns.includes(name)) ||
+    zones.byName(name) !== null ||
+    zones.isNameServer(name) ||
     (zones.hasType(rows.names, 'NS') && rows.names.recordsTo('NS', name, 1).length > 0)
   )
 }

@@ -40,6 +40,11 @@ export function nameKeyOf(hostname: string | null): string | null {
 
 export { nameBytesOf } from '../../../lib/index.js'
 
+/** The name without its first label; empty if it has only one. */
+export function parentNameOf(name: string): string {
+  return name.includes('.') ? name.slice(name.indexOf('.') + 1) : ''
+}
+
 /** Also true for the zone's own name. */
 export function isInZone(name: string, zoneName: string): boolean {
   return name === zoneName || name.endsWith(`.${zoneName}`)

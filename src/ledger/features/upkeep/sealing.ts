@@ -22,8 +22,9 @@ export function sealSecret(context: CommandContext, command: Command<'secret.sea
       break
     }
     case 'tsig': {
-      const zone = context.state.zones.all().find(one => `${one.id} ${one.revision}` === id)
-      if (zone?.tsig) saveZone(context, { ...zone, tsig: { ...zone.tsig, secret } })
+      const zone = context.state.zones.byId(Number.parseInt(id, 10))
+      if (zone?.tsig && `${zone.id} ${zone.revision}` === id)
+        saveZone(context, { ...zone, tsig: { ...zone.tsig, secret } })
       const key = context.state.zones.keys().find(one => `key ${one.id}` === id)
       if (key !== undefined) saveZoneKey(context, { ...key, secret })
       break

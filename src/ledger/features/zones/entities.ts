@@ -1,5 +1,6 @@
 // DNS zones, and the records that are entered by hand. Names are in lower case, without a final dot.
 import type { Allocation } from '../../core/entities.js'
+import { MANY_ZONES_VERSION } from '../../records/command-versions.js'
 import {
   count,
   historyAs,
@@ -16,8 +17,13 @@ import { listOf, part, type RecordOf, record } from '../../records/record.js'
 import { recordTypes } from '../../records/record-types.js'
 import { serialOf } from './serials.js'
 
-export const ZONES_MAX = 500
+export const ZONES_MAX = 50_000
+const FIRST_ZONES_MAX = 500
 export const RECORDS_OF_ZONE_MAX = 10_000
+
+export function zonesMaxOf(commandVersion: number): number {
+  return commandVersion < MANY_ZONES_VERSION ? FIRST_ZONES_MAX : ZONES_MAX
+}
 
 export const Secondary = record({ address: text, port: count })
 export type Secondary = RecordOf<typeof Secondary>
@@ -93,8 +99,8 @@ export type RecordBrief = Pick<DnsRecord, 'id' | 'type' | 'data' | 'strings' | '
  */
 export interface NameRows {
   claimsNamed(key: string): Iterable<Allocation>
-  /** Those whose key begins with this key and a dot. */
-  claimsBelow(key: string): Iterable<Allocation>
+  /** Those whose key begins with this key and a dot. @param afterKey skips the keys up to this one */
+  claimsBelow(key: string, afterKey?: string): Iterable<Allocation>
   recordsNamed(key: string): Iterable<DnsRecord>
   recordsBelow(key: string): Iterable<DnsRecord>
   /** Like `recordsNamed`, but all at once, in no order, and several times faster. */
@@ -111,6 +117,8 @@ export interface NameRows {
     page: { readonly afterId: number; readonly limit: number },
   ): DnsRecord[]
   recordCount(zoneId: number): number
+  /** In ascending order. */
+  zoneIdsWithRecords(): number[]
   /** Takes a name, not a key, and needs no `this`: it is what `recordsOf` asks for. */
   readonly hasCname: (name: string) => boolean
 }

@@ -63,14 +63,16 @@ export function hostRecordsAt(name: string, zones: ZoneView, names: NameRows): P
     .filter(record => record.name === name)
 }
 
-/** The NS records of our zones right below this one, and their glue. Nobody else could ask `localhost`. */
+/** The NS records by which the zone above delegates this one. Nobody else could ask `localhost`. */
+export function delegationOf({ name, ns, ttl, nsTtl }: Zone): ZoneEntry[] {
+  return ns
+    .filter(data => data !== 'localhost')
+    .map(data => ({ name, type: 'NS', data, ttl: nsTtl ?? ttl }))
+}
+
+/** The NS records of our zones right below this one, and their glue. */
 export function delegationsOf(zone: Zone, zones: ZoneView, names: NameRows): ZoneEntry[] {
-  const lower = zones.all().filter(other => zones.above(other)?.id === zone.id)
-  const delegations = lower.flatMap(({ name, ns, ttl, nsTtl }) =>
-    ns
-      .filter(data => data !== 'localhost')
-      .map(data => ({ name, type: 'NS', data, ttl: nsTtl ?? ttl })),
-  )
+  const delegations = zones.below(zone).flatMap(delegationOf)
   const glue = [...new Set(delegations.map(({ data }) => data))]
     .filter(server => zones.namesWithGlue(server).includes(zone.name))
     .flatMap(name => {

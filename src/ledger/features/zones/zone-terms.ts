@@ -11,6 +11,7 @@ import { RECORD_VERSION } from '../../records/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { formatSecondary, type NameRows, type Secondary, type Zone } from './entities.js'
+import { storedCidr } from './zone-indexes.js'
 import type { ZoneView } from './zone-table.js'
 
 type ZoneChanges = Command<'zone.update'>['set']
@@ -126,10 +127,16 @@ function checkNetworks({ state }: ZoneContext, zone: Zone): Refused | null {
       zone.networks[0],
       'are not for a reverse zone, whose name says which addresses it has',
     )
-  const own = new Set(zone.networks)
-  for (const { id, name, vrfId, networks } of state.zones.all()) {
-    const cidr = id !== zone.id && vrfId === zone.vrfId && networks.find(text => own.has(text))
-    if (cidr) return refuse({ code: 'zone-network-taken', name, cidr })
-  }
-  return null
+  const [rival] = zone.networks
+    .map(storedCidr)
+    .flatMap(cidr =>
+      state.zones
+        .networksAround({ vrfId: zone.vrfId, ...cidr })
+        .filter(({ id, prefixLength }) => id !== zone.id && prefixLength === cidr.prefixLength),
+    )
+    .sort((a, b) => a.id - b.id)
+  if (rival === undefined) return null
+  const { name, networks } = state.zones.byName(rival.name) as Zone
+  const cidr = networks.find(text => zone.networks.includes(text)) as string
+  return refuse({ code: 'zone-network-taken', name, cidr })
 }

@@ -1,4 +1,4 @@
-// Creates, edits and deletes DNS zones. Each may take names from other zones or leave them some, so all serials restart.
+// Creates, edits and deletes DNS zones. Each may take names from other zones or leave them some, whose serials then restart.
 
 import { because, isFailure, omitUndefined } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
@@ -15,10 +15,11 @@ import {
 } from '../../core/names/names.js'
 import { restartSerials, saveZone } from '../../core/names/zone-serials.js'
 import { changesNothing } from '../../core/no-change.js'
-import { RECORD_VERSION } from '../../records/command-versions.js'
+import { MANY_ZONES_VERSION, RECORD_VERSION } from '../../records/command-versions.js'
 import { imageOf } from '../../records/record.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
-import { ZONES_MAX, Zone } from './entities.js'
+import { zonesAffectedBy } from './affected-zones.js'
+import { Zone, zonesMaxOf } from './entities.js'
 import { SERIAL_MAX, serialOffsetOf } from './serials.js'
 import { changedZone, NAME_RULE, type ZoneContext } from './zone-terms.js'
 
@@ -27,8 +28,8 @@ const DEFAULT_TTL = 60
 export function createZone(context: CommandContext, command: Command<'zone.create'>): Decision {
   const name = readNewZoneName(context, command.name)
   if (isFailure(name)) return name
-  if (context.state.zones.all().length >= ZONES_MAX)
-    return refuse({ code: 'too-many-zones', max: ZONES_MAX })
+  const max = zonesMaxOf(context.version)
+  if (context.state.zones.size >= max) return refuse({ code: 'too-many-zones', max })
   const zone = withChanges(context, freshZone(context, name), command.set)
   return isFailure(zone) ? zone : answerWith(storeZone(context, null, zone))
 }
@@ -88,7 +89,7 @@ export function deleteZone(context: CommandContext, command: Command<'zone.delet
   context.identities.access.deleteGrantsOn('zone', old.id)
   rows.zones.delete(old.id)
   state.zones.delete(old)
-  restartSerials(context, state.zones.all())
+  restartOtherSerials(context, old, null)
   context.record('zone.deleted', 'zone', old.id, imageOf(Zone, old), null)
   return done()
 }
@@ -135,10 +136,18 @@ export function storeZone(context: CommandContext, old: Zone | null, fields: Zon
   const id = old?.id ?? context.rows.nextId('zone')
   const zone = { ...fields, id, changed: revision, floor: revision, updatedMs, revision }
   saveZone(context, zone)
-  restartSerials(context, context.state.zones.all())
+  restartOtherSerials(context, zone, old)
   const action = old === null ? 'zone.created' : 'zone.updated'
   context.record(action, 'zone', zone.id, old && imageOf(Zone, old), imageOf(Zone, zone))
   return zone
+}
+
+function restartOtherSerials(context: CommandContext, zone: Zone, old: Zone | null): void {
+  const restartsAll = context.version < MANY_ZONES_VERSION
+  restartSerials(
+    context,
+    restartsAll ? context.state.zones.all() : zonesAffectedBy(context, zone, old),
+  )
 }
 
 function answerWith({ tsig: _, ...zone }: Zone): Decision {

@@ -5,7 +5,7 @@ import type { Network } from '../../../core/entities.js'
 import { cidrOfReverseName, isReverseName, reverseZoneNamesOf } from '../../../core/names/names.js'
 import { formatCidr, parseCidr } from '../../../space/address/cidr-text.js'
 import { cidrContains } from '../../../space/address/range.js'
-import { ZONES_MAX, type Zone } from '../../zones/entities.js'
+import { type Zone, zonesMaxOf } from '../../zones/entities.js'
 import type { ZoneView } from '../../zones/zone-table.js'
 import { ZONE_LIST_LIMITS } from '../../zones/zone-terms.js'
 import { freshZone, readNewZoneName } from '../../zones/zones.js'
@@ -91,7 +91,7 @@ function missingReverseZones(
   if (!model) return []
   const { vrfId, ttl, ns, contact, secondaries, tsigKey, tsig } = model
   const names = reverseZoneNamesOf(to).filter(name => answering(name)?.vrfId !== vrfId)
-  const isFull = zones.all().length + names.length > ZONES_MAX
+  const isFull = zones.size + names.length > zonesMaxOf(context.version)
   const hasOwnContact = contact !== freshZone(context, model.name).contact
   const settings = { vrfId, ttl, ns, secondaries, tsigKey, tsig, ...(hasOwnContact && { contact }) }
   return names.map(name => {
