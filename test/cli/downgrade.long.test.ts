@@ -167,7 +167,10 @@ t.test('the install of a snapshot is left for the next start to finish', async t
 })
 
 t.test('a newer command version is refused, with what is still possible', async t => {
-  await assertRefused(t, await heldNode(t, 18), /uses command version 18.*Only a backup/)
+  await assertRefused(t, await heldNode(t, 19), /uses command version 19.*Only a backup/)
+  const last = await heldNode(t, 18)
+  await assertRefused(t, last, /uses command version 18.*can go back to 1\.4\.0/)
+  t.match(await downgrade(last, '--to', '1.4.0', '--yes'), { code: 0 })
   const directory = await heldNode(t, 17)
   await assertRefused(t, directory, /uses command version 17.*can go back to 1\.3\.0/)
   t.match(await downgrade(directory, '--to', '1.3.0', '--yes'), { code: 0 })

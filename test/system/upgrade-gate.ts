@@ -27,6 +27,7 @@ const HELD = {
 export const WRITES_BY_VERSION: ReadonlyMap<number, (site: Site) => Promise<NewWrite[]>> = new Map([
   [17, recordsAndRules],
   [18, nameFields],
+  [19, zoneLimit],
 ])
 
 /** Those of the first version that the older release lacks. None if it has the newest. */
@@ -125,6 +126,26 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
       send: site => importCapped(site, `${octets}.200`),
       mixed: WAITING,
       upgraded: { status: 201, exported: { ttl_capped: true } },
+    },
+  ]
+}
+
+async function zoneLimit(site: Site): Promise<NewWrite[]> {
+  const path = '/api/v1/zones'
+  const zoneOf = (n: number): object => ({ name: `${WRITERS_PREFIX}z${n}.test`, vrf: 'writers' })
+  // Reverse zones reach most of the earlier limit in a few requests.
+  for (const [n, prefixLength] of [17, 17, 17, 18, 19].entries()) {
+    const networks = [`${WRITERS_PREFIX}${50 + n}.0.0/${prefixLength}`]
+    await write(site, path, { ...zoneOf(n), networks, reverse: true })
+  }
+  const { zones } = (await call(site.url, path)).body as { zones: unknown[] }
+  for (let n = zones.length; n < 500; n++) await write(site, path, zoneOf(n))
+  return [
+    {
+      name: 'the 501st zone',
+      send: ({ token, url }) => callAs(token, url, path, { method: 'POST', body: zoneOf(500) }),
+      mixed: { status: 409, body: { reason: 'too-many-zones', error: /500 zones.*upgrade\.hold/ } },
+      upgraded: { status: 201 },
     },
   ]
 }
