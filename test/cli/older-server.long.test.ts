@@ -55,7 +55,13 @@ t.test('lookups download less with the filters, and print the same without them'
     const { out } = await run(line, `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`)
     return { out, bytes }
   }
-  for (const line of ['list', 'vlan show oslo/7', 'vlan show v7', 'range show r7']) {
+  for (const line of [
+    'list',
+    'list --hostname ST-7',
+    'vlan show oslo/7',
+    'vlan show v7',
+    'range show r7',
+  ]) {
     const current = await measure(line, [])
     const older = await measure(line, ['ids', 'bare', 'name', 'hostname_contains'])
     t.match(current.out, /(host-|v|r)7\b/, line)

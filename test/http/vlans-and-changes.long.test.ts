@@ -90,7 +90,6 @@ t.test('VLANs and networks are filtered, searched and paged', async t => {
   await check('vlans?id=num-2&value=20', '')
   await check('networks?all_vrfs=true', 'net-1 net-2 net-3')
   await check('networks?q=OSLO+phone', 'net-3')
-  await check('networks?for_hosts=true', 'net-3')
   await check('networks?ids=net-3,net-2,net-99', 'net-2 net-3')
   await check('networks?ids=net-3,net-2&site=oslo&inherited=true', 'net-3')
   await check('networks?contains=10.1.1.7', 'net-1 net-3')

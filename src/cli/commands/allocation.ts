@@ -255,12 +255,10 @@ async function readNarrowed(
     const request = { method: 'GET', path: PATH, query: { ...query, ...filters } } as const
     return (await client.callWithHeaders<Api.Allocation[]>(request)).answer
   }
-  const filters = {
-    hostname_contains: hostname,
-    tag,
-    vrf: query.network_id || query.all ? undefined : vrf,
-  }
-  if (query.ip !== undefined || !Object.values(filters).some(Boolean)) return read({})
+  const filters = { hostname_contains: hostname, tag, vrf }
+  // These filters search the current allocations of the whole plan, which costs more than reading one network.
+  const isPlanWide = query.ip === undefined && !query.network_id && !query.all
+  if (!isPlanWide || !Object.values(filters).some(Boolean)) return read({})
   return (await read(filters).catch(nullIfUnsupported)) ?? read({})
 }
 

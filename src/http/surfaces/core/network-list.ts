@@ -13,13 +13,14 @@ import { type PageRequest, type Reads, visitInSlices } from '../../../service/in
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { answerList, inMemoryList, pageParameters, pageRequestOf } from '../../lists/lists.js'
+import { searchWords } from '../../lists/text-search.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { notFound } from '../../request/ids.js'
 import { defineRoute } from '../../route.js'
 import { networksWithCidr, vrfsNamed } from './lookups.js'
 import { type NetworkFilterBody, networkConditions, networkFilterOf } from './network-filter.js'
 import { storedValue } from './network-labels.js'
-import { directLookupOf, NetworkSelection, selectionTest } from './network-selection.js'
+import { directLookupOf, hasWords, NetworkSelection } from './network-selection.js'
 import * as schemas from './schemas.js'
 import * as views from './views.js'
 
@@ -129,7 +130,7 @@ async function selectNetworks(
   const vrfs = vrfsNamed(call, query.vrf).filter(
     ({ name }) => leavesDefaultVrf || name === DEFAULT_VRF_NAME,
   )
-  const isSelected = selectionTest(query, reads)
+  const words = searchWords(query.q)
   const found: Network[] = []
   function* candidates(): Generator<Network | null> {
     for (const vrf of vrfs) {
@@ -143,7 +144,8 @@ async function selectNetworks(
     }
   }
   await visitInSlices(call.access, candidates(), network => {
-    if (network !== null && network.id > afterId && isSelected(network)) found.push(network)
+    if (network !== null && network.id > afterId && hasWords(network, words, reads))
+      found.push(network)
   })
   return inIdOrder(found)
 }

@@ -1,10 +1,10 @@
 // The parameters with which pickers and the CLI select a few networks of the flat list.
 import { type Static, Type } from '@sinclair/typebox'
 import { type Cidr, formatCidr, type Network, parseCidr } from '../../../ledger/index.js'
-import { isFailure, statusOf } from '../../../lib/index.js'
+import { isFailure } from '../../../lib/index.js'
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
-import { searchableText, searchParameter, searchWords } from '../../lists/text-search.js'
+import { searchableText, searchParameter } from '../../lists/text-search.js'
 import { parseId } from '../../request/ids.js'
 
 const IDS_MAX = 200
@@ -21,12 +21,6 @@ export const NetworkSelection = Type.Object({
     Type.String({
       maxLength: 64,
       description: 'Only networks that contain or equal this address or CIDR.',
-    }),
-  ),
-  for_hosts: Type.Optional(
-    Type.Boolean({
-      description:
-        'true: leave out networks that have the status container, or that hold only other networks.',
     }),
   ),
   q: searchParameter(
@@ -54,16 +48,6 @@ export function directLookupOf(
   }
 }
 
-/** Checks `q` and `for_hosts`. */
-export function selectionTest(
-  selection: NetworkSelection,
-  reads: Reads,
-): (network: Network) => boolean {
-  const words = searchWords(selection.q)
-  return network =>
-    hasWords(network, words, reads) && (!selection.for_hosts || isForHosts(network, reads))
-}
-
 function networksWithIds(text: string, reads: Reads): Network[] {
   const ids = text.split(',').map(id => parseId('Network', id))
   if (ids.length > IDS_MAX || !ids.every(id => id !== null))
@@ -81,7 +65,7 @@ function requireAddressOrCidr(field: string, text: string): Cidr {
   return cidr
 }
 
-function hasWords(network: Network, words: readonly string[], reads: Reads): boolean {
+export function hasWords(network: Network, words: readonly string[], reads: Reads): boolean {
   if (words.length === 0) return true
   const site = reads.plan.labelOf(network.id, 'site')
   const text = searchableText([
@@ -91,13 +75,4 @@ function hasWords(network: Network, words: readonly string[], reads: Reads): boo
     site,
   ])
   return words.every(word => text.includes(word))
-}
-
-function isForHosts(network: Network, reads: Reads): boolean {
-  if (statusOf(network.tags) === 'container') return false
-  const figures = reads.figures(network.id)
-  if (figures !== null && figures.allocated + figures.reserved > 0n) return true
-  return (
-    reads.plan.rangesOf(network.id, undefined, 1).length > 0 || !reads.nesting(network.id)?.below
-  )
 }
