@@ -185,3 +185,13 @@ t.test('prefixes, hosts and exports of a site or CIDR equal those of a scan', as
     narrowed,
   )
 })
+
+t.test('a zone file has each host of its CIDRs once, also from a network around them', async t => {
+  const { admin, make } = await startScoped(t)
+  const networks = ['10.9.0.0/24', '10.1.2.0/25', '10.8.0.0/24']
+  await make('zones', { name: 'corp.example', networks, ns: ['ns1.example'] })
+  for (const [n, ip] of ['10.9.0.1', '10.8.0.1', '10.1.2.1', '10.2.0.1'].entries())
+    await make('allocations', { ip, hostname: `host-${n}` })
+  const { text } = await admin('GET export?format=zone&domain=corp.example')
+  t.strictSame(text.match(/host-\d/g), ['host-1', 'host-0', 'host-2'])
+})

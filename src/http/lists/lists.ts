@@ -3,6 +3,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { Type } from '@sinclair/typebox'
 import type { CountedSlice } from '../../service/index.js'
+import { visitInSlices } from '../../service/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import { writeWithBackpressure } from '../answer/backpressure.js'
 import { commonHeaders, recordResponseMetrics } from '../answer/send.js'
@@ -12,7 +13,7 @@ import { readAhead } from './read-ahead.js'
 
 /** Longer lists are read in a thread and streamed. */
 const SHORT_LIST_MAX = 200
-const ITEMS_PER_SLICE = 500
+const ITEMS_PER_SLICE = 100
 
 export function pageParameters(limitMax: number) {
   return {
@@ -96,6 +97,26 @@ export async function answerList<T>(
     return { status: 200, body: `[${commaSeparatedJson(firstItems, source)}]` }
   await streamResponse(call, signal => listChunks(source, signal), [])
   return null
+}
+
+/** Like `answerList`, for items that are slow to render. A large page is read at once, but rendered in time slices. */
+export async function answerSlowList<T>(
+  call: Call,
+  query: PagingQuery,
+  source: ListSource<T>,
+): Promise<Answer | null> {
+  const request = pageRequestOf(call, query)
+  const isPage = query.limit !== undefined || query.cursor !== undefined
+  if (!isPage || request.limit <= SHORT_LIST_MAX) return answerList(call, query, source)
+  const rendered: { id: number; json: string | null }[] = []
+  await visitInSlices(call.access, source.page(request), item => {
+    rendered.push({ id: source.idOf(item), json: source.render(item) })
+  })
+  return answerPage(
+    call,
+    query,
+    inMemoryList(rendered, ({ json }) => json),
+  )
 }
 
 /**

@@ -16,7 +16,7 @@ import type { Access } from '../access.js'
 import { findCandidates, tagCountsIn } from '../candidates.js'
 import { networksWithin } from '../scope/sight.js'
 import { visitInSlices } from '../time-slicer.js'
-import { byAddress, contains, type ExportSelection, overlaps, type Start } from './selection.js'
+import { byAddress, contains, type ExportSelection, type Start } from './selection.js'
 
 /** These bound the work that is done without a pause. Beyond them, the export scans. */
 const LABELLED_NETWORKS_MAX = 10_000
@@ -74,6 +74,7 @@ export class ExportNarrowing {
     const reads = this.#reads
     const { cidr } = this.selection
     if (cidr?.prefixLength) yield* networksOverlapping(reads, id, cidr)
+    else if (this.#zoneCidrs !== null) yield* networksOverlappingAny(reads, id, this.#zoneCidrs)
     else if (this.#labelled === null) yield* reads.networksInTreeOrder(id)
     else for (const outer of this.#labelled.get(id) ?? []) yield* networksWithin(reads, id, outer)
     yield* reads.plan.allOutsideNetworks(id)
@@ -82,7 +83,6 @@ export class ExportNarrowing {
   /** False if no allocation or hold of the network can be exported. */
   mayHaveAddresses(network: Network): boolean {
     const { filter } = this.selection
-    if (this.#zoneCidrs?.every(cidr => !overlaps(cidr, network))) return false
     if (this.#starts !== null) return hasStartIn(this.#starts, network)
     const tags = filter.terms.length === 0 ? null : tagCountsIn(this.access, network.id)
     return tags === null || filter.mayBeIn(network.id, [...tags.keys()])
@@ -101,9 +101,7 @@ export class ExportNarrowing {
       .sort((a, b) => a.length - b.length)
     if (rarest === undefined || rarest.length > LABELLED_NETWORKS_MAX) return null
     const byVrf = new Map<number, Cidr[]>()
-    for (const network of rarest.toSorted(
-      (a, b) => byAddress(a, b) || a.prefixLength - b.prefixLength,
-    )) {
+    for (const network of rarest.toSorted(inTreeOrder)) {
       const cidrs = valueAt(byVrf, network.vrfId, [])
       const last = cidrs.at(-1)
       if (last === undefined || !contains(last, network)) cidrs.push(network)
@@ -127,6 +125,25 @@ export class ExportNarrowing {
 export function* networksOverlapping(reads: Reads, vrfId: number, cidr: Cidr): Generator<Network> {
   yield* reads.surroundings(vrfId, cidr, 0).containing
   yield* networksWithin(reads, vrfId, cidr)
+}
+
+function* networksOverlappingAny(
+  reads: Reads,
+  vrfId: number,
+  cidrs: readonly Cidr[],
+): Generator<Network> {
+  let last: Network | null = null
+  for (const cidr of cidrs.toSorted(inTreeOrder))
+    for (const network of networksOverlapping(reads, vrfId, cidr)) {
+      // A network that overlaps several of the CIDRs is found again for each.
+      if (last !== null && inTreeOrder(network, last) <= 0) continue
+      last = network
+      yield network
+    }
+}
+
+function inTreeOrder(a: Cidr, b: Cidr): number {
+  return byAddress(a, b) || a.prefixLength - b.prefixLength
 }
 
 function hasStartIn(starts: readonly Start[], cidr: Cidr): boolean {

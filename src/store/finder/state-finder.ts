@@ -40,7 +40,7 @@ const CATCH_UP_INTERVAL_MS = 1000
 /** The pause after a failure doubles up to this, because each attempt may build most of the index. */
 const RETRY_PAUSE_MS_MAX = 300_000
 /** How long a caller that can scan instead waits for the index: once it is built, and before that. */
-const CANDIDATES_WAIT_MS = 3000
+const CANDIDATES_WAIT_MS = 5000
 const CANDIDATES_BUILD_WAIT_MS = 100
 /** A cancellation flag that is never set, for index updates, which belong to no single query. */
 const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))

@@ -11,7 +11,7 @@ import type { Call } from '../../call.js'
 import { isRepeated, REPEATED, takenStatus } from '../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../commands/submit.js'
 import { expiryListParameters } from '../../lists/expiry-lists.js'
-import { answerList, pageParameters } from '../../lists/lists.js'
+import { answerSlowList, pageParameters } from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, parseId, requireId } from '../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../request/request-headers.js'
@@ -304,7 +304,7 @@ const listAllocations = defineRoute({
     if (query.network_id !== undefined && networkId === null) return { status: 200, body: '[]' }
     const filter = { networkId, ended: query.all ?? false }
     const { reads, scans } = call.view
-    return answerList(call, query, {
+    return answerSlowList(call, query, {
       page: page => reads.allocationPage(filter, page),
       scan: signal => scans.allocations(filter, signal),
       idOf: allocation => allocation.id,

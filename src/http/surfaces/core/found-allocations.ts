@@ -24,7 +24,7 @@ import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { withSignal } from '../../call-signal.js'
 import { answerByExpiry } from '../../lists/expiry-lists.js'
-import { answerList, inMemoryList, pageRequestOf } from '../../lists/lists.js'
+import { answerSlowList, inMemoryList, pageRequestOf } from '../../lists/lists.js'
 import { parseId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
 import type { AllocationsQuery } from './allocation-selections.js'
@@ -102,7 +102,7 @@ export async function listFound(call: Call, query: Query): Promise<Answer | null
   }
   const toJson = (row: Allocation) => views.Allocation.toJson(row, reads)
   if (isByExpiry(query)) return answerByExpiry(call, query, expiryPages(matches, current), toJson)
-  return answerList(
+  return answerSlowList(
     call,
     query,
     inMemoryList(matches, match => current(match).map(toJson)[0] ?? null),

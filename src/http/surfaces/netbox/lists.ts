@@ -39,7 +39,10 @@ export async function answerList(
   const { items, ...pagination } = await (query.start === null
     ? pageByOffset(list)
     : pageById(list, query.start))
-  const results = items.map(item => presentSelectedFields(kind, item, query.part, context))
+  const results: ResponseObject[] = []
+  await visitInSlices(context.call.access, items, item => {
+    results.push(presentSelectedFields(kind, item, query.part, context))
+  })
   return { status: 200, body: JSON.stringify({ ...pagination, results }) }
 }
 
