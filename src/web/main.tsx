@@ -19,10 +19,14 @@ import { App } from './frame/App'
 import { loadLanguage, preferredLanguage } from './look/i18n'
 import { currentLocation } from './look/route'
 import { theme } from './look/theme'
-import { prefetchNetworkTree } from './networks/tree-query'
+import { savedFolding, topQuery } from './networks/folding'
+import { childrenQuery, isNetworkId, prefetchTree } from './networks/tree-query'
 
 // Prefetch the network tree for the pages that depend on it.
-if (/^(?:networks|overview|$)/.test(currentLocation().path)) void prefetchNetworkTree()
+const { path } = currentLocation()
+const networkId = path.replace(/^networks\/?/, '')
+if (networkId === '') void prefetchTree(topQuery(savedFolding.get()))
+else if (isNetworkId(networkId)) void prefetchTree(childrenQuery(networkId))
 await loadLanguage(preferredLanguage())
 createRoot(document.getElementById('page') as HTMLElement).render(
   // Mantine's variables are in mantine.css, because an injected style element would need a CSP exception.

@@ -25,6 +25,7 @@ t.test('a host gets both addresses or neither', { skip: noBrowser }, async t => 
 
   await form.locator('[name="hostname"]').fill('web-1')
   await button('More').click()
+  await other.waitFor()
   const offered = ['No network', '2001:db8:2::/64 · Servers', '2001:db8::1/128']
   t.same(await other.locator('option').allTextContents(), offered, 'the same VLAN comes first')
   await other.selectOption(String(full.id))

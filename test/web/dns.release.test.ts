@@ -302,7 +302,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
 
   await t.test('a node that answers DNS says what to ask it', async t => {
     const list = (await world.get('api/v1/zones')) as object
-    await page.route('**/api/v1/zones', route =>
+    await page.route('**/api/v1/zones?*', route =>
       route.fulfill({ json: { ...list, listening: ['[::1]:5300'] } }),
     )
     await visit('dns/zones/lab.example')

@@ -67,6 +67,7 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
     await openHost()
     await button(page, 'Move').click()
     const target = form.locator('[name="network_id"]')
+    await target.locator('option').nth(1).waitFor({ state: 'attached' })
     t.same(await target.locator('option').allTextContents(), [
       '',
       '10.1.10.0/24 · Office · berlin',

@@ -62,7 +62,7 @@ t.test('troubles of a single node', { skip: noBrowser }, async t => {
     t.equal(await marks.first().textContent(), 'DHCP not served')
     const scopes = (await world.get('api/v1/dhcp/scopes')) as object[]
     const json = scopes.map(scope => ({ ...scope, served: true }))
-    await page.route('**/api/v1/dhcp/scopes', route => route.fulfill({ json }))
+    await page.route('**/api/v1/dhcp/scopes?*', route => route.fulfill({ json }))
     await page.clock.fastForward(15_000)
     await marks.getByText('not served').first().waitFor({ state: 'detached' })
     t.equal(await marks.first().textContent(), 'DHCP')

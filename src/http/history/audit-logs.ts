@@ -51,6 +51,13 @@ export const auditLogFilters = Type.Object({
   start_date: Type.Optional(dateOrTimeSchema),
   end_date: Type.Optional(dateOrTimeSchema),
   ...pageQueryParams,
+  after_id: Type.Optional(
+    Type.Integer({
+      minimum: 0,
+      maximum: Number.MAX_SAFE_INTEGER,
+      description: 'Leaves the entries up to this id out of the page. The totals still count them.',
+    }),
+  ),
 })
 
 export const AuditLog = Type.Object(
@@ -79,7 +86,8 @@ export async function auditLogJson(
   })
   // The role as it is now: the one in `caller` may be from before the node caught up.
   const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
-  const data = rows.map(change => ({
+  const newer = rows.filter(change => changeId(change) > (query.after_id ?? -1))
+  const data = newer.map(change => ({
     ...AuditEntry.toObject(withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change))),
     ...excerpt?.fields,
   }))

@@ -3,9 +3,8 @@ import type { ReactNode } from 'react'
 import type { Scope } from '../api/types'
 import { t } from '../look/i18n'
 import { parseBlock } from '../networks/cidr'
-import { networkAround } from '../networks/network-choices'
 import type { Network } from '../networks/tree'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetworkAround } from '../networks/tree-query'
 import { CheckboxField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
 import { scopeText } from './grants'
@@ -14,7 +13,7 @@ const FIELD = 'further_scope'
 
 export function RestOfSite({ scope }: { readonly scope: Scope }): ReactNode {
   const block = parseBlock(scope.cidr ?? '')
-  const network = networkAround(useNetworkTree(), scope.vrf, block)
+  const network = useNetworkAround(scope.vrf, block)
   return network && network.length === block?.length && <Offers network={network} />
 }
 

@@ -4,8 +4,10 @@ import type { Level, Scope } from '../api/types'
 import { useZones } from '../dns/zones'
 import { t } from '../look/i18n'
 import { useVrfs } from '../networks/choices'
+import { ChoiceSearch } from '../parts/ChoiceSearch'
 import { Field, type FieldReader, SelectField } from '../parts/Form'
-import { useWholeList } from '../parts/useData'
+import { hasWords, useSearchText } from '../parts/search-text'
+import { useNumberPools } from '../pools/useNumberPools'
 import { scopeText } from './grants'
 
 const levelMeanings = {
@@ -26,11 +28,15 @@ type Props = {
 }
 
 export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode {
-  const pools = useWholeList(['scope pools'], { path: '/api/v1/number-pools' }, 0) ?? []
+  const [text, setText] = useState('')
+  const q = useSearchText(text)
+  const vrfs = useVrfs().filter(({ name }) => hasWords([name], q))
+  const { pools = [], total: poolCount } = useNumberPools({ q })
+  const { zones = [], total: zoneCount } = useZones(q)
   const scopes: Scope[] = [
-    ...useVrfs().map(({ name }) => ({ vrf: name })),
+    ...vrfs.map(({ name }) => ({ vrf: name })),
     ...pools.map(({ name }) => ({ pool: name })),
-    ...(useZones()?.zones ?? []).map(({ name }) => ({ zone: name })),
+    ...zones.map(({ name }) => ({ zone: name })),
   ]
   const [place, setPlace] = useState(everywhere ? '' : JSON.stringify({ vrf: vrf ?? 'default' }))
   const [chosenLevel, setLevel] = useState<Level>('allocate')
@@ -39,6 +45,9 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
   const level = scope?.zone && chosenLevel === 'allocate' ? 'manage' : chosenLevel
   const meanings = scope?.zone ? zoneLevelMeanings : levelMeanings
   const options = scopes.map(each => [JSON.stringify(each), scopeText(each)] as const)
+  // The chosen scope stays in the list whatever is searched for.
+  if (scope && !options.some(([value]) => value === place))
+    options.unshift([place, scopeText(scope)])
   return (
     <>
       <SelectField
@@ -46,6 +55,14 @@ export function ScopeFields({ vrf, cidr, everywhere, limits }: Props): ReactNode
         label={t('scope')}
         value={place}
         onChange={setPlace}
+        search={
+          <ChoiceSearch
+            text={text}
+            onChange={setText}
+            shown={scopes.length}
+            total={vrfs.length + poolCount + zoneCount}
+          />
+        }
         options={everywhere ? [['', everywhere], ...options] : options}
       />
       {scope?.vrf && (

@@ -7,7 +7,7 @@ import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { useWholeList } from '../parts/useData'
 
-const grantsKey = ['grants']
+export const grantsKey = ['grants']
 
 export const levelNames = {
   view: 'levelView',

@@ -11,9 +11,9 @@ import { differencesOf } from '../history/entry'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showError } from '../look/Notice'
-import { parseAddress } from '../networks/cidr'
+import { blockOfAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetworkAround } from '../networks/tree-query'
 import { PREFIX } from '../parts/customValues'
 import { otherEndOf, undoOf } from './undo'
 import { WhoHadIt } from './WhoHadIt'
@@ -98,28 +98,20 @@ export function AddressHistory({ network, ip }: Props): ReactNode {
   )
 }
 
-/** Links to the other address of a move. A network's page passes an address on to the inner network that has it. */
+/** Links to the other address of a move. */
 function OtherEnd({ change, vrf }: { readonly change: Change; readonly vrf: string }): ReactNode {
-  const roots = useNetworkTree()?.roots.get(vrf) ?? []
   const ip = otherEndOf(change)
-  const address = parseAddress(ip ?? '')
-  if (!address) return null
+  const block = blockOfAddress(ip ?? '')
+  const around = useNetworkAround(vrf, block)
+  if (!block) return null
   const { action, after } = change
   const otherVrfId = action === 'ip_released' ? after?.moved_to_vrf_id : after?.moved_from_vrf_id
   // Only the id of another VRF is known here, so the table finds the address.
-  const root =
-    otherVrfId === after?.vrf_id &&
-    roots.find(
-      ({ network: { version, start, end } }) =>
-        version === address.version && start <= address.value && address.value < end,
-    )
+  const network = otherVrfId === after?.vrf_id && around
   return (
     <span className="relation">
       {' '}
-      <Link
-        to={root ? `networks/${root.network.id}?a=${ip}` : `addresses?q=${ip}`}
-        className="mono"
-      >
+      <Link to={network ? `networks/${network.id}?a=${ip}` : `addresses?q=${ip}`} className="mono">
         {ip}
       </Link>
     </span>

@@ -61,7 +61,7 @@ export function AddressPanel(props: Props): ReactNode {
   const [isEditing, setEditing] = useState(false)
   const mayManage = useMay('manage', network)
   const isUnderScope = useIsUnderScope(network)
-  const hasScopes = Boolean(useScopes()?.length)
+  const hasScopes = Boolean(useScopes({ any: true })?.length)
   const mac = holder?.record?.mac_address
   const panelRef = usePanelFocus(allocationId, isEditing)
   const state = holder?.state ?? 'free'

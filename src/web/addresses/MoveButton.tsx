@@ -1,13 +1,13 @@
 // Asks where hosts are to move: to an address, or to the next free ones of a network or range.
-import { type ReactNode, useMemo, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import type { Allocation } from '../api/types'
 import { t } from '../look/i18n'
-import { parseAddress } from '../networks/cidr'
-import { choiceText, networkAround, networksForHosts } from '../networks/network-choices'
+import { blockOfAddress, parseAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetwork, useNetworkAround } from '../networks/tree-query'
+import { useHostNetworks } from '../networks/useHostNetworks'
 import { Field, type FieldReader, SelectField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
 import { AskFirst } from './AskFirst'
@@ -55,15 +55,12 @@ function destinationOf(readField: FieldReader): Destination {
 type HostProps = { readonly allocation: Allocation; readonly other: Allocation | undefined }
 
 function AddressOrNextFree({ allocation, other }: HostProps): ReactNode {
-  const tree = useNetworkTree()
   const [ip, setIp] = useState('')
   const [networkId, setNetworkId] = useState('')
   const isNextFree = ip.trim() === ''
-  const address = parseAddress(ip.trim())
-  const block = address && { ...address, start: address.value, end: address.value + 1n }
-  const target = isNextFree
-    ? tree?.byId.get(networkId)?.network
-    : networkAround(tree, tree?.byId.get(allocation.network_id)?.network.vrf, block)
+  const chosen = useNetwork(networkId)
+  const around = useNetworkAround(useNetwork(allocation.network_id)?.vrf, blockOfAddress(ip.trim()))
+  const target = isNextFree ? chosen : around
   return (
     <>
       <Field
@@ -91,21 +88,29 @@ type OtherProps = { readonly other: Allocation; readonly target: Network | undef
 /** Where the host's other address goes. The network on the target's VLAN is preset, unless it is there already. */
 function OtherNetworkField({ other, target }: OtherProps): ReactNode {
   const [chosen, setChosen] = useState<string>()
-  const options = useNetworkOptions(other).filter(([id]) => id !== other.network_id)
+  const session = useSession()
   const onVlan = useData(
     liveQueryKey('other family', target?.id),
     { path: '/api/v1/networks/{id}/other-family', params: { id: target?.id ?? '' } },
     Boolean(target?.vlan),
   )
   const [only, another] = onVlan?.filter(({ status }) => status === undefined) ?? []
-  const preset = another ? undefined : options.find(([id]) => id === only?.id)?.[0]
+  const isPreset =
+    only && !another && only.id !== other.network_id && may(session, 'allocate', only)
+  const value = chosen ?? (isPreset ? only.id : '')
+  const { options, search } = useHostNetworks({
+    family: parseAddress(other.ip)?.version,
+    near: target?.id ?? other.network_id,
+    chosen: value,
+  })
   return (
     <SelectField
       name="other_network"
       label={t('alsoMove', { ip: other.ip })}
-      value={chosen ?? preset ?? ''}
+      value={value}
+      search={search}
       onChange={setChosen}
-      options={[['', t('staysWhereItIs')], ...options]}
+      options={[['', t('staysWhereItIs')], ...options.filter(([id]) => id !== other.network_id)]}
     />
   )
 }
@@ -119,24 +124,6 @@ function NextFreeOfSeveral({ firstId }: { readonly firstId: string }): ReactNode
   return <NextFree like={first} label={t('moveToNextFree')} id={id} onChange={setId} autoFocus />
 }
 
-/** The networks of the host's family in which the user may allocate, those of its VRF first. */
-function useNetworkOptions(like: Allocation | undefined): readonly (readonly [string, string])[] {
-  const tree = useNetworkTree()
-  const session = useSession()
-  return useMemo(() => {
-    const version = parseAddress(like?.ip ?? '')?.version
-    const ownVrf = tree?.byId.get(like?.network_id ?? '')?.network.vrf
-    const textOf = (network: Network): string => {
-      const { cidr, vrf } = network
-      return choiceText(vrf === ownVrf ? cidr : `${cidr} · VRF ${vrf}`, network)
-    }
-    return networksForHosts(tree)
-      .filter(network => network.version === version && may(session, 'allocate', network))
-      .sort((a, b) => Number(b.vrf === ownVrf) - Number(a.vrf === ownVrf))
-      .map(network => [network.id, textOf(network)] as const)
-  }, [tree, session, like])
-}
-
 type NextFreeProps = {
   readonly like: Allocation | undefined
   readonly label: string
@@ -147,8 +134,12 @@ type NextFreeProps = {
 }
 
 function NextFree({ like, label, id, onChange, autoFocus = false }: NextFreeProps): ReactNode {
-  const options = useNetworkOptions(like)
-  const network = useNetworkTree()?.byId.get(id)?.network
+  const { options, search } = useHostNetworks({
+    family: parseAddress(like?.ip ?? '')?.version,
+    near: like?.network_id,
+    chosen: id,
+  })
+  const network = useNetwork(id)
   return (
     <>
       <SelectField
@@ -157,6 +148,7 @@ function NextFree({ like, label, id, onChange, autoFocus = false }: NextFreeProp
         value={id}
         onChange={onChange}
         options={[['', ''], ...options]}
+        search={search}
         required
         autoFocus={autoFocus}
       />

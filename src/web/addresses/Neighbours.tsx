@@ -1,12 +1,14 @@
 import { ActionIcon, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { queryClient } from '../api/client'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
+import { showError } from '../look/Notice'
 import { navigate } from '../look/route'
 import { nameWithSite } from '../networks/network-choices'
-import type { TreeNode } from '../networks/tree'
-import { useNetworkTree } from '../networks/tree-query'
+import { childCountOf, type TreeNode } from '../networks/tree'
+import { type TreePart, treeOptions, useTreePart } from '../networks/tree-query'
 
 /** There may be thousands of siblings, so only the nearest are listed. */
 const SHOWN_MAX = 50
@@ -16,16 +18,24 @@ type Props = { readonly branch: TreeNode }
 
 /** A menu of sibling networks. `[` and `]` go to the previous and next network. */
 export function Neighbours({ branch }: Props): ReactNode {
-  const forest = useNetworkTree()
-  const { parent, network } = branch
-  const siblings = parent?.children ?? forest?.roots.get(network.vrf) ?? []
-  const first = Math.max(0, siblings.indexOf(branch) - SHOWN_MAX / 2)
+  const { network } = branch
+  const forest = useTreePart({ beside: network.id })
+  const isCurrent = (node: TreeNode): boolean => node.network.id === network.id
+  const siblings =
+    forest?.byId.get(network.id)?.parent?.children ?? forest?.roots.get(network.vrf) ?? []
+  const first = Math.max(0, siblings.findIndex(isCurrent) - SHOWN_MAX / 2)
   const goToNeighbour = (offset: number): boolean => {
     // Not limited to siblings: go from leaf to leaf, or from parent to parent, across the whole tree.
-    const sameKind = [...(forest?.byId.values() ?? [])].filter(isSameKindAs(branch))
-    const next = sameKind[sameKind.indexOf(branch) + offset]
-    if (next) navigate(`networks/${next.network.id}`)
-    return next !== undefined
+    const go = ({ byId }: TreePart): void => {
+      const sameKind = [...byId.values()].filter(isSameKindAs(branch))
+      const next = sameKind[sameKind.findIndex(isCurrent) + offset]
+      if (next) navigate(`networks/${next.network.id}`)
+    }
+    // The key may be pressed before the neighbours are loaded.
+    queryClient
+      .fetchQuery(treeOptions({ beside: network.id }))
+      .then(go, error => showError(error.message))
+    return true
   }
   useKeys({ '[': () => goToNeighbour(-1), ']': () => goToNeighbour(1) })
   if (siblings.length < 2) return null
@@ -54,5 +64,5 @@ export function Neighbours({ branch }: Props): ReactNode {
 /** Matches leaves if `branch` is a leaf, and parent networks otherwise. */
 const isSameKindAs =
   (branch: TreeNode) =>
-  ({ children }: TreeNode): boolean =>
-    children.length > 0 === branch.children.length > 0
+  (other: TreeNode): boolean =>
+    childCountOf(other) > 0 === childCountOf(branch) > 0

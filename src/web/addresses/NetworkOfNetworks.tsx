@@ -4,10 +4,12 @@ import { useMay } from '../api/rights'
 import { t } from '../look/i18n'
 import { useKeys } from '../look/keys'
 import { Link } from '../look/Link'
+import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
 import { BlockMap } from '../networks/BlockMap'
 import { NetworkTree } from '../networks/NetworkTree'
-import { buildNetworkTree, type Network, type TreeNode } from '../networks/tree'
+import type { TreeNode } from '../networks/tree'
+import { useOpenTree } from '../networks/useOpenTree'
 import { AddressList } from './AddressList'
 import { goUp, NetworkHead } from './NetworkHead'
 import { useCounts } from './queries'
@@ -16,7 +18,7 @@ import { useAddressList } from './useAddressList'
 
 /** The page of a network that contains other networks, or may: a map drawn to scale, a tree, and its own hosts. */
 export function NetworkOfNetworks({ branch }: { readonly branch: TreeNode }): ReactNode {
-  const forest = useMemo(() => buildNetworkTree(flattenBranch(branch)), [branch])
+  const tree = useOpenTree(branch.network.id)
   const back = (): void => goUp(branch)
   useKeys({ Escape: back })
   return (
@@ -29,7 +31,7 @@ export function NetworkOfNetworks({ branch }: { readonly branch: TreeNode }): Re
       <div className="halves">
         <BlockMap branch={branch} />
         <div className="networks-and-hosts">
-          <NetworkTree forest={forest} isCompact />
+          {tree ? <NetworkTree tree={tree} /> : <Loading />}
           <OwnHosts branch={branch} />
         </div>
       </div>
@@ -63,8 +65,4 @@ function OwnHosts({ branch }: { readonly branch: TreeNode }): ReactNode {
       )}
     </div>
   )
-}
-
-function flattenBranch({ network, children }: TreeNode): Network[] {
-  return [network, ...children.flatMap(flattenBranch)]
 }

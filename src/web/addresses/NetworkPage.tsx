@@ -4,7 +4,7 @@ import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps, useLocation } from '../look/route'
 import { readNetwork, type TreeNode } from '../networks/tree'
-import { useNetworkTree } from '../networks/tree-query'
+import { useBranch } from '../networks/tree-query'
 import { GrantsNote } from '../parts/GrantsNote'
 import { AddressesPage } from './AddressesPage'
 import { opensAsNetworks } from './first-view'
@@ -13,11 +13,9 @@ import { useNetworkDetails } from './queries'
 
 /** One network: its addresses, or the networks in it. */
 export function NetworkPage({ subpath: id }: PageProps): ReactNode {
-  // The tree of all networks, undefined while loading. A branch is one network with its children.
-  const forest = useNetworkTree()
   const { query } = useLocation()
-  const branch = forest?.byId.get(id)
-  if (!forest) return <Loading />
+  const branch = useBranch(id)
+  if (branch === undefined) return <Loading />
   if (!branch) return <OutsidePage id={id} />
   const { cidr, name } = branch.network
   const asksForAddresses = ['a', 'addresses', 'range', 'dhcp', 'view', 'state'].some(name =>

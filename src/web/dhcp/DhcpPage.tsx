@@ -1,6 +1,6 @@
 // All scopes, the unserved and the fullest first, and why a client got what it got.
 import './dhcp.css'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { AskFirst } from '../addresses/AskFirst'
 import { may, useMayManageAll } from '../api/rights'
 import { useSession } from '../api/session'
@@ -9,22 +9,23 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import type { PageProps } from '../look/route'
 import { nameWithSite } from '../networks/network-choices'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetworks } from '../networks/tree-query'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
-import { useTruncated } from '../parts/useTruncated'
+import { ShowMore } from '../parts/ShowMore'
 import { Explain } from './Explain'
 import { NotServed, OutageReason, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { panelOf, resume, type Scope, useFreshScopes } from './scopes'
 import { TakeOverAll } from './TakeOverAll'
-import { outagesOf, scopeTroubles } from './troubles'
+import { countScopes, outagesOf, scopeTroubles } from './troubles'
 import { Why } from './Why'
 
-const SHOWN_MAX = 100
+const PAGE_SIZE = 40
 
 /** @param props.subpath `why` for the decisions, `explain` for what a client would be answered */
 export function DhcpPage({ subpath }: PageProps): ReactNode {
-  const scopes = useFreshScopes()
+  const [limit, setLimit] = useState(PAGE_SIZE)
+  const scopes = useFreshScopes({ per_state: limit })
   const mayManage = may(useSession(), 'manage')
   if (!scopes) return <Loading />
   const [isWhy, isExplain] = [subpath === 'why', subpath === 'explain']
@@ -43,19 +44,20 @@ export function DhcpPage({ subpath }: PageProps): ReactNode {
         </Link>
       </nav>
       {isList && mayManage && <TakeOverAll />}
-      {isList && <Scopes scopes={scopes} />}
-      {isWhy && <Why scopes={scopes} />}
-      {isExplain && <Explain scopes={scopes} />}
+      {isList && <Scopes scopes={scopes} limit={limit} />}
+      {isList && countScopes(scopes) > limit && <ShowMore onClick={() => setLimit(2 * limit)} />}
+      {isWhy && <Why />}
+      {isExplain && <Explain />}
     </SummaryPage>
   )
 }
 
 function headlineOf(scopes: readonly Scope[]): string {
-  const n = scopes.filter(({ enabled }) => enabled).length
+  const n = countScopes(scopes.filter(({ enabled }) => enabled))
   if (n === 0) return t('dhcpNoScopes')
   const sentences = scopeTroubles(scopes).map(({ text, n }) => t(text, { n }).replace(/[[\]]/g, ''))
-  if (n === scopes.length) return sentences.join(' ') || t('scopesAreWell', { n })
-  const off = t('scopesOff', { n: scopes.length - n })
+  if (n === countScopes(scopes)) return sentences.join(' ') || t('scopesAreWell', { n })
+  const off = t('scopesOff', { n: countScopes(scopes) - n })
   return (sentences.length > 0 ? [...sentences, off] : [off, t('otherScopesAreWell', { n })]).join(
     ' ',
   )
@@ -63,7 +65,7 @@ function headlineOf(scopes: readonly Scope[]): string {
 
 function ResumeAll({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
   const mayResume = useMayManageAll({ vrf: 'default', cidr: '0.0.0.0/0' })
-  const n = scopes.filter(scope => scope.unsure_until !== null).length
+  const n = countScopes(scopes.filter(scope => scope.unsure_until !== null))
   if (!mayResume || n < 2) return null
   return (
     <div className="bar">
@@ -76,7 +78,13 @@ function ResumeAll({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode
   )
 }
 
-function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+function Scopes({
+  scopes,
+  limit,
+}: {
+  readonly limit: number
+  readonly scopes: readonly Scope[]
+}): ReactNode {
   const outages = outagesOf(scopes)
   // The reason that most share stands once, above the list that they lead.
   const shared = outages.find(outage => outage.length > 1)
@@ -85,8 +93,8 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
     ...scopes.filter(({ served }) => served),
     ...scopes.filter(({ enabled }) => !enabled),
   ]
-  const [shown, showAllButton] = useTruncated(inOrder, SHOWN_MAX)
-  const networks = useNetworkTree()?.byId
+  const shown = inOrder.slice(0, limit)
+  const networks = useNetworks(shown.map(scope => scope.network_id))
   if (scopes.length === 0) return <p className="dhcp-note">{t('dhcpHowToStart')}</p>
   const columns: Column<Scope>[] = [
     {
@@ -98,7 +106,7 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
         </Link>
       ),
     },
-    { title: t('name'), cell: ({ network_id: id }) => nameWithSite(networks?.get(id)?.network) },
+    { title: t('name'), cell: ({ network_id: id }) => nameWithSite(networks.get(id)) },
     { title: t('free'), cellClass: 'unbroken', cell: scope => <Room scope={scope} /> },
     { title: t('dhcpLeases'), cellClass: 'num unbroken', cell: usageOf },
     {
@@ -128,7 +136,6 @@ function Scopes({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
         columns={columns}
         keyOf={({ network_id: id }) => id}
       />
-      {showAllButton}
     </>
   )
 }

@@ -9,7 +9,9 @@ import { useMayChange } from '../api/rights'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { parseBlock } from '../networks/cidr'
 import type { Network } from '../networks/tree'
+import { useNetworkAround } from '../networks/tree-query'
 import { leavesOthersOut } from './open-ranges'
 import { RuleForm } from './RuleForm'
 import { RuleList } from './RuleList'
@@ -17,7 +19,7 @@ import { ScopeForm } from './ScopeForm'
 import { fillClasses, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { SettingsFacts } from './SettingsFacts'
 import { deleteScope, switchScope, useScope } from './scope'
-import { panelOf, type Scope, useScopes } from './scopes'
+import { panelOf, type Scope } from './scopes'
 import './dhcp.css'
 
 export function DhcpLink({ network }: { readonly network: Network }): ReactNode {
@@ -134,7 +136,7 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
           {scope.shares_wire_with?.join('\n')}
         </Fact>
         <Fact name={t('dhcpWire')} isMono>
-          {scope.wire?.length > 0 && <WireLinks cidrs={scope.wire} />}
+          {scope.wire?.length > 0 && scope.wire.map(cidr => <WireLink key={cidr} cidr={cidr} />)}
         </Fact>
       </dl>
       <p>
@@ -146,10 +148,7 @@ function ScopeFacts(props: Omit<Props, 'onClose'> & { readonly scope: Scope }): 
   )
 }
 
-function WireLinks({ cidrs }: { readonly cidrs: readonly string[] }): ReactNode {
-  const scopes = useScopes()
-  return cidrs.map(cidr => {
-    const scope = scopes?.find(each => each.cidr === cidr)
-    return <div key={cidr}>{scope ? <Link to={panelOf(scope)}>{cidr}</Link> : cidr}</div>
-  })
+function WireLink({ cidr }: { readonly cidr: string }): ReactNode {
+  const network = useNetworkAround('default', parseBlock(cidr))
+  return <div>{network ? <Link to={panelOf({ network_id: network.id })}>{cidr}</Link> : cidr}</div>
 }

@@ -5,13 +5,11 @@ import { call } from '../api/call'
 import type { Query } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
-import { choiceText } from '../networks/network-choices'
-import { useNetworkTree } from '../networks/tree-query'
-import { Field, type FieldReader, Form, openIfWrong, SelectField } from '../parts/Form'
+import { Field, type FieldReader, Form, openIfWrong } from '../parts/Form'
 import { Explanation } from './Explanation'
 import { macIn } from './mac'
+import { ScopeSelect } from './ScopeSelect'
 import { useTakeOver } from './scope'
-import type { Scope } from './scopes'
 
 /** By the API's parameter, with an example. */
 const SENT = [
@@ -31,15 +29,10 @@ const OPTIONAL: readonly (keyof Query<'GET', '/api/v1/dhcp/explain'>)[] = [
   ...SENT.map(([name]) => name),
 ]
 
-export function Explain({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+export function Explain(): ReactNode {
   const [answer, setAnswer] = useState<Api.DhcpExplanation | null>(null)
-  const tree = useNetworkTree()
+  const [networkId, setNetworkId] = useState('')
   const waiting = useTakeOver(null)?.networks ?? []
-  const networks = new Map(
-    [...scopes.map(({ network_id: id, cidr }) => ({ id, cidr })), ...waiting]
-      .sort((a, b) => a.cidr.localeCompare(b.cidr, 'en', { numeric: true }))
-      .map(({ id, cidr }) => [id, choiceText(cidr, tree?.byId.get(id)?.network)]),
-  )
   const send = async (read: FieldReader): Promise<void> => {
     const query: Query<'GET', '/api/v1/dhcp/explain'> = {
       client: macIn(read('client')) ?? read('client'),
@@ -63,10 +56,11 @@ export function Explain({ scopes }: { readonly scopes: readonly Scope[] }): Reac
             autoCapitalize="none"
             required
           />
-          <SelectField
-            name="network_id"
-            label={t('network')}
-            options={[['', t('dhcpItsNetwork')], ...networks]}
+          <ScopeSelect
+            none={t('dhcpItsNetwork')}
+            value={networkId}
+            onChange={setNetworkId}
+            others={waiting.map(({ id }) => id)}
           />
         </div>
         <details ref={openIfWrong}>

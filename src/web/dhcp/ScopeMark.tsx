@@ -1,8 +1,8 @@
-import type { ReactNode } from 'react'
+import { createContext, type ReactNode, useContext } from 'react'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import type { Network } from '../networks/tree'
-import { depthIn, panelOf, type Scope, useScopes } from './scopes'
+import type { Network, Row } from '../networks/tree'
+import { depthIn, panelOf, type Scope, useFreshScopes } from './scopes'
 import { isUnserved } from './troubles'
 
 const marks = {
@@ -16,11 +16,37 @@ const marks = {
 const stateOf = ({ enabled, served, fill }: Scope): keyof typeof marks =>
   served ? fill : enabled ? 'unserved' : 'off'
 
+/** Scopes are loaded for whole steps of this many rows, so that scrolling sends few requests. */
+const ROWS_PER_STEP = 50
+const IDS_MAX = 200
+
+export const MarkedScopes = createContext<readonly Scope[] | undefined>(undefined)
+
+/** Loads the scopes for the marks of the rows in view. */
+export function useMarkedScopes(
+  rows: readonly Row[],
+  inView: { readonly startIndex: number; readonly endIndex: number } | null,
+): readonly Scope[] | undefined {
+  const stepOf = (index = 0): number => index - (index % ROWS_PER_STEP)
+  const candidates = rows
+    .slice(stepOf(inView?.startIndex), stepOf(inView?.endIndex) + ROWS_PER_STEP)
+    .filter(row => row.kind === 'network')
+    .filter(({ branch: { network } }) => network.version === 4 && network.vrf === 'default')
+    .slice(0, IDS_MAX)
+  const idsOf = (some: readonly Row[]): string | undefined =>
+    some.map(({ key }) => key).join() || undefined
+  const query = {
+    covering: idsOf(candidates),
+    worst_in: idsOf(candidates.filter(({ isOpen }) => !isOpen)),
+  }
+  return useFreshScopes(query, candidates.length > 0)
+}
+
 type Props = { readonly network: Network; readonly isFolded: boolean }
 
 /** Marks a row of the tree that has a scope. A folded row also stands for the worst scope that it hides. */
 export function ScopeMark({ network, isFolded }: Props): ReactNode {
-  const scopes = useScopes()?.filter(
+  const scopes = useContext(MarkedScopes)?.filter(
     each =>
       each.network_id === network.id ||
       (isFolded && each.enabled && stateOf(each) !== 'ok' && (depthIn(each, network) ?? 0) < 0),

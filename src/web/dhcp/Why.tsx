@@ -6,33 +6,20 @@ import { exactTime, formatTimeOrDay, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { useQueryParam } from '../look/route'
-import { choiceText } from '../networks/network-choices'
-import { useNetworkTree } from '../networks/tree-query'
-import { SelectField } from '../parts/Form'
 import { type Column, List } from '../parts/List'
 import { hostnameIn, macIn } from './mac'
 import { matchedText } from './rules'
-import { DECISIONS_MAX, type Decision, type Scope, useDecisions } from './scopes'
+import { ScopeSelect } from './ScopeSelect'
+import { DECISIONS_MAX, type Decision, useDecisions } from './scopes'
 
 /** What the API gives for a packet that has no readable MAC. */
 const NO_MAC = '00:00:00:00:00:00'
 
-export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNode {
+export function Why(): ReactNode {
   const [typed, setTyped] = useQueryParam('mac')
   const [networkId, setNetworkId] = useQueryParam('network')
   const [failures, setFailures] = useQueryParam('failures')
   const [mac, hostname] = [macIn(typed), hostnameIn(typed)]
-  const tree = useNetworkTree()
-  const networks = new Map(
-    scopes
-      .map(({ network_id: id, cidr }): [string, string] => [
-        id,
-        choiceText(cidr, tree?.byId.get(id)?.network),
-      ])
-      .sort(([, a], [, b]) => a.localeCompare(b, 'en', { numeric: true })),
-  )
-  // A link may name a network whose scope is gone, and the field must not then say "All".
-  if (networkId !== '' && !networks.has(networkId)) networks.set(networkId, networkId)
   return (
     <>
       <div className="bar">
@@ -46,12 +33,7 @@ export function Why({ scopes }: { readonly scopes: readonly Scope[] }): ReactNod
           autoCapitalize="none"
           spellCheck={false}
         />
-        <SelectField
-          label={t('network')}
-          options={[['', t('tableAll')], ...networks]}
-          value={networkId}
-          onChange={setNetworkId}
-        />
+        <ScopeSelect none={t('tableAll')} value={networkId} onChange={setNetworkId} />
         <Checkbox
           className="dhcp-failures"
           label={t('dhcpOnlyFailures')}

@@ -1,20 +1,30 @@
-// All scopes that the user may see, and what the nodes decided about clients.
-import { useQuery } from '@tanstack/react-query'
-import { useEffect, useMemo } from 'react'
+// The scopes that the user may see, and what the nodes decided about clients.
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useMemo } from 'react'
 import { call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
+import { readPart } from '../api/older-node'
+import {
+  isAddressChange,
+  isDnsChange,
+  isNetworkChange,
+  isNumberChange,
+  networkIdsOf,
+  refreshWhen,
+} from '../api/refresh-rules'
+import type { Query } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { parseBlock } from '../networks/cidr'
 import type { Network } from '../networks/tree'
-import { useWholeList } from '../parts/useData'
 
 export type Scope = Api.DhcpScope
 export type Decisions = Api.DhcpDecisions
 export type Decision = Decisions['decisions'][number]
 
-/** Read again with the tree, whose pace suits leases that come and go. */
+type Selection = Query<'GET', '/api/v1/dhcp/scopes'>
+
 const scopesKey = ['networks', 'dhcp-scopes']
 export const SCOPES_POLL_MS = 15_000
 const DECISIONS_POLL_MS = 5_000
@@ -37,28 +47,41 @@ export const asShown = (scope: Scope, hasStopped: boolean): Scope => ({
   enabled: scope.enabled !== false,
 })
 
-/** The fullest first; undefined while loading. */
-export function useScopes(): readonly Scope[] | undefined {
-  const scopes = useWholeList(scopesKey, { path: '/api/v1/dhcp/scopes' })
+// Leases in scopes that are not listed can change the ranking. The poll of `useFreshScopes` picks that up.
+refreshWhen<readonly Scope[]>(scopesKey, (change, scopes, key) => {
+  if (isDnsChange(change) || isNumberChange(change)) return false
+  const ids = networkIdsOf(change)
+  const isListed = scopes.some(scope => ids.includes(scope.network_id))
+  if (isAddressChange(change)) return isListed && 'soon'
+  if (isListed || !isNetworkChange(change)) return 'now'
+  // Finding the worst scope has a small answer, but makes the node examine many scopes.
+  return (key.at(-1) as Selection).worst_in ? 'soon' : 'by-size'
+})
+
+/** At least the selected scopes, the fullest first; undefined while loading. */
+export function useScopes(
+  query: Selection,
+  isEnabled = true,
+  isPolled = false,
+): readonly Scope[] | undefined {
+  const { data: scopes } = useQuery({
+    queryKey: [...scopesKey, query],
+    queryFn: async ({ signal }) =>
+      (await readPart({ path: '/api/v1/dhcp/scopes', query }, { signal })).rows,
+    enabled: isEnabled,
+    placeholderData: keepPreviousData,
+    refetchInterval: ({ state }) => isPolled && Boolean(state.data?.length) && SCOPES_POLL_MS,
+  })
   const hasStopped = hasNoMajority.use()
   return useMemo(() => scopes?.map(scope => asShown(scope, hasStopped)), [scopes, hasStopped])
 }
 
 /** For pages that stay open: whether a scope is served, unsure or probed changes without an event. */
-export function useFreshScopes(): readonly Scope[] | undefined {
-  const scopes = useScopes()
-  const hasScopes = Boolean(scopes?.length)
-  useEffect(() => {
-    const reread = (): void => {
-      if (!document.hidden) void queryClient.invalidateQueries({ queryKey: scopesKey })
-    }
-    const timer = hasScopes ? setInterval(reread, SCOPES_POLL_MS) : undefined
-    return () => clearInterval(timer)
-  }, [hasScopes])
-  return scopes
-}
+export const useFreshScopes = (query: Selection, isEnabled = true): readonly Scope[] | undefined =>
+  useScopes(query, isEnabled, true)
 
-export const panelOf = ({ network_id: id }: Scope): string => `networks/${id}?dhcp`
+export const panelOf = ({ network_id: id }: Pick<Scope, 'network_id'>): string =>
+  `networks/${id}?dhcp`
 
 /** Positive if the network lies in the scope's, negative if around it; undefined if they are apart. */
 export function depthIn(scope: Scope, network: Network): number | undefined {
@@ -69,7 +92,7 @@ export function depthIn(scope: Scope, network: Network): number | undefined {
 
 /** Whether a scope serves the network's static addresses: its own, or one around it. */
 export const useIsUnderScope = (network: Network): boolean =>
-  useScopes()?.some(scope => (depthIn(scope, network) ?? -1) >= 0) ?? false
+  useScopes({ covering: network.id })?.some(scope => (depthIn(scope, network) ?? -1) >= 0) ?? false
 
 /** @param scope null for all */
 export async function resume(scope: Scope | null): Promise<void> {

@@ -15,10 +15,14 @@ const kinds: readonly (readonly [text: TextKey, applies: (scope: Scope) => boole
 
 export const isTroubled = (scope: Scope): boolean => kinds.some(([, applies]) => applies(scope))
 
+/** Also counts the scopes in the same states that the node has left out of the list. */
+export const countScopes = (scopes: readonly Scope[]): number =>
+  scopes.reduce((sum, { omitted = 0 }) => sum + 1 + omitted, 0)
+
 /** The parts of a headline. */
 export function scopeTroubles(scopes: readonly Scope[]): { text: TextKey; n: number }[] {
   return kinds
-    .map(([text, applies]) => ({ text, n: scopes.filter(applies).length }))
+    .map(([text, applies]) => ({ text, n: countScopes(scopes.filter(applies)) }))
     .filter(({ n }) => n > 0)
 }
 
@@ -33,5 +37,5 @@ export function outagesOf(scopes: readonly Scope[]): Outage[] {
     if (others) others.push(scope)
     else byCode.set(scope.not_served_code, [scope])
   }
-  return [...byCode.values()].sort((a, b) => b.length - a.length)
+  return [...byCode.values()].sort((a, b) => countScopes(b) - countScopes(a))
 }

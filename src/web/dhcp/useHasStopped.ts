@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { call } from '../api/call'
+import { readPart } from '../api/older-node'
 import { NO_MAJORITY } from './scopes'
 
 const POLL_MS = 5_000
@@ -9,8 +9,10 @@ export function useHasStopped(isAsked: boolean): boolean {
   const { data } = useQuery({
     // Read again with the tree, so that a first scope starts the polling.
     queryKey: ['networks', 'dhcp-stopped'],
-    queryFn: ({ signal }) =>
-      call({ method: 'GET', path: '/api/v1/dhcp/scopes', query: { level: 'none' } }, { signal }),
+    queryFn: async ({ signal }) => {
+      const query = { level: 'none', any: true } as const
+      return (await readPart({ path: '/api/v1/dhcp/scopes', query }, { signal }, ['level'])).rows
+    },
     enabled: isAsked,
     refetchInterval: ({ state }) => state.data?.length !== 0 && POLL_MS,
   })

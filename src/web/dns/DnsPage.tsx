@@ -1,7 +1,7 @@
 // The zones that the nodes answer for.
 import './dns.css'
 import { Button } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useHasPermission } from '../api/session'
 import { Icon } from '../look/Icon'
 import { formatCount, t } from '../look/i18n'
@@ -9,51 +9,64 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
 import { type Column, List } from '../parts/List'
+import { ListFilter } from '../parts/ListFilter'
 import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
+import { useSearchText } from '../parts/search-text'
+import { PAGE_SIZE } from '../parts/usePagedList'
 import { ServerNote } from './ServerNote'
 import { ZonePage } from './ZonePage'
 import { NewZone } from './ZonePanel'
-import { pageOf, useZones, type Zone } from './zones'
+import { pageOf, useZone, useZoneSummary, useZones, type Zone } from './zones'
 
 /** @param props.subpath `new`, or `zones/` and a zone's name */
 export function DnsPage({ subpath }: PageProps): ReactNode {
-  const mayCreate = useHasPermission('update')
-  const list = useZones()
-  if (!list) return <Loading />
-  const { zones, listening } = list
-  const zone = zones.find(({ name }) => pageOf(name) === `dns/${subpath}`)
+  const summary = useZoneSummary()
+  const name = /^zones\/(.+)/.exec(subpath)?.[1]
+  // A zone for part of a /24 may have a slash in its name; no other character of a name is escaped.
+  const zone = useZone(name?.replaceAll('%2F', '/'))
+  if (!summary || zone === undefined) return <Loading />
+  const { listening, total = summary.zones.length } = summary
   if (zone) return <ZonePage key={zone.id} zone={zone} listening={listening} />
-  const forwardFirst = [...zones].sort((a, b) => Number(a.is_reverse) - Number(b.is_reverse))
+  return <ZoneList subpath={subpath} listening={listening} total={total} />
+}
+
+type ListProps = PageProps & { readonly listening: readonly string[]; readonly total: number }
+
+function ZoneList({ subpath, listening, total }: ListProps): ReactNode {
+  const mayCreate = useHasPermission('update')
+  const [filter, setFilter] = useState('')
+  const { zones, moreButton } = useZones(useSearchText(filter))
+  if (!zones) return <Loading />
   return (
     <SummaryPage
       title={t('dns')}
-      headline={zones.length > 0 ? t('dnsZonesSentence', { n: zones.length }) : t('dnsNoZones')}
+      headline={total > 0 ? t('dnsZonesSentence', { n: total }) : t('dnsNoZones')}
       panel={
         subpath === 'new' ? mayCreate && <NewZone /> : subpath !== '' && <MissingPanel list="dns" />
       }
     >
-      {zones.length === 0 && <p className="dns-note">{t('dnsHowItWorks')}</p>}
-      <ServerNote
-        listening={listening}
-        question={forwardFirst[0] && `${forwardFirst[0].name} SOA`}
-      />
+      {total === 0 && <p className="dns-note">{t('dnsHowItWorks')}</p>}
+      <ServerNote listening={listening} question={zones[0] && `${zones[0].name} SOA`} />
       <div className="bar">
         {mayCreate && (
           <Button leftSection={<Icon name="plus" />} onClick={() => navigate('dns/new')}>
             {t('dnsNewZone')}
           </Button>
         )}
+        {(total > PAGE_SIZE || filter) && <ListFilter value={filter} onChange={setFilter} />}
       </div>
+      {filter && zones.length === 0 && <p className="quiet">{t('nothingMatches', { filter })}</p>}
       {zones.length > 0 && (
         <List
           label={t('dnsZones')}
           className="dns-zones"
-          rows={forwardFirst}
+          rows={zones}
           columns={columnsFor(zones)}
           keyOf={({ id }) => id}
         />
       )}
+      {moreButton}
     </SummaryPage>
   )
 }

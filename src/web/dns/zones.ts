@@ -1,11 +1,16 @@
 // DNS zones, and the calls that change them, with undo.
+
+import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { isAddressChange, isNumberChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
-import { liveQueryKey, useData } from '../parts/useData'
+import { hasWords } from '../parts/search-text'
+import { liveQueryKey, useItem, usePart } from '../parts/useData'
+import { usePagedList } from '../parts/usePagedList'
 
 export type Zone = Api.Zone
 /** As typed: the node checks the values. */
@@ -16,11 +21,52 @@ export const zonesKey = liveQueryKey('zones')
 export const recordsKey = ['records']
 export const pageOf = (zone: string): string => `dns/zones/${encodeURIComponent(zone)}`
 
-export const useZones = (): Api.ZoneList | undefined => useData(zonesKey, { path: '/api/v1/zones' })
+const listKey = [...zonesKey, 'list']
+// An address changes only the serials of zones, which the list does not show.
+refreshWhen(listKey, change => !isAddressChange(change) && !isNumberChange(change) && 'by-size')
+const oneKey = [...zonesKey, 'one']
+
+type Found = {
+  /** undefined while loading. */
+  readonly zones: readonly Zone[] | undefined
+  /** Also counts the pages that are not loaded. */
+  readonly total: number
+  readonly moreButton: ReactNode
+}
+
+/** The zones that match the search, forward zones first. */
+export function useZones(q?: string): Found {
+  const { pages, moreButton } = usePagedList(listKey, {
+    path: '/api/v1/zones',
+    query: { q, sort: 'name' },
+  })
+  const zones = pages
+    ?.flatMap(({ rows, isWhole }) =>
+      rows.zones.filter(
+        ({ name, vrf, networks }) => !isWhole || hasWords([name, vrf, ...networks], q),
+      ),
+    )
+    .sort((a, b) => Number(a.is_reverse) - Number(b.is_reverse))
+  return { zones, total: pages?.[0]?.rows.total ?? zones?.length ?? 0, moreButton }
+}
+
+/** For the number of zones, and the addresses on which the node answers. */
+export const useZoneSummary = (): Api.ZoneList | undefined =>
+  usePart(listKey, { path: '/api/v1/zones', query: { limit: 1 } })
+
+/** undefined while loading, and null if there is no such zone. */
+export function useZone(name: string | undefined): Zone | null | undefined {
+  const zone = useItem(
+    [...oneKey, name],
+    { path: '/api/v1/zones/{name}', params: { name: name ?? '' } },
+    name !== undefined,
+  )
+  return name === undefined ? null : zone
+}
 
 async function refresh(): Promise<void> {
-  // The list first, so that a deleted zone's page does not ask for its records once more.
-  await queryClient.invalidateQueries({ queryKey: zonesKey, exact: true })
+  // The zones first, so that a deleted zone's page does not ask for its records once more.
+  await Promise.all([listKey, oneKey].map(queryKey => queryClient.invalidateQueries({ queryKey })))
   await queryClient.invalidateQueries({ queryKey: recordsKey })
 }
 

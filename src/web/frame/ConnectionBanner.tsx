@@ -32,5 +32,7 @@ export function ConnectionBanner(): ReactNode {
 }
 
 function DhcpHasStopped(): ReactNode {
-  return useScopes()?.some(({ enabled }) => enabled) ? <b>{t('dhcpHasStopped')}</b> : null
+  return useScopes({ any: true })?.some(({ enabled }) => enabled) ? (
+    <b>{t('dhcpHasStopped')}</b>
+  ) : null
 }

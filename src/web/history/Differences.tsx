@@ -3,7 +3,7 @@ import { nameOfRange } from '../addresses/ranges'
 import { formatLeaseTime } from '../dhcp/scope'
 import { bootKinds } from '../dhcp/settings'
 import { formatRelativeTime, type TextKey, t } from '../look/i18n'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetwork } from '../networks/tree-query'
 import { useData } from '../parts/useData'
 import { type Difference, differencesOf, type Entry } from './entry'
 import { ruleDifferences } from './rule-differences'
@@ -100,7 +100,7 @@ function VrfLine({ field, before, after }: Difference): ReactNode {
 /** For the fields that have the ids of ranges. */
 function RangesLine(props: Difference & { readonly networkId: string }): ReactNode {
   const { networkId: id, field, before, after } = props
-  const exists = useNetworkTree()?.byId.has(id) ?? false
+  const exists = useNetwork(id) !== undefined
   const ranges = useData(
     ['addresses', id, 'ranges'],
     { path: '/api/v1/ranges', query: { network_id: id } },

@@ -7,10 +7,12 @@ import { call } from '../api/call'
 import { withoutEmpty } from '../api/request'
 import { useHasPermission } from '../api/session'
 import { t } from '../look/i18n'
-import { normalizeForSearch } from '../look/normalize'
 import { navigate } from '../look/route'
+import { useVrfs } from '../networks/choices'
+import { parseBlock } from '../networks/cidr'
 import { nameWithSite } from '../networks/network-choices'
-import { useNetworkTree } from '../networks/tree-query'
+import { matcherOf, networksIn } from '../networks/tree'
+import { aroundQuery, readTree, useTreeSearch } from '../networks/tree-query'
 import { SelectField } from '../parts/Form'
 import { type Entry, kinds } from './entry'
 import type { AuditQuery } from './useChanges'
@@ -56,16 +58,11 @@ type Props = {
 export function Filters({ query, entries }: Props): ReactNode {
   const seesAll = useHasPermission('update')
   const people = usePeople(entries)
-  // The tree of networks of each VRF.
-  const forest = useNetworkTree()
-  const networks = [...(forest?.byId.values() ?? [])].map(({ network }) => network)
-  const vrfs = [...(forest?.roots.keys() ?? [])]
+  const vrfs = useVrfs().map(({ name }) => name)
   const listId = useId()
   const [networkText, setNetworkText] = useState('')
-  // `normalizeForSearch` normalizes case and Unicode form.
-  const matching = networks.filter(({ words: searchText }) =>
-    searchText.includes(normalizeForSearch(networkText)),
-  )
+  const found = useTreeSearch(networkText, { limit: NETWORKS_SHOWN })
+  const matching = networksIn(found).filter(matcherOf(networkText))
   const setParam = (
     name: string,
     value: string,
@@ -80,8 +77,11 @@ export function Filters({ query, entries }: Props): ReactNode {
     navigate(`history?${next}`, { replace: true })
   }
   /** Also selects a VRF that has the network, preferring the default VRF. */
-  const setNetwork = (newValue: string): void => {
-    const vrfsWithNetwork = networks
+  const setNetwork = async (newValue: string): Promise<void> => {
+    // If the lookup fails, the default VRF is selected and the history's own request reports the error.
+    const block = parseBlock(newValue)
+    const around = block && (await readTree(aroundQuery(undefined, block)).catch(() => undefined))
+    const vrfsWithNetwork = networksIn(around)
       .filter(network => network.cidr === newValue)
       .map(({ vrf }) => vrf)
     const [vrf = DEFAULT_VRF] = vrfsWithNetwork.includes(DEFAULT_VRF) ? [] : vrfsWithNetwork

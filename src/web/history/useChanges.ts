@@ -8,6 +8,7 @@ import type { Query } from '../api/request'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
 import { type EntryGroup, groupEntries } from './entry'
+import { newestOptions } from './newest'
 
 export type AuditQuery = Query<'GET', '/api/v1/changes'>
 type Page = Api.OfficeAuditLog
@@ -40,10 +41,7 @@ export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
     placeholderData: keepPreviousData,
   })
   // The change feed invalidates this query on every change.
-  const newest = useQuery({
-    queryKey: ['history', 'audit', path, filter],
-    queryFn: ({ signal }) => fetchPage(1, NEWEST_PAGE_SIZE, signal),
-  })
+  const newest = useQuery(newestOptions(path, { ...filter, size: NEWEST_PAGE_SIZE }))
   const loaded = older.data?.pages.flatMap(({ data }) => data)
   const newestLoadedId = loaded?.[0]?.id ?? 0
   const fresh = (older.isPlaceholderData ? [] : (newest.data?.data ?? [])).filter(

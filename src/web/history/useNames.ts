@@ -1,6 +1,7 @@
 // History stores some things only by id: whom and what a grant is for, a number's pool, where an address went.
 import { useQueries } from '@tanstack/react-query'
-import { useNetworkTree } from '../networks/tree-query'
+import { readPart } from '../api/older-node'
+import { useNetworks } from '../networks/tree-query'
 import { readWholeList } from '../parts/useData'
 import type { Entry, EntryGroup, Values } from './entry'
 
@@ -27,21 +28,54 @@ function listsFor({ entity_type: type, old_values: before, new_values: after }: 
   return before && after && before.vrf_id !== after.vrf_id ? ['vrf'] : []
 }
 
+const IDS_MAX = 200
+
+/** The lists of pools and zones can be long, so only their rows that the entries mention are read. */
+function idsFor(type: Listed, entries: readonly Entry[]): string | undefined {
+  if (type !== 'zone' && type !== 'number_pool') return undefined
+  const ids = new Set(
+    entries
+      .filter(entry => listsFor(entry).includes(type))
+      .map(entry => {
+        const values = entry.new_values ?? entry.old_values
+        return `${type === 'zone' ? 'zone' : 'numpool'}-${values?.scope_id ?? values?.pool_id}`
+      }),
+  )
+  return ids.size <= IDS_MAX ? [...ids].sort().join() : undefined
+}
+
+async function readNamed(
+  type: Listed,
+  ids: string | undefined,
+  signal: AbortSignal,
+): Promise<readonly Values[]> {
+  if (type === 'zone')
+    return (await readPart({ path: lists.zone, query: { ids } }, { signal })).rows.zones
+  if (type === 'number_pool')
+    return (await readPart({ path: lists.number_pool, query: { ids } }, { signal })).rows
+  return readWholeList({ path: lists[type] }, signal)
+}
+
 /** Reads only the lists that these groups need. */
 export function useNames(groups: readonly EntryGroup[]): LookUp {
-  const tree = useNetworkTree()
   const entries = groups.flatMap(group => group.entries)
+  const moves = entries.filter(({ action }) => action === 'MOVE')
+  const networks = useNetworks(
+    moves.map(entry => `net-${(entry.new_values ?? entry.old_values)?.subnet_id}`),
+  )
   const types = [...new Set(entries.flatMap(listsFor))]
   const answers = useQueries({
-    queries: types.map(type => ({
-      queryKey: ['names in history', type],
-      queryFn: ({ signal }: { signal: AbortSignal }) =>
-        readWholeList({ path: lists[type] }, signal),
-      staleTime: 0,
-    })),
+    queries: types.map(type => {
+      const ids = idsFor(type, entries)
+      return {
+        queryKey: ['names in history', type, ids],
+        queryFn: ({ signal }: { signal: AbortSignal }) => readNamed(type, ids, signal),
+        staleTime: 0,
+      }
+    }),
   })
   return (type, id) => {
-    const network = type === 'subnet' && tree?.byId.get(`net-${id}`)?.network.cidr
+    const network = type === 'subnet' && networks.get(`net-${id}`)?.cidr
     if (network) return { network }
     const rows = answers[types.indexOf(type as Listed)]?.data
     const row = rows?.find(each => String(each.id).split('-').at(-1) === String(id))

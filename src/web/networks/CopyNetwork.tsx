@@ -10,7 +10,7 @@ import { t } from '../look/i18n'
 import { navigate } from '../look/route'
 import { Field } from '../parts/Form'
 import type { Network } from './tree'
-import { useNetworkTree } from './tree-query'
+import { useBranch, useTreePart } from './tree-query'
 
 /** The form offers this many other networks of the same site. The command line takes more. */
 const COMPANIONS_MAX = 5
@@ -52,7 +52,7 @@ type FormProps = {
 
 function CopyForm({ network, asksForSite, onClose }: FormProps): ReactNode {
   const sources = [network, ...useCompanions(network)]
-  const parent = useNetworkTree()?.byId.get(network.id)?.parent?.network.cidr
+  const parent = useBranch(network.id)?.parent?.network.cidr
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const pairs = sources.flatMap(({ id, cidr: from }) => {
       const to = textOf(data, id).trim()
@@ -98,7 +98,7 @@ function CopyForm({ network, asksForSite, onClose }: FormProps): ReactNode {
 
 /** The other outermost networks of its site, such as the one for IPv6. None if it is only a part of its site. */
 function useCompanions({ id, vrf, labels: { site } }: Network): readonly Network[] {
-  const branches = [...(useNetworkTree()?.byId.values() ?? [])]
+  const branches = [...(useTreePart({ site_roots_of: id, vrf })?.byId.values() ?? [])]
   const outermost = branches.filter(branch => {
     if (site === undefined || branch.network.vrf !== vrf) return false
     for (let around = branch.parent; around; around = around.parent)

@@ -7,9 +7,8 @@ import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { fieldErrorOf } from '../parts/field-error'
 import { createNetwork, creationOf } from './actions'
-import { useVlans } from './choices'
 import { Effects } from './Effects'
-import { changesBetween, textsOf, textsWithVlanOfSite } from './form-values'
+import { changesBetween, readForm, textsOf } from './form-values'
 import { firstBlockAddress, type Gap, isBlockOf, lengthChoices } from './gaps'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 import { VlanOffer, VlanSuggestions } from './VlanOffer'
@@ -24,7 +23,6 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   const [typedVlan, setTypedVlan] = useState('')
   const form = useRef<HTMLFormElement>(null)
   const vlansId = useId()
-  const vlans = useVlans()
   const dryRun = useDryRun()
   const address = typedAddress ?? firstBlockAddress(gap, prefixLength)
   const {
@@ -34,14 +32,11 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   } = useSubmit(async data => {
     const cidr = `${address.trim()}/${prefixLength}`
     if (!isBlockOf(gap, cidr)) throw new Refusal(400, t('notInFreeBlock', { cidr }), 'cidr')
+    const { texts, vlans } = await readForm(data, () => gap.parent.labels.site)
     const body = {
       cidr,
       vrf: gap.parent.vrf,
-      ...changesBetween(
-        textsOf(),
-        await textsWithVlanOfSite(data, vlans, gap.parent.labels.site),
-        vlans,
-      ),
+      ...changesBetween(textsOf(), texts, vlans),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
     // Somebody may have taken an address of the block since it was shown.
@@ -100,9 +95,9 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
         onChange={event => setTypedVlan(event.currentTarget.value.trim())}
       />
       <TextInput {...input('gateway', 'gateway')} />
-      <VlanSuggestions id={vlansId} vlans={vlans} />
+      <VlanSuggestions id={vlansId} typed={typedVlan} site={gap.parent.labels.site} />
       <CustomFields of="subnet" values={undefined} onlyRequired />
-      <VlanOffer vlans={vlans} typed={typedVlan} stored="" />
+      <VlanOffer typed={typedVlan} stored="" />
       {dryRun.effects && <Effects effects={dryRun.effects} />}
       <FormButtons
         action={t('takeLength', { length: String(prefixLength) })}

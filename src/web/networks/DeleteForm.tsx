@@ -7,7 +7,7 @@ import { deleteNetwork, deletionOf } from './actions'
 import { Effects } from './Effects'
 import { shortList } from './short-list'
 import type { Network } from './tree'
-import { useNetworkTree } from './tree-query'
+import { useBranch } from './tree-query'
 import { useDryRun } from './useDryRun'
 
 type Props = { readonly network: Network; readonly onClose: () => void }
@@ -20,10 +20,7 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
   const [parent, setParent] = useState<string>()
   const [toParent, setToParent] = useState(false)
   const { effects, confirms, show, forget, hasChanged } = useDryRun()
-  const inner =
-    useNetworkTree()
-      ?.byId.get(id)
-      ?.children.map(child => child.network.cidr) ?? []
+  const inner = useBranch(id)?.children.map(child => child.network.cidr) ?? []
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
     if (!(await confirms(deletionOf(network, toParent)))) return
     await deleteNetwork(network, toParent)

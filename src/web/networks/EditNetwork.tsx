@@ -10,9 +10,8 @@ import { t } from '../look/i18n'
 import { changedValues, previousValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { changeNetwork } from './actions'
-import { useVlans } from './choices'
 import { DeleteForm } from './DeleteForm'
-import { changesBetween, textsOf, textsWithVlanOfSite, vlanOf } from './form-values'
+import { changesBetween, readForm, textsOf, vlanOf } from './form-values'
 import { NetworkFields } from './NetworkFields'
 import { ReshapeForm } from './ReshapeForm'
 import type { Network } from './tree'
@@ -80,10 +79,9 @@ function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
-  const vlans = useVlans()
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const old = textsOf(before)
-    const typed = await textsWithVlanOfSite(data, vlans, before.inherited?.site)
+    const { texts: typed, vlans } = await readForm(data, () => before.inherited?.site)
     const values = form.current ? changedValues(form.current) : {}
     const hasValues = Object.keys(values).length > 0
     const known = [...vlans, ...vlanOf(before)]
@@ -102,7 +100,12 @@ function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
   return (
     <form ref={form} className="new-network" onSubmit={submit}>
       <FieldErrorContext value={fieldError}>
-        <NetworkFields texts={textsOf(before)} customValues={before.custom_fields} hasFocus />
+        <NetworkFields
+          inheritedSite={before.inherited?.site}
+          texts={textsOf(before)}
+          customValues={before.custom_fields}
+          hasFocus
+        />
       </FieldErrorContext>
       {refusal && !fieldError && <p className="wrong-word">{refusal.message}</p>}
       <FormButtons action={t('save')} isBusy={isBusy} onCancel={onClose}>

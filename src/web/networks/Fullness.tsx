@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
-import type { TreeNode } from './tree'
+import { childCountOf, type TreeNode } from './tree'
 import { gradientOf, isNearlyFull } from './usage-bar'
 
 const CRITICAL_PERCENT = 95
@@ -9,9 +9,9 @@ const FREE_MAX_FOR_PERCENT = 2 ** 32
 
 /** A network's usage bar and fullness. `branch` is the network's node in the tree of networks. */
 export function Fullness({ branch }: { readonly branch: TreeNode }): ReactNode {
-  const { network, children } = branch
+  const { network } = branch
   const { percent } = network
-  const isLeaf = children.length === 0
+  const isLeaf = childCountOf(branch) === 0
   // CSS classes: `soon` is amber, `wrong` is red.
   const levelClass = !isNearlyFull(branch) ? '' : percent < CRITICAL_PERCENT ? ' soon' : ' wrong'
   const showsCount = isLeaf && network.free > FREE_MAX_FOR_PERCENT

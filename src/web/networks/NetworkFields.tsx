@@ -5,7 +5,7 @@ import type { CustomValues } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { CheckboxField, Field, openIfWrong, SelectField } from '../parts/Form'
-import { useKnownLabels, useVlans } from './choices'
+import { useKnownLabels } from './choices'
 import type { Texts } from './form-values'
 import { statuses, statusText } from './labels'
 import { VlanOffer, VlanSuggestions } from './VlanOffer'
@@ -22,13 +22,19 @@ const rareFields = [
 type Props = {
   readonly texts: Texts
   readonly customValues?: CustomValues | undefined
+  readonly inheritedSite: string | undefined
   readonly hasFocus?: boolean
 }
 
-export function NetworkFields({ texts, customValues, hasFocus = false }: Props): ReactNode {
+export function NetworkFields({
+  texts,
+  inheritedSite,
+  customValues,
+  hasFocus = false,
+}: Props): ReactNode {
   const id = useId()
   const { tenant = [], site = [], role = [] } = useKnownLabels() ?? {}
-  const vlans = useVlans()
+  const [typedSite, setTypedSite] = useState(texts.site)
   const [typedVlan, setTypedVlan] = useState(texts.vlan_id)
   const suggestions = { tenant, site, role }
   const statusChoices = [...new Set([...statuses, texts.status || 'active'])]
@@ -49,8 +55,13 @@ export function NetworkFields({ texts, customValues, hasFocus = false }: Props):
           onChange={event => setTypedVlan(event.currentTarget.value.trim())}
         />
         <Field {...input('gateway')} label={t('gateway')} placeholder={t('gatewayEnds')} />
-        <VlanOffer vlans={vlans} typed={typedVlan} stored={texts.vlan_id} />
-        <Field {...input('site')} label={t('site')} className="wide" />
+        <VlanOffer typed={typedVlan} stored={texts.vlan_id} />
+        <Field
+          {...input('site')}
+          label={t('site')}
+          onChange={event => setTypedSite(event.currentTarget.value)}
+          className="wide"
+        />
       </div>
       <CustomFields of="subnet" values={customValues} onlyRequired />
       <details ref={openIfWrong} className="rare-fields" open={hasRareValues(texts, customValues)}>
@@ -80,7 +91,7 @@ export function NetworkFields({ texts, customValues, hasFocus = false }: Props):
           <CustomFields of="subnet" values={customValues} onlyOptional />
         </div>
       </details>
-      <VlanSuggestions id={`${id}vlans`} vlans={vlans} />
+      <VlanSuggestions id={`${id}vlans`} typed={typedVlan} site={typedSite || inheritedSite} />
       {Object.entries(suggestions).map(([field, options]) => (
         <datalist key={field} id={`${id}${field}`}>
           {options.map(({ slug, name }) => (

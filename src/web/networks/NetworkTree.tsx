@@ -10,13 +10,13 @@ import {
   useRef,
   useState,
 } from 'react'
-import { useFreshScopes } from '../dhcp/scopes'
+import { MarkedScopes, useMarkedScopes } from '../dhcp/ScopeMark'
 import { t } from '../look/i18n'
-import { navigate, useQueryParam } from '../look/route'
+import { useQueryParam } from '../look/route'
 import { useScreen } from '../look/screen'
 import { SelectionBar } from '../many/SelectBox'
+import { ShowMore } from '../parts/ShowMore'
 import { useFocusSoon } from '../parts/useFocusSoon'
-import { parseAddress } from './cidr'
 import {
   addressWidths,
   type Column,
@@ -25,29 +25,25 @@ import {
   rememberedColumns,
   templateOf,
 } from './columns'
-import { useCollapsed } from './folding'
+import { initialFolding, withRow } from './folding'
 import { NoMatches } from './NoMatches'
 import { TreeBar } from './TreeBar'
 import { TreeBreadcrumbs } from './TreeBreadcrumbs'
 import { ExpandToggle, TreeRow } from './TreeRow'
-import { collapsibleIds, type NetworkTreeData, type Row, rowsOf } from './tree'
+import { collapsibleIds, type Row } from './tree'
+import type { OpenTree } from './useOpenTree'
+import { useTreeRows } from './useTreeRows'
 
 /** Lost focus is restored for this long after a form closes. After that, assume the user moved it. */
 const REFOCUS_MS = 1_000
 const ROW_HEIGHTS = { vrf: 36, network: 30, free: 24, outside: 30 }
 const PHONE_ROW_HEIGHTS = { vrf: 48, network: 48, free: 28, outside: 48 }
 
-type Props = {
-  /** The network trees of all VRFs. */
-  readonly forest: NetworkTreeData
-  /** Compact layout for side-by-side use, without the optional columns. */
-  readonly isCompact?: boolean
-}
-
-export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
-  const { roots } = forest
+export function NetworkTree({ tree }: { readonly tree: OpenTree }): ReactNode {
+  const { forest, collapsed, folding, setFolding } = tree
+  // On a network's page the tree stands beside the map, without the optional columns.
+  const isCompact = tree.within !== undefined
   const isPhone = useScreen('phone')
-  const [collapsed, setCollapsed] = useCollapsed(forest, isCompact)
   const [filter, setFilter] = useQueryParam('q')
   // Whether free ranges are shown as rows.
   const [withFree, setWithFree] = useState(true)
@@ -60,10 +56,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
   const [creatingKey, setCreatingKey] = useState<string>()
   // Deferred, so filtering the list does not delay typing.
   const deferredFilter = useDeferredValue(filter)
-  const rows = useMemo(() => {
-    const all = rowsOf(forest, { collapsed, filter: deferredFilter, withFree })
-    return isCompact ? all.filter(({ kind }) => kind !== 'vrf') : all
-  }, [forest, collapsed, deferredFilter, withFree, isCompact])
+  const { rows, source, found, showMore, openFirst } = useTreeRows(tree, deferredFilter, withFree)
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -73,11 +66,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
       (isPhone ? PHONE_ROW_HEIGHTS : ROW_HEIGHTS)[rows[rowIndex]?.kind ?? 'network'],
     overscan: 8,
   })
-  const toggle = (key: string): void => {
-    const next = new Set(collapsed)
-    if (!next.delete(key)) next.add(key)
-    setCollapsed(next)
-  }
+  const toggle = (key: string): void => setFolding(withRow(folding, key, collapsed.has(key)))
   const chooseColumns = (next: readonly Column[]): void => {
     rememberColumns(next)
     setChosenColumns(next)
@@ -134,20 +123,26 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
     event.preventDefault()
   }
   const shownColumns = isNarrow ? chosenColumns.filter(name => name === 'free') : chosenColumns
-  const scopes = useFreshScopes()
+  const scopes = useMarkedScopes(rows, virtualizer.range)
   const widths = useMemo(
-    () => addressWidths(forest, new Set(scopes?.map(({ network_id: id }) => id))),
-    [forest, scopes],
+    () => addressWidths(source, new Set(scopes?.map(({ network_id: id }) => id))),
+    [source, scopes],
   )
   const gridTemplate = isPhone ? '1fr auto' : templateOf(shownColumns, isCompact, widths)
-  const hasCollapsed = collapsed.size > 0
+  const hasCollapsed = (folding.isAllOpen ? folding.closed : collapsed).size > 0
+  const toggleAll = (): void =>
+    setFolding(
+      hasCollapsed
+        ? { ...initialFolding, isAllOpen: true }
+        : { ...initialFolding, closed: collapsibleIds(forest.roots, 1) },
+    )
   return (
     <section className={`tree${isCompact ? ' brief' : ''}`} aria-label={t('networks')}>
       <TreeBar
         filter={filter}
-        found={deferredFilter ? rows.filter(isMatch).length : undefined}
+        found={found}
         onFilter={setFilter}
-        onEnter={() => openFirst(rowsOf(forest, { collapsed, filter, withFree }), filter)}
+        onEnter={() => void openFirst(filter)}
         withFree={withFree}
         onWithFree={setWithFree}
         columns={chosenColumns}
@@ -159,7 +154,7 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
             <ExpandToggle
               label={t(hasCollapsed ? 'openAll' : 'closeAll')}
               isOpen={!hasCollapsed}
-              onClick={() => setCollapsed(hasCollapsed ? new Set() : collapsibleIds(roots, 1))}
+              onClick={toggleAll}
             />
             {t('network')}
           </span>
@@ -176,36 +171,29 @@ export function NetworkTree({ forest, isCompact = false }: Props): ReactNode {
       <div className="tree-scroll" ref={scroller} onKeyDown={onKeyDown}>
         <TreeBreadcrumbs rows={rows} virtual={virtualizer} />
         <div className="tall" style={{ height: virtualizer.getTotalSize() }}>
-          {virtualizer.getVirtualItems().map(({ key, index, start, size }) => (
-            <TreeRow
-              key={key}
-              index={index}
-              row={rows[index] as Row}
-              top={start}
-              height={size}
-              template={gridTemplate}
-              columns={shownColumns}
-              isPhone={isPhone}
-              isCurrent={index === Math.min(currentIndex, rows.length - 1)}
-              onToggle={toggle}
-              isCreating={creatingKey === key}
-              onCreate={setCreateForm}
-            />
-          ))}
+          <MarkedScopes value={scopes}>
+            {virtualizer.getVirtualItems().map(({ key, index, start, size }) => (
+              <TreeRow
+                key={key}
+                index={index}
+                row={rows[index] as Row}
+                top={start}
+                height={size}
+                template={gridTemplate}
+                columns={shownColumns}
+                isPhone={isPhone}
+                isCurrent={index === Math.min(currentIndex, rows.length - 1)}
+                onToggle={toggle}
+                isCreating={creatingKey === key}
+                onCreate={setCreateForm}
+              />
+            ))}
+          </MarkedScopes>
         </div>
+        {showMore && <ShowMore onClick={showMore} />}
         {rows.length === 0 && <NoMatches filter={filter} onClear={() => setFilter('')} />}
       </div>
       <SelectionBar kind="network" />
     </section>
   )
-}
-
-const isMatch = (row: Row): boolean => row.kind === 'network' && !row.isAncestorOnly
-
-/** Opens the first match on Enter. If the filter is an address, opens that address in the most specific network. */
-function openFirst(rows: readonly Row[], filter: string): void {
-  const address = parseAddress(filter.trim()) ? filter.trim() : null
-  const match = address ? rows.findLast(isMatch) : rows.find(isMatch)
-  if (match?.kind !== 'network' || filter === '') return
-  navigate(`networks/${match.branch.network.id}${address ? `?a=${address}` : ''}`)
 }

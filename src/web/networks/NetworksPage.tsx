@@ -4,18 +4,17 @@ import { Loading } from '../look/Loading'
 import { FirstNetwork } from './FirstNetwork'
 import { NetworkTree } from './NetworkTree'
 import { SampleData } from './SampleData'
-import { useNetworkTree } from './tree-query'
+import { useOpenTree } from './useOpenTree'
 
 export function NetworksPage(): ReactNode {
-  // The network trees of all VRFs; undefined while loading.
-  const forest = useNetworkTree()
+  const tree = useOpenTree()
   return (
     <>
       <title>{`${t('networks')} · ipam`}</title>
       <h1 className="unseen">{t('networks')}</h1>
-      {!forest && <Loading />}
-      {forest && (forest.roots.size > 0 ? <NetworkTree forest={forest} /> : <FirstNetwork />)}
-      {forest && <SampleData forest={forest} />}
+      {!tree && <Loading />}
+      {tree && (tree.forest.roots.size > 0 ? <NetworkTree tree={tree} /> : <FirstNetwork />)}
+      {tree && <SampleData forest={tree.forest} />}
     </>
   )
 }

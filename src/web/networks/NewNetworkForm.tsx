@@ -1,35 +1,37 @@
 import { TextInput } from '@mantine/core'
-import { type ReactNode, useRef } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { changedValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { createNetwork, creationOf } from './actions'
-import { useCreationScopes, useManagedVrfs, useVlans } from './choices'
+import { useCreationScopes, useManagedVrfs } from './choices'
 import { parseBlock } from './cidr'
 import { Effects } from './Effects'
-import { changesBetween, textsOf, textsWithVlanOfSite } from './form-values'
+import { changesBetween, readForm, textsOf } from './form-values'
 import { NetworkFields } from './NetworkFields'
 import { networkAround } from './network-choices'
-import { useNetworkTree } from './tree-query'
+import { aroundQuery, readTree, useNetworkAround } from './tree-query'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 
 type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 /** An error is shown at the CIDR input, unless it concerns another field. */
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
-  const [vrfs, vlans, dryRun] = [useManagedVrfs(), useVlans(), useDryRun()]
+  const [vrfs, dryRun] = [useManagedVrfs(), useDryRun()]
   const [scope] = useCreationScopes()
-  const tree = useNetworkTree()
+  const [typedCidr, setTypedCidr] = useState('')
+  const [chosenVrf, setChosenVrf] = useState<string>()
+  const parent = useNetworkAround(chosenVrf ?? vrfs[0]?.name, parseBlock(typedCidr.trim()))
   const form = useRef<HTMLFormElement>(null)
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const cidr = textOf(data, 'cidr')
     const vrf = textOf(data, 'vrf') || (scope?.vrf ?? 'default')
-    const site = networkAround(tree, vrf, parseBlock(cidr))?.labels.site
+    const { texts, vlans } = await readForm(data, () => readSiteAround(vrf, cidr))
     const body = {
       cidr,
       vrf,
-      ...changesBetween(textsOf(), await textsWithVlanOfSite(data, vlans, site), vlans),
+      ...changesBetween(textsOf(), texts, vlans),
       custom_fields: form.current ? changedValues(form.current) : {},
     }
     const effects = await dryRun.confirms(creationOf(body), adoptsAddresses)
@@ -43,6 +45,7 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       <TextInput
         label={t('network')}
         name="cidr"
+        onChange={event => setTypedCidr(event.currentTarget.value)}
         placeholder={scope?.cidr ?? '10.0.0.0/8'}
         error={!fieldError && refusal?.message}
         required
@@ -53,12 +56,12 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
         classNames={{ input: 'mono' }}
       />
       <FieldErrorContext value={fieldError}>
-        <NetworkFields texts={textsOf()} />
+        <NetworkFields inheritedSite={parent?.labels.site} texts={textsOf()} />
       </FieldErrorContext>
       {vrfs.length > 1 && (
         <label>
           {t('vrf')}
-          <select name="vrf">
+          <select name="vrf" onChange={event => setChosenVrf(event.currentTarget.value)}>
             {vrfs.map(({ name }) => (
               <option key={name}>{name}</option>
             ))}
@@ -73,4 +76,9 @@ export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
       />
     </form>
   )
+}
+
+async function readSiteAround(vrf: string, cidr: string): Promise<string | undefined> {
+  const block = parseBlock(cidr)
+  return block && networkAround(await readTree(aroundQuery(vrf, block)), vrf, block)?.labels.site
 }

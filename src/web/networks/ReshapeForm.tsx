@@ -11,7 +11,7 @@ import { CarryChoices, type CarryKind, followingKinds } from './CarryChoices'
 import { useVrfs } from './choices'
 import { Effects } from './Effects'
 import type { Network, NetworkTreeData, TreeNode } from './tree'
-import { useNetworkTree } from './tree-query'
+import { childrenQuery, useBranch, useTreePart } from './tree-query'
 import { useDryRun } from './useDryRun'
 
 /** The console splits into at most 2^6 parts; the API allows more. */
@@ -115,7 +115,12 @@ type Choices = { readonly [action in ReshapeAction]: readonly Choice[] } & {
 
 function useChoices(network: Network): Choices {
   const session = useSession()
-  const siblings = siblingsOf(useNetworkTree(), network).filter(sibling =>
+  const parent = useBranch(network.id)?.parent
+  const level = useTreePart(
+    parent ? childrenQuery(parent.network.id) : { top: 1, vrf: network.vrf },
+    parent !== undefined,
+  )
+  const siblings = siblingsOf(level, network).filter(sibling =>
     may(session, 'manage', sibling.network),
   )
   const vrfs = useVrfs().filter(({ name }) =>

@@ -13,7 +13,7 @@ import { Fullness } from './Fullness'
 import { type Gap, gapsOf } from './gaps'
 import { LabelText } from './LabelText'
 import { plainTags, statusText } from './labels'
-import type { Row, TreeNode } from './tree'
+import { childCountOf, type Row, type TreeNode } from './tree'
 
 const INDENT = { phone: 12, wide: LEVEL_WIDTH }
 
@@ -102,7 +102,8 @@ function OutsideCells(props: Props & { readonly row: Row & { kind: 'outside' } }
 function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }): ReactNode {
   const { row, columns, isPhone, isCurrent, onToggle } = props
   const { branch, isOpen, key } = row
-  const { network, depth, children } = branch
+  const { network, depth } = branch
+  const hasChildren = childCountOf(branch) > 0
   const mayChange = useMayManageAll(network)
   const indent = depth * (isPhone ? INDENT.phone : INDENT.wide)
   const name = (
@@ -111,7 +112,7 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
     </span>
   )
   // The mark stands apart from the name, which needs all of its room.
-  const mark = <ScopeMark network={network} isFolded={children.length > 0 && !isOpen} />
+  const mark = <ScopeMark network={network} isFolded={hasChildren && !isOpen} />
   return (
     <>
       <span className="tree-name" style={{ paddingLeft: indent }}>
@@ -123,7 +124,7 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
             tabIndex={isCurrent ? 0 : -1}
           />
         )}
-        {children.length > 0 ? (
+        {hasChildren ? (
           <ExpandToggle
             label={t(isOpen ? 'closeOne' : 'openOne', { name: network.cidr })}
             isOpen={isOpen}
@@ -165,10 +166,10 @@ function NetworkCells(props: Props & { readonly row: Row & { kind: 'network' } }
 }
 
 function cellOf(column: Column, branch: TreeNode): ReactNode {
-  const { network, children } = branch
+  const { network } = branch
   switch (column) {
     case 'free':
-      if (children.length === 0) return formatCount(network.free)
+      if (childCountOf(branch) === 0) return formatCount(network.free)
       return <span className="quiet">{remainingCapacity(branch)}</span>
     case 'vlan':
       return (

@@ -2,13 +2,21 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { CheckboxField } from '../parts/Form'
-import type { Vlan } from './choices'
-import { vlanText } from './form-values'
+import { useSearchText } from '../parts/search-text'
+import { useVlans } from './choices'
+import { vlanSearchOf, vlanText } from './form-values'
+import { CHOICES_MAX } from './network-choices'
 
-type Props = { readonly vlans: readonly Vlan[]; readonly typed: string; readonly stored: string }
+const VLAN_ID_MAX = 4094
+
+type Props = { readonly typed: string; readonly stored: string }
 
 /** It is ticked for a number that was just typed, so that editing another field links nothing. */
-export function VlanOffer({ vlans, typed, stored }: Props): ReactNode {
+export function VlanOffer({ typed, stored }: Props): ReactNode {
+  const vlans = useVlans(
+    { value: Number(typed), limit: 2 },
+    /^[1-9]\d*$/.test(typed) && Number(typed) <= VLAN_ID_MAX,
+  )
   const [name, another] = vlans.filter(({ value }) => value === typed).map(vlanText)
   if (name === undefined || another !== undefined) return null
   return (
@@ -24,9 +32,18 @@ export function VlanOffer({ vlans, typed, stored }: Props): ReactNode {
   )
 }
 
-type SuggestionsProps = { readonly id: string; readonly vlans: readonly Vlan[] }
+type SuggestionsProps = {
+  readonly id: string
+  readonly typed: string
+  readonly site: string | undefined
+}
 
-export function VlanSuggestions({ id, vlans }: SuggestionsProps): ReactNode {
+/** The VLANs of the network's site come first. */
+export function VlanSuggestions({ id, typed, site: typedSite = '' }: SuggestionsProps): ReactNode {
+  const site = useSearchText(typedSite)
+  const query = { q: useSearchText(vlanSearchOf(typed)), limit: CHOICES_MAX }
+  const found = [...useVlans({ ...query, site }, site !== undefined), ...useVlans(query)]
+  const vlans = [...new Map(found.map(vlan => [vlan.id, vlan])).values()]
   return (
     <datalist id={id}>
       {vlans.map(vlan => (

@@ -1,13 +1,15 @@
-// What a network's forms choose from.
-import { useQuery } from '@tanstack/react-query'
-import { call } from '../api/call'
+import { isAddressChange, refreshWhen } from '../api/refresh-rules'
+import type { Query } from '../api/request'
 import { grantsAt } from '../api/rights'
 import { hasPermission, useSession } from '../api/session'
 import type { Api, Scope } from '../api/types'
-import { liveQueryKey, useData } from '../parts/useData'
+import { liveQueryKey, useData, usePart } from '../parts/useData'
 import { networkTreeKey } from './tree-query'
 
 export type Vlan = Pick<Api.NumberClaim, 'id' | 'value' | 'name' | 'pool_name'>
+
+const vlansKey = liveQueryKey('vlan choices')
+refreshWhen(vlansKey, change => !isAddressChange(change) && 'by-size')
 
 export const useVrfs = (): readonly Api.Vrf[] =>
   useData([...networkTreeKey, 'vrfs'], { path: '/api/v1/vrfs' }) ?? []
@@ -28,22 +30,6 @@ export function useManagedVrfs(): readonly Api.Vrf[] {
 export const useKnownLabels = (): Api.NetworkLabels | undefined =>
   useData(liveQueryKey('network labels'), { path: '/api/v1/networks/labels' })
 
-/** The VLANs of all pools. */
-export function useVlans(): readonly Vlan[] {
-  const { data = [] } = useQuery({
-    queryKey: [...networkTreeKey, 'vlans'],
-    staleTime: 0,
-    queryFn: async ({ signal }) => {
-      const pools = await call(
-        { method: 'GET', path: '/api/v1/number-pools', query: { kind: 'vlan' } },
-        { signal },
-      )
-      const path = '/api/v1/number-pools/{name}/allocations'
-      const vlans: Vlan[] = []
-      for (const { name } of pools)
-        vlans.push(...(await call({ method: 'GET', path, params: { name } }, { signal })))
-      return vlans
-    },
-  })
-  return data
-}
+export const useVlans = (query: Query<'GET', '/api/v1/vlans'>, isEnabled = true): readonly Vlan[] =>
+  usePart(vlansKey, { path: '/api/v1/vlans', query: { ...query, bare: false } }, isEnabled)
+    ?.vlans ?? []

@@ -45,7 +45,7 @@ type Widths = { readonly cidr: number; readonly gateway: number }
 export function addressWidths({ byId }: NetworkTreeData, marked: ReadonlySet<string>): Widths {
   let [cidr, gateway] = [0, 0]
   for (const { network, depth } of byId.values()) {
-    const mark = marked.has(network.id) ? MARK_WIDTH : 0
+    const mark = network.hasDhcp || marked.has(network.id) ? MARK_WIDTH : 0
     cidr = Math.max(cidr, depth * LEVEL_WIDTH + network.cidr.length * CHARACTER_WIDTH + mark)
     gateway = Math.max(gateway, (network.gateway?.length ?? 0) * CHARACTER_WIDTH)
   }

@@ -1,29 +1,55 @@
-// Tracks which networks are collapsed in the tree, saved in localStorage.
-import { useMemo, useState } from 'react'
+// Tracks which networks are collapsed or expanded in the tree, saved in localStorage.
+import { useState } from 'react'
 import { makeStore, type Store } from '../api/store'
-import { initiallyCollapsed, type NetworkTreeData } from './tree'
+import type { TreeQuery } from './tree-changes'
 
-const STORAGE_KEY = 'ipam.closed'
+/** Whole levels are open as long as they fit in this many rows: at first, and after "Expand all". */
+const ROWS_MAX = { initial: 200, all: 5_000 }
+const STORAGE_KEYS = { closed: 'ipam.closed', opened: 'ipam.opened', isAllOpen: 'ipam.all-open' }
 
-function loadCollapsed(): ReadonlySet<string> | null {
-  const text = localStorage.getItem(STORAGE_KEY)
-  return text === null ? null : new Set(text.split('\n').filter(Boolean))
+export type Folding = {
+  /** The rows that the user has collapsed or expanded one by one. */
+  readonly closed: ReadonlySet<string>
+  readonly opened: ReadonlySet<string>
+  readonly isAllOpen: boolean
 }
-/** null until the user first collapses or expands a network. */
-const collapsed: Store<ReadonlySet<string> | null> = makeStore(loadCollapsed())
 
-type CollapsedState = readonly [ReadonlySet<string>, (next: ReadonlySet<string>) => void]
+export const initialFolding: Folding = { closed: new Set(), opened: new Set(), isAllOpen: false }
+
+const loadKeys = (name: string): Set<string> =>
+  new Set(localStorage.getItem(name)?.split('\n').filter(Boolean))
+
+export const savedFolding: Store<Folding> = makeStore<Folding>({
+  closed: loadKeys(STORAGE_KEYS.closed),
+  opened: loadKeys(STORAGE_KEYS.opened),
+  isAllOpen: localStorage.getItem(STORAGE_KEYS.isAllOpen) === 'true',
+})
 
 /** @param isEmbedded true for the tree on a network's page, which has its own state and does not save it */
-export function useCollapsed(forest: NetworkTreeData, isEmbedded: boolean): CollapsedState {
-  const saved = collapsed.use()
-  const [local, setLocal] = useState<ReadonlySet<string>>()
-  const chosen = isEmbedded ? local : saved
-  const current = useMemo(() => chosen ?? initiallyCollapsed(forest), [chosen, forest])
-  return [current, isEmbedded ? setLocal : saveCollapsed]
+export function useFolding(isEmbedded: boolean): readonly [Folding, (next: Folding) => void] {
+  const saved = savedFolding.use()
+  const local = useState(initialFolding)
+  return isEmbedded ? local : [saved, save]
 }
 
-function saveCollapsed(next: ReadonlySet<string>): void {
-  localStorage.setItem(STORAGE_KEY, [...next].join('\n'))
-  collapsed.set(next)
+function save(next: Folding): void {
+  localStorage.setItem(STORAGE_KEYS.closed, [...next.closed].join('\n'))
+  localStorage.setItem(STORAGE_KEYS.opened, [...next.opened].join('\n'))
+  localStorage.setItem(STORAGE_KEYS.isAllOpen, String(next.isAllOpen))
+  savedFolding.set(next)
 }
+
+export function withRow(folding: Folding, key: string, isOpen: boolean): Folding {
+  const closed = new Set(folding.closed).add(key)
+  const opened = new Set(folding.opened).add(key)
+  if (isOpen) closed.delete(key)
+  else opened.delete(key)
+  return { ...folding, closed, opened }
+}
+
+/** Asks for the levels that are open unless the user has collapsed them. */
+export const topQuery = ({ isAllOpen }: Folding, within?: string): TreeQuery => ({
+  top: isAllOpen ? ROWS_MAX.all : ROWS_MAX.initial,
+  within,
+  outline: true,
+})

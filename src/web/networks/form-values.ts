@@ -1,10 +1,12 @@
 // Converts between a network, the texts in its form, and the body of a request.
 import { call, Refusal } from '../api/call'
+import { readPart } from '../api/older-node'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { numberOrText, splitList, textOf } from '../look/Form'
 import { t } from '../look/i18n'
 import { normalizeForSearch } from '../look/normalize'
+import { searchTextOf } from '../parts/search-text'
 import type { Vlan } from './choices'
 import { labelKeys, plainTags } from './labels'
 
@@ -72,21 +74,29 @@ function vlansNamed(text: string, vlans: readonly Vlan[]): Vlan[] {
   )
 }
 
+/** The words that find a VLAN from its name or its `vlanText`. */
+export const vlanSearchOf = (text: string): string => text.replace(/[()]/g, ' ')
+
 /**
- * The texts of a form. If several VLANs have the typed name, it stands for the one of the network's site.
- * @param inheritedSite counts unless the form gives a site
+ * The texts of a form, and the VLANs that its VLAN field may mean. If several VLANs have the typed name, it stands for
+ * the one of the network's site.
+ * @param findInheritedSite is called unless the form gives a site
  */
-export async function textsWithVlanOfSite(
+export async function readForm(
   data: FormData,
-  vlans: readonly Vlan[],
-  inheritedSite: string | undefined,
-): Promise<Texts> {
+  findInheritedSite: () => Promise<string | undefined> | string | undefined,
+): Promise<{ readonly texts: Texts; readonly vlans: readonly Vlan[] }> {
   const texts = textsInForm(data)
-  const site = texts.site || inheritedSite
-  const named = /^\d*$/.test(texts.vlan_id) ? [] : vlansNamed(texts.vlan_id, vlans)
-  if (named.length < 2 || !site) return texts
+  if (/^\d*$/.test(texts.vlan_id)) return { texts, vlans: [] }
+  // A search that is cut short must not end in part of a number, which would match nothing.
+  const words = vlanSearchOf(texts.vlan_id).trim()
+  const q = searchTextOf(words) === words ? words : searchTextOf(words)?.replace(/\d+$/, '')
+  const { rows } = await readPart({ path: '/api/v1/vlans', query: { q, bare: false } })
+  const vlans = vlansNamed(texts.vlan_id, rows.vlans)
+  const site = vlans.length > 1 && (texts.site || (await findInheritedSite()))
+  if (!site) return { texts, vlans }
   const query = { kind: 'vlan', site } as const
   const pools = await call({ method: 'GET', path: '/api/v1/number-pools', query })
-  const [only, another] = named.filter(vlan => pools.some(({ name }) => name === vlan.pool_name))
-  return only && !another ? { ...texts, vlan_id: vlanText(only) } : texts
+  const [only, another] = vlans.filter(vlan => pools.some(({ name }) => name === vlan.pool_name))
+  return { texts: only && !another ? { ...texts, vlan_id: vlanText(only) } : texts, vlans }
 }

@@ -40,7 +40,15 @@ export function gapsOf(branch: TreeNode): readonly Gap[] {
   return found
 }
 
-function findGaps({ network, depth, children }: TreeNode): Gap[] {
+/** The CIDRs of the network's children, whether or not the children are loaded. */
+export function childBlocksOf({ network, children }: TreeNode): readonly Block[] {
+  const loaded = children.map(child => child.network)
+  return loaded.length < network.childCount ? (network.childBlocks ?? loaded) : loaded
+}
+
+function findGaps(branch: TreeNode): Gap[] {
+  const { network, depth } = branch
+  const children = childBlocksOf(branch)
   const { version } = network
   const usual = mostCommonLength(children) ?? firstSubnetLength(network)
   if (usual === undefined) return []
@@ -70,10 +78,10 @@ function joinedFreeBlocks({ freeBlocks }: Network): Span[] {
   return spans.filter(({ start, end }) => end - start >= HOST_GAP_SIZE_MIN)
 }
 
-function spansBetween(network: Network, children: readonly TreeNode[]): Span[] {
+function spansBetween(network: Network, children: readonly Block[]): Span[] {
   const spans: Span[] = []
   let start = network.start
-  for (const { network: child } of children) {
+  for (const child of children) {
     if (child.start > start) spans.push({ start, end: child.start })
     start = child.end
   }
@@ -81,10 +89,9 @@ function spansBetween(network: Network, children: readonly TreeNode[]): Span[] {
   return spans
 }
 
-function mostCommonLength(children: readonly TreeNode[]): number | undefined {
+function mostCommonLength(children: readonly Block[]): number | undefined {
   const lengths = new Map<number, number>()
-  for (const { network } of children)
-    lengths.set(network.length, (lengths.get(network.length) ?? 0) + 1)
+  for (const { length } of children) lengths.set(length, (lengths.get(length) ?? 0) + 1)
   return [...lengths].sort((a, b) => b[1] - a[1])[0]?.[0]
 }
 

@@ -1,5 +1,8 @@
 // How a network is named wherever it is chosen or listed away from the tree. Every site has an "Office".
-import type { Network, NetworkTreeData, TreeNode } from './tree'
+import { childCountOf, type Network, type NetworkTreeData, type TreeNode } from './tree'
+
+/** A picker lists this many choices, and finds the others by a search. */
+export const CHOICES_MAX = 50
 
 export function nameWithSite(network: Network | undefined): string {
   return [network?.name, network?.labels.site].filter(Boolean).join(' · ')
@@ -12,8 +15,8 @@ export function choiceText(cidr: string, network: Network | undefined): string {
 
 /** Without those that only hold other networks. */
 export function networksForHosts(tree: NetworkTreeData | undefined): Network[] {
-  const isContainer = ({ network, children }: TreeNode): boolean =>
-    network.labels.status === 'container' || (children.length > 0 && !network.isUsed)
+  const isContainer = (node: TreeNode): boolean =>
+    node.network.labels.status === 'container' || (childCountOf(node) > 0 && !node.network.isUsed)
   return [...(tree?.byId.values() ?? [])]
     .filter(node => !isContainer(node))
     .map(node => node.network)

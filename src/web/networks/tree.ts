@@ -35,12 +35,21 @@ export type Network = Block & {
   readonly strip: string
   /** The text that the filter matches against, lowercased and normalized by `normalizeForSearch`. */
   readonly words: string
+  /** The id of the VLAN that it names. */
+  readonly vlanRef: string | undefined
+  /** An older node sends the whole tree, and none of the following four. */
+  readonly vrfId: string | undefined
+  readonly hasDhcp: boolean
+  readonly childCount: number
+  /** The CIDRs of its children, if they were asked for. */
+  readonly childBlocks: readonly Block[] | undefined
 }
 /** A node of the tree. */
 export type TreeNode = {
   readonly network: Network
   readonly depth: number
   readonly parent: TreeNode | null
+  /** Those that are loaded. */
   readonly children: TreeNode[]
 }
 /** Top-level networks by VRF, in address order. */
@@ -96,6 +105,11 @@ export function readNetwork(row: NetworkInTree): Network {
     freeBlocks: row.free_blocks ?? [],
     strip,
     words: normalizeForSearch(words.join(' ')),
+    vlanRef: row.vlan?.id,
+    vrfId: row.vrf_id,
+    hasDhcp: row.dhcp ?? false,
+    childCount: row.child_count ?? 0,
+    childBlocks: row.child_cidrs?.map(child => parseBlock(child) as Block),
   }
 }
 
@@ -170,7 +184,7 @@ export function rowsOf(
     const { network, children } = branch
     const rowIndex = rows.length
     const isMatch = matches(network)
-    const isOpen = isFiltered || children.length === 0 || !collapsed.has(network.id)
+    const isOpen = isFiltered || childCountOf(branch) === 0 || !collapsed.has(network.id)
     rows.push({ kind: 'network', key: network.id, branch, isOpen, isAncestorOnly: !isMatch })
     let hasMatchBelow = false
     if (isOpen) {
@@ -219,26 +233,15 @@ export function matcherOf(filter: string): (network: Network) => boolean {
     )
 }
 
-const INITIAL_ROWS_MAX = 200
-
-/** The networks collapsed on a first visit. Levels are expanded as long as they fit in INITIAL_ROWS_MAX rows. */
-export function initiallyCollapsed({ roots, byId }: NetworkTreeData): Set<string> {
-  const perDepth: number[] = []
-  for (const { depth } of byId.values()) perDepth[depth] = (perDepth[depth] ?? 0) + 1
-  let [rows, lastDepth] = [0, 0]
-  for (const [depth, count] of perDepth.entries()) {
-    rows += count
-    if (rows > INITIAL_ROWS_MAX) break
-    lastDepth = depth
-  }
-  return collapsibleIds(roots, lastDepth)
-}
+/** Also counts the children that are not loaded. */
+export const childCountOf = ({ network, children }: TreeNode): number =>
+  network.childCount || children.length
 
 /** Ids of the networks at `depth` or deeper that have children. */
 export function collapsibleIds(roots: Roots, depth: number): Set<string> {
   const keys = new Set<string>()
   const visit = (branch: TreeNode): void => {
-    if (branch.children.length > 0 && branch.depth >= depth) keys.add(branch.network.id)
+    if (childCountOf(branch) > 0 && branch.depth >= depth) keys.add(branch.network.id)
     branch.children.forEach(visit)
   }
   for (const branches of roots.values()) branches.forEach(visit)
@@ -252,3 +255,7 @@ export function ancestorsOf(branch: TreeNode): TreeNode[] {
     ancestors.unshift(ancestor)
   return ancestors
 }
+
+/** In tree order. */
+export const networksIn = (tree: NetworkTreeData | undefined): Network[] =>
+  Array.from(tree?.byId.values() ?? [], ({ network }) => network)

@@ -1,12 +1,15 @@
 // Draws a network's address range as a bar, dark where taken. Uses one CSS gradient instead of DOM elements.
-import type { TreeNode } from './tree'
+
+import { childBlocksOf } from './gaps'
+import { childCountOf, type TreeNode } from './tree'
 
 /** Colour intensity of a nearly empty segment, in per cent. */
 const INTENSITY_MIN = 14
 const HEX_MAX = 15
 
 /** A network with addresses shows how full each segment is, any other where its children are. */
-export function gradientOf({ network, children }: TreeNode): string {
+export function gradientOf(branch: TreeNode): string {
+  const { network } = branch
   const stops: string[] = []
   const paint = (from: number, to: number, fullness: number): void => {
     const colour = `color-mix(in srgb, var(--used) ${INTENSITY_MIN + fullness * (100 - INTENSITY_MIN)}%, transparent)`
@@ -15,7 +18,7 @@ export function gradientOf({ network, children }: TreeNode): string {
   if (network.strip === '') {
     const percent = (address: bigint): number =>
       (Number(address - network.start) / Number(network.end - network.start)) * 100
-    for (const { network: child } of children) {
+    for (const child of childBlocksOf(branch)) {
       const from = percent(child.start)
       // At least 0.6 % wide, so tiny children stay visible.
       paint(from, Math.max(percent(child.end), from + 0.6), 1)
@@ -37,5 +40,5 @@ const NEARLY_FULL_PERCENT = 85
 export function isNearlyFull(branch: TreeNode): boolean {
   const { version, length, percent } = branch.network
   const isLink = (version === 4 ? 32 : 128) - length <= 2
-  return branch.children.length === 0 && !isLink && percent >= NEARLY_FULL_PERCENT
+  return childCountOf(branch) === 0 && !isLink && percent >= NEARLY_FULL_PERCENT
 }

@@ -12,7 +12,7 @@ const WITHIN_DAYS = 7
 
 /**
  * Lists the nearly full networks, with their free addresses and forecast.
- * @param filling one item per network: its `branch` in the network tree, and the forecast days until it is full
+ * @param filling one item per network, with the forecast days until it is full
  */
 export function NearlyFull({
   filling,
@@ -24,7 +24,7 @@ export function NearlyFull({
     <section id="full">
       <h2>{t('nearlyFull')}</h2>
       <ul>
-        {shown.map(({ branch: { network }, daysLeft }) => (
+        {shown.map(({ network, daysLeft }) => (
           <li key={network.id}>
             <Link to={`networks/${network.id}`} className="mono">
               {network.cidr}

@@ -8,7 +8,7 @@ import { useFreshScopes } from '../dhcp/scopes'
 import { isTroubled, scopeTroubles } from '../dhcp/troubles'
 import { t } from '../look/i18n'
 import { Loading } from '../look/Loading'
-import { useNetworkTree } from '../networks/tree-query'
+import { useTreePart } from '../networks/tree-query'
 import { useUnreadNotifications } from '../places/notices'
 import { useSeenCounts } from '../seen/sightings'
 import { ClusterTroubles } from './ClusterTroubles'
@@ -21,15 +21,18 @@ import { SeenByScans, unsettledIn } from './SeenByScans'
 import { TroubledScopes } from './TroubledScopes'
 import { Troubles } from './Troubles'
 
+/** The DHCP page lists the others. */
+const SCOPES_PER_STATE = 24
+
 export function OverviewPage(): ReactNode {
   const nearlyFullNetworks = useNearlyFullNetworks()
-  const scopes = useFreshScopes()?.filter(isTroubled)
+  const scopes = useFreshScopes({ per_state: SCOPES_PER_STATE })?.filter(isTroubled)
   const conflicts = useConflicts()
   // The leases and reservations that expire soonest.
   const leases = useExpiringSoon('allocations')
   const reservations = useExpiringSoon('reservations')
   const unsettled = useSeenCounts()?.filter(counts => unsettledIn(counts) > 0)
-  const hasNetworks = useNetworkTree()?.byId.size !== 0
+  const hasNetworks = useTreePart({ limit: 1 })?.byId.size !== 0
   const noNetworks = useSession()?.confined ? 'noNetworkAccess' : 'noNetworks'
   const status = useStatus()
   // Wait for all responses but the status, which a sick cluster gives late or never, so the summary does not change while it is being read.

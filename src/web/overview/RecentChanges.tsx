@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { call } from '../api/call'
 import { type Entry, type EntryGroup, groupEntries, pathOf } from '../history/entry'
+import { newestOptions } from '../history/newest'
 import { Said } from '../history/Said'
 import { type Sentence, sentenceOf } from '../history/sentence'
 import { type LookUp, useNames } from '../history/useNames'
@@ -13,10 +13,7 @@ const LINES_MAX = 20
 
 /** Today's changes, or the most recent ones if there were none today. */
 export function RecentChanges(): ReactNode {
-  const { data: changes = [] } = useQuery({
-    queryKey: ['history', 'latest'],
-    queryFn: ({ signal }) => readLatest(signal),
-  })
+  const changes = useLatest()
   const today = changes.filter(({ created_at: time }) => isToday(time))
   const shown = today.length > 0 ? today : changes
   const groups = groupEntries(shown)
@@ -56,16 +53,15 @@ export function RecentChanges(): ReactNode {
   )
 }
 
-async function readLatest(signal: AbortSignal): Promise<readonly Entry[]> {
-  const read = async (type?: 'subnet'): Promise<readonly Entry[]> => {
-    const query = { size: CHANGES_MAX, entity_type: type }
-    return (await call({ method: 'GET', path: '/api/v1/changes', query }, { signal })).data
-  }
-  const entries = await read()
+function useLatest(): readonly Entry[] {
+  const path = '/api/v1/changes'
+  const entries = useQuery(newestOptions(path, { size: CHANGES_MAX })).data?.data ?? []
   const oldest = entries[CHANGES_MAX - 1]
-  if (oldest?.action !== 'MOVE') return entries
   // The addresses that a merge or split moved have pushed its networks off the page.
-  const networks = await read('subnet')
+  const endsInMove = oldest?.action === 'MOVE'
+  const ofNetworks = newestOptions(path, { size: CHANGES_MAX, entity_type: 'subnet' })
+  const networks = useQuery({ ...ofNetworks, enabled: endsInMove }).data?.data ?? []
+  if (!endsInMove) return entries
   const causes = networks.filter(
     ({ id, revision }) => revision === oldest.revision && id < oldest.id,
   )

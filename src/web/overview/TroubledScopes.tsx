@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { NotServed, OutageReason, Probing, Room, Unsure } from '../dhcp/ScopeState'
 import { panelOf, type Scope } from '../dhcp/scopes'
-import { isUnserved, outagesOf } from '../dhcp/troubles'
+import { countScopes, isUnserved, outagesOf } from '../dhcp/troubles'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { nameWithSite } from '../networks/network-choices'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetworks } from '../networks/tree-query'
 import { useTruncated } from '../parts/useTruncated'
 
 const SHOWN_MAX = 12
@@ -35,7 +35,8 @@ export function TroubledScopes({ scopes }: Props): ReactNode {
 
 function ScopeLines({ scopes, max }: Props & { readonly max: number }): ReactNode {
   const [shown, showAllButton] = useTruncated(scopes, max)
-  const networks = useNetworkTree()?.byId
+  const networks = useNetworks(shown.map(scope => scope.network_id))
+  const omitted = countScopes(scopes) - shown.length
   return (
     <>
       <ul>
@@ -44,9 +45,7 @@ function ScopeLines({ scopes, max }: Props & { readonly max: number }): ReactNod
             <Link to={panelOf(scope)} className="mono">
               {scope.cidr}
             </Link>
-            <span className="cut grow">
-              {nameWithSite(networks?.get(scope.network_id)?.network)}
-            </span>
+            <span className="cut grow">{nameWithSite(networks.get(scope.network_id))}</span>
             {(scope.served || scope.fill !== 'ok') && <Room scope={scope} />}
             {scope.probing === 'all-answer' && (
               <p>
@@ -57,7 +56,13 @@ function ScopeLines({ scopes, max }: Props & { readonly max: number }): ReactNod
           </li>
         ))}
       </ul>
-      {showAllButton}
+      {countScopes(scopes) > scopes.length ? (
+        <p className="way">
+          <Link to="dhcp">{t('andMore', { n: omitted })}</Link>
+        </p>
+      ) : (
+        showAllButton
+      )}
     </>
   )
 }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetwork } from '../networks/tree-query'
 
 /** The network's VRF, unless it is the default one: the same address may be listed for several. */
 export function VrfMark({ networkId }: { readonly networkId: string | null }): ReactNode {
-  const vrf = useNetworkTree()?.byId.get(networkId ?? '')?.network.vrf ?? 'default'
+  const vrf = useNetwork(networkId)?.vrf ?? 'default'
   return vrf !== 'default' && <span className="quiet">{vrf} </span>
 }

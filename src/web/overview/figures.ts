@@ -1,15 +1,16 @@
 // Queries for the overview: days until networks are full, upcoming expiries, and MAC address conflicts.
-// The `NetworkTreeData` holds all networks as trees, and a `TreeNode` is one network in it.
 
 import { useQuery } from '@tanstack/react-query'
-import { useMemo } from 'react'
 import { call, callPage } from '../api/call'
 import { now } from '../api/clock'
+import { type Part, readPart } from '../api/older-node'
+import { refreshWhen } from '../api/refresh-rules'
+import type { Read } from '../api/request'
 import type { Allocation, Api } from '../api/types'
-import type { NetworkTreeData, TreeNode } from '../networks/tree'
-import { useNetworkTree } from '../networks/tree-query'
+import type { Network, NetworkTreeData } from '../networks/tree'
+import { useNetworks, useTreePart } from '../networks/tree-query'
 import { isNearlyFull } from '../networks/usage-bar'
-import { liveQueryKey, useWholeList } from '../parts/useData'
+import { liveQueryKey } from '../parts/useData'
 
 /** The most forecasts the node returns per request. */
 const FORECASTS_MAX = 100
@@ -22,17 +23,40 @@ const SOON_DAYS = 3
 export type Page<Row> = { readonly rows: readonly Row[]; readonly next: object | null }
 
 /** A nearly full network and the forecast days until it is full. */
-export type NearlyFullNetwork = { readonly branch: TreeNode; readonly daysLeft: number | null }
+export type NearlyFullNetwork = { readonly network: Network; readonly daysLeft: number | null }
+
+const alertsKey = liveQueryKey('alerts')
+// The leader raises an alert a while after the change that causes it.
+refreshWhen(alertsKey, () => 'soon')
+
+const useAlerts = (kind: Api.VrfAlert['kind']): Api.VrfAlert[] | undefined =>
+  useQuery({
+    queryKey: [...alertsKey, kind],
+    queryFn: async ({ signal }) => {
+      const alerts: Api.VrfAlert[] = []
+      let next: Read<'/api/v1/alerts'> | null = {
+        path: '/api/v1/alerts',
+        query: { kind, limit: ALERTS_PER_PAGE },
+      }
+      while (next !== null) {
+        const page: Part<'/api/v1/alerts'> = await readPart(next, { signal }, ['limit', 'cursor'])
+        alerts.push(...page.rows.filter(alert => alert.kind === kind))
+        next = page.next
+      }
+      return alerts
+    },
+  }).data
 
 /** Nearly full networks, most urgent first: by days until full, then by free addresses. */
 export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefined {
-  const forest = useNetworkTree()
-  const alerts = useWholeList(liveQueryKey('alerts'), {
-    path: '/api/v1/alerts',
-    query: { limit: ALERTS_PER_PAGE },
-  })
-  const full = useMemo(() => forest && alerts && nearlyFull(forest, alerts), [forest, alerts])
-  const ids = (full ?? []).slice(0, FORECASTS_MAX).map(({ network }) => network.id)
+  const forest = useTreePart({ nearly_full: true })
+  // The threshold of alerts is a setting, so they may name further networks.
+  const fullAlerts = useAlerts('full')
+  const usageAlerts = useAlerts('utilization')
+  const alerts = fullAlerts && usageAlerts && [...fullAlerts, ...usageAlerts]
+  const alerted = useNetworks(alerts?.map(alert => alert.network_id) ?? [])
+  const full = forest && alerts && nearlyFull(forest, alerted)
+  const ids = (full ?? []).slice(0, FORECASTS_MAX).map(({ id }) => id)
   const { data: forecasts } = useQuery({
     // Keys that start with 'history' are refetched after every change.
     queryKey: ['history', 'forecast', ids],
@@ -44,29 +68,21 @@ export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefine
     enabled: ids.length > 0,
     placeholderData: before => before,
   })
-  return useMemo(() => {
-    const days = new Map(forecasts?.map(({ network_id: id, days_left }) => [id, days_left]))
-    return full
-      ?.map(branch => ({ branch, daysLeft: days.get(branch.network.id) ?? null }))
-      .sort(
-        (a, b) =>
-          (a.daysLeft ?? Infinity) - (b.daysLeft ?? Infinity) || freeCount(a) - freeCount(b),
-      )
-  }, [full, forecasts])
+  const days = new Map(forecasts?.map(({ network_id: id, days_left }) => [id, days_left]))
+  return full
+    ?.map(network => ({ network, daysLeft: days.get(network.id) ?? null }))
+    .sort(
+      (a, b) => (a.daysLeft ?? Infinity) - (b.daysLeft ?? Infinity) || freeCount(a) - freeCount(b),
+    )
 }
 
-const freeCount = ({ branch }: NearlyFullNetwork): number => branch.network.free
+const freeCount = ({ network }: NearlyFullNetwork): number => network.free
 
-/** Also those that the node raised an alert for, whose threshold is a setting. */
-function nearlyFull({ byId }: NetworkTreeData, alerts: readonly Api.VrfAlert[]): TreeNode[] {
-  const alerted = new Set(
-    alerts
-      .filter(({ kind }) => kind === 'full' || kind === 'utilization')
-      .map(each => each.network_id),
-  )
-  return [...byId.values()]
-    .filter(branch => isNearlyFull(branch) || alerted.has(branch.network.id))
-    .sort((a, b) => a.network.free - b.network.free)
+function nearlyFull({ byId }: NetworkTreeData, alerted: ReadonlyMap<string, Network>): Network[] {
+  const full = [...byId.values()]
+    .filter(isNearlyFull)
+    .map(({ network }) => [network.id, network] as const)
+  return [...new Map([...full, ...alerted]).values()].sort((a, b) => a.free - b.free)
 }
 
 /** The overview is about networks, so what lies outside all of them counts nowhere. */

@@ -98,13 +98,15 @@ type ChoiceProps = {
   readonly required?: boolean
   readonly autoFocus?: boolean
   readonly onChange?: (value: string) => void
+  /** A field that searches the choices. */
+  readonly search?: ReactNode
   /** Passed to the select element, for code that reads the form. */
   readonly [dataAttributes: `data-${string}`]: string
 }
 
 /** A labelled select element. */
 export function SelectField(props: ChoiceProps): ReactNode {
-  const { name, label, options, value, defaultValue, onChange, ...dataAttributes } = props
+  const { name, label, options, value, defaultValue, onChange, search, ...dataAttributes } = props
   const fieldError = useContext(FieldErrorContext)
   const id = useId()
   const isError = name !== undefined && fieldError?.field === name
@@ -126,6 +128,7 @@ export function SelectField(props: ChoiceProps): ReactNode {
           </option>
         ))}
       </select>
+      {search}
       {isError && <p className="wrong-word">{fieldError.message}</p>}
     </div>
   )

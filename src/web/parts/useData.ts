@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { callPage, type PageOf, Refusal } from '../api/call'
+import { readPart } from '../api/older-node'
 import type { OnlyKnown, Path, Read } from '../api/request'
 import type { Answer } from '../api/types'
 
-/** Builds a query key that is refetched after every change: live updates invalidate all keys under 'history'. */
+/** Builds a query key that is refetched after every change, unless `refreshWhen` sets a narrower rule for it. */
 export const liveQueryKey = (...key: readonly unknown[]): readonly unknown[] => ['history', ...key]
 
 export const isMissing = (error: Error | null): boolean =>
@@ -33,8 +34,9 @@ export function useData<P extends Path<'GET'>, InQuery extends string = never>(
 export function useItem<P extends Path<'GET'>>(
   key: readonly unknown[],
   read: Read<P>,
+  isEnabled = true,
 ): Answer<'GET', P> | null | undefined {
-  const { data, error } = useRead<P>(key, read, true)
+  const { data, error } = useRead<P>(key, read, isEnabled)
   return isMissing(error) ? null : data
 }
 
@@ -74,4 +76,17 @@ export async function readWholeList<P extends ListPath>(
     next = page.next
   }
   return all
+}
+
+/** As `useData`, for a part of a list. An older node answers with the whole list; see `readPart`. */
+export function usePart<P extends Path<'GET'>>(
+  key: readonly unknown[],
+  read: Read<P>,
+  isEnabled = true,
+): Answer<'GET', P> | undefined {
+  return useQuery({
+    queryKey: [...key, read],
+    queryFn: async ({ signal }) => (await readPart<P>(read, { signal })).rows,
+    enabled: isEnabled,
+  }).data
 }

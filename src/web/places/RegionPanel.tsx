@@ -3,7 +3,8 @@ import { type ReactNode, useState } from 'react'
 import { useHasPermission } from '../api/session'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
-import { useNetworkTree } from '../networks/tree-query'
+import { parseBlock } from '../networks/cidr'
+import { useNetworkAround } from '../networks/tree-query'
 import { MissingPanel } from '../parts/Missing'
 import { Panel } from '../parts/Page'
 import { useItem } from '../parts/useData'
@@ -22,16 +23,13 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
     params: { id },
   })
   // The network trees of all VRFs.
-  const forest = useNetworkTree()
+  const around = useNetworkAround('default', parseBlock(region?.cidr ?? ''))
   const mayEdit = useHasPermission('update')
   const [isEditing, setEditing] = useState(false)
   if (region === null) return <MissingPanel list="places" />
   if (!region) return null
   if (isEditing) return <EditRegion region={region} onClose={() => setEditing(false)} />
   const { region_name: name, cidr, allocated_hosts: used, capacity, owner, description } = region
-  const treeNode = [...(forest?.byId.values() ?? [])].find(
-    ({ network }) => network.cidr === cidr && network.vrf === 'default',
-  )
   return (
     <Panel title={name} onClose={onClose}>
       <dl>
@@ -52,9 +50,9 @@ export function RegionPanel({ id, onClose }: Props): ReactNode {
           </>
         )}
       </dl>
-      {treeNode && (
+      {around?.cidr === cidr && (
         <p className="way">
-          <Link to={`networks/${treeNode.network.id}`}>{t('viewAddresses')}</Link>
+          <Link to={`networks/${around.id}`}>{t('viewAddresses')}</Link>
         </p>
       )}
       <Comments regionId={id} />

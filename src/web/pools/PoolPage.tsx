@@ -10,7 +10,7 @@ import { t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { SummaryPage } from '../parts/Page'
-import { useData } from '../parts/useData'
+import { useData, useItem, usePart } from '../parts/useData'
 import { useLongList } from '../parts/useLongList'
 import { vlansKey } from '../vlans/vlans'
 import { ClaimList } from './ClaimList'
@@ -29,9 +29,15 @@ import { TakeNext } from './TakeNext'
 
 export function PoolPage({ family, name }: PoolRef): ReactNode {
   // Fetching a single IP pool would return all its blocks, so look it up in the pool list.
-  const pools = useData([...poolsKey, family], { path: `/api/v1/${family}-pools` })
-  const pool = pools?.find(each => each.name === name)
-  if (!pools) return <Loading />
+  const ipPools = useData([...poolsKey, 'ip'], { path: '/api/v1/ip-pools' }, family === 'ip')
+  const numberPool = useItem(
+    [...poolsKey, 'number', name],
+    { path: '/api/v1/number-pools/{name}', params: { name } },
+    family === 'number',
+  )
+  const pool =
+    family === 'ip' ? ipPools && (ipPools.find(each => each.name === name) ?? null) : numberPool
+  if (pool === undefined) return <Loading />
   if (pool) return <Pool family={family} pool={pool} />
   return (
     <SummaryPage title={t('pools')} headline={t('noSuchPool', { name })}>
@@ -63,7 +69,7 @@ function Pool({ family, pool }: Props): ReactNode {
     'allocations' in page ? page.allocations.map(asClaim) : page,
   )
   const isVlanPool = 'kind' in pool && pool.kind === 'vlan'
-  const vlans = useData(vlansKey, { path: '/api/v1/vlans' }, isVlanPool)
+  const vlans = usePart(vlansKey, { path: '/api/v1/vlans', query: { bare: true } }, isVlanPool)
   const usedBare = isVlanPool ? vlans?.bare_numbers.map(({ value }) => value) : []
   // A number pool also lists its free ranges, between the allocations.
   const rows = claims && usedBare && 'kind' in pool ? withFree(claims, pool, usedBare) : claims

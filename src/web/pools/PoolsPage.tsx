@@ -1,7 +1,7 @@
 // Lists all pools and their remaining capacity.
 import './pools.css'
 import { Button } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { exportUrl } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
 import { Icon } from '../look/Icon'
@@ -10,13 +10,17 @@ import { Link } from '../look/Link'
 import { Loading } from '../look/Loading'
 import { navigate, type PageProps } from '../look/route'
 import { type Column, List } from '../parts/List'
+import { ListFilter } from '../parts/ListFilter'
 import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
+import { hasWords, useSearchText } from '../parts/search-text'
 import { useData } from '../parts/useData'
+import { PAGE_SIZE } from '../parts/usePagedList'
 import { countriesKey } from '../places/regions'
 import { NewPool } from './NewPool'
 import { PoolPage } from './PoolPage'
 import { type IpPool, kindNames, type NumberPool, poolsKey } from './pools'
+import { isNearlyFull, useNumberPools } from './useNumberPools'
 
 /** A table row for either an IP pool or a number pool. */
 type Row = {
@@ -30,29 +34,41 @@ type Row = {
   readonly total: number
 }
 
-const NEARLY_FULL_RATIO = 0.85
-
 export function PoolsPage({ subpath }: PageProps): ReactNode {
+  const [family, name] = subpath.split('/')
+  if (name && (family === 'ip' || family === 'number'))
+    return <PoolPage key={subpath} family={family} name={decodeURIComponent(name)} />
+  return <PoolList subpath={subpath} />
+}
+
+function PoolList({ subpath }: PageProps): ReactNode {
+  const [filter, setFilter] = useState('')
+  const q = useSearchText(filter)
   const mayCreate = useHasPermission('update')
   const ipPools = useData([...poolsKey, 'ip'], { path: '/api/v1/ip-pools' })
-  const numberPools = useData([...poolsKey, 'number'], { path: '/api/v1/number-pools' })
+  const { pools: numberPools, moreButton } = useNumberPools({ q })
+  const numberPoolCount = useNumberPools({}).total
+  const full = useNumberPools({ nearly_full: true })
   const readsAll = useReadsAll()
   const regions = useData(
     [...countriesKey, 'any'],
     { path: '/ipam/regions', query: { page_size: 1 } },
     readsAll,
   )
-  const [family, name] = subpath.split('/')
-  if (name && (family === 'ip' || family === 'number'))
-    return <PoolPage key={subpath} family={family} name={decodeURIComponent(name)} />
-  if (!ipPools || !numberPools) return <Loading />
-  const rows = [...ipPools.map(ipRow), ...numberPools.map(numberRow)]
-  const nearlyFull = rows.filter(isNearlyFull)
+  if (!ipPools || !numberPools || !full.pools) return <Loading />
+  const ipRows = ipPools.map(ipRow)
+  const rows = [
+    ...ipRows.filter(row => hasWords([row.name, row.description, row.range], q)),
+    ...numberPools.map(numberRow),
+  ]
+  const poolCount = ipRows.length + numberPoolCount
+  const fullIpRows = ipRows.filter(isNearlyFull)
+  const [firstFull] = [...fullIpRows, ...full.pools]
   const headline =
-    rows.length === 0
+    poolCount === 0
       ? t('noPools')
-      : nearlyFull.length > 0
-        ? t('poolsNearlyFull', { n: nearlyFull.length, name: nearlyFull[0]?.name ?? '' })
+      : firstFull
+        ? t('poolsNearlyFull', { n: fullIpRows.length + full.total, name: firstFull.name })
         : t('poolsHaveRoom')
   return (
     <SummaryPage
@@ -75,7 +91,7 @@ export function PoolsPage({ subpath }: PageProps): ReactNode {
             {t('newPool')}
           </Button>
         )}
-        {numberPools.length > 0 && (
+        {numberPoolCount > 0 && (
           <Button
             component="a"
             variant="default"
@@ -86,10 +102,13 @@ export function PoolsPage({ subpath }: PageProps): ReactNode {
             {t('download')}
           </Button>
         )}
+        {(poolCount > PAGE_SIZE || filter) && <ListFilter value={filter} onChange={setFilter} />}
       </div>
+      {q && rows.length === 0 && <p className="quiet">{t('nothingMatches', { filter })}</p>}
       {rows.length > 0 && (
         <List label={t('pools')} rows={rows} columns={columns()} keyOf={({ to }) => to} />
       )}
+      {moreButton}
     </SummaryPage>
   )
 }
@@ -129,8 +148,6 @@ export function rangeOf({
   const range = `${range_start}–${range_end}`
   return adminValue && (kind === 'rt' || kind === 'rd') ? `${adminValue}:${range}` : range
 }
-
-const isNearlyFull = ({ free, total }: Row): boolean => free <= total * (1 - NEARLY_FULL_RATIO)
 
 /** Returns "<1 %" rather than rounding a non-zero percentage down to 0. */
 function percentOf(part: number, total: number): string {

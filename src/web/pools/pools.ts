@@ -3,6 +3,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
@@ -48,6 +49,11 @@ export const kindNames = {
 } as const
 
 export const poolsKey = liveQueryKey('pools')
+for (const list of ['number', 'vlans'])
+  refreshWhen(
+    [...poolsKey, list],
+    change => !isAddressChange(change) && !isDnsChange(change) && 'by-size',
+  )
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: poolsKey })
 
 export type PoolRef = { readonly family: 'ip' | 'number'; readonly name: string }

@@ -1,12 +1,12 @@
-import { Button, TextInput } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import {
+  grantsKey,
   holderText,
   levelNames,
   limitsText,
   revokeGrant,
   scopeText,
-  useGrants,
 } from '../access/grants'
 import { useSession } from '../api/session'
 import type { Grant } from '../api/types'
@@ -16,24 +16,38 @@ import { Loading } from '../look/Loading'
 import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
+import { ListFilter } from '../parts/ListFilter'
 import { SummaryPage } from '../parts/Page'
+import { hasWords, useSearchText } from '../parts/search-text'
+import { PAGE_SIZE, usePagedList } from '../parts/usePagedList'
 import { useTruncated } from '../parts/useTruncated'
 import { NewGrant } from './NewGrant'
 import type { SectionProps } from './SettingsPage'
 
-const SHOWN_MAX = 300
+function useGrantPages(q?: string) {
+  return usePagedList(
+    grantsKey,
+    { path: '/api/v1/grants', query: { q, count: true } },
+    { staleTime: 0 },
+  )
+}
 
 export function Grants({ selectedId, sections }: SectionProps): ReactNode {
-  const grants = useGrants()
   const isOpen = useSession()?.open
   const [filter, setFilter] = useState('')
-  const found = (grants ?? []).filter(grant =>
-    `${holderText(grant)} ${scopeText(grant.scope)}`
-      .toLowerCase()
-      .includes(filter.trim().toLowerCase()),
+  const all = useGrantPages().pages?.[0]
+  // A list that fits on one page is filtered here, where the translated words are known.
+  const isShort = all?.next === null
+  const q = useSearchText(filter)
+  const { pages, moreButton } = useGrantPages(isShort ? undefined : q)
+  const grants = pages?.flatMap(({ rows, isWhole }) =>
+    isShort || isWhole
+      ? rows.filter(grant => hasWords([holderText(grant), scopeText(grant.scope)], filter))
+      : rows,
   )
-  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
-  const n = grants?.length ?? 0
+  const found = grants ?? []
+  const [shown, showAllButton] = useTruncated(found, pages?.[0]?.isWhole ? PAGE_SIZE : Infinity)
+  const n = all?.total || (all?.rows.length ?? 0)
   return (
     <SummaryPage
       title={t('grants')}
@@ -46,21 +60,14 @@ export function Grants({ selectedId, sections }: SectionProps): ReactNode {
         <Button leftSection={<Icon name="plus" />} onClick={() => navigate('settings/grants/new')}>
           {t('newGrant')}
         </Button>
-        {n > 0 && (
-          <TextInput
-            aria-label={t('filter')}
-            placeholder={t('filter')}
-            value={filter}
-            onChange={event => setFilter(event.currentTarget.value)}
-          />
-        )}
+        {n > 0 && <ListFilter value={filter} onChange={setFilter} />}
       </div>
       {!grants && <Loading />}
       {n > 0 && found.length === 0 && <p className="quiet">{t('nothingMatches', { filter })}</p>}
       {found.length > 0 && (
         <List label={t('grants')} rows={shown} columns={columns()} keyOf={({ id }) => id} />
       )}
-      {showAllButton}
+      {showAllButton ?? moreButton}
     </SummaryPage>
   )
 }

@@ -5,7 +5,8 @@ import { Button, Menu } from '@mantine/core'
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query'
 import { type ReactNode, useEffect, useMemo } from 'react'
 import { callPage } from '../api/call'
-import { linkTo, type Query, type Read, withoutEmpty } from '../api/request'
+import { refreshWhen } from '../api/refresh-rules'
+import { linkTo, type Read, withoutEmpty } from '../api/request'
 import { useSession } from '../api/session'
 import { Icon } from '../look/Icon'
 import { t } from '../look/i18n'
@@ -19,11 +20,15 @@ import { CopyListUrl } from './CopyListUrl'
 import { allColumns, type Column, type Row, shownNames } from './columns'
 import { Filters } from './Filters'
 import { Rows } from './Rows'
+import { type LoadedPages, type Question, urgencyForTable } from './table-changes'
 import { changeView, filterNames, useView, type View } from './view'
 
-const PAGE_SIZE = 200
+const PAGE_SIZE = 100
 
-type Question = Query<'GET', '/api/v1/addresses'>
+const tableKey = liveQueryKey('table')
+refreshWhen<LoadedPages>(tableKey, (change, pages, key) =>
+  urgencyForTable(change, pages, key.at(-1) as Question),
+)
 
 export function TablePage(): ReactNode {
   const view = useView()
@@ -36,7 +41,7 @@ export function TablePage(): ReactNode {
   }
   const questionKey = JSON.stringify(question)
   const list = useInfiniteQuery({
-    queryKey: liveQueryKey('table', questionKey),
+    queryKey: [...tableKey, question],
     queryFn: async ({ pageParam, signal }) => {
       const { rows: body, next } = await callPage(pageParam, { signal })
       return { ...body, next }
@@ -52,7 +57,14 @@ export function TablePage(): ReactNode {
   }, [list.data])
   // biome-ignore lint/correctness/useExhaustiveDependencies: rows that another view hides must not stay selected
   useEffect(clearSelection, [questionKey])
-  const total = list.data?.pages[0]?.total
+  // A change beyond the loaded rows alters only the total, so the total of a long table has a query of its own.
+  const counted = useData(
+    liveQueryKey('table total', question),
+    { path: '/api/v1/addresses', query: { ...question, limit: 1 } },
+    list.hasNextPage,
+  )
+  const isComplete = list.data && !list.hasNextPage && !list.isPlaceholderData
+  const total = isComplete ? rows.length : (counted ?? list.data?.pages[0])?.total
   const fieldNames = useFieldNames(rows, view)
   const columns = allColumns(rows, fieldNames, useSeenCounts() ?? [])
   const shown = columns.filter(({ name }) => shownNames(chosen).includes(name))

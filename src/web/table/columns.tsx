@@ -6,7 +6,7 @@ import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { parseAddress } from '../networks/cidr'
 import { LabelText } from '../networks/LabelText'
-import { useNetworkTree } from '../networks/tree-query'
+import { useNetwork } from '../networks/tree-query'
 import { PREFIX } from '../parts/customValues'
 import type { Counts } from '../seen/sightings'
 import { VerdictAt } from '../seen/Verdicts'
@@ -58,7 +58,7 @@ function networkCell({ network }: Row): ReactNode {
 }
 
 function VerdictCell({ row }: { readonly row: Row }): ReactNode {
-  const network = useNetworkTree()?.byId.get(row.network_id ?? '')?.network
+  const network = useNetwork(row.network_id)
   return <VerdictAt network={network} address={parseAddress(row.ip)?.value ?? 0n} />
 }
 

@@ -1,12 +1,15 @@
 import { type ReactNode, useState } from 'react'
-import { useMayChange } from '../api/rights'
+import { may, useMayChange } from '../api/rights'
+import { useSession } from '../api/session'
 import { t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { ChoiceSearch } from '../parts/ChoiceSearch'
 import { Confirm } from '../parts/Confirm'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { HolderSection } from '../parts/Holders'
 import { Panel } from '../parts/Page'
-import type { NumberPool } from '../pools/pools'
+import { useSearchText } from '../parts/search-text'
+import { useNumberPools } from '../pools/useNumberPools'
 import { NetworkLinks } from './NetworkLinks'
 import { changeVlan, releaseConsequence, releaseVlan, takeVlan, titleOf, type Vlan } from './vlans'
 
@@ -61,15 +64,24 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
   )
 }
 
-type NewProps = { readonly pools: readonly NumberPool[]; readonly onClose: () => void }
+type NewProps = { readonly onClose: () => void }
 
 /** Takes the pool's next free number, or the one that is typed. */
-export function NewVlan({ pools, onClose }: NewProps): ReactNode {
-  const [poolName, setPoolName] = useState((pools.find(each => each.next_free) ?? pools[0])?.name)
+export function NewVlan({ onClose }: NewProps): ReactNode {
+  const session = useSession()
+  const [text, setText] = useState('')
+  const found = useNumberPools({ kind: 'vlan', may_allocate: true, q: useSearchText(text) })
+  const pools = found.pools?.filter(({ name }) => may(session, 'allocate', { pool: name })) ?? []
+  const [chosen, setPoolName] = useState<string>()
+  const poolName =
+    (pools.find(({ name }) => name === chosen) ?? pools.find(each => each.next_free) ?? pools[0])
+      ?.name ?? ''
+  // The preset must not move to another pool because somebody else takes this pool's last number.
+  if (poolName !== '' && poolName !== chosen) setPoolName(poolName)
   const [value, setValue] = useState('')
   const next = pools.find(({ name }) => name === poolName)?.next_free
   const shown = value || next
-  if (poolName === undefined) return null
+  if (!found.pools) return null
   return (
     <Panel title={t('vlanNew')} onClose={onClose}>
       <Form
@@ -83,6 +95,15 @@ export function NewVlan({ pools, onClose }: NewProps): ReactNode {
         <SelectField
           label={t('vlanPool')}
           value={poolName}
+          required
+          search={
+            <ChoiceSearch
+              text={text}
+              onChange={setText}
+              shown={found.pools.length}
+              total={found.total}
+            />
+          }
           onChange={setPoolName}
           options={pools.map(({ name, range_start: first, range_end: last }) => [
             name,

@@ -1,7 +1,7 @@
 // The VLANs of all pools with their networks, and the numbers that networks use without naming a VLAN.
 import './vlans.css'
 import { Button, TextInput } from '@mantine/core'
-import { type ReactNode, useMemo } from 'react'
+import type { ReactNode } from 'react'
 import { may } from '../api/rights'
 import { useHasPermission, useSession } from '../api/session'
 import type { Api } from '../api/types'
@@ -13,50 +13,72 @@ import { navigate, type PageProps, useQueryParam } from '../look/route'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
 import { SummaryPage } from '../parts/Page'
-import { useData } from '../parts/useData'
+import { useSearchText } from '../parts/search-text'
+import { useData, usePart } from '../parts/useData'
+import { PAGE_SIZE, usePagedList } from '../parts/usePagedList'
 import { useTruncated } from '../parts/useTruncated'
 import { NetworkLinks } from './NetworkLinks'
 import { NewVlan, VlanPanel } from './VlanPanel'
-import { matches, rowsOf, type VlanRow, vlansKey } from './vlans'
-
-const SHOWN_MAX = 300
+import { matches, rowsOf, totalsKey, type VlanRow, vlansKey } from './vlans'
 
 /** @param props.subpath selects the panel: a VLAN's id, or `new` */
 export function VlansPage({ subpath }: PageProps): ReactNode {
-  const [session, mayAddPool] = [useSession(), useHasPermission('update')]
+  const mayAddPool = useHasPermission('update')
   const [filter, setFilter] = useQueryParam('q')
-  const answer = useData(vlansKey, { path: '/api/v1/vlans' })
-  const pools = useData([...vlansKey, 'pools'], {
-    path: '/api/v1/number-pools',
-    query: { kind: 'vlan' },
+  const path = '/api/v1/vlans'
+  const { pages, moreButton } = usePagedList(vlansKey, {
+    path,
+    query: { q: useSearchText(filter) },
   })
-  const rows = useMemo(() => (answer ? rowsOf(answer) : []), [answer])
-  const found = useMemo(() => rows.filter(row => matches(row, filter)), [rows, filter])
-  const [shown, showAllButton] = useTruncated(found, SHOWN_MAX)
-  if (!answer || !pools) return <Loading />
+  const counted = usePart(totalsKey, { path, query: { limit: 1, totals: true } })
+  const named = usePart(
+    vlansKey,
+    { path, query: { id: subpath } },
+    subpath !== '' && subpath !== 'new',
+  )
+  const anyPool = useData([...vlansKey, 'any pool'], {
+    path: '/api/v1/number-pools',
+    query: { kind: 'vlan', limit: 1 },
+  })
+  const session = useSession()
+  const ownPools = usePart(vlansKey, {
+    path: '/api/v1/number-pools',
+    query: { kind: 'vlan', may_allocate: true, limit: 1 },
+  })
+  const mayAdd = ownPools?.some(
+    ({ kind, name }) => kind === 'vlan' && may(session, 'allocate', { pool: name }),
+  )
+  const rows = pages?.flatMap(page => rowsOf(page.rows)) ?? []
+  const found = rows.filter(row => matches(row, filter))
+  const [shown, showAllButton] = useTruncated(found, pages?.[0]?.isWhole ? PAGE_SIZE : Infinity)
+  if (!pages || !counted || !anyPool || !ownPools) return <Loading />
+  const totals = counted.totals ?? {
+    vlans: counted.vlans.length,
+    bare_numbers: counted.bare_numbers.length,
+  }
+  const hasRows = totals.vlans + totals.bare_numbers > 0
   const urlOf = (id: string): string =>
     `vlans${id && `/${id}`}${filter && `?${new URLSearchParams({ q: filter })}`}`
   const close = (): void => navigate(urlOf(''))
-  const ownPools = pools.filter(({ name }) => may(session, 'allocate', { pool: name }))
-  const selected = answer.vlans.find(({ id }) => id === subpath)
+  const selected = named?.vlans.find(({ id }) => id === subpath)
   const panel =
     subpath === 'new' ? (
-      ownPools.length > 0 && <NewVlan pools={ownPools} onClose={close} />
+      mayAdd && <NewVlan onClose={close} />
     ) : selected ? (
       <VlanPanel key={subpath} vlan={selected} onClose={close} />
     ) : (
-      subpath !== '' && <MissingPanel list={urlOf('')} />
+      named && <MissingPanel list={urlOf('')} />
     )
   return (
-    <SummaryPage title={t('vlansTab')} headline={headlineOf(answer)} panel={panel}>
-      {pools.length === 0 && (
+    <SummaryPage title={t('vlansTab')} headline={headlineOf(totals)} panel={panel}>
+      {anyPool.length === 0 && (
         <p className="way">
           <span className="quiet">{t('vlansNeedPool')}</span>
           {mayAddPool && <Link to="pools/new?kind=vlan">{t('newPool')}</Link>}
         </p>
       )}
       <div className="bar">
-        {rows.length > 0 && (
+        {hasRows && (
           <TextInput
             className="vlans-filter"
             aria-label={t('filter')}
@@ -65,7 +87,7 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
             onChange={event => setFilter(event.currentTarget.value)}
           />
         )}
-        {ownPools.length > 0 && (
+        {mayAdd && (
           <Button leftSection={<Icon name="plus" />} onClick={() => navigate(urlOf('new'))}>
             {t('vlanNew')}
           </Button>
@@ -77,19 +99,19 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
           rows={shown}
           columns={columnsFor(urlOf)}
           keyOf={({ vlan, value }) => vlan?.id ?? value}
-          isSelected={({ vlan }) => vlan === selected}
+          isSelected={({ vlan }) => vlan?.id === subpath}
         />
       ) : (
-        rows.length > 0 && <p className="quiet">{t('nothingMatches', { filter })}</p>
+        hasRows && <p className="quiet">{t('nothingMatches', { filter })}</p>
       )}
-      {showAllButton}
+      {showAllButton ?? moreButton}
     </SummaryPage>
   )
 }
 
-function headlineOf({ vlans, bare_numbers: bare }: Api.Vlans): string {
-  const named = vlans.length > 0 ? t('vlansSentence', { n: vlans.length }) : t('vlansNone')
-  return bare.length > 0 ? `${named} ${t('vlansBareSentence', { n: bare.length })}` : named
+function headlineOf({ vlans, bare_numbers: bare }: NonNullable<Api.Vlans['totals']>): string {
+  const named = vlans > 0 ? t('vlansSentence', { n: vlans }) : t('vlansNone')
+  return bare > 0 ? `${named} ${t('vlansBareSentence', { n: bare })}` : named
 }
 
 const columnsFor = (urlOf: (id: string) => string): Column<VlanRow>[] => [

@@ -1,10 +1,12 @@
 // The rows of the page of VLANs, and the calls that change them.
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showNotice } from '../look/Notice'
 import { normalizeForSearch } from '../look/normalize'
+import { PAGE_SIZE } from '../parts/usePagedList'
 import { poolsKey } from '../pools/pools'
 
 export type Vlan = Api.NumberClaim
@@ -18,6 +20,12 @@ export type VlanRow = {
 }
 
 export const vlansKey = [...poolsKey, 'vlans']
+export const totalsKey = [...poolsKey, 'vlan totals']
+// Counting has a small answer, but makes the node read every VLAN.
+refreshWhen<Api.Vlans>(totalsKey, (change, { totals }) => {
+  if (isAddressChange(change) || isDnsChange(change)) return false
+  return totals && totals.vlans <= PAGE_SIZE ? 'now' : 'soon'
+})
 const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: poolsKey })
 
 /** By number; a bare number follows the VLANs that have it. */

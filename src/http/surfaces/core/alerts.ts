@@ -74,6 +74,7 @@ const listAlerts = defineRoute({
     cidr: Type.Optional(
       Type.String({ maxLength: 64, description: 'Only alerts about what overlaps this CIDR.' }),
     ),
+    kind: Type.Optional(enumSchemaOf(alertKinds)),
     ...alertFilters,
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
@@ -88,7 +89,7 @@ const listAlerts = defineRoute({
     const found: Alert[] = []
     const alerts = reads.alerts({ open: status === 'open' })
     await visitInSlices(call.access, alerts, alert => {
-      if (alert === null) return
+      if (alert === null || alert.kind !== (query.kind ?? alert.kind)) return
       if (!matchesAlertFilters(alert, query) || (vrfId !== null && alert.vrfId !== vrfId)) return
       if (cidr === null || overlapsCidr(alert.subject, cidr)) found.push(alert)
     })

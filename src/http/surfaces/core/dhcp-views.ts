@@ -27,6 +27,7 @@ type Context = {
   readonly serving: Serving
   readonly use: ScopeUse
   readonly tightest: ReturnType<typeof tightestUse>
+  readonly omitted?: number
 }
 
 const oneOf = (words: readonly string[], description: string) =>
@@ -135,6 +136,12 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
   fill_free: [
     figure('The addresses that are left for those clients.'),
     (_, { tightest }) => tightest.free,
+  ],
+  omitted: [
+    Type.Optional(
+      figure('In a list with per_state: how many further scopes in this state are left out.'),
+    ),
+    (_, { omitted }) => omitted || undefined,
   ],
 })
 

@@ -19,13 +19,7 @@ import {
   scopeFrom,
   storedBoot,
 } from '../../../lib/index.js'
-import {
-  planAndRetry,
-  Refused,
-  type TakenWire,
-  visitInSlices,
-  wiresToTakeOver,
-} from '../../../service/index.js'
+import { planAndRetry, Refused, type TakenWire, wiresToTakeOver } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -35,6 +29,7 @@ import { type Answer, defineRoute, type Route } from '../../route.js'
 import { listDhcpDecisions } from './dhcp-decisions.js'
 import { explainDhcpClient } from './dhcp-explain.js'
 import { AddressPageQuery, answerAddressPage } from './dhcp-pages.js'
+import { listDhcpScopes } from './dhcp-scope-list.js'
 import { DhcpChanges, DhcpSettings, givenSettings } from './dhcp-settings.js'
 import {
   previewNetworkTakeOver,
@@ -185,32 +180,6 @@ const listDhcpLeases = defineRoute({
       isWanted: isDhcpLease,
       render: lease => views.Allocation.toJson(lease, call.view.reads),
     })
-  },
-})
-
-const listDhcpScopes = defineRoute({
-  method: 'GET',
-  paths: ['/api/v1/dhcp/scopes'],
-  id: 'listDhcpScopes',
-  tag,
-  summary: 'List the DHCP scopes',
-  permission: 'read',
-  scoped: true,
-  reads: true,
-  answers: { 200: { description: 'The fullest first.', schema: listOf(DhcpScope.schema) } },
-  handle: async call => {
-    const { reads } = call.view
-    const listed: { readonly json: string; readonly freeShare: number }[] = []
-    await visitInSlices(call.access, reads.plan.scopes(), network => {
-      const scope = dhcpOf(network)
-      if (scope === null) return
-      const context = scopeContext(call, network)
-      const { size, free } = context.tightest
-      const json = DhcpScope.toJson(scope, context)
-      listed.push({ json, freeShare: size === 0 ? 1 : free / size })
-    })
-    listed.sort((a, b) => a.freeShare - b.freeShare)
-    return { status: 200, body: `[${listed.map(({ json }) => json).join()}]` }
   },
 })
 

@@ -9,13 +9,15 @@ import {
   roles,
   type Scope,
 } from '../../../ledger/index.js'
-import { expectResult } from '../../../service/index.js'
+import { expectResult, visitInSlices } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { enumSchemaOf, listOf, noExtraFields, prefixLength } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { submit, submitOrReplay } from '../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../lists/lists.js'
+import { searchableText, searchParameter, searchWords } from '../../lists/text-search.js'
+import { countParameter, withTotal } from '../../lists/total-count.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { formatId, notFound, requireId } from '../../request/ids.js'
 import { defineRoute, type Route } from '../../route.js'
@@ -101,9 +103,12 @@ const listGrants = defineRoute({
     team: Type.Optional(nameSchema),
     ...scopeFields,
     ...pageParameters(PAGE_LIMIT_MAX),
+    q: searchParameter('Every word must occur in the user, team, VRF, CIDR, pool or zone.'),
+    count: countParameter,
   }),
+  sends: ['X-Total-Count'],
   answers: { 200: { description: 'Grants.', schema: listOf(GrantView.schema) } },
-  handle: (call, { query }) => {
+  handle: async (call, { query }) => {
     const { userId, teamId } = holderOf(call, query)
     const scope = scopeOfQuery(call, query)
     const grants = call.view.reads
@@ -112,13 +117,31 @@ const listGrants = defineRoute({
       .filter(grant => userId === null || grant.userId === userId)
       .filter(grant => teamId === null || grant.teamId === teamId)
       .filter(grant => scope === null || bearsOn(grant, scope))
-    return answerList(
+    const found =
+      query.q === undefined ? grants : await grantsWithWords(call, grants, searchWords(query.q))
+    const answer = await answerList(
       call,
       query,
-      inMemoryList(grants, grant => GrantView.toJson(grant, call)),
+      inMemoryList(found, grant => GrantView.toJson(grant, call)),
     )
+    return query.count ? withTotal(answer, found.length) : answer
   },
 })
+
+async function grantsWithWords(
+  call: Call,
+  grants: readonly Grant[],
+  words: readonly string[],
+): Promise<Grant[]> {
+  const found: Grant[] = []
+  await visitInSlices(call.access, grants, grant => {
+    const { user, team, scope } = GrantView.toObject(grant, call)
+    const names = Object.entries({ user, team, ...(scope as object) }).filter(([, name]) => name)
+    const text = searchableText(names.map(entry => entry.join(' ')))
+    if (words.every(word => text.includes(word))) found.push(grant)
+  })
+  return found
+}
 
 const createGrant = defineRoute({
   ...common,

@@ -1,15 +1,18 @@
 // /api/v1/number-pools: pools of route targets, route distinguishers, VLAN ids and AS numbers.
 
-import { Type } from '@sinclair/typebox'
+import { type Static, Type } from '@sinclair/typebox'
 import type { NumberKind, NumberPool } from '../../../ledger/index.js'
 import { omitUndefined } from '../../../lib/index.js'
-import { expectResult, poolsOfSite, type ResultOf } from '../../../service/index.js'
+import { expectResult, poolsOfSite, type ResultOf, visitInSlices } from '../../../service/index.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { createNumberPoolCommand } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../lists/lists.js'
+import { searchableText, searchParameter, searchWords } from '../../lists/text-search.js'
+import { countParameter, withTotal } from '../../lists/total-count.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
+import { formatId } from '../../request/ids.js'
 import { poolNameOf, poolNotFound, poolPath } from '../../request/pool-names.js'
 import { ifMatchRevision } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
@@ -20,6 +23,45 @@ export const NUMBER_POOLS_DOCS_TAG = 'Number pools'
 export const NUMBER_POOLS_PATH = '/api/v1/number-pools'
 
 const everyKind: readonly NumberKind[] = ['rt', 'rd', 'vlan', 'asn']
+
+const NEARLY_FULL_RATIO = 0.85
+
+const PoolSearch = Type.Object({
+  q: searchParameter('Every word must occur in the name or description.'),
+  nearly_full: Type.Optional(
+    Type.Boolean({ description: 'true: only pools that are at least 85 % full.' }),
+  ),
+  may_allocate: Type.Optional(
+    Type.Boolean({ description: 'true: only pools in which you may allocate.' }),
+  ),
+  ids: Type.Optional(
+    Type.String({
+      maxLength: 4096,
+      description: 'Only the pools with these ids, comma-separated.',
+    }),
+  ),
+  count: countParameter,
+})
+
+async function searchPools(
+  call: Call,
+  pools: Iterable<NumberPool>,
+  query: Static<typeof PoolSearch>,
+): Promise<NumberPool[]> {
+  const words = searchWords(query.q)
+  const ids = query.ids?.split(',')
+  const found: NumberPool[] = []
+  await visitInSlices(call.access, pools, pool => {
+    if (ids && !ids.includes(String(formatId.pool('number', pool.id)))) return
+    if (!words.every(word => searchableText([pool.name, pool.description]).includes(word))) return
+    if (query.may_allocate && call.access.rights?.allows('allocate', { poolId: pool.id }) === false)
+      return
+    const figures = query.nearly_full ? call.view.reads.numberFigures(pool.id) : null
+    if (figures === null || figures.available <= figures.total * (1 - NEARLY_FULL_RATIO))
+      found.push(pool)
+  })
+  return found.sort((a, b) => a.id - b.id)
+}
 
 const listPools = defineRoute({
   method: 'GET',
@@ -38,9 +80,11 @@ const listPools = defineRoute({
         "Only the site's pools: those with its tag, name or layer-2 domain, or else those whose VLANs its networks use.",
     },
     ...pageParameters(PAGE_LIMIT_MAX),
+    ...PoolSearch.properties,
   }),
+  sends: ['X-Total-Count'],
   answers: { 200: { description: 'Pools.', schema: listOf(schemas.NumberPool.schema) } },
-  handle: (call, { query }) => {
+  handle: async (call, { query }) => {
     const { reads, scans } = call.view
     const kinds = query.kind === undefined ? everyKind : [query.kind]
     const render = (pool: NumberPool) => {
@@ -50,6 +94,12 @@ const listPools = defineRoute({
       )
     }
     const [site] = wantedLabelsOf(query, reads)
+    if (Object.keys(PoolSearch.properties).some(name => name in query)) {
+      const pools =
+        site === undefined ? reads.plan.numberPools(kinds) : poolsOfSite(site, kinds, reads)
+      const found = await searchPools(call, pools, query)
+      return withTotal(await answerList(call, query, inMemoryList(found, render)), found.length)
+    }
     if (site !== undefined)
       return answerList(call, query, inMemoryList(poolsOfSite(site, kinds, reads), render))
     return answerList(call, query, {
