@@ -1,7 +1,7 @@
 // ipam release and list, and how commands describe an allocation.
 
 import { Command, Option } from 'commander'
-import type { Api, ApiRequest, Client } from '../../client/index.js'
+import { type Api, type ApiRequest, type Client, UnreachableError } from '../../client/index.js'
 import { nullIfUnsupported } from '../api.js'
 import { type BothOptions, takeOneOrBoth, withBothOption } from '../both-families.js'
 import {
@@ -259,7 +259,12 @@ async function readNarrowed(
   // These filters search the current allocations of the whole plan, which costs more than reading one network.
   const isPlanWide = query.ip === undefined && !query.network_id && !query.all
   if (!isPlanWide || !Object.values(filters).some(Boolean)) return read({})
-  return (await read(filters).catch(nullIfUnsupported)) ?? read({})
+  const narrowed = await read(filters).catch(error => {
+    // Without its search index, a busy node may scan in silence for too long. The whole list arrives steadily.
+    const isTooSlow = error instanceof UnreachableError && error.timedOut
+    return isTooSlow ? null : nullIfUnsupported(error)
+  })
+  return narrowed ?? read({})
 }
 
 /** Keeps the rows that lie in a network of the VRF. @throws RefusedError if there is no such VRF */
