@@ -91,7 +91,11 @@ export const listNetworks = defineRoute({
       idOf: network => network.id,
       render,
       page: page => reads.networkPage(vrf.id, page),
-      scan: signal => scans.networks(vrf.id, signal),
+      // Batches that have already arrived would otherwise be rendered without a pause.
+      async *scan(signal) {
+        for await (const batch of scans.networks(vrf.id, signal))
+          yield* inMemoryList(batch, render).scan(signal)
+      },
     })
   },
 })
