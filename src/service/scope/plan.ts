@@ -65,6 +65,8 @@ export function scopedPlan(sight: Sight): PlanReads {
       if (network === null || sight.showsNetwork(network)) return plan.rangesOf(id, within, limit)
       return rangesOutside(sight, network, within).slice(0, limit)
     },
+    // A confined caller's ranges are found through the visible networks.
+    allRanges: closed(sight),
     rangeAt: (vrfId, address) => useOf(vrfId, address).range,
     rangeFullness: id => rangeIfShown(plan.range(id)) && plan.rangeFullness(id),
     freeInRange: (id, from) => (rangeIfShown(plan.range(id)) ? plan.freeInRange(id, from) : []),

@@ -69,20 +69,14 @@ export class ChangeSearch {
     if (newest === undefined || oldest === undefined) return NO_RESULTS
     if (conditions.some(({ arms }) => arms.length === 0)) return NO_RESULTS
     const all = { from: oldest.from, before: newest.before }
-    const counted = conditions.map(condition => ({
-      condition,
-      rows: this.#countUpTo(condition, all),
-    }))
-    const [mostSelective] = counted.sort((a, b) => a.rows - b.rows)
+    const driver = this.#mostSelective(conditions, all)
     const { skip, limit, fromMs, beforeMs, scope } = query
     const isUnfiltered =
       conditions.length === 0 && fromMs === null && beforeMs === null && !scope && !query.olderThan
     const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
-    const others = counted.slice(1).map(({ condition }) => condition.check)
+    const others = conditions.filter(other => other !== driver).map(({ check }) => check)
     if (scope !== undefined) others.push(sql('is_shown(a.position)'))
-    const streams = ranges.map(range =>
-      this.#stream(mostSelective?.condition ?? null, others, range),
-    )
+    const streams = ranges.map(range => this.#stream(driver, others, range))
     return findIds(streams, page, tick) ?? NO_RESULTS
   }
 
@@ -225,9 +219,26 @@ export class ChangeSearch {
     return placesCondition(arms)
   }
 
-  #countUpTo({ arms }: Condition, { from, before }: Range): number {
+  /**
+   * Counts the conditions from last to first, because those on addresses and scopes come last and usually match the
+   * fewest rows. Each further count stops once it exceeds the lowest so far.
+   */
+  #mostSelective(conditions: readonly Condition[], range: Range): Condition | null {
+    if (conditions.length <= 1) return conditions[0] ?? null
+    let best: Condition | null = null
+    let fewest = Number.POSITIVE_INFINITY
+    for (const condition of conditions.toReversed()) {
+      const rows = this.#countUpTo(condition, range, Math.min(fewest, ESTIMATE_MAX))
+      if (rows > fewest) continue
+      best = condition
+      fewest = rows
+    }
+    return best
+  }
+
+  #countUpTo({ arms }: Condition, { from, before }: Range, max: number): number {
     const text = arms
-      .map(arm => `SELECT * FROM (${inPositionRange(arm)} LIMIT ${ESTIMATE_MAX + 1})`)
+      .map(arm => `SELECT * FROM (${inPositionRange(arm)} LIMIT ${max + 1})`)
       .join(' UNION ALL ')
     const values = arms.flatMap(arm => [...arm.values, from, before])
     const statement = this.#db.prepare(`SELECT count(*) FROM (${text})`).pluck()

@@ -78,12 +78,25 @@ const listRanges = defineRoute({
   }),
   answers: { 200: { description: 'Ranges, oldest first.', schema: listOf(Range.schema) } },
   handle: async (call, { query }) => {
-    const found = await findRanges(call, vrfsNamed(call, query.vrf), query)
-    const ranges = found.filter(({ name }) => name === (query.name ?? name))
-    ranges.sort((a, b) => a.id - b.id)
+    const vrfs = vrfsNamed(call, query.vrf)
+    const vrfIds = new Set(vrfs.map(({ id }) => id))
+    const matches = ({ vrfId, name }: Row) => vrfIds.has(vrfId) && name === (query.name ?? name)
+    const isNarrowed =
+      call.access.sight !== null || query.network_id !== undefined || query.ip !== undefined
+    const candidates = isNarrowed
+      ? (await findRanges(call, vrfs, query)).sort((a, b) => a.id - b.id)
+      : call.view.reads.plan.allRanges()
     return answerList(call, query, {
-      page: ({ afterId, limit }) => ranges.filter(({ id }) => id > afterId).slice(0, limit),
+      page: ({ afterId, limit }) => {
+        const rows: Row[] = []
+        for (const range of candidates) {
+          if (range.id > afterId && matches(range)) rows.push(range)
+          if (rows.length === limit) break
+        }
+        return rows
+      },
       scan: async function* () {
+        const ranges = candidates.filter(matches)
         for (let start = 0; start < ranges.length; start += PAGE_LIMIT_MAX)
           yield ranges.slice(start, start + PAGE_LIMIT_MAX)
       },

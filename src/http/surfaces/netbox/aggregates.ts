@@ -2,6 +2,7 @@
 // as a prefix. If the prefix existed before the aggregate, deleting the aggregate only removes that tag.
 
 import {
+  ANY_NETWORK,
   type Cidr,
   type Command,
   DEFAULT_VRF_ID,
@@ -52,10 +53,8 @@ export const aggregateKind = defineKind({
   },
   find: findAggregate,
   defaultSortKey: network => cidrSortKey(network.vrfId, network),
-  all: function* ({ reads }) {
-    for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID))
-      if (isAggregate(network)) yield network
-  },
+  all: ({ reads }) =>
+    reads.plan.networksMatching({ ...ANY_NETWORK, tags: ['rir'] }).filter(isAggregate),
   common: ({ description, tags, subnet, createdMs, updatedMs, ...cidr }) => ({
     display: formatCidr(cidr),
     description,

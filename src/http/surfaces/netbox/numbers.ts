@@ -14,12 +14,13 @@ import {
   isMarkedHidden,
   type StoredFieldDefaults,
 } from '../../../lib/index.js'
-import { allPages, expectResult } from '../../../service/index.js'
+import { allPages, expectResult, visitInSlices } from '../../../service/index.js'
 import { type Context, isUpgraded } from './context.js'
 import { changedDetails, storedFieldValues, userDetails } from './details.js'
 import { type FieldErrors, notFound, WrongFields } from './errors.js'
 import type { FieldTable } from './fields.js'
 import type { FilterTable } from './filters.js'
+import type { Page, Window } from './lists.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 import type { ListQuery } from './query.js'
 import { referenceFilters } from './tag-references.js'
@@ -87,6 +88,8 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
       ...referenceFilters<PooledNumber>(['tenant', 'site', 'role', 'rir'], tagsOf),
       ...objects.filters,
     },
+    page: async (filters, window, context) =>
+      filters.size === 0 ? unfilteredPage(kind, window, context) : null,
     find: (id, context) => numberWithId(id, kind, context),
     defaultSortKey: ({ pool }) => pool.id,
     all: objects.all ?? (context => numbersOf(kind, context)),
@@ -205,6 +208,40 @@ export function numberWithId(id: number, kind: NumberKind, context: Context): Po
 
 export function* numbersOf(kind: NumberKind, context: Context): Generator<PooledNumber> {
   for (const pool of poolsOf(kind, context)) yield* numbersIn(pool, context)
+}
+
+/** Takes the total from the pools' counters, and reads only the pools that the page touches. */
+async function unfilteredPage(
+  kind: NumberKind,
+  { after, skip, count }: Window,
+  context: Context,
+): Promise<Page<PooledNumber>> {
+  const [afterPoolId = 0, afterId = 0] = after?.map(Number) ?? []
+  const items: PooledNumber[] = []
+  let total = 0
+  let toSkip = skip
+  function* candidates(): Generator<PooledNumber | null> {
+    for (const pool of poolsOf(kind, context)) {
+      yield null
+      const size = context.reads.numberFigures(pool.id)?.allocated ?? 0
+      total += size
+      if (pool.id < afterPoolId || items.length === count) continue
+      if (size <= toSkip) {
+        toSkip -= size
+        continue
+      }
+      for (const item of numbersIn(pool, context)) {
+        if (items.length === count) break
+        yield pool.id > afterPoolId || item.id > afterId ? item : null
+      }
+    }
+  }
+  await visitInSlices(context.call.access, candidates(), item => {
+    if (item === null) return
+    if (toSkip > 0) toSkip -= 1
+    else items.push(item)
+  })
+  return { items, total }
 }
 
 export function* numbersIn(pool: NumberPool, { reads }: Context): Generator<PooledNumber> {

@@ -21,6 +21,11 @@ export class RangeView {
     return this.state().space.ranges.get(id)?.range ?? null
   }
 
+  /** The ranges of all VRFs, by id. */
+  allRanges(): readonly Range[] {
+    return this.state().space.ranges.inIdOrder()
+  }
+
   /** O(log n); outside every network, O(free intervals). null if there is no such range. */
   rangeFullness(id: number): Fullness | null {
     const place = this.state().space.ranges.get(id)

@@ -8,11 +8,20 @@ export type RangePlace = { readonly node: NetworkNode; readonly range: Range }
 
 export class RangeTable {
   readonly #byId = new Map<number, RangePlace>()
+  #inIdOrder: readonly Range[] | null = null
 
   constructor(private readonly undo: UndoList) {}
 
   get(id: number): RangePlace | null {
     return this.#byId.get(id) ?? null
+  }
+
+  /** Sorted on first use after a range has changed. */
+  inIdOrder(): readonly Range[] {
+    this.#inIdOrder ??= Array.from(this.#byId.values(), ({ range }) => range).sort(
+      (a, b) => a.id - b.id,
+    )
+    return this.#inIdOrder
   }
 
   /** Adds the range, or replaces the one with its id, which may be in another network. */
@@ -30,6 +39,7 @@ export class RangeTable {
   }
 
   #replace(old: RangePlace | null, place: RangePlace | null): void {
+    this.#inIdOrder = null
     if (old !== null) {
       this.#byId.delete(old.range.id)
       old.node.ranges?.remove(old.range)
