@@ -35,7 +35,7 @@ import { byFlag, byNumber, byPredicate, byText, type FilterTable } from './filte
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 import { networkQ } from './q-filter.js'
-import type { ListQuery } from './query.js'
+import { type ListQuery, requestedNumbers } from './query.js'
 import {
   presentReference,
   presentScope,
@@ -284,6 +284,11 @@ async function candidates(
   context: Context,
   listFilters: ListQuery['filters'],
 ): Promise<Iterable<Network | null>> {
+  const vlanIds = requestedNumbers(listFilters, 'vlan_id')
+  if (vlanIds !== null)
+    return vlanIds
+      .flatMap(id => context.reads.number(id) ?? [])
+      .flatMap(claim => context.reads.plan.networksInVlan(claim))
   const isLookup = listFilters.has('prefix') || listFilters.has('contains')
   const groups = isLookup ? [] : await requestedLabels(listFilters, context)
   const [rarest] = groups

@@ -151,3 +151,9 @@ export function listQuerySchema(filters: TProperties) {
 
 /** The field selection parameters, for the OpenAPI document. */
 export const selectionSchema = Type.Object(selectionParameters)
+
+/** The distinct values of a filter; null if it is absent, or if a value such as `null` is not a whole number. */
+export function requestedNumbers(filters: ListQuery['filters'], name: string): number[] | null {
+  const values = filters.get(name)
+  return values?.every(text => /^\d{1,9}$/.test(text)) ? [...new Set(values.map(Number))] : null
+}

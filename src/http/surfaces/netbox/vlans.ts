@@ -39,9 +39,10 @@ import {
   type PooledNumber,
   poolsOf,
   tagsOf,
+  toPooledNumber,
 } from './numbers.js'
 import { objectRoutes } from './object-routes.js'
-import type { ListQuery } from './query.js'
+import { type ListQuery, requestedNumbers } from './query.js'
 import {
   onlyMatch,
   parseReference,
@@ -222,7 +223,7 @@ function groupIdOf(pool: NumberPool): number | null {
   return isHiddenPool(pool) ? null : pool.id
 }
 
-/** Reads only the VLANs of the requested groups. Yields null for any other pool, so that the caller can pause. */
+/** Reads only the VLANs of the requested groups and VID. Yields null for any other pool, so that the caller can pause. */
 function* candidateVlans(
   context: Context,
   filters: ListQuery['filters'],
@@ -233,8 +234,13 @@ function* candidateVlans(
   }
   const byGroup = new Map([...filters].filter(([name]) => Object.hasOwn(table, name)))
   const isRequested = matcher(name => table[name], byGroup, context)
-  for (const pool of poolsOf('vlan', context))
-    yield* isRequested(pool) ? numbersIn(pool, context) : [null]
+  const [vid, ...otherVids] = requestedNumbers(filters, 'vid') ?? []
+  const vlansIn = (pool: NumberPool) => {
+    if (vid === undefined || otherVids.length > 0) return numbersIn(pool, context)
+    const claim = context.reads.numberAt(pool.id, vid)
+    return [claim && toPooledNumber(claim, pool)]
+  }
+  for (const pool of poolsOf('vlan', context)) yield* isRequested(pool) ? vlansIn(pool) : [null]
 }
 
 /** The group as a nested object in responses. */
