@@ -1,0 +1,72 @@
+// Measures every GET route in a small and a large company, and prints the measurements as JSON. An argument limits it
+// to the paths that match that regular expression.
+import type { Route } from '../../../src/http/route.js'
+import { systemClock } from '../../../src/raft/index.js'
+import { routes } from '../../http/recorded-answers-world.js'
+import { CALLERS, type Caller, CompanyServer } from './company-server.js'
+import { UNMEASURED } from './exceptions.js'
+import { type Cost, type Measurement, SITES } from './growth.js'
+import { countReads, watchCollections, watchSqlite } from './read-meter.js'
+import { type Request, requestsOf } from './requests.js'
+import { prepareSamples, type Samples } from './samples.js'
+
+type Company = { readonly server: CompanyServer; readonly samples: Samples }
+type Measured = Request & { readonly cost: Cost }
+
+async function openCompany(sites: number): Promise<Company> {
+  const server = await CompanyServer.open(sites)
+  return { server, samples: await prepareSamples(server) }
+}
+
+async function measureRoute(
+  { server, samples }: Company,
+  route: Route,
+  caller: Caller,
+): Promise<Measured[]> {
+  const requests = requestsOf(route, samples)
+  // The first request compiles schemas and statements, which is not counted.
+  const first = await server.send(caller, 'GET', requests[0]?.url ?? '')
+  if (caller === 'member' && first.status === 403) return []
+  if (first.next !== null) requests.push({ variant: 'next-page', url: first.next })
+  await server.writeElsewhere()
+  const measured: Measured[] = []
+  for (const request of requests) {
+    const { result, ...reads } = await countReads(() => server.send(caller, 'GET', request.url))
+    const { status, text } = result
+    measured.push({
+      ...request,
+      cost: { ...reads, status, bytes: text.length, error: status < 400 ? null : text },
+    })
+  }
+  return measured
+}
+
+// Some searches stop counting after a few milliseconds, which would make the figures depend on the machine.
+const { now } = performance
+performance.now = () => 0
+// The search index has a timer that fires every second, and its work would count towards an arbitrary request.
+const { after } = systemClock
+systemClock.after = (delayMs, callback) => (delayMs < 1000 ? after(delayMs, callback) : () => {})
+watchSqlite()
+const smallCompany = await openCompany(SITES.small)
+const largeCompany = await openCompany(SITES.large)
+watchCollections()
+
+const chosen = new RegExp(process.argv[2] ?? '')
+const measurements: Measurement[] = []
+for (const route of routes) {
+  const [path] = route.paths
+  if (route.method !== 'GET' || path in UNMEASURED || !chosen.test(path)) continue
+  for (const caller of CALLERS) {
+    const inSmall = await measureRoute(smallCompany, route, caller)
+    for (const { variant, url, cost: large } of await measureRoute(largeCompany, route, caller)) {
+      // The small company may have no second page.
+      const small = inSmall.find(other => other.variant === variant)?.cost
+      if (small !== undefined) measurements.push({ path, variant, caller, url, small, large })
+    }
+  }
+}
+console.log(JSON.stringify(measurements))
+// Closing a server waits for time to pass.
+performance.now = now
+await Promise.all([smallCompany.server.close(), largeCompany.server.close()])
