@@ -51,6 +51,13 @@ t.test('the list of zones has filters, an order and pages', async t => {
     t.strictSame(await namesOf(anna, `zones?${query}`), [], 'a hidden CIDR finds nothing')
 })
 
+t.test('a list of zones that is long enough to be streamed is complete', async t => {
+  const { admin, gateway } = await startScoped(t)
+  const names = Array.from({ length: 501 }, (_, n) => `z${n}.example`)
+  for (const name of names) gateway.apply(zone(name))
+  t.strictSame(await namesOf(admin, 'zones'), names)
+})
+
 t.test('the pages of names have what the allocations publish, in both orders', async t => {
   const { admin, anna, gateway, make, grant } = await startScoped(t)
   await make('zones', { name: CORP, networks: ['10.0.0.0/8', '10.1.2.0/29', '192.0.2.0/24'] })

@@ -1,7 +1,7 @@
 // Finding the secrets that an older version stored in plaintext, so that they can be sealed (encrypted) one by one.
 // Webhooks whose secret has been sealed are not scanned again.
 
-import { Sealer, systemRandom } from '../../src/auth/index.js'
+import { Sealer, systemRandom, TSIG_SECRET_PURPOSE } from '../../src/auth/index.js'
 import { SecretsToSeal } from '../../src/node/secrets/secret-to-seal.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
@@ -60,4 +60,21 @@ t.test('each secret is sealed once, including those of webhooks added later', as
   t.match(sealAll(), [/^tsig 1 /])
   t.match(reads.zones().byName('corp.example')?.tsig, { name: 'transfer', secret: /^sealed/ })
   t.equal(new SecretsToSeal(new Sealer(null, systemRandom)).next(reads), null)
+})
+
+t.test('the secrets of many zones are checked over several calls, and only once', async t => {
+  const gateway = await StoreGateway.open()
+  t.teardown(() => gateway.store.close())
+  const sealer = new Sealer('a secret of the cluster, long enough', systemRandom)
+  const sealed = sealer.seal('secret', TSIG_SECRET_PURPOSE)
+  for (let n = 1; n <= 501; n++) {
+    const set = { tsigKey: 'transfer', tsigSecret: n === 501 ? 'clear' : sealed }
+    gateway.apply({ type: 'zone.create', name: `z${n}.example`, set })
+  }
+  const checks = t.capture(sealer, 'reseal', sealer.reseal)
+  const toSeal = new SecretsToSeal(sealer)
+  t.equal(toSeal.next(gateway.store.reads), null)
+  t.equal(checks().length, 500)
+  t.match(toSeal.next(gateway.store.reads), { what: 'tsig', id: /^501 / })
+  t.equal(checks().length, 1)
 })

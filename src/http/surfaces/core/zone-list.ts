@@ -1,21 +1,24 @@
 // GET /api/v1/zones: the whole list of zones, or a filtered page of it.
 import { type Static, Type } from '@sinclair/typebox'
 import type { Cidr, Zone as ZoneRow } from '../../../ledger/index.js'
-import {
-  cidrOfWord,
-  listZones,
-  Refused,
-  searchTerms,
-  visitInSlices,
-} from '../../../service/index.js'
+import { cidrOfWord, listZones, Refused, searchTerms } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
-import { answerPage, inMemoryList, pageParameters } from '../../lists/lists.js'
+import {
+  answerPage,
+  commaSeparatedJson,
+  inMemoryList,
+  type ListSource,
+  pageParameters,
+  streamResponse,
+} from '../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../options.js'
 import { ERROR_CLAUSE } from '../../request/validation.js'
 import { type Answer, defineRoute } from '../../route.js'
 import { searchText } from './search-text.js'
 import { word, Zone, ZoneList } from './zone-views.js'
+
+const UNSTREAMED_ZONES_MAX = 500
 
 const ZoneListQuery = Type.Object({
   ...pageParameters(PAGE_LIMIT_MAX),
@@ -67,11 +70,27 @@ export const listZonesRoute = defineRoute({
         body: `{"zones":${page.body},"listening":${listening},"total":${zones.length}}`,
       }
     }
-    const rows: string[] = []
-    await visitInSlices(call.access, zones, zone => rows.push(Zone.toJson(zone, call)))
-    return { status: 200, body: `{"zones":[${rows.join(',')}],"listening":${listening}}` }
+    const list = inMemoryList(zones, zone => Zone.toJson(zone, call))
+    const end = `],"listening":${listening}}`
+    if (zones.length <= UNSTREAMED_ZONES_MAX)
+      return { status: 200, body: `{"zones":[${commaSeparatedJson(zones, list)}${end}` }
+    await streamResponse(call, signal => chunksOf(list, end, signal), [])
+    return null
   },
 })
+
+async function* chunksOf(
+  list: ListSource<ZoneRow>,
+  end: string,
+  signal: AbortSignal,
+): AsyncGenerator<string> {
+  let before = '{"zones":['
+  for await (const zones of list.scan(signal)) {
+    yield before + commaSeparatedJson(zones, list)
+    before = ','
+  }
+  yield end
+}
 
 function pageOf(
   call: Call,
