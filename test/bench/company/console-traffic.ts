@@ -30,6 +30,7 @@ const OPENING_BYTES_MAX = 500_000
 const WRITING_BYTES_MAX = 100_000
 const WRITES = 20
 const WRITE_EVERY_MS = 500
+const POLL_MS = 250
 const QUIET_MS = 1500
 const SETTLE_MS_MAX = 60_000
 
@@ -69,8 +70,10 @@ class Traffic {
   readonly #problems = new Set<string>()
   #activeMs = Date.now()
 
+  private constructor(readonly page: Page) {}
+
   static async of(page: Page): Promise<Traffic> {
-    const traffic = new Traffic()
+    const traffic = new Traffic(page)
     const session = await page.context().newCDPSession(page)
     const finish = ({ requestId }: { requestId: string }) => {
       traffic.#pending.delete(requestId)
@@ -101,7 +104,13 @@ class Traffic {
     this.#activeMs = Date.now()
     const deadlineMs = Date.now() + SETTLE_MS_MAX
     const isBusy = () => this.#pending.size > 0 || Date.now() < this.#activeMs + QUIET_MS
-    while (isBusy() && Date.now() < deadlineMs) await sleep(100)
+    while (isBusy() && Date.now() < deadlineMs) {
+      await sleep(POLL_MS)
+      // A page that is busy rendering is not quiet, because it may send further requests afterwards.
+      const askedMs = Date.now()
+      await this.page.evaluate('new Promise(resolve => setTimeout(resolve))')
+      if (Date.now() - askedMs > POLL_MS) this.#activeMs = Date.now()
+    }
     if (isBusy()) this.#problems.add('still loading')
     const bytes = sum([...this.#bytesByPath.values()])
     const [largest] = [...this.#bytesByPath].sort((a, b) => b[1] - a[1])

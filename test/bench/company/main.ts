@@ -5,6 +5,7 @@
 // Environment (defaults): COMPANY_SITES (50,500); COMPANY_ROUNDS (9); COMPANY_ONLY, a regular expression that selects
 // requests and pages; COMPANY_DATA, a directory in which the generated companies are kept for later runs.
 // IPAM_OLDER_PROGRAM adds an older build. That build then generates the companies, so that both can open them.
+// COMPANY_OLDER_ONLY=1 skips this build.
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -38,7 +39,7 @@ process.on('exit', () => {
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
 
 printNodes()
-for (const build of builds) {
+for (const build of process.env.COMPANY_OLDER_ONLY ? builds.slice(1) : builds) {
   print(`\n${build === thisBuild ? 'This build' : 'Older program'}, ${SMALL} and ${LARGE} sites`)
   await measureBuild(build)
   await Promise.all(running.splice(0).map(node => node.daemon.end('SIGKILL')))

@@ -99,6 +99,11 @@ const NEW_PAGES = [
   'networks?q=site000&limit=20',
   'networks?contains=10.0.6.2',
   'zones?limit=50',
+  'networks/tree?children_of=net-22&outline=true',
+  'networks/tree?beside=net-46',
+  'networks/tree?q=site000',
+  'dhcp/scopes?covering=net-46',
+  'dhcp/scopes?per_state=40',
   'allocations?hostname_contains=site000-phone-6',
 ]
 /** These grow with the company for an admin, but not for a member with one site. */
