@@ -30,7 +30,7 @@ t.test('the table of addresses', { skip: noBrowser }, async t => {
     })
     await counted(page, '302 addresses')
     t.ok((await addressesOf(page)).length < 50, 'only the rows in view exist')
-    for (const rows of [200, 302]) {
+    for (const rows of [100, 200, 300, 302]) {
       await page.waitForSelector(`tbody[style*="height: ${rows * 44}px"]`)
       await page.locator('.table-scroll').evaluate(list => list.scrollTo(0, list.scrollHeight))
     }

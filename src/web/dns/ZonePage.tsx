@@ -16,6 +16,7 @@ import { useData } from '../parts/useData'
 import { useDebounced } from '../parts/useDebounced'
 import { useLongList } from '../parts/useLongList'
 import { useTruncated } from '../parts/useTruncated'
+import { namesKeyOf } from './name-changes'
 import { RecordPanel } from './RecordPanel'
 import {
   type DnsRecord,
@@ -28,7 +29,7 @@ import {
 import { ServerNote } from './ServerNote'
 import { KeyPanel, NewKeyPanel, ZoneKeys } from './ZoneKeys'
 import { EditZone } from './ZonePanel'
-import { recordsKey, type Zone, zonesKey } from './zones'
+import { recordsKey, type Zone } from './zones'
 
 const RECORDS_SHOWN = 50
 const DEBOUNCE_MS = 150
@@ -51,7 +52,7 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
     params,
   })
   const names = useLongList(
-    [...zonesKey, zone.id, filter],
+    namesKeyOf(zone, filter),
     { path: '/api/v1/zones/{name}/names', params, query: { sort: 'name', q: filter || undefined } },
     endMarker,
   )?.flat()

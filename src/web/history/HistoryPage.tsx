@@ -9,6 +9,7 @@ import { navigate, useLocation } from '../look/route'
 import { type Column, List } from '../parts/List'
 import { SummaryPage } from '../parts/Page'
 import { RequireSignIn } from '../parts/RequireSignIn'
+import { ShowMore } from '../parts/ShowMore'
 import { useIsInView } from '../parts/useIsInView'
 import { ChangePanel } from './ChangePanel'
 import { Differences } from './Differences'
@@ -35,14 +36,14 @@ function AuditLog(): ReactNode {
   const isAtEnd = useIsInView(endMarker)
   const [isHovered, setHovered] = useState(false)
   // New entries are withheld while the user hovers or has scrolled down, so the rows do not shift.
-  const { groups, withheldCount, showWithheld, loadMore } = useChanges(
+  const { groups, withheldCount, showWithheld, loadMore, hasMore, endsInBulk } = useChanges(
     auditQueryOf(query),
     isHovered || !isAtTop,
   )
   const lookUp = useNames(groups ?? [])
   useEffect(() => {
-    if (isAtEnd) loadMore?.()
-  }, [isAtEnd, loadMore])
+    if (isAtEnd && !endsInBulk) loadMore?.()
+  }, [isAtEnd, endsInBulk, loadMore])
 
   // A group is the entries of one user action. Its row shows the first of them.
   const selected = groups?.find(({ revision }) => String(revision) === query.get('entry'))
@@ -93,19 +94,25 @@ function AuditLog(): ReactNode {
             label={t('history')}
             rows={groups}
             keyOf={({ revision }) => revision}
-            columns={columnsFor(urlOf, lookUp)}
+            columns={columnsFor(urlOf, lookUp, hasMore ? groups.at(-1) : undefined)}
             isSelected={group => group === selected}
           />
         </div>
       ) : (
         <Loading />
       )}
+      {hasMore && endsInBulk && <ShowMore onClick={() => loadMore?.()} />}
       <div ref={endMarker} className="list-end" />
     </SummaryPage>
   )
 }
 
-function columnsFor(urlOf: (revision: number) => string, lookUp: LookUp): Column<EntryGroup>[] {
+/** @param cutGroup the group that may continue on a page that is not loaded */
+function columnsFor(
+  urlOf: (revision: number) => string,
+  lookUp: LookUp,
+  cutGroup: EntryGroup | undefined,
+): Column<EntryGroup>[] {
   return [
     {
       title: t('when'),
@@ -126,7 +133,7 @@ function columnsFor(urlOf: (revision: number) => string, lookUp: LookUp): Column
       cellClass: 'what',
       cell: group => (
         <Link to={urlOf(group.revision)} className="row-link">
-          <Said sentence={sentenceOf(group, lookUp)} />
+          <Said isCut={group === cutGroup} sentence={sentenceOf(group, lookUp)} />
         </Link>
       ),
     },

@@ -15,6 +15,8 @@ type Page = Api.OfficeAuditLog
 
 const OLDER_PAGE_SIZE = 100
 const NEWEST_PAGE_SIZE = 50
+/** A page that adds fewer rows than this consists of bulk changes. */
+const ROWS_PER_PAGE_MIN = 10
 
 export type Changes = {
   /** undefined while loading. */
@@ -24,6 +26,9 @@ export type Changes = {
   readonly showWithheld: () => void
   /** Loads older entries; undefined if there are none or they are already loading. */
   readonly loadMore: (() => void) | undefined
+  readonly hasMore: boolean
+  /** Whether the last page added so few rows that filling the screen could take thousands of entries. */
+  readonly endsInBulk: boolean
 }
 
 /** @param isReading whether the user is reading, in which case new entries are withheld */
@@ -59,7 +64,10 @@ export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
     if (hasGap) void refetch()
   }, [hasGap, refetch])
   const shown = fresh.filter(({ id }) => id <= shownUpToId)
+  const lastPage = older.data?.pages.slice(1).at(-1)
   return {
+    hasMore: older.hasNextPage,
+    endsInBulk: lastPage !== undefined && groupEntries(lastPage.data).length < ROWS_PER_PAGE_MIN,
     groups: loaded && groupEntries([...shown, ...loaded]),
     withheldCount: fresh.length - shown.length,
     showWithheld: () => setShownUpToId(latestId),

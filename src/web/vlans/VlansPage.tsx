@@ -19,7 +19,7 @@ import { PAGE_SIZE, usePagedList } from '../parts/usePagedList'
 import { useTruncated } from '../parts/useTruncated'
 import { NetworkLinks } from './NetworkLinks'
 import { NewVlan, VlanPanel } from './VlanPanel'
-import { matches, rowsOf, totalsKey, type VlanRow, vlansKey } from './vlans'
+import { matches, openVlanKey, rowsOf, totalsKey, type VlanRow, vlansKey } from './vlans'
 
 /** @param props.subpath selects the panel: a VLAN's id, or `new` */
 export function VlansPage({ subpath }: PageProps): ReactNode {
@@ -32,7 +32,7 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
   })
   const counted = usePart(totalsKey, { path, query: { limit: 1, totals: true } })
   const named = usePart(
-    vlansKey,
+    openVlanKey,
     { path, query: { id: subpath } },
     subpath !== '' && subpath !== 'new',
   )
@@ -60,7 +60,8 @@ export function VlansPage({ subpath }: PageProps): ReactNode {
   const urlOf = (id: string): string =>
     `vlans${id && `/${id}`}${filter && `?${new URLSearchParams({ q: filter })}`}`
   const close = (): void => navigate(urlOf(''))
-  const selected = named?.vlans.find(({ id }) => id === subpath)
+  const listed = rows.find(({ vlan }) => vlan?.id === subpath)?.vlan
+  const selected = listed ?? named?.vlans.find(({ id }) => id === subpath)
   const panel =
     subpath === 'new' ? (
       mayAdd && <NewVlan onClose={close} />

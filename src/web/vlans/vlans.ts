@@ -20,6 +20,9 @@ export type VlanRow = {
 }
 
 export const vlansKey = [...poolsKey, 'vlans']
+export const openVlanKey = [...vlansKey, 'open']
+// The form keeps the values that it opens with, so they must not come from an earlier visit.
+queryClient.setQueryDefaults(openVlanKey, { gcTime: 0 })
 export const totalsKey = [...poolsKey, 'vlan totals']
 // Counting has a small answer, but makes the node read every VLAN.
 refreshWhen<Api.Vlans>(totalsKey, (change, { totals }) => {
