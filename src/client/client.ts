@@ -29,7 +29,9 @@ export type ClientOptions = {
    * changed nothing, and stays with the one that answered.
    */
   readonly failover?: boolean
-  /** How long a server may be silent, before or during its response; default: 30 seconds. */
+  /** How long a server may be silent, before or during its response; default: `timeoutMs`, or 30 seconds. */
+  readonly idleTimeoutMs?: number
+  /** Timeout per attempt, even while data is arriving; default: none. */
   readonly timeoutMs?: number
   /** Trusted CA certificates in PEM; default: the system's. */
   readonly ca?: string | null
@@ -128,11 +130,9 @@ export class Client {
   async callWithHeaders<Body = unknown>(
     request: ApiRequest,
   ): Promise<{ answer: Body; status: number; revision: number; link: string }> {
-    const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs ?? TIMEOUT_MS
-    const response = await this.#send(
-      request,
-      () => new IdleTimeout(timeoutMs, request.totalTimeoutMs),
-    )
+    const timeoutMs = request.timeoutMs ?? this.#options.timeoutMs
+    const idleMs = this.#options.idleTimeoutMs ?? timeoutMs ?? TIMEOUT_MS
+    const response = await this.#send(request, () => new IdleTimeout(idleMs, timeoutMs))
     const text = await textOf(response)
     if (response.status >= 300) throw refusedError(request, response, text)
     const revision = Number(response.headers['ipam-revision'] ?? 0)

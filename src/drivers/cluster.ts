@@ -65,7 +65,7 @@ export class Cluster {
       try {
         const { answer } = await client.callWithHeaders<Answer>({
           ...asked,
-          totalTimeoutMs: timeoutMs,
+          timeoutMs,
         })
         this.#preferred = position
         return answer

@@ -90,7 +90,7 @@ t.test('a frozen node does not use up the time of a request', async t => {
 t.test('a timeout measures silence, and is told apart from a broken connection', async t => {
   const read = { method: 'GET', path: '/api/v1/vrfs' } as const
   const clientOf = async (listener: RequestListener) =>
-    new Client({ servers: [(await serve(t, listener)).url], timeoutMs: 1000 })
+    new Client({ servers: [(await serve(t, listener)).url], idleTimeoutMs: 1000 })
   const slow = await clientOf(async (_, response) => {
     for (let chunk = 0; chunk < 30; chunk++) {
       response.write(' ')
@@ -102,7 +102,7 @@ t.test('a timeout measures silence, and is told apart from a broken connection',
   const broken = await clientOf((_, response) => response.write('[', () => response.destroy()))
   await Promise.all([
     slow.call(read).then(rows => t.strictSame(rows, [])),
-    t.rejects(slow.call({ ...read, totalTimeoutMs: 300 }), { message: /time/, timedOut: true }),
+    t.rejects(slow.call({ ...read, timeoutMs: 300 }), { message: /time/, timedOut: true }),
     t.rejects(stalled.call(read), {
       message: /the client timed out: nothing arrived for 1 s/,
       timedOut: true,

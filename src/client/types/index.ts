@@ -52,10 +52,8 @@ export type RequestOptions = {
   readonly idempotencyKey?: string
   /** Sent as Request-Timeout. */
   readonly requestTimeoutSeconds?: number
-  /** How long a server may be silent, before or during its response; default: the client's. */
+  /** Timeout per attempt; default: the client's. */
   readonly timeoutMs?: number
-  /** Ends an attempt after this long, even while data is arriving. `open` takes a signal instead. */
-  readonly totalTimeoutMs?: number
 }
 
 /** A request that the compiler does not check against the OpenAPI document. */
