@@ -10,17 +10,22 @@ const compress = promisify(brotliCompress)
 const params = { [constants.BROTLI_PARAM_QUALITY]: 4 }
 const COMPRESS_CHARS_MIN = 10_000
 
-/** Sends the body compressed and returns null. Returns a plain response if it is small or the client lacks Brotli. */
+/** Compresses the body unless it is small or the client lacks Brotli. @returns null if the response has been sent */
 export async function sendCompressed(
   call: Call,
-  body: string,
+  body: string | Buffer,
   extraHeaders: readonly string[] = [],
 ): Promise<Answer | null> {
   const headers = [...extraHeaders, 'Vary', 'Accept-Encoding']
-  if (body.length < COMPRESS_CHARS_MIN || !/\bbr\b/.test(call.header('accept-encoding') ?? ''))
-    return { status: 200, body, headers }
-  const compressedBody = await compress(body, { params })
   const type = 'application/json; charset=utf-8'
-  sendText(call, 200, compressedBody, type, [...headers, 'Content-Encoding', 'br'])
+  const acceptsBrotli = /\bbr\b/.test(call.header('accept-encoding') ?? '')
+  if (acceptsBrotli && body.length >= COMPRESS_CHARS_MIN)
+    sendText(call, 200, await compress(body, { params }), type, [
+      ...headers,
+      'Content-Encoding',
+      'br',
+    ])
+  else if (typeof body === 'string') return { status: 200, body, headers }
+  else sendText(call, 200, body, type, headers)
   return null
 }

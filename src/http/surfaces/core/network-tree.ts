@@ -153,12 +153,14 @@ export const networkTree = defineRoute({
     const vrfs = vrfsNamed(call, query.vrf)
     if (hasAnyOf(query, { ...TreeParts.properties, ...TreeSearch.properties }))
       return answerPart(call, vrfs, query)
-    const rendered: string[] = []
+    // Each network is encoded within its time slice, because encoding 14 MB at once would block the event loop.
+    const parts = [Buffer.from('[')]
     await visitInSlices(call.access, networksOf(reads, vrfs), ([vrf, network]) => {
       const figures = reads.figures(network.id) ?? noUsage
-      rendered.push(NetworkInTree.toJson(network, { reads, vrf: vrf.name, figures }))
+      const json = NetworkInTree.toJson(network, { reads, vrf: vrf.name, figures })
+      parts.push(Buffer.from(parts.length > 1 ? `,${json}` : json))
     })
-    return sendCompressed(call, `[${rendered.join(',')}]`)
+    return sendCompressed(call, Buffer.concat([...parts, Buffer.from(']')]))
   },
 })
 
