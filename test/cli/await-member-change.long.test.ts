@@ -58,10 +58,10 @@ t.test('waits for a removal that takes longer than one request', async t => {
 t.test('without a leader, the request is retried with the same idempotency key', async t => {
   const harness = await startThreeMembers(t)
   const { gateway } = harness
-  gateway.failure = NO_LEADER
-  setTimeout(() => {
-    gateway.failure = null
-  }, 800)
+  // The leader is lost after the checks, so that the first request gets as far as submitting its command.
+  gateway.beforeSubmit = async () => {
+    if (submittedRemovals(harness).length === 1) throw NO_LEADER
+  }
   const watch = setInterval(() => {
     if (gateway.store.reads.cluster()?.members[2]?.leaving !== true) return
     clearInterval(watch)
