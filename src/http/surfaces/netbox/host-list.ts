@@ -144,7 +144,10 @@ async function findIds(
     if (byName.size > HOSTS_MAX)
       throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
   })
-  await addCandidates(context, byName, matches)
+  // A member's scan covers only the member's own addresses, whereas a lookup by name also reads those of other teams.
+  const hasScannedOwn = indexHits === null && context.call.access.sight !== null
+  const method = hasScannedOwn || byName.size > NAME_LOOKUPS_MAX ? 'scan' : 'lookup'
+  await addCandidates(context, byName, matches, method)
   const rule = hostNameRuleOf(context.call)
   const others = new Map<number, number>()
   await visitInSlices(context.call.access, byName.values(), ({ fullName, candidates }) => {
@@ -163,10 +166,11 @@ async function addCandidates(
   context: Context,
   byName: ReadonlyMap<string, HostName>,
   matches: (host: Host) => boolean,
+  method: 'scan' | 'lookup',
 ): Promise<void> {
   const { call, reads } = context
   const candidateOf = (host: Host) => ({ isMatch: matches(host), ...asNamesake(host, reads) })
-  if (byName.size > NAME_LOOKUPS_MAX)
+  if (method === 'scan')
     return visitHosts(context, null, host =>
       byName.get(host.name)?.candidates.push(candidateOf(host)),
     )
