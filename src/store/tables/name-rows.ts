@@ -44,10 +44,16 @@ export class SqliteNameRows implements NameRows {
     )
     this.#page = reader.select('WHERE zone_id = ? AND id > ? ORDER BY id LIMIT ?')
     this.recordCount = reader.prepareCount('WHERE zone_id = ?')
-    const zoneIds = db
-      .prepare<[], number>('SELECT DISTINCT zone_id FROM dns_records ORDER BY zone_id')
+    const nextZoneId = db
+      .prepare<[number], number>(
+        'SELECT zone_id FROM dns_records WHERE zone_id > ? ORDER BY zone_id LIMIT 1',
+      )
       .pluck()
-    this.zoneIdsWithRecords = () => zoneIds.all()
+    this.zoneIdsWithRecords = () => {
+      const ids: number[] = []
+      for (let id = nextZoneId.get(0); id !== undefined; id = nextZoneId.get(id)) ids.push(id)
+      return ids
+    }
     // For `IN (?, ?)`, SQLite would build a temporary table each time. The index gives each half in id order.
     const other = 'name_key = ? AND id != ?'
     const others = claims(`${other} UNION ALL ${live} ${other} LIMIT ${NAMESAKES_MAX}`)
