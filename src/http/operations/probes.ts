@@ -41,7 +41,9 @@ const readyz = defineRoute({
   handle: call => {
     const checks = call.app.readiness()
     const failed = checks.find(({ why }) => why !== null)
-    const lines = checks.map(({ name, why }) =>
+    // `disk-speed` is listed only when it fails, so that a ready node gives the same body as in release 1.4.0.
+    const listed = checks.filter(({ name, why }) => why !== null || name !== 'disk-speed')
+    const lines = listed.map(({ name, why }) =>
       why === null ? `[+]${name} ok` : `[-]${name} failed: ${why}`,
     )
     // The node stays ready: the cause is likely to hit all nodes alike, and allocation needs no search index.
