@@ -117,7 +117,7 @@ export class RaftDriver implements Raft {
         dependencies.onApplication?.(from, frame)
       }),
       onReceiving: from => {
-        this.#loop.attempt(() => {
+        this.#loop.guard(() => {
           if (this.#history?.admits(from, []) !== false) core.receiving(from)
         })
         this.#loop.schedule()

@@ -35,7 +35,7 @@ export function step(node: NodeState, message: Message): void {
  * to them so that the leader's quorum check passes. In the other direction, a large forwarded command delays the
  * follower's responses in the same way.
  *
- * This affects only timers. It confirms no read and acknowledges no entry.
+ * This resets timers and ends a pre-vote, but it confirms no read and acknowledges no entry.
  */
 export function stepPartialMessage(node: NodeState, sender: NodeId): void {
   if (node.role === 'leader') {
