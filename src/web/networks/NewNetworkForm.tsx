@@ -18,7 +18,8 @@ type Props = { readonly onDone: () => void; readonly onCancel?: () => void }
 
 /** An error is shown at the CIDR input, unless it concerns another field. */
 export function NewNetworkForm({ onDone, onCancel }: Props): ReactNode {
-  const [vrfs, dryRun] = [useManagedVrfs(), useDryRun()]
+  const vrfs = useManagedVrfs()
+  const dryRun = useDryRun()
   const [scope] = useCreationScopes()
   const [typedCidr, setTypedCidr] = useState('')
   const [chosenVrf, setChosenVrf] = useState<string>()
