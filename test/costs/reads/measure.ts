@@ -1,8 +1,8 @@
 // Measures every GET route in a small and a large company, and prints the measurements as JSON. An argument limits it
 // to the paths that match that regular expression.
 import type { Route } from '../../../src/http/route.js'
-import { systemClock } from '../../../src/raft/index.js'
 import { routes } from '../../http/recorded-answers-world.js'
+import { disableBackgroundWork } from './background-work.js'
 import { CALLERS, type Caller, CompanyServer } from './company-server.js'
 import { UNMEASURED } from './exceptions.js'
 import { type Cost, type Measurement, SITES } from './growth.js'
@@ -44,9 +44,7 @@ async function measureRoute(
 // Some searches stop counting after a few milliseconds, which would make the figures depend on the machine.
 const { now } = performance
 performance.now = () => 0
-// The search index has a timer that fires every second, and its work would count towards an arbitrary request.
-const { after } = systemClock
-systemClock.after = (delayMs, callback) => (delayMs < 1000 ? after(delayMs, callback) : () => {})
+disableBackgroundWork()
 watchSqlite()
 const smallCompany = await openCompany(SITES.small)
 const largeCompany = await openCompany(SITES.large)
