@@ -118,12 +118,15 @@ finish() {
   fi
   if [ "$status" -ne 0 ] && [ "$failed" -eq 0 ]; then failed=1; fi
   if [ "$failed" -ne 0 ]; then status=1; fi
-  # For those who see only the end of the output: the steps, the slowest files, what was skipped, and each failure with its place.
+  # For those who see only the end of the output: the steps, the slowest files, what was skipped, and the start of each failure.
   cat "$notes/steps"
   echo 'ci: the ten slowest files, in seconds of CPU time and wall time'
   grep -E '^( *[0-9]+\.[0-9]{2}){2}  ' "$log" | sort -rn | head -n 10
   grep -E '^(group |figure: |skipped, as )' "$log"
-  grep -B1 --no-group-separator -E '^(  at| +again:) ' "$log" | cut -c1-160
+  # The details of a failure begin with `FAILED`, and end with the command that repeats it.
+  awk '/^FAILED  / { text = ""; count = 0 }
+    count++ < 10 { text = text $0 "\n" }
+    /^  (alone|again): |^    CI skips only / { printf "%s", text }' "$log" | cut -c1-200
   line="$passed passed, $failed failed"
   if [ "$skipped" -ne 0 ]; then line="$line, $skipped skipped"; fi
   echo "$line"

@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import type { Test } from 'tap'
 import { cpuTimeMs } from './cpu-time.js'
+import { LEFT_OPEN, OpenResources } from './open-resources.js'
 import { withoutAsyncHook } from './without-async-hook.js'
 
 /** Far above what any file takes, also on a busy machine: only a hanging test reaches it. */
@@ -57,6 +58,7 @@ function restoreEnvironment(): void {
   Object.assign(process.env, environment)
 }
 
+const openResources = new OpenResources()
 root.setTimeout(0) // No overall timeout; each file has its own.
 for await (const file of givenFiles.length > 0 ? givenFiles : filesOfRunner()) {
   const startedMs = performance.now()
@@ -66,6 +68,7 @@ for await (const file of givenFiles.length > 0 ? givenFiles : filesOfRunner()) {
     await import(pathToFileURL(resolve(file)).href)
   })
   restoreEnvironment()
+  openResources.noteEndOf(file)
   const wallMs = Math.round(performance.now() - startedMs)
   const cpuMs = Math.round(cpuTimeMs() - cpuBeforeMs)
   root.comment(`took: ${wallMs} ms, ${cpuMs} ms of CPU, ${file}`)
@@ -73,6 +76,6 @@ for await (const file of givenFiles.length > 0 ? givenFiles : filesOfRunner()) {
 
 // This timer does not keep the process alive, so it fires only if a test left something open.
 setTimeout(() => {
-  console.error(`left open by a test: ${process.getActiveResourcesInfo().join(', ')}`)
+  console.error([LEFT_OPEN, ...openResources.describe()].join('\n  '))
   process.exit(1)
 }, CLOSING_MS_MAX).unref()

@@ -125,6 +125,15 @@ t.test('a child process that a test leaves running is killed', async t => {
   t.equal(fault, null)
 })
 
+t.test('a leaked timer is a fault that names its file', { timeout: 120_000 }, async t => {
+  const { fault } = await run(t, {
+    'before.test.js': `${IMPORT_T}\nt.pass()`,
+    'leaks.test.js': `${IMPORT_T}\nsetInterval(() => {}, 1000)\nt.pass()`,
+    'after.test.js': `${IMPORT_T}\nt.fail('this must not hide the leak')`,
+  })
+  t.match(fault, /Timeout since \S+leaks\.test\.js/)
+})
+
 t.test('a test that waits for nothing fails, and does not hang', async t => {
   const { seen, fault } = await run(t, {
     'a.test.js': `${IMPORT_T}\nt.test('waits', () => new Promise(() => {}))`,

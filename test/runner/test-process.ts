@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { Parser, type Result } from 'tap-parser'
 import { hideExtraCertificates } from '../support/extra-certificates.js'
 import type { Cost } from './costs.js'
+import { LEFT_OPEN } from './open-resources.js'
 import { tierOf } from './tiers.js'
 
 const program = fileURLToPath(new URL('./run-files.js', import.meta.url))
@@ -121,7 +122,8 @@ function runProcess(
       if (strays.length > 0 && filesEnded === files.length)
         return resolve(`a test printed lines that read as results\n${strays.join('\n')}`)
       const allFilesEnded = filesEnded >= files.length
-      if (allFilesEnded && (code === 0 || failures > 0)) return resolve(null)
+      const onlyAssertionsFailed = failures > 0 && !stderrTail.includes(LEFT_OPEN)
+      if (allFilesEnded && (code === 0 || onlyAssertionsFailed)) return resolve(null)
       resolve(`${ended} in ${files[filesEnded] ?? 'closing'}\n${stderrTail}`.trim())
     })
   })
