@@ -10,7 +10,7 @@ import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 
 t.test('what is to end at a time, or after some hours, does', async t => {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const harness = await new Harness(gateway).start()
   t.teardown(() => harness.server.close())
   const cli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: harness.url })

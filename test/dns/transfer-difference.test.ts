@@ -9,7 +9,7 @@ import { t } from '../support/tap.js'
 
 /** `a` is added after the revision `since`. */
 async function zoneWithOneChange() {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const { reads } = gateway.store
   const current = () => reads.zones().byName('corp.example') as Zone
   gateway.apply(network('10.0.0.0/24'))
@@ -73,7 +73,7 @@ t.test('a serial means the latest revision that has it', async t => {
 })
 
 t.test('an unpublished name is in no difference', async t => {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const { reads } = gateway.store
   const current = () => reads.zones().byName('corp.example') as Zone
   gateway.apply(network('10.0.0.0/24'))

@@ -9,7 +9,7 @@ import { t } from '../support/tap.js'
 const DAY_MS = 86_400_000
 
 t.test('it sweeps only when there is something to sweep, and sleeps without sightings', async t => {
-  const [gateway, clock] = [await StoreGateway.open(), new SimClock()]
+  const [gateway, clock] = [await StoreGateway.openFor(t), new SimClock()]
   const node = { isLeader: true, effectsOff: false, reads: 0 }
   const job = new SightingJob({
     gateway,

@@ -11,7 +11,7 @@ const CLOCK_PATH = '/api/v1/cluster/clock'
 
 /** All nodes were off for ten hours, and one of two leases ended meanwhile. */
 async function afterStandstill(t: Test, mode: 'cluster' | 'standalone' = 'cluster') {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const harness = new Harness(gateway)
   harness.mode = mode
   await harness.start()

@@ -16,7 +16,7 @@ function seen(...octets: readonly number[]): Command {
 }
 
 async function start(t: Test, ...commands: readonly Command[]) {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const server = await startImportServer(t, gateway)
   const { store } = gateway
   const apply = (command: Command) => t.match(gateway.apply(command), { ok: true }, command.type)

@@ -10,7 +10,7 @@ const plain = { cidr: '10.1.0.0/24', gateway: '10.1.0.1' }
 
 for (const version of [8, COMMAND_VERSION])
   t.test(`at command version ${version}`, async t => {
-    const harness = await new Harness(await StoreGateway.open(':memory:', version)).start()
+    const harness = await new Harness(await StoreGateway.openFor(t, version)).start()
     t.teardown(() => harness.server.close())
     const gated = { status: 503, json: { reason: 'version-gate' } }
     const expected = (status: number) => (version === 8 ? gated : { status })

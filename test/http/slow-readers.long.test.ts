@@ -2,7 +2,7 @@
 // which spools a response to disk once the client has been slow for a while.
 import { randomBytes } from 'node:crypto'
 import { readdirSync } from 'node:fs'
-import { connect } from 'node:net'
+import { connect, type Socket } from 'node:net'
 import type { Test } from 'tap'
 import { readAhead } from '../../src/http/lists/read-ahead.js'
 import { fakeSnapshot } from '../support/fake-snapshot.js'
@@ -42,30 +42,31 @@ async function withLongAnswers(t: Test): Promise<Harness> {
 
 type Reading = { readonly bytes: number; readonly tookMs: number; readonly isWhole: boolean }
 
-/**
- * Downloads `path` over a raw socket.
- * @param pauseMs the pause after each half MiB; null to never read
- */
-function read(harness: Harness, path: string, pauseMs: number | null): Promise<Reading> {
-  const beganMs = performance.now()
+/** Requests `path` over a raw socket. */
+function request(harness: Harness, path: string): Socket {
   const socket = connect(harness.port, '127.0.0.1')
+  socket.on('error', () => undefined)
   socket.write(`GET ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n`)
+  return socket
+}
+
+/** @param pauseMs the pause after each half MiB */
+function read(harness: Harness, path: string, pauseMs: number): Promise<Reading> {
+  const beganMs = performance.now()
+  const socket = request(harness, path)
   let bytes = 0
   let tail = Buffer.alloc(0)
   let bytesUntilPause = CHUNK_BYTES
-  if (pauseMs === null) socket.pause()
-  else
-    socket.on('data', data => {
-      bytes += data.length
-      tail = Buffer.concat([tail, data]).subarray(-7)
-      bytesUntilPause -= data.length
-      if (bytesUntilPause > 0) return
-      bytesUntilPause = CHUNK_BYTES
-      socket.pause()
-      setTimeout(() => socket.resume(), pauseMs)
-    })
+  socket.on('data', data => {
+    bytes += data.length
+    tail = Buffer.concat([tail, data]).subarray(-7)
+    bytesUntilPause -= data.length
+    if (bytesUntilPause > 0) return
+    bytesUntilPause = CHUNK_BYTES
+    socket.pause()
+    setTimeout(() => socket.resume(), pauseMs)
+  })
   return new Promise(resolve => {
-    socket.on('error', () => undefined)
     socket.on('close', () => {
       const tookMs = performance.now() - beganMs
       // A complete chunked response ends with a zero-length chunk.
@@ -93,13 +94,13 @@ t.test('a slow but steady client gets the whole backup', async t => {
 for (const path of ['/api/v1/allocations', '/api/v1/backup'])
   t.test(`a client that stops reading is disconnected: ${path}`, async t => {
     const harness = await withLongAnswers(t)
-    const stopped = read(harness, path, null)
+    const stopped = request(harness, path).pause()
+    t.teardown(() => stopped.destroy())
     while (!(await harness.registry.metrics()).includes('http_lists_cut_total 1'))
       await new Promise(resolve => setTimeout(resolve, 20))
     t.match(harness.logged, [
       { level: 'warn', message: 'a client stopped reading its response; connection closed' },
     ])
-    void stopped
     t.equal(
       (await harness.call('GET', '/api/v1/networks')).status,
       200,

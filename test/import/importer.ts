@@ -18,7 +18,7 @@ export class Importer {
   private constructor(readonly harness: Harness) {}
 
   static async start(t: Test, version?: number): Promise<Importer> {
-    const harness = await new Harness(await StoreGateway.open(undefined, version)).start()
+    const harness = await new Harness(await StoreGateway.openFor(t, version)).start()
     t.teardown(() => harness.server.close())
     return new Importer(harness)
   }

@@ -216,10 +216,7 @@ t.test('what exists is filled in, and the undo takes that back', async t => {
 t.test(
   'a cluster that is being upgraded imports as before, and exports no id of a VLAN',
   async t => {
-    const server = await startImportServer(
-      t,
-      await StoreGateway.open(':memory:', MODEL_VERSION - 1),
-    )
+    const server = await startImportServer(t, await StoreGateway.openFor(t, MODEL_VERSION - 1))
     const network = { entry: 'network', ...lan, gateway: '10.0.0.1', vlan: 30 }
     const old = [
       { ...network, custom_fields: { vlan: 1 }, vlan_pool: 'west' },

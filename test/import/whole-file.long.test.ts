@@ -12,7 +12,7 @@ import type { View } from '../../src/service/view.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 
-const gateway = await StoreGateway.open()
+const gateway = await StoreGateway.openFor(t)
 const empty: PlanningState = new ImportState({ reads: gateway.store.reads } as View)
 
 /** Plans a file, or what a reader emits, against an empty system. The networks and addresses are sorted. */

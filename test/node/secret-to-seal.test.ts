@@ -7,7 +7,7 @@ import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 
 t.test('each secret is sealed once, including those of webhooks added later', async t => {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const { reads } = gateway.store
   const credentials = { passwordHash: 'hash', email: 'root@example.com' }
   gateway.apply({ type: 'user.bootstrap', username: 'root', ...credentials })
@@ -63,8 +63,7 @@ t.test('each secret is sealed once, including those of webhooks added later', as
 })
 
 t.test('the secrets of many zones are checked over several calls, and only once', async t => {
-  const gateway = await StoreGateway.open()
-  t.teardown(() => gateway.store.close())
+  const gateway = await StoreGateway.openFor(t)
   const sealer = new Sealer('a secret of the cluster, long enough', systemRandom)
   const sealed = sealer.seal('secret', TSIG_SECRET_PURPOSE)
   for (let n = 1; n <= 501; n++) {

@@ -107,7 +107,7 @@ t.test('a faulty second file does not end a start', async t => {
 })
 
 t.test('values are sealed anew once all agree, and a key for logins never is', async t => {
-  const gateway = await StoreGateway.open()
+  const gateway = await StoreGateway.openFor(t)
   const { reads } = gateway.store
   const sealer = new Sealer(OLD, systemRandom)
   const keys = new KeyRing(sealer, systemRandom)

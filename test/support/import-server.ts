@@ -8,7 +8,7 @@ import { StoreGateway } from './store-gateway.js'
 
 /** @param gateway existing state to start from; default: empty */
 export async function startImportServer(t: Test, gateway?: StoreGateway) {
-  const storeGateway = gateway ?? (await StoreGateway.open())
+  const storeGateway = gateway ?? (await StoreGateway.openFor(t))
   const harness = await new Harness(storeGateway).start()
   const job = new ImportJob(
     { pollMs: 10 },

@@ -102,6 +102,13 @@ export class StoreGateway implements GatewayView {
     )
   }
 
+  /** Opens a store in memory that closes with the test. The index timer of an open store keeps the process alive. */
+  static async openFor(t: Test, version?: number, timeMs?: number): Promise<StoreGateway> {
+    const gateway = await StoreGateway.open(':memory:', version, timeMs)
+    t.teardown(() => gateway.store.close())
+    return gateway
+  }
+
   async submit(command: Command, context: SubmitContext): Promise<Outcome> {
     this.submitsAsked.push({ command, context })
     if (this.failure !== null) throw this.failure
@@ -184,8 +191,6 @@ export class StoreGateway implements GatewayView {
 }
 
 /** A cluster in memory, founded on 15 January 2024 at 10:30 UTC. Its store is closed when the test ends. */
-export async function openGateway(t: Test, version = COMMAND_VERSION): Promise<StoreGateway> {
-  const gateway = await StoreGateway.open(':memory:', version, Date.UTC(2024, 0, 15, 10, 30, 0))
-  t.teardown(() => gateway.store.close())
-  return gateway
+export function openGateway(t: Test, version = COMMAND_VERSION): Promise<StoreGateway> {
+  return StoreGateway.openFor(t, version, Date.UTC(2024, 0, 15, 10, 30, 0))
 }
