@@ -62,6 +62,11 @@ t.test("a published pattern accepts all that the server's does", async t => {
     t.equal(portablePattern(pattern), undefined, `${pattern} is left out`)
 })
 
+t.test("a published pattern stays within Go's limit of 1,000 nested repetitions", async t => {
+  t.equal(portablePattern('^(,a{1,10}){0,100}$'), '^(,a{1,10}){0,100}$')
+  t.equal(portablePattern('^(,a{1,10}){0,101}$'), '^(,a{1,10}){0,}$')
+})
+
 t.test('the harness notices a header that is sent or read, but not declared', async t => {
   const harness = await startHarness(t, {}, '10.0.0.0/24')
   await harness.call('PATCH', '/api/v1/networks/net-1', { description: 'Servers' })
