@@ -109,8 +109,12 @@ t.test(
     await call(first, `/api/v1/networks/${id}/dhcp`, { method: 'PUT', body: {} })
     await call(first, '/api/v1/backup')
 
-    const pages = await Promise.all(urls.map(url => call(url, '/metrics')))
-    const exposed = new Set(pages.flatMap(({ body }) => String(body).match(/^\w+/gm) ?? []))
+    // The leader reports the failure tolerance only after its first periodic check of the cluster.
+    const exposed = await until('the leader has checked the cluster', async () => {
+      const pages = await Promise.all(urls.map(url => call(url, '/metrics')))
+      const names = new Set(pages.flatMap(({ body }) => String(body).match(/^\w+/gm) ?? []))
+      return names.has('ipam_failures_tolerated') && names
+    })
     for (const { expr } of rules)
       for (const name of metricsIn(expr)) t.ok(name === 'up' || exposed.has(name), name)
 
