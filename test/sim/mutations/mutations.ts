@@ -32,7 +32,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
-    foundAt: 2,
+    foundAt: 4,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -44,7 +44,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'commit-an-older-term',
-    foundAt: 2,
+    foundAt: 1,
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -61,7 +61,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'skip-conflict-truncation',
-    foundAt: 2,
+    foundAt: 3,
     module: 'src/raft/core/raft-log',
     edits: [
       {
@@ -72,7 +72,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'read-without-a-quorum',
-    foundAt: 26,
+    foundAt: 36,
     foundIn: 'raft',
     module: 'src/raft/core/reads',
     edits: [{ find: 'reads.finish(answered)', replace: 'reads.finish(reads.round)' }],
@@ -113,7 +113,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'step-down-at-the-first-silence',
-    foundAt: 1,
+    foundAt: 10,
     foundIn: 'liveness',
     module: 'src/raft/core/leader',
     edits: [{ find: 'node.failedQuorumChecks < node.options.responseTimeouts', replace: 'false' }],
@@ -201,7 +201,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'install-without-verifying-the-mark',
-    foundAt: 19,
+    foundAt: 21,
     module: 'src/store/snapshot/same-snapshot',
     edits: [
       { find: 'if (isSameMark(found, announced)) return', replace: 'if (found.index > 0) return' },
@@ -237,7 +237,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 12,
+    foundAt: 24,
     module: 'src/ledger/features/cluster/members',
     edits: [
       {
@@ -371,7 +371,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'elect-who-lacks-what-is-committed',
-    foundAt: 63,
+    foundAt: 3,
     foundIn: 'put-back',
     module: 'src/raft/core/node-state',
     edits: [{ find: 'lastTerm !== term ? lastTerm < term : lastIndex < index', replace: 'false' }],
