@@ -107,6 +107,12 @@ export class PackedLine implements ChangeRaw {
   get hash(): Uint8Array {
     return this.block.hashOf(this.#index)
   }
+
+  /** Whether this line's hash is computed from that line's rather than stored, so that the two cannot disagree. */
+  derivesHashFrom(previous: object): boolean {
+    const { lines } = this.block
+    return this.#index > 0 && this.#index < lines.length - 1 && lines[this.#index - 1] === previous
+  }
 }
 
 /** The zlib format ends in a checksum, so this also notices a changed bit. */

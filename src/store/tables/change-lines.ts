@@ -27,14 +27,16 @@ export class ChangeLines {
   readonly #blockBefore: Statement<[number], BlockRow>
   readonly #blockTime: Statement<[number], Pick<BlockRow, 'first' | 'first_ms' | 'times'>>
   readonly #onDamage: OnDamage | null
+  readonly #cachedBlocks: number
   /** By last position, the least recently used first. */
   readonly #opened = new Map<number, ChangeBlock>()
 
-  constructor(db: Database, onDamage: OnDamage | null = null) {
+  constructor(db: Database, onDamage: OnDamage | null = null, cachedBlocks = CACHED_BLOCKS) {
     const loose = 'SELECT * FROM changes WHERE position BETWEEN ? AND ? ORDER BY position'
     const blockFrom = 'FROM change_blocks WHERE last >= ? ORDER BY last LIMIT 1'
     this.#db = db
     this.#onDamage = onDamage
+    this.#cachedBlocks = cachedBlocks
     this.#looseUp = db.prepare(`${loose} LIMIT ?`)
     this.#looseDown = db.prepare(`${loose} DESC LIMIT ?`)
     this.#blockFrom = db.prepare(`SELECT * ${blockFrom}`)
@@ -96,6 +98,15 @@ export class ChangeLines {
     }
   }
 
+  /** Every line, newest first. */
+  *allNewestFirst(): Generator<ChangeRaw, void, void> {
+    let page = this.before(END + 1, PAGE_LINES)
+    for (let last = page.at(-1); last !== undefined; last = page.at(-1)) {
+      yield* page
+      page = this.before(last.position, PAGE_LINES)
+    }
+  }
+
   /** When the revision was written; null if history has no line of it. Opens no block. */
   timeOf(revision: number): number | null {
     const first = packChangePosition({ revision, n: 0 })
@@ -132,7 +143,7 @@ export class ChangeLines {
       const block = isSame ? known : new ChangeBlock(row)
       this.#opened.set(row.last, block)
       const [oldest = 0] = this.#opened.keys()
-      if (this.#opened.size > CACHED_BLOCKS) this.#opened.delete(oldest)
+      if (this.#opened.size > this.#cachedBlocks) this.#opened.delete(oldest)
       return block.lines
     } catch (error) {
       if (this.#onDamage === null || !(error instanceof DamagedHistoryError)) throw error
