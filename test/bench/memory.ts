@@ -19,14 +19,15 @@ export const formatCurrentMemory = (processes: readonly Process[]): string =>
 
 /**
  * Watches a process together with its children, such as the one that reads an import's file.
+ * @param companionPid another process that counts towards the total for as long as it runs
  * @returns a function that stops watching, and gives the peak in MB
  */
-export function watchPeakMemory(pid: number): () => number {
+export function watchPeakMemory(pid: number, companionPid?: number): () => number {
   resetPeakMemory([{ pid }])
+  const roots = companionPid === undefined ? [pid] : [pid, companionPid]
   let peak = 0
   const timer = setInterval(() => {
-    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
-    const sizes = [pid, ...children.map(Number)].map(each => megabytesOf(each, 'VmRSS'))
+    const sizes = roots.flatMap(withChildren).map(each => megabytesOf(each, 'VmRSS'))
     peak = Math.max(
       peak,
       sizes.reduce((sum, size) => sum + size),
@@ -35,6 +36,16 @@ export function watchPeakMemory(pid: number): () => number {
   return () => {
     clearInterval(timer)
     return Math.max(peak, megabytesOf(pid, 'VmHWM'))
+  }
+}
+
+function withChildren(pid: number): number[] {
+  try {
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
+    return [pid, ...children.map(Number)]
+  } catch {
+    // The process has ended.
+    return [pid]
   }
 }
 

@@ -11,6 +11,7 @@ import { processorTime, threadsTime } from '../processor-time.js'
 import { waitForIndex } from '../search-index.js'
 
 export type User = 'admin' | 'local'
+export type Environment = Readonly<Record<string, string>>
 export type Sample = {
   /** 0 if the request was cancelled at the cap. */
   readonly status: number
@@ -35,7 +36,7 @@ export class CompanyNode {
   ) {}
 
   /** The node is not started yet. */
-  static async at(data: string, build: Build): Promise<CompanyNode> {
+  static async at(data: string, build: Build, environment: Environment = {}): Promise<CompanyNode> {
     const listen = `127.0.0.1:${(await freePorts(1))[0]}`
     const socket = `${data}.probe`
     const daemon = new Daemon({
@@ -49,6 +50,7 @@ export class CompanyNode {
         IPAM_ADMIN_PASSWORD: COMPANY_PASSWORD,
         IPAM_AUTH_CORE: 'required',
         IPAM_LIMITS_ENABLED: 'false',
+        ...environment,
       },
     })
     return new CompanyNode(daemon, socket)
@@ -73,6 +75,15 @@ export class CompanyNode {
     const answer = await call(this.daemon.url, path, { method, body, headers })
     if (answer.status < 300) return answer.body
     throw new Error(`${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`)
+  }
+
+  /** Gets a path, or posts a file to it, and discards the answer. @throws unless it succeeds */
+  async send(user: User, path: string, file?: string): Promise<void> {
+    const headers = await this.#headersOf(user)
+    const post = file !== undefined && { method: 'POST', body: file }
+    const response = await fetch(this.daemon.url + path, { ...post, headers })
+    const text = await response.text()
+    if (!response.ok) throw new Error(`${path}: ${response.status} ${text}`)
   }
 
   /** Edits a host at a site that no measured page or request is about. */
@@ -132,6 +143,10 @@ export class CompanyNode {
   }
 
   async #headersOf(username: User): Promise<Record<string, string>> {
+    return { authorization: `Bearer ${await this.tokenOf(username)}`, 'request-timeout': '120' }
+  }
+
+  async tokenOf(username: User): Promise<string> {
     let login = this.#logins.get(username)
     if (login === undefined || login.untilMs < Date.now()) {
       const body = { username, password: COMPANY_PASSWORD }
@@ -141,7 +156,7 @@ export class CompanyNode {
       login = { token, untilMs: Date.now() + TOKEN_REUSE_MS }
       this.#logins.set(username, login)
     }
-    return { authorization: `Bearer ${login.token}`, 'request-timeout': '120' }
+    return login.token
   }
 }
 
