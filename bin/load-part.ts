@@ -16,10 +16,20 @@ import { MessageChannel } from 'node:worker_threads'
 
 /** Long enough for a node to have run all of its startup code. */
 const SAVE_AFTER_MS = 2000
+/** Process events after which it is too late to save. src/cli/local/tune-heap.ts emits the second. */
+const LAST_CHANCES = ['exit', 'ipam:v8-flags']
 const LARGE_BYTES = 1 << 20
+
+/** The exports of each part. The command line and the node use some of the same libraries. */
+const loaded = new Map<string, unknown>()
 
 /** @param file a script consisting of one wrapper function @returns its exports */
 export function loadPart(file: URL): unknown {
+  if (!loaded.has(file.href)) loaded.set(file.href, runPart(file))
+  return loaded.get(file.href)
+}
+
+function runPart(file: URL): unknown {
   const cache = cacheUrlOf(file)
   const source = readFileSync(file, 'utf8')
   const cachedData = readCache(cache)
@@ -56,12 +66,13 @@ function readCache(cache: URL): Buffer | null {
 }
 
 function saveLater(script: Script, cache: URL): void {
-  const save = () => saveCache(script, cache)
-  process.once('exit', save)
-  setTimeout(() => {
-    process.off('exit', save)
-    save()
-  }, SAVE_AFTER_MS).unref()
+  const save = () => {
+    clearTimeout(timer)
+    for (const event of LAST_CHANCES) process.off(event, save)
+    saveCache(script, cache)
+  }
+  const timer = setTimeout(save, SAVE_AFTER_MS).unref()
+  for (const event of LAST_CHANCES) process.on(event, save)
 }
 
 /** Saved only next to the program, so anyone who can tamper with the cache could already modify the program. */

@@ -41,12 +41,13 @@ const USABLE =
   /(?<!not |un)usable|nutzbar|broadcast|host[ _-]?(?:min|max|range)|(?:first|last)[ _-]?host/i
 const NOT_ADDRESSES = /firmware|version/i
 /** What follows the first address of a range: a dash or a word, and then perhaps only the last octet. */
-const RANGE_JOINT = /^ ?(?:-|–|—|~|\.\.\.?|…|bis|to) ?(?:\.?(\d{1,3})(?![\w/]|\.\d)|$)/i
+const RANGE_JOINT =
+  /^ ?(?:-|\u2013|\u2014|~|\.\.\.?|\u2026|bis|to) ?(?:\.?(\d{1,3})(?![\w/]|\.\d)|$)/i
 /** `.1` or `x.x.x.1`, and perhaps the other end of a range. */
 const LAST_OCTETS =
-  /(?<![\w.])(?:[x*]\.){0,2}[x*]?\.(\d{1,3})(?: ?(?:-|–|—|bis|to) ?\.?(\d{1,3}))?(?![\w/]|\.\d)/gi
+  /(?<![\w.])(?:[x*]\.){0,2}[x*]?\.(\d{1,3})(?: ?(?:-|\u2013|\u2014|bis|to) ?\.?(\d{1,3}))?(?![\w/]|\.\d)/gi
 const MAY_HAVE_LAST_OCTET = /(?<!\d)\.\d/
-const ONLY_ADDRESSES = /^(?:[\da-f.:/\s,;–—-]|bis|to)+$/i
+const ONLY_ADDRESSES = /^(?:[\da-f.:/\s,;\u2013\u2014-]|bis|to)+$/i
 
 export class FileMentions {
   /** What rows ask for. The planner sees to those that it cannot allocate. */

@@ -3,17 +3,16 @@ import { type ResourceLimits, Worker } from 'node:worker_threads'
 
 /** Inheriting the process's preloads (test loaders, agents) would add a second to the worker's startup. */
 const NOTHING_INHERITED = { execArgv: [], env: {} }
+/** Node 24 would allow up to 192 MB. Objects that do not fit move to the old generation, so this cannot end a worker. */
+const YOUNG_GENERATION_MB = 24
 
 /**
  * Built code runs the entry file directly. Tests run the sources, and Node 20 does not pass the TypeScript loader to a
  * worker's entry, so a small script registers it first.
  * @param entry the built file's URL: `…/x.js`
  */
-export function startWorker(
-  entry: URL,
-  workerData: unknown,
-  resourceLimits: ResourceLimits = {},
-): Worker {
+export function startWorker(entry: URL, workerData: unknown, limits: ResourceLimits = {}): Worker {
+  const resourceLimits = { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB, ...limits }
   const settings = { ...NOTHING_INHERITED, workerData, resourceLimits }
   if (!import.meta.url.endsWith('.ts')) return new Worker(entry, settings)
   const code = `import('tsx/esm/api').then(loader => { loader.register(); return import(${JSON.stringify(entry.href)}) })`

@@ -14,8 +14,8 @@ async function youngGenerationMb({ isTuned }: { readonly isTuned: boolean }): Pr
   const script = `
     import { setImmediate } from 'node:timers/promises'
     import { getHeapSpaceStatistics } from 'node:v8'
-    import { limitYoungGeneration } from '${MODULE}'
-    if (${isTuned}) limitYoungGeneration(() => false)
+    import { tuneHeap } from '${MODULE}'
+    if (${isTuned}) tuneHeap()
     const kept = []
     let largest = 0
     for (let turn = 0; turn < 200; turn++) {

@@ -84,10 +84,11 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
       exitCodes.refused,
     )
   }
+  const watchLoad = tuneHeap()
   node = await openNode(config, nodeEnvironment).catch(refuse)
   void node.failed.then(exitSoon)
   printBanner(config, node, stdout)
-  tuneHeap()
+  watchLoad()
   void node.ready.then(() => tellSystemd(environment, stderr))
   const reason = await Promise.race([stop.received, node.failed, node.sidelined])
   if (typeof reason === 'string') {

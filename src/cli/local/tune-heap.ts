@@ -1,29 +1,34 @@
-// Sizes a node's JavaScript heap. A quiet node stays small, a busy one collects garbage less often, and the young
-// generation never outgrows what pays.
+// Sizes a node's JavaScript heap. It sets no limit on the data, only on the garbage that may pile up between
+// two collections.
 //
 // The heap's sizes can be set only on Node's command line, which is not ours in a clone or under npm. The flags here
 // are read at each collection. None is set before it is needed: V8 refuses its cached code after any flag has changed.
 import { PerformanceObserver } from 'node:perf_hooks'
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
 
-/** Not less than bin/load-part.ts waits before it saves the cached code, which would be for other flags. */
 const LOOK_EVERY_MS = 2000
 /** Of one processor. */
 const BUSY_SHARE = 0.2
-const BUSY_FLAGS = '--heap-growing-percent=300 --no-parallel-scavenge'
+/** A full collection starts when the heap has grown by half. V8 would let it grow to four times the live data. */
+const BUSY_FLAGS = '--heap-growing-percent=50 --no-parallel-scavenge'
 /** Node 20's limit. On a large machine Node 24 goes on to 64 MB, which takes 100 MB more memory and gains no speed. */
 const SEMI_SPACE_MB_MAX = 16
 const DEFAULT_GROWTH_FACTOR = 2
 /** Flags hold for all threads. A worker that starts now cannot grow either, so it begins with enough. */
 const NO_GROWTH_FLAGS = '--semi-space-growth-factor=1 --min-semi-space-size=8'
 
-export function tuneHeap(): void {
+/**
+ * Call this before the state is loaded, because loading a large plan grows the young generation to V8's own limit.
+ * @returns a function to call once the node has started, so that the start does not count as being busy
+ */
+export function tuneHeap(): () => void {
   let isBusy = false
-  setTimeout(() => limitYoungGeneration(() => isBusy), LOOK_EVERY_MS).unref()
-  onceBusy(() => {
-    isBusy = true
-    setFlagsFromString(BUSY_FLAGS)
-  })
+  limitYoungGeneration(() => isBusy)
+  return () =>
+    onceBusy(() => {
+      isBusy = true
+      setFlags(BUSY_FLAGS)
+    })
 }
 
 /** After each collection, says how far the young generation may grow in its next step: when busy, to the limit. */
@@ -34,9 +39,17 @@ export function limitYoungGeneration(isBusy: () => boolean): void {
     const wanted = isBusy() ? toLimit : Math.min(toLimit, DEFAULT_GROWTH_FACTOR)
     if (wanted === growthFactor) return
     growthFactor = wanted
-    setFlagsFromString(wanted === 1 ? NO_GROWTH_FLAGS : `--semi-space-growth-factor=${wanted}`)
+    setFlags(wanted === 1 ? NO_GROWTH_FLAGS : `--semi-space-growth-factor=${wanted}`)
   }
   new PerformanceObserver(steerGrowth).observe({ type: 'gc' })
+  steerGrowth()
+}
+
+function setFlags(flags: string): void {
+  // bin/load-part.ts must save its code cache first, or the next start would reject it as made for other flags.
+  const events: NodeJS.EventEmitter = process
+  events.emit('ipam:v8-flags')
+  setFlagsFromString(flags)
 }
 
 /** The young generation is two of these. */

@@ -9,7 +9,8 @@ import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
 const FINDER_VERSION = 15
-const CACHE_BYTES = 16 << 20
+/** A large sort takes as much again, and the C library does not return that memory to the system. */
+const CACHE_BYTES = 8 << 20
 const CHECKPOINT_PAGES = 4000
 const MEMORY = ':memory:'
 const ABSENT = Buffer.alloc(0)

@@ -4,7 +4,10 @@ import { readLedgerImage } from '../ledger-image.js'
 import { connect, type Database } from '../open.js'
 import { SqliteRows } from '../rows.js'
 
-const CACHE_KIB = 32 << 10
+/** Small, because the C library keeps this memory after the worker has ended. */
+const CACHE_KIB = 8 << 10
+/** Each page of the original is read only once. */
+const ORIGINAL_CACHE_KIB = 512
 const PAGE_BYTES = 4096
 /** These stay empty: they can be most of the state, and no step of an import reads them. */
 const NOT_COPIED: ReadonlySet<string> = new Set([
@@ -29,6 +32,7 @@ export function copyOfState(statePath: string, bytesMax: number): Database {
       `max_page_count = ${Math.max(1, Math.min(2 ** 31, Math.floor(bytesMax / PAGE_BYTES)))}`,
     )
     db.prepare('ATTACH ? AS state').run(statePath)
+    db.pragma(`state.cache_size = -${ORIGINAL_CACHE_KIB}`)
     // One transaction, so that all tables are of one moment.
     db.transaction(() => copyTables(db))()
     db.exec('DETACH state')
