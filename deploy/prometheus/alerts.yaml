@@ -61,6 +61,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} found a node with another state or history; the log names it"
           runbook: docs/operate/troubleshooting.md#a-node-takes-itself-out
+      - alert: IpamComparisonFailing
+        expr: ipam_state_comparison_failures{job="ipam"} >= 3
+        labels: { severity: ticket }
+        annotations:
+          summary: State comparisons keep failing to finish on {{ $labels.instance }}
+          runbook: docs/operate/troubleshooting.md#state-comparisons-do-not-finish
       - alert: IpamRuleFailed
         expr: increase(ipam_ledger_failures_total{job="ipam"}[1h]) > 0 or ipam_ledger_rows_set_aside{job="ipam"} > 0
         labels: { severity: ticket }

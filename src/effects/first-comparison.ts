@@ -1,5 +1,5 @@
-// A node that starts asks the leader to compare the states, as its disk may have lost something. A comparison reads the
-// whole state of every node, so the time of asking is kept on disk: a restart loop causes one in ten minutes.
+// A node that starts asks the leader to compare the states, as its disk may have lost something. A comparison reads all
+// live data of every node, so the time of asking is kept on disk: a restart loop causes one in ten minutes.
 
 export type FirstComparisonDependencies = {
   readonly clock: {

@@ -1,10 +1,23 @@
 // Detects state divergence: the leader asks every node for its state hash at one index. A node that differs from the
 // majority is notified. If no majority agrees, the mismatch is only logged. A round runs periodically, and after a
-// node's start.
+// node's start. It covers the live data and one slice of the history, so its cost does not grow with the history.
 
-import { Packr } from 'msgpackr'
-import type { Log } from '../lib/index.js'
+import type { Log, SliceResult, StateSlice } from '../lib/index.js'
+import {
+  decode,
+  encode,
+  HASH_REQUEST,
+  HASH_RESPONSE,
+  hashTag,
+  isRequestedSlice,
+  isSliceCursor,
+  type RequestedSlice,
+  ROUND_WANTED,
+  VERDICT,
+} from './comparison-frames.js'
+import { divergedNodes, groupsOf, hasMismatch, majorityHashOf } from './comparison-majority.js'
 import { FirstComparison, type FirstComparisonDependencies } from './first-comparison.js'
+import { SliceRotation, type SliceRotationDependencies } from './slice-rotation.js'
 
 export type StateComparisonOptions = {
   readonly nodeId: number
@@ -13,51 +26,53 @@ export type StateComparisonOptions = {
   readonly everyMs: number
   /** Response timeout. Slower nodes are left out of the round. */
   readonly answerMs: number
+  /** The size of the slices that this node requests as leader. */
+  readonly sliceRows: number
 }
 
-export const stateComparisonDefaults = { answerMs: 180_000 } as const
+export const stateComparisonDefaults = { answerMs: 180_000, sliceRows: 100_000 } as const
 
-export type StateComparisonDependencies = FirstComparisonDependencies & {
-  readonly raft: {
-    status(): {
-      readonly role: string
-      readonly leaderId: number
-      readonly lastIndex: number
-      readonly membership: {
-        readonly voters: readonly number[]
-        readonly learners: readonly number[]
+export type StateComparisonDependencies = FirstComparisonDependencies &
+  SliceRotationDependencies & {
+    readonly raft: {
+      status(): {
+        readonly role: string
+        readonly leaderId: number
+        readonly lastIndex: number
+        readonly membership: {
+          readonly voters: readonly number[]
+          readonly learners: readonly number[]
+        }
       }
+      sendApplication(to: number, frame: Uint8Array): void
     }
-    sendApplication(to: number, frame: Uint8Array): void
+    /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
+    readonly hashAt: (
+      index: number,
+      slice?: StateSlice,
+    ) => Promise<{ readonly hash: string; readonly slice?: SliceResult } | null>
+    /** Whether that node is known to run a release that can only hash the whole state. */
+    readonly needsFullHash: (nodeId: number) => boolean
+    /** Whether this node's check of its own state found damage. Waits for a check that is running. */
+    readonly findsDamage: () => Promise<boolean>
+    readonly log: Pick<Log, 'info' | 'warn' | 'error'>
+    readonly metrics: {
+      compared(index: number): void
+      mismatch(): void
+    }
+    /** This node's state differs from that of a majority. Called once. */
+    readonly onDiverged: (index: number) => void
   }
-  /** The state's hash at exactly this index, once applied; null if that index has already been passed. */
-  readonly hashAt: (index: number) => Promise<string | null>
-  /** Whether this node's check of its own state found damage. Waits for a check that is running. */
-  readonly findsDamage: () => Promise<boolean>
-  readonly log: Pick<Log, 'info' | 'warn' | 'error'>
-  readonly metrics: {
-    compared(index: number): void
-    mismatch(): void
-  }
-  /** This node's state differs from that of a majority. Called once. */
-  readonly onDiverged: (index: number) => void
-}
 
-const packr = new Packr({ useRecords: false })
-/** Frame types. Lower numbers belong to the gateway module, which shares the peer links. */
-const HASH_REQUEST = 10
-const HASH_RESPONSE = 11
-const VERDICT = 12
-/** A node asks for a round with a response for this index. Older leaders would warn about a new frame type. */
-const ROUND_WANTED = 0
 /** After this long, a request replaces the running round, which may be waiting for the node that asks. */
 const ROUND_KEPT_MS = 20_000
 
 type Round = {
   readonly index: number
+  readonly slice: RequestedSlice | undefined
   readonly asked: readonly number[]
   readonly voters: readonly number[]
-  /** Node id → `schema:hash`, or null if the node could not provide one. */
+  /** Node id → `tag:hash`, or null if the node could not provide one. */
   readonly answers: Map<number, string | null>
   /** The nodes that have had their verdict. */
   readonly told: Set<number>
@@ -67,10 +82,22 @@ type Round = {
   readonly cancelTimeout: () => void
 }
 
+/** This node's part in a round, from the request until the verdict. */
+type Attempt = {
+  readonly index: number
+  readonly slice: RequestedSlice | undefined
+  result?: SliceResult
+  hasFailed: boolean
+  readonly cancelTimeout: () => void
+}
+
 export class StateComparison {
   readonly #options: StateComparisonOptions
   readonly #dependencies: StateComparisonDependencies
   readonly #first: FirstComparison
+  readonly #rotation: SliceRotation
+  #attempt: Attempt | null = null
+  #failureCount = 0
   #round: Round | null = null
   #cancel: () => void
   #diverged = false
@@ -79,14 +106,21 @@ export class StateComparison {
     this.#options = options
     this.#dependencies = dependencies
     this.#cancel = this.#schedule()
+    this.#rotation = new SliceRotation(dependencies)
     const { raft } = dependencies
     this.#first = new FirstComparison(dependencies, {
-      canAsk: () => {
-        const { leaderId, membership } = raft.status()
-        return leaderId !== 0 && membership.voters.length + membership.learners.length > 1
-      },
+      canAsk: () => raft.status().leaderId !== 0 && this.#members().length > 1,
       ask: () => this.#respond(raft.status().leaderId, ROUND_WANTED, null),
     })
+  }
+
+  /** How many comparisons in a row have ended without a verdict on this node. */
+  get failureCount(): number {
+    return this.#members().length > 1 ? this.#failureCount : 0
+  }
+
+  get isHistoryDamaged(): boolean {
+    return this.#rotation.isHistoryDamaged
   }
 
   /** @returns false if the frame is for another module */
@@ -94,9 +128,9 @@ export class StateComparison {
     const frame = decode(bytes)
     if (frame === null) return false
     const [type, index, body] = frame
-    if (type === HASH_REQUEST) void this.#answer(from, index)
-    else if (type === HASH_RESPONSE)
-      this.#onAnswer(from, index, typeof body === 'string' ? body : null)
+    if (type === HASH_REQUEST)
+      void this.#answer(from, index, isRequestedSlice(body) ? body : undefined)
+    else if (type === HASH_RESPONSE) this.#onAnswer(from, index, body)
     else this.#onVerdict(from, index, Array.isArray(body) ? (body as unknown[]) : [])
     return true
   }
@@ -106,6 +140,13 @@ export class StateComparison {
     this.#cancel()
     this.#round?.cancelTimeout()
     this.#round = null
+    this.#attempt?.cancelTimeout()
+    this.#attempt = null
+  }
+
+  #members(): number[] {
+    const { voters, learners } = this.#dependencies.raft.status().membership
+    return [...voters, ...learners]
   }
 
   #schedule(): () => void {
@@ -120,59 +161,112 @@ export class StateComparison {
    * when the request arrives.
    */
   #startRound(): void {
-    const { raft, clock } = this.#dependencies
+    const { raft, clock, needsFullHash } = this.#dependencies
     const { role, lastIndex: index, membership } = raft.status()
     if (role !== 'leader' || this.#round !== null) return
-    const { voters, learners } = membership
-    const asked = [...voters, ...learners]
+    const asked = this.#members()
     if (asked.length < 2) return
-    const { answerMs, everyMs } = this.#options
+    const { answerMs, everyMs, sliceRows } = this.#options
+    // The full hash keeps old and new releases comparable during an upgrade, when a difference is most likely.
+    const slice = asked.some(needsFullHash)
+      ? undefined
+      : { ...this.#rotation.next(), rows: sliceRows }
     // Lost requests and responses are not retried; the next round covers them.
     const cancelTimeout = clock.after(Math.min(answerMs, everyMs), () => this.#finishRound())
     this.#round = {
       index,
+      slice,
       asked,
-      voters,
+      voters: membership.voters,
       answers: new Map(),
       told: new Set(),
       loggedHashCount: 0,
       startedMs: clock.wallMs(),
       cancelTimeout,
     }
-    const frame = packr.pack([HASH_REQUEST, index, null])
+    const frame = encode(HASH_REQUEST, index, slice ?? null)
     for (const nodeId of asked)
       if (nodeId !== this.#options.nodeId) raft.sendApplication(nodeId, frame)
-    void this.#answer(this.#options.nodeId, index)
+    void this.#answer(this.#options.nodeId, index, slice)
   }
 
-  async #answer(to: number, index: number): Promise<void> {
-    const { hashAt, findsDamage, log } = this.#dependencies
+  async #answer(to: number, index: number, slice: RequestedSlice | undefined): Promise<void> {
+    const { clock, log } = this.#dependencies
     this.#first.onRound()
+    this.#rotation.onRound()
+    this.#failAttempt()
+    const cancelTimeout = clock.after(this.#options.answerMs, () => this.#failAttempt())
+    const attempt: Attempt = { index, slice, hasFailed: false, cancelTimeout }
+    this.#attempt = attempt
     let hash: string | null = null
     try {
-      const stateHash = await hashAt(index)
-      // Snapshots spread damage. The mark keeps two damaged copies from outvoting the sound node.
-      const mark = (await findsDamage()) ? ` (damaged, node ${this.#options.nodeId})` : ''
-      hash = stateHash === null ? null : `${this.#options.schema}:${stateHash}${mark}`
+      hash = await this.#hash(attempt)
     } catch (error) {
       log.warn({ index, error: String(error) }, 'the state could not be hashed for a comparison')
     }
-    this.#respond(to, index, hash)
+    if (this.#attempt !== attempt) return
+    if (hash === null || slice === undefined) this.#respond(to, index, hash)
+    else this.#respond(to, index, [hash, slice.step, this.#rotation.missedBefore(slice)])
   }
 
-  #respond(to: number, index: number, hash: string | null): void {
-    if (to === this.#options.nodeId) this.#onAnswer(to, index, hash)
-    else this.#dependencies.raft.sendApplication(to, packr.pack([HASH_RESPONSE, index, hash]))
+  async #hash(attempt: Attempt): Promise<string | null> {
+    const { hashAt, findsDamage, log } = this.#dependencies
+    const { nodeId, schema } = this.#options
+    const { index, slice } = attempt
+    const stateHash = await hashAt(index, slice)
+    if (stateHash === null || this.#attempt !== attempt) return null
+    if (slice !== undefined && stateHash.slice !== undefined) {
+      attempt.result = stateHash.slice
+      this.#rotation.onVerified(slice, stateHash.slice)
+    }
+    const isSliceDamaged = stateHash.slice?.damagedPosition != null
+    if (isSliceDamaged)
+      log.error(
+        { index },
+        'the history of this node is damaged; ipam check lists the affected changes. See docs/operate/upgrade.md#is-a-node-damaged',
+      )
+    // Snapshots spread damage. The mark keeps two damaged copies from outvoting the sound node.
+    const mark = isSliceDamaged || (await findsDamage()) ? ` (damaged, node ${nodeId})` : ''
+    return `${hashTag(schema, slice)}:${stateHash.hash}${mark}`
   }
 
-  #onAnswer(from: number, index: number, hash: string | null): void {
+  /** The attempt is kept, because the verdict of a round that timed out arrives at about the same time. */
+  #failAttempt(): void {
+    const attempt = this.#attempt
+    if (attempt === null || attempt.hasFailed) return
+    attempt.cancelTimeout()
+    attempt.hasFailed = true
+    this.#failureCount++
+  }
+
+  #completeAttempt({ slice, result, cancelTimeout }: Attempt): void {
+    cancelTimeout()
+    this.#attempt = null
+    if (slice !== undefined) {
+      // Success with a later slice must not hide that one slice fails every time.
+      if (result === undefined || this.#rotation.missedBefore(slice) !== null) return
+      this.#rotation.onCompared(slice, result)
+    }
+    this.#failureCount = 0
+  }
+
+  #respond(to: number, index: number, body: unknown): void {
+    if (to === this.#options.nodeId) this.#onAnswer(to, index, body)
+    else this.#dependencies.raft.sendApplication(to, encode(HASH_RESPONSE, index, body))
+  }
+
+  #onAnswer(from: number, index: number, body: unknown): void {
     const round = this.#round
     if (index === ROUND_WANTED) this.#onRoundWanted()
     if (round?.index !== index || !round.asked.includes(from)) return
-    round.answers.set(from, hash)
+    const [hash, step, missed]: unknown[] = Array.isArray(body) ? body : [body]
+    const isForEarlierRound = step !== undefined && step !== round.slice?.step
+    if (isForEarlierRound) return
+    if (isSliceCursor(missed)) this.#rotation.onMissed(missed)
+    round.answers.set(from, typeof hash === 'string' ? hash : null)
     if (round.answers.size === round.asked.length) this.#finishRound()
     // A majority's verdict is final, so it need not wait for a node that is down.
-    else if (majorityHashOf(groupsOf(round), round.voters) !== null) this.#judge(round)
+    else if (majorityHashOf(groupsOf(round.answers), round.voters) !== null) this.#judge(round)
   }
 
   #onRoundWanted(): void {
@@ -191,7 +285,7 @@ export class StateComparison {
   }
 
   #judge(round: Round): void {
-    const groups = groupsOf(round)
+    const groups = groupsOf(round.answers)
     const nodes = [...groups.values()].flat()
     if (nodes.length < 2) return
     const { index, told } = round
@@ -203,7 +297,7 @@ export class StateComparison {
     const { nodeId: ownId } = this.#options
     const untold = nodes.filter(nodeId => !told.has(nodeId))
     for (const nodeId of untold) told.add(nodeId)
-    const verdict = packr.pack([VERDICT, index, diverged])
+    const verdict = encode(VERDICT, index, diverged)
     for (const nodeId of untold)
       if (nodeId !== ownId) this.#dependencies.raft.sendApplication(nodeId, verdict)
     if (untold.includes(ownId)) this.#onVerdict(ownId, index, diverged)
@@ -231,6 +325,7 @@ export class StateComparison {
     const { nodeId } = this.#options
     const { metrics, log, onDiverged } = this.#dependencies
     this.#first.end()
+    if (this.#attempt?.index === index) this.#completeAttempt(this.#attempt)
     metrics.compared(index)
     if (!diverged.includes(nodeId) || this.#diverged) return
     this.#diverged = true
@@ -243,64 +338,7 @@ export class StateComparison {
   }
 }
 
-/** The nodes that have answered, by hash. */
-function groupsOf({ answers }: Round): Map<string, number[]> {
-  const groups = new Map<string, number[]>()
-  for (const [nodeId, hash] of answers) {
-    if (hash !== null) groups.set(hash, [...(groups.get(hash) ?? []), nodeId])
-  }
-  return groups
-}
-
-function majorityHashOf(
-  groups: ReadonlyMap<string, readonly number[]>,
-  voters: readonly number[],
-): string | null {
-  // A learner does not count: it may have copied its state from the very node that is wrong.
-  const majority = [...groups].find(
-    ([, group]) => group.filter(nodeId => voters.includes(nodeId)).length > voters.length / 2,
-  )
-  return majority?.[0] ?? null
-}
-
-/** Nodes whose state differs from that of a majority of the voters with the same schema. */
-function divergedNodes(
-  groups: ReadonlyMap<string, readonly number[]>,
-  voters: readonly number[],
-): number[] {
-  const majorityHash = majorityHashOf(groups, voters)
-  if (majorityHash === null) return []
-  const others = [...groups].filter(
-    // A node that has the majority's state, and has marked it as damaged, must stay: only it reports the damage.
-    ([hash]) => !hash.startsWith(majorityHash) && schemaOf(hash) === schemaOf(majorityHash),
-  )
-  return others.flatMap(([, group]) => group)
-}
-
-/** Compares hashes within each schema only, since nodes have different schemas during an upgrade. */
-function hasMismatch(groups: ReadonlyMap<string, readonly number[]>): boolean {
-  return new Set([...groups.keys()].map(schemaOf)).size < groups.size
-}
-
-function schemaOf(hash: string): string {
-  return hash.slice(0, hash.indexOf(':'))
-}
-
 /** Text to embed in a longer message. */
 export function divergedReason(index: number): string {
   return `the state of this node differs from that of the majority at entry ${index}`
-}
-
-function decode(bytes: Uint8Array): readonly [type: number, index: number, body: unknown] | null {
-  let value: unknown
-  try {
-    value = packr.unpack(bytes)
-  } catch {
-    return null
-  }
-  if (!Array.isArray(value) || value.length !== 3) return null
-  const [type, index, body] = value as unknown[]
-  if (type !== HASH_REQUEST && type !== HASH_RESPONSE && type !== VERDICT) return null
-  if (typeof index !== 'number' || !Number.isSafeInteger(index) || index < 0) return null
-  return [type, index, body]
 }

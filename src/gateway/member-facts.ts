@@ -112,6 +112,8 @@ export class MemberFactsExchange {
       priority = null,
       canServe = null,
       links = null,
+      comparisonFailures = null,
+      isHistoryDamaged = false,
     } = await this.#readLocalFacts()
     // New facts go at the end, where earlier releases ignore them.
     const body = [
@@ -136,6 +138,8 @@ export class MemberFactsExchange {
       priority,
       canServe,
       links,
+      comparisonFailures,
+      isHistoryDamaged,
     ]
     raft.sendApplication(from, packr.pack([FACTS_RESPONSE, sessionStart, id, body]))
   }
@@ -165,6 +169,8 @@ export class MemberFactsExchange {
       priority,
       canServe,
       links,
+      comparisonFailures,
+      isHistoryDamaged,
     ] = body as unknown[]
     if (!isCount(wallMs)) return
     // Assume the peer read its clock halfway through the round trip.
@@ -190,6 +196,8 @@ export class MemberFactsExchange {
       ...(isNumber(priority) && { priority }),
       ...(typeof canServe === 'boolean' && { canServe }),
       ...(isListOf(links, isLinkHealth) && { links }),
+      ...(isCount(comparisonFailures) && { comparisonFailures }),
+      ...(isHistoryDamaged === true && { isHistoryDamaged }),
       clockAheadMs: Math.round(wallMs - halfwayMs),
     })
     if (request.awaitedNodes.size === 0) request.result.resolve(request.facts)

@@ -134,6 +134,10 @@ export type MachineFacts = {
   readonly canServe?: boolean
   /** Its connections with each of its peers. */
   readonly links?: readonly PeerLinkHealth[]
+  /** How many state comparisons in a row have not finished for it. */
+  readonly comparisonFailures?: number
+  /** A state comparison has found a break in the hash chain of its history. */
+  readonly isHistoryDamaged?: true
 }
 
 /** `clockAheadMs` is the node's clock minus the requesting node's clock. */

@@ -210,6 +210,7 @@ export {
 export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
 export { shellWord } from './shell-word.js'
 export { firstAtOrAfter } from './sorted.js'
+export type { SliceCursor, SliceProgress, SliceResult, StateSlice } from './state-slice.js'
 export {
   DEFAULT_STATUS,
   type EntryKey,

@@ -7,18 +7,26 @@ import {
   type StateComparisonDependencies,
   stateComparisonDefaults,
 } from '../effects/index.js'
-import type { Gateway } from '../gateway/index.js'
+import type { Gateway, MachineFacts } from '../gateway/index.js'
 import { addCounter, addGauge, type createRegistry } from '../observe/index.js'
 import { type DataDirectory, type Log, type RaftDriver, systemClock } from '../raft/index.js'
 import { SCHEMA_VERSION, type Store } from '../store/index.js'
 import { handOverLeadership } from './hand-over.js'
 import type { SelfCheck } from './self-check.js'
+import type { ProgramVersion } from './versions.js'
+
+/** Programs that support this command version can hash a slice, even while an upgrade hold keeps it out of use. */
+const SLICES_COMMAND_VERSION = 19
 
 export type DivergenceMonitorDependencies = {
   readonly raft: RaftDriver
   readonly store: Pick<Store, 'hashAt'>
   readonly gateway: Pick<Gateway, 'setAvailability'>
-  readonly directory: Pick<DataDirectory, 'identity' | 'recordDiverged' | 'recordComparisonAsked'>
+  readonly directory: Pick<
+    DataDirectory,
+    'identity' | 'recordDiverged' | 'recordComparisonAsked' | 'recordComparisonProgress'
+  >
+  readonly peerVersions: () => ReadonlyMap<number, ProgramVersion>
   readonly selfCheck: Pick<SelfCheck, 'findsDamage'>
   readonly registry: ReturnType<typeof createRegistry>
   readonly log: Log
@@ -31,11 +39,13 @@ export type DivergenceMonitor = {
   onFrame(from: number, frame: Uint8Array): boolean
   /** Why this node's state has diverged, for messages; null if no divergence is known. */
   divergenceReason(): string | null
+  facts(): Pick<MachineFacts, 'comparisonFailures' | 'isHistoryDamaged'>
   close(): void
 }
 
 export function comparisonMetrics(
   registry: ReturnType<typeof createRegistry>,
+  failureCount: () => number,
 ): StateComparisonDependencies['metrics'] {
   let comparedIndex = 0
   const mismatches = addCounter(
@@ -48,6 +58,12 @@ export function comparisonMetrics(
     'ipam_state_hash_compared_index',
     'Entry at which the states of the nodes were last compared',
     () => comparedIndex,
+  )
+  addGauge(
+    registry,
+    'ipam_state_comparison_failures',
+    'Consecutive state comparisons that did not finish for this node',
+    failureCount,
   )
   return {
     compared(index) {
@@ -63,7 +79,7 @@ export function startDivergenceMonitor(
 ): DivergenceMonitor {
   const { raft, store, gateway, directory, selfCheck, registry, log, fail } = dependencies
   let reason: string | null = null
-  const comparison = new StateComparison(
+  const comparison: StateComparison = new StateComparison(
     {
       ...stateComparisonDefaults,
       nodeId: config.nodeId,
@@ -72,7 +88,13 @@ export function startDivergenceMonitor(
     },
     {
       raft,
-      hashAt: index => store.hashAt(index),
+      hashAt: (index, slice) => store.hashAt(index, slice),
+      needsFullHash: nodeId => {
+        const peer = dependencies.peerVersions().get(nodeId)
+        return peer !== undefined && (peer.commandVersion ?? 0) < SLICES_COMMAND_VERSION
+      },
+      progress: directory.identity.comparisonProgress ?? null,
+      recordProgress: progress => void directory.recordComparisonProgress(progress).catch(fail),
       findsDamage: selfCheck.findsDamage,
       clock: systemClock,
       lastAskedMs: directory.identity.comparisonAskedMs ?? null,
@@ -85,7 +107,7 @@ export function startDivergenceMonitor(
           },
         ),
       log,
-      metrics: comparisonMetrics(registry),
+      metrics: comparisonMetrics(registry, () => comparison.failureCount),
       onDiverged: index => {
         reason = divergedReason(index)
         gateway.setAvailability('diverged')
@@ -98,6 +120,10 @@ export function startDivergenceMonitor(
   return {
     onFrame: (from, frame) => comparison.onFrame(from, frame),
     divergenceReason: () => reason,
+    facts: () => ({
+      comparisonFailures: comparison.failureCount,
+      ...(comparison.isHistoryDamaged && { isHistoryDamaged: true }),
+    }),
     close: () => comparison.close(),
   }
 }

@@ -14,7 +14,7 @@ import {
 } from '../raft/index.js'
 import { addCertificateGauge } from './certificate-warnings.js'
 import { createDhcpDesk } from './dhcp-desk.js'
-import { startDivergenceMonitor } from './divergence-monitor.js'
+import { type DivergenceMonitor, startDivergenceMonitor } from './divergence-monitor.js'
 import { proposeGenesis } from './genesis.js'
 import { createHistoryConflictHandler } from './history-conflict.js'
 import { machineFacts } from './machine-facts.js'
@@ -65,7 +65,12 @@ export function startMember(opened: NodeResources): RunningMember {
   const selfCheck = startSelfCheck(directory, { log, fail })
   closing.add('check of the state', () => selfCheck.close())
   const serving = { canServe: () => false }
-  const gateway = createGateway(opened, driver, { selfCheck, snapshotGate, serving })
+  const gateway = createGateway(opened, driver, {
+    selfCheck,
+    snapshotGate,
+    serving,
+    comparisonFacts: () => comparison.facts(),
+  })
   closing.add('gateway', () => gateway.close())
   const comparisonDependencies = {
     raft: driver,
@@ -73,11 +78,12 @@ export function startMember(opened: NodeResources): RunningMember {
     gateway,
     directory,
     selfCheck,
+    peerVersions,
     registry,
     log,
     fail,
   }
-  const comparison = startDivergenceMonitor(config, comparisonDependencies)
+  const comparison: DivergenceMonitor = startDivergenceMonitor(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
   const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)
   const secretWatch = SecretWatch.start(opened, driver)
@@ -165,8 +171,10 @@ function createGateway(
     selfCheck,
     snapshotGate,
     serving,
+    comparisonFacts,
   }: Pick<RunningMember, 'serving'> & {
     readonly selfCheck: SelfCheck
+    readonly comparisonFacts: DivergenceMonitor['facts']
     readonly snapshotGate: SnapshotGate
   },
 ): Gateway {
@@ -190,6 +198,7 @@ function createGateway(
       )),
       ...(selfCheck.isDamaged() && { isStateDamaged: true }),
       ...(hasStateDiverged(opened) && { hasDiverged: true }),
+      ...comparisonFacts(),
       foreignNodes: opened.joining.guard.foreignNodes(),
       ...(opened.joining.guard.isAddressUnconfirmed && {
         unconfirmedAddress: opened.joining.raftAddress,

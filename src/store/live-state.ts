@@ -11,11 +11,11 @@ import { StateFinder } from './finder/state-finder.js'
 import { WorkerPort } from './finder/worker-port.js'
 import { readLedgerImage } from './ledger-image.js'
 import type { Database } from './open.js'
+import type { HashNow } from './pending-state-hash.js'
 import { SqliteRows } from './rows.js'
 import type { BatchResult } from './rule-failures.js'
 import { MemoryScans } from './scan/memory-scans.js'
 import type { Scans } from './scan/scans.js'
-import type { StateHash } from './scan/state-hash.js'
 import { SqliteReads } from './sqlite-reads.js'
 import { clusterTimeMsOf } from './tables/state-row.js'
 import { Transaction } from './transaction.js'
@@ -30,7 +30,7 @@ export type LiveStateDependencies = StoreDependencies & {
 export class LiveState {
   readonly reads: SqliteReads
   /** Long reads. `hashNow` hashes the state without waiting for other scans, or returns null if it would have to. */
-  readonly scans: Scans & { hashNow(): Promise<StateHash> | null }
+  readonly scans: Scans & { readonly hashNow: HashNow }
   /** null for an in-memory state. */
   readonly background: BackgroundTasks | null
   readonly guard: ConnectionGuard

@@ -1,25 +1,29 @@
 // Hashes the state at a future log index. The store splits its batch of log entries at that index, so that hashing
 // starts before the next entry is applied.
-import { type Deferred, deferred } from '../lib/index.js'
+import { type Deferred, deferred, type StateSlice } from '../lib/index.js'
 import type { Index } from '../raft/index.js'
 import type { StateHash } from './scan/state-hash.js'
 
 /** Hashes the current state; null if that cannot start immediately. */
-export type HashNow = () => Promise<StateHash> | null
+export type HashNow = (slice?: StateSlice) => Promise<StateHash> | null
 
 export class PendingStateHash {
-  #request: { readonly index: Index; readonly result: Deferred<string | null> } | null = null
+  #request: {
+    readonly index: Index
+    readonly hashNow: HashNow
+    readonly result: Deferred<StateHash | null>
+  } | null = null
 
   /**
    * Requests the hash at `index`, replacing any earlier request.
    * @returns null if the state could not be hashed at exactly that index
    */
-  requestAt(index: Index, appliedIndex: Index, hashNow: HashNow): Promise<string | null> {
+  requestAt(index: Index, appliedIndex: Index, hashNow: HashNow): Promise<StateHash | null> {
     this.cancel()
     if (appliedIndex > index) return Promise.resolve(null)
-    const result = deferred<string | null>()
-    this.#request = { index, result }
-    this.onIndexApplied(appliedIndex, hashNow)
+    const result = deferred<StateHash | null>()
+    this.#request = { index, hashNow, result }
+    this.onIndexApplied(appliedIndex)
     return result.promise
   }
 
@@ -31,16 +35,16 @@ export class PendingStateHash {
   }
 
   /** Call after applying the entries up to `splitPoint`, before applying any more. */
-  onIndexApplied(appliedIndex: Index, hashNow: HashNow): void {
+  onIndexApplied(appliedIndex: Index): void {
     const request = this.#request
     if (request === null || appliedIndex < request.index) return
     this.#request = null
-    const hashing = appliedIndex === request.index ? hashNow() : null
+    const hashing = appliedIndex === request.index ? request.hashNow() : null
     if (hashing === null) request.result.resolve(null)
     else
       hashing.then(
         stateHash =>
-          request.result.resolve(stateHash.appliedIndex === request.index ? stateHash.hash : null),
+          request.result.resolve(stateHash.appliedIndex === request.index ? stateHash : null),
         error => request.result.reject(error),
       )
   }

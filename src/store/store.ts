@@ -2,7 +2,7 @@
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
 import type { RehearsalTerms } from '../ledger/index.js'
-import { assert, pathExists } from '../lib/index.js'
+import { assert, pathExists, type StateSlice } from '../lib/index.js'
 import {
   type ApplyEntry,
   type Index,
@@ -34,6 +34,7 @@ import {
 } from './rehearsal/rehearsals.js'
 import { RuleFailures } from './rule-failures.js'
 import type { Scans } from './scan/scans.js'
+import type { StateHash } from './scan/state-hash.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
 import { MemorySnapshots } from './snapshot/memory-snapshots.js'
 import { systemDiskSpace } from './snapshot/no-room-error.js'
@@ -154,16 +155,18 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const { applied, thrown } = batch
     this.#ruleFailures.note(batch)
     if (batch.hasEndedImport) this.#indexAhead()
-    this.#wantedHash.onIndexApplied(this.appliedIndex(), () => this.#live.scans.hashNow())
+    this.#wantedHash.onIndexApplied(this.appliedIndex())
     if (thrown !== null) return this.#reloadAndResume(applied, unapplied)
     for (const listener of this.#listeners) listener(applied)
     return splitAt < unapplied.length ? this.apply(unapplied) : undefined
   }
 
   /** Hashes the state when exactly that index is applied; null if that was not possible. One request at a time. */
-  async hashAt(index: Index): Promise<string | null> {
+  async hashAt(index: Index, slice?: StateSlice): Promise<StateHash | null> {
     this.#assertUsable()
-    return this.#wantedHash.requestAt(index, this.appliedIndex(), () => this.#live.scans.hashNow())
+    return this.#wantedHash.requestAt(index, this.appliedIndex(), () =>
+      this.#live.scans.hashNow(slice),
+    )
   }
 
   /** The history hash at that index; null if it was pruned or is not applied yet. */

@@ -63,6 +63,7 @@ tests:
       - { series: 'http_requests_total{job="ipam", route="/api/v1/allocations", status="503"}', values: "0+2x20" }
       - { series: 'http_requests_total{job="ipam", route="/api/v1/allocations", status="201"}', values: "0+98x20" }
       - { series: 'ipam_state_hash_mismatches_total{job="ipam", instance="a"}', values: "0x10 1x10" }
+      - { series: 'ipam_state_comparison_failures{job="ipam", instance="a"}', values: "2x10 3x10" }
       - { series: 'ipam_search_index_failed{job="ipam", instance="a"}', values: "1x20" }
       - { series: 'ipam_ledger_failures_total{job="ipam", instance="a"}', values: "0x10 1x10" }
       - { series: 'raft_peer_lag_entries{job="ipam", instance="a", peer="2"}', values: "20000x20" }
@@ -93,6 +94,14 @@ tests:
             exp_annotations:
               summary: "The search index of a has failed; /readyz says why"
               runbook: docs/operate/troubleshooting.md#search-fails
+      - { eval_time: 9m, alertname: IpamComparisonFailing }
+      - eval_time: 12m
+        alertname: IpamComparisonFailing
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: a }
+            exp_annotations:
+              summary: State comparisons keep failing to finish on a
+              runbook: docs/operate/troubleshooting.md#state-comparisons-do-not-finish
       - { eval_time: 9m, alertname: IpamRuleFailed }
       - eval_time: 12m
         alertname: IpamRuleFailed

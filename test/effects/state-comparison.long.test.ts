@@ -3,113 +3,11 @@
 
 import { StateComparison } from '../../src/effects/index.js'
 import { Store } from '../../src/store/index.js'
-import { openSerializedDatabase } from '../../src/store/open.js'
-import { allocate, GatewayCluster, type GatewayNode } from '../support/gateway-cluster.js'
+import type { GatewayNode } from '../support/gateway-cluster.js'
 import { t } from '../support/tap.js'
+import { ComparingCluster, EVERY_MS } from './comparing-cluster.js'
 
-const EVERY_MS = 1000
 const MINUTE_MS = 60_000
-
-class ComparingCluster {
-  readonly cluster: GatewayCluster
-  /** By node id: the log index at which the node was found to differ. */
-  readonly diverged = new Map<number, number>()
-  /** By node id: the log index of its latest comparison. */
-  readonly comparedAt = new Map<number, number>()
-  readonly #comparisons = new Map<number, StateComparison>()
-  /** The schema version by node id; the default is 1. */
-  readonly schemas = new Map<number, number>()
-  /** By node id: when it last asked for a comparison. It survives a restart. */
-  readonly #askedMs = new Map<number, number>()
-  /** The nodes whose own check has found damage. */
-  readonly knownDamaged = new Set<number>()
-  mismatches = 0
-  hashCount = 0
-  networkId = 0
-
-  constructor(
-    readonly everyMs = EVERY_MS,
-    nodeIds = [1, 2, 3],
-  ) {
-    this.cluster = new GatewayCluster({ seed: 7, nodeIds })
-  }
-
-  async begin(): Promise<this> {
-    this.networkId = (await this.cluster.begin('10.0.0.0/16')).networkId
-    for (const node of this.cluster.nodes) this.startComparison(node)
-    return this
-  }
-
-  /** Starts the state comparison on a node, as the server does at each start. */
-  startComparison(node: GatewayNode): void {
-    const { nodeId, driver, process, record } = node
-    const comparison = new StateComparison(
-      {
-        nodeId,
-        schema: this.schemas.get(nodeId) ?? 1,
-        everyMs: this.everyMs,
-        answerMs: this.everyMs / 2,
-      },
-      {
-        raft: driver,
-        hashAt: index => {
-          this.hashCount++
-          return node.store.hashAt(index)
-        },
-        findsDamage: async () => {
-          if (!this.knownDamaged.has(nodeId)) return false
-          // The check ends after the hash.
-          await new Promise<void>(resolve => process.after(EVERY_MS / 4, resolve))
-          return true
-        },
-        lastAskedMs: this.#askedMs.get(nodeId) ?? null,
-        recordAsked: async wallMs => Boolean(this.#askedMs.set(nodeId, wallMs)),
-        clock: process,
-        log: record.log,
-        metrics: {
-          compared: index => this.comparedAt.set(nodeId, index),
-          mismatch: () => {
-            this.mismatches++
-          },
-        },
-        onDiverged: index => this.diverged.set(nodeId, index),
-      },
-    )
-    this.#comparisons.set(nodeId, comparison)
-    const { gateway } = node
-    const onFrame = gateway.onFrame.bind(gateway)
-    gateway.onFrame = (from, bytes) => {
-      if (!this.#comparisons.get(nodeId)?.onFrame(from, bytes)) onFrame(from, bytes)
-    }
-  }
-
-  /** Restarts the node with one allocation row altered, as by a broken disk or a bug. */
-  async corrupt(node: GatewayNode): Promise<void> {
-    const db = openSerializedDatabase(node.store.serialize(), 1 << 20)
-    db.prepare("UPDATE claims SET hostname = 'other' WHERE id = 1").run()
-    const image = db.serialize()
-    db.close()
-    await this.restart(node, image)
-  }
-
-  async stop(node: GatewayNode, image = node.store.serialize()): Promise<void> {
-    this.#comparisons.get(node.nodeId)?.close()
-    await node.crash(image)
-  }
-
-  async restart(node: GatewayNode, image?: Uint8Array): Promise<void> {
-    await this.stop(node, image)
-    await node.start()
-    this.startComparison(node)
-  }
-
-  async write(count: number): Promise<void> {
-    for (let at = 0; at < count; at++) {
-      const node = this.cluster.nodes[at % 3] as GatewayNode
-      await this.cluster.runUntilSettled(node.submit(allocate(this.networkId, `host-${at}`)))
-    }
-  }
-}
 
 t.test('all nodes compare at the same log index while writes go on, and agree', async t => {
   const fixture = await new ComparingCluster().begin()
@@ -257,12 +155,12 @@ t.test('hashAt returns the hash at exactly the requested index, or null', async 
   t.ok(node.store instanceof Store)
   const now = node.store.appliedIndex()
   t.equal(await node.store.hashAt(now - 1), null, 'that index has passed')
-  t.equal(await node.store.hashAt(now), await node.stateHash())
+  t.equal((await node.store.hashAt(now))?.hash, await node.stateHash())
   const first = node.store.hashAt(now + 1000)
   const second = node.store.hashAt(now + 3)
   t.equal(await first, null, 'a newer request replaces the pending one')
   await fixture.write(6)
-  t.match(await second, /^[0-9a-f]{64}$/)
+  t.match((await second)?.hash, /^[0-9a-f]{64}$/)
 })
 
 t.test('a learner that shares a wrong state does not count towards a majority', async t => {
@@ -273,13 +171,16 @@ t.test('a learner that shares a wrong state does not count towards a majority', 
   const nodes: StateComparison[] = [1, 2, 3, 4].map(
     nodeId =>
       new StateComparison(
-        { nodeId, schema: 1, everyMs: EVERY_MS, answerMs: EVERY_MS },
+        { nodeId, schema: 1, everyMs: EVERY_MS, answerMs: EVERY_MS, sliceRows: 1 },
         {
           raft: {
             status: () => ({ role: 'leader', leaderId: 1, lastIndex: 9, membership }),
             sendApplication: (to, frame) => nodes[to - 1]?.onFrame(nodeId, frame),
           },
-          hashAt: async () => (nodeId % 2 === 0 ? 'wrong' : 'right'),
+          hashAt: async () => ({ hash: nodeId % 2 === 0 ? 'wrong' : 'right' }),
+          needsFullHash: () => false,
+          progress: null,
+          recordProgress: ignore,
           findsDamage: async () => false,
           lastAskedMs: null,
           recordAsked: async () => true,

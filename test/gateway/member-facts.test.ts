@@ -69,6 +69,8 @@ t.test('disk speed, priority, readiness and links reach the asker', async t => {
     fsyncMs: 0.4,
     priority: -1,
     canServe: false,
+    comparisonFailures: 3,
+    isHistoryDamaged: true as const,
     links: [{ nodeId: 3, outgoing: 'down', incoming: 'up', roundTripMs: null }],
   } as const
   const { first } = nodes(async () => ({ name: 'rack', ...disk, ...more }))

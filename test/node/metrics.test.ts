@@ -168,7 +168,7 @@ t.test(
     addLinkHealthMetrics(registry, () => [])
     addToleranceGauge(registry, () => null)
     new HttpMetrics(registry)
-    comparisonMetrics(registry)
+    comparisonMetrics(registry, () => 0)
     addOtherClusterGauge(registry, () => [])
     addCertificateGauge(registry, () => [])
     ruleFailureCounter(registry)

@@ -83,7 +83,7 @@ t.test('a state hash just before the entry has nothing of it, not even its sessi
   const applying = store.apply([...start, log.command(named('boom'), { nodeId: 2 })])
   const hash = store.hashAt(2)
   await applying
-  t.equal(await hash, await hashOf(other))
+  t.equal((await hash)?.hash, await hashOf(other))
 })
 
 t.test('a command that works with fresh memory is applied, and reported', async t => {

@@ -1,8 +1,10 @@
 // The data directory, locked by one process and bound to one node. It keeps a second copy of the term and vote in case
 // the log is lost.
+
 import { randomUUID } from 'node:crypto'
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
+import type { SliceProgress } from '../../lib/index.js'
 import { assert } from '../../lib/index.js'
 import { changeIdentity, type IdentityChange } from '../../split-brain/index.js'
 import type { Index, NodeId, Term } from '../core/index.js'
@@ -184,6 +186,10 @@ export class DataDirectory {
 
   async recordComparisonAsked(comparisonAskedMs: number): Promise<void> {
     await this.#update(identity => ({ ...identity, comparisonAskedMs }))
+  }
+
+  async recordComparisonProgress(comparisonProgress: SliceProgress): Promise<void> {
+    await this.#update(identity => ({ ...identity, comparisonProgress }))
   }
 
   async recordStateSound(): Promise<void> {

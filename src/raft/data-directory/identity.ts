@@ -1,6 +1,6 @@
 // The node's identity file. It is kept outside the log, because a lost log is indistinguishable from a new one.
 import { createHash } from 'node:crypto'
-import type { SecretReport } from '../../lib/index.js'
+import type { SecretReport, SliceProgress } from '../../lib/index.js'
 import type { StoredIdentity } from '../../split-brain/index.js'
 import type { Index, NodeId, Term } from '../core/index.js'
 
@@ -32,6 +32,8 @@ export type DirectoryIdentity = StoredIdentity & {
   readonly diverged?: { readonly index: Index; readonly why?: string }
   /** When this node last asked for a comparison of the states, by its wall clock. */
   readonly comparisonAskedMs?: number
+  /** How far the comparisons have got through this node's history. */
+  readonly comparisonProgress?: SliceProgress
   /** Since when this node's `upgrade.hold` has kept something back, by its wall clock. */
   readonly heldSinceMs?: number
   /** Fingerprints of secrets, noted while there are two. */

@@ -43,6 +43,7 @@ export const attentionCodes = [
   'too-old',
   'slow-disk',
   'lagging',
+  'comparison-failing',
   'change-held',
   'former-member',
   'address-unconfirmed',
@@ -81,6 +82,7 @@ export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeveri
   'too-old': 'high',
   'slow-disk': 'high',
   lagging: 'high',
+  'comparison-failing': 'high',
   'change-held': 'medium',
   'former-member': 'high',
   'address-unconfirmed': 'high',
@@ -144,6 +146,8 @@ const DISK_FULL_RATIO = 0.85
 /** With this much room even a nearly full disk will do. */
 const DISK_AMPLE_BYTES = 10e9
 const DISK_LITTLE_BYTES = 256e6
+/** The same limit is in deploy/prometheus/alerts.yaml. A busy node may miss a single comparison. */
+const COMPARISON_FAILURES_REPORTED = 3
 const KEY_LIFE_MIN_MS = 3_600_000
 
 export function healthOf(examination: Examination): Health {
@@ -174,6 +178,7 @@ export function healthOf(examination: Examination): Health {
         ...reports.flatMap(report => [
           ...replicationTrouble(examination, report, reachable.has(report.nodeId)),
           ...damageTrouble(report),
+          ...comparisonTrouble(report),
           ...clockTrouble(report),
           ...diskTrouble(report),
           ...slowDiskTrouble(report),
@@ -275,9 +280,20 @@ function damageTrouble({ nodeId, facts }: MemberReport): Attention[] {
     const message = `Node ${nodeId} serves nothing and cannot lead, as its state differs from the majority's. Replace it: see docs/operate/troubleshooting.md#a-node-takes-itself-out`
     return [{ code: 'damaged', nodeId, message }]
   }
+  if (facts?.isHistoryDamaged && !facts.isStateDamaged) {
+    const message = `The history of node ${nodeId} is damaged: some past changes are altered or unreadable. The node continues to serve. See docs/operate/upgrade.md#is-a-node-damaged`
+    return [{ code: 'damaged', nodeId, message }]
+  }
   if (!facts?.isStateDamaged) return []
   const message = `The data of node ${nodeId} is damaged: acknowledged writes may be missing, and their addresses be handed out again. Its log has the findings; the cure is under "Is a node damaged?" in docs/operate/upgrade.md.`
   return [{ code: 'damaged', nodeId, message }]
+}
+
+function comparisonTrouble({ nodeId, facts }: MemberReport): Attention[] {
+  const count = facts?.comparisonFailures ?? 0
+  if (count < COMPARISON_FAILURES_REPORTED) return []
+  const message = `${count} attempts in a row to compare the data of node ${nodeId} with the other nodes did not finish, so corruption could go unnoticed. See docs/operate/troubleshooting.md#state-comparisons-do-not-finish`
+  return [{ code: 'comparison-failing', nodeId, message }]
 }
 
 function clockTrouble({ nodeId, clockOffsetMs: offsetMs }: MemberReport): Attention[] {

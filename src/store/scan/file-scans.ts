@@ -1,5 +1,6 @@
 // Scans (long reads) of a state on disk. They run in a worker thread, one page at a time, as the caller iterates.
 // Each scan holds one of a limited number of slots.
+import type { StateSlice } from '../../lib/index.js'
 import type { Clock } from '../../raft/index.js'
 import { BaseScans } from './base-scans.js'
 import { ScanError, type ScanSlots } from './scan-slots.js'
@@ -62,7 +63,7 @@ export class FileScans extends BaseScans {
    * Hashes the state as applied right now. If a commit lands before the worker starts, the result has a later index.
    * Returns null if no scan slot is available.
    */
-  hashNow(): Promise<StateHash> | null {
+  hashNow(slice?: StateSlice): Promise<StateHash> | null {
     const release = this.#slots.takeNow()
     if (release === null) return null
     const scope = this.#abortScope(new AbortController().signal, {
@@ -70,7 +71,7 @@ export class FileScans extends BaseScans {
       msMax: this.#options.hashMsMax,
     })
     const { scan, end } = this.#begin(scope, release)
-    return this.#worker.call({ type: 'hash', scan }).finally(end)
+    return this.#worker.call({ type: 'hash', scan, slice }).finally(end)
   }
 
   protected async *pages<Row extends ScanRow>(

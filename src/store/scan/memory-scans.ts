@@ -1,5 +1,7 @@
 // Scans (long reads) of an in-memory database, for tests. They page through its single connection.
+
 import { setImmediate } from 'node:timers/promises'
+import type { StateSlice } from '../../lib/index.js'
 import type { Database } from '../open.js'
 import { BaseScans } from './base-scans.js'
 import { ScanQueries } from './scan-queries.js'
@@ -17,18 +19,22 @@ export class MemoryScans extends BaseScans {
     this.#readPages = new ScanQueries(db)
   }
 
-  /** Runs synchronously, so it sees a single applied index. */
   async stateHash(signal: AbortSignal): Promise<StateHash> {
     signal.throwIfAborted()
-    const hashing = hashState(this.#db)
+    return this.#hash()
+  }
+
+  async hashNow(slice?: StateSlice): Promise<StateHash> {
+    return this.#hash(slice)
+  }
+
+  /** Runs synchronously, so it sees a single applied index. */
+  #hash(slice?: StateSlice): StateHash {
+    const hashing = hashState(this.#db, slice)
     for (;;) {
       const step = hashing.next()
       if (step.done) return step.value
     }
-  }
-
-  hashNow(): Promise<StateHash> {
-    return this.stateHash(new AbortController().signal)
   }
 
   /**

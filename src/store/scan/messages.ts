@@ -1,4 +1,5 @@
 // Messages between the main thread and the state worker, which runs scans (long reads), hashes and checkpoints.
+import type { StateSlice } from '../../lib/index.js'
 import type { ScanPage, ScanSource } from './scan-source.js'
 import type { StateHash } from './state-hash.js'
 
@@ -9,7 +10,7 @@ export type WorkerRequest =
   | { readonly type: 'open'; readonly scan: number; readonly source: ScanSource }
   | { readonly type: 'next'; readonly scan: number }
   | { readonly type: 'close'; readonly scan: number }
-  | { readonly type: 'hash'; readonly scan: number }
+  | { readonly type: 'hash'; readonly scan: number; readonly slice?: StateSlice | undefined }
   | { readonly type: 'checkpoint'; readonly reset: boolean }
   | { readonly type: 'stop' }
 

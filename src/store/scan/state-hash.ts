@@ -1,5 +1,7 @@
-// SHA-256 of all replicated data. Nodes at the same applied index get the same hash.
-import { createHash } from 'node:crypto'
+// SHA-256 of all replicated data, or of the live data and one slice of the history. Nodes at the same applied index get
+// the same hash.
+import { createHash, type Hash } from 'node:crypto'
+import type { SliceResult, StateSlice } from '../../lib/index.js'
 import { encodeOutcomes } from '../codec/outcome-codec.js'
 import { pack } from '../codec/packed.js'
 import type { Database } from '../open.js'
@@ -12,11 +14,18 @@ import { EXPIRY_COLUMNS } from '../tables/expiry-rows.js'
 import { NUMBER_COLUMNS } from '../tables/number-rows.js'
 import { PAST_RESERVATION_COLUMNS, RESERVATION_COLUMNS } from '../tables/reservation-rows.js'
 import { readSessions } from '../tables/session-rows.js'
-import { readState } from '../tables/state-row.js'
+import { readState, type State } from '../tables/state-row.js'
+import { verifyHistorySlice } from './history-slice.js'
 
 const PAGE_ROWS = 500
+const ABOVE_ALL_KEYS = Number.MAX_SAFE_INTEGER
 
-export type StateHash = { readonly appliedIndex: number; readonly hash: string }
+export type StateHash = {
+  readonly appliedIndex: number
+  readonly hash: string
+  /** Absent from a full hash. */
+  readonly slice?: SliceResult
+}
 
 /** The first columns are the table's key. `startKey` has a value for each of them, and sorts before every row. */
 type Table = { readonly name: string; readonly columns: string; readonly startKey: Key }
@@ -100,16 +109,24 @@ const tables: readonly Table[] = [
     .filter(table => !orderedTables.some(({ name }) => name === table.name)),
 ]
 
+/** The tables that grow with the history. The key of each is one integer. */
+const slicedTables: readonly Table[] = [
+  ...tables.filter(({ name }) => name.startsWith('past_') || name === 'delivery_attempts'),
+  { name: 'network_changes', columns: 'position, network_id', startKey: NUMBER_START_KEY },
+]
+const liveTables = tables.filter(table => table !== HISTORY && !slicedTables.includes(table))
+
 /**
- * Runs in the caller's read transaction and yields after every page.
+ * Runs in the caller's read transaction and yields after every page. Without a slice, it hashes everything. If you change
+ * the hash of a slice within a schema, raise `SLICED_HASH_VERSION` in src/effects/comparison-frames.ts.
  * A session holds the outcomes of the commands that one node sent since it started. They are hashed by sequence number
  * rather than by row, because how they are split into rows depends on each node's batch boundaries.
  */
-export function* hashState(db: Database): Generator<void, StateHash, void> {
+export function* hashState(db: Database, slice?: StateSlice): Generator<void, StateHash, void> {
   const sha = createHash('sha256')
   const state = readState(db)
   sha.update(pack(Object.values(state)))
-  for (const table of tables) {
+  for (const table of slice === undefined ? tables : liveTables) {
     sha.update(table.name)
     for (const page of table === HISTORY ? pagesOfHistory(db) : pagesOf(db, table)) {
       sha.update(pack(page))
@@ -121,7 +138,53 @@ export function* hashState(db: Database): Generator<void, StateHash, void> {
     sha.update(pack([nodeId, start, awaitedFrom]))
     sha.update(encodeOutcomes([...outcomes]))
   }
-  return { appliedIndex: state.appliedIndex, hash: sha.digest('hex') }
+  const sliced = slice && { slice: yield* hashSlice(db, state, slice, sha) }
+  return { appliedIndex: state.appliedIndex, hash: sha.digest('hex'), ...sliced }
+}
+
+function* hashSlice(
+  db: Database,
+  state: State,
+  { rows, before }: StateSlice,
+  sha: Hash,
+): Generator<void, SliceResult, void> {
+  const next: Record<string, number> = {}
+  for (const table of slicedTables) {
+    sha.update(table.name)
+    const range = { before: before[table.name] ?? ABOVE_ALL_KEYS, limit: rows }
+    const key = yield* hashRowsBefore(db, table, range, sha)
+    if (key !== null) next[table.name] = key
+  }
+  // The state row has the head of the chain, which covers the content of every line as long as the chain is intact.
+  const range = { before: before.changes ?? ABOVE_ALL_KEYS, limit: 2 * rows }
+  const history = yield* verifyHistorySlice(db, state, range)
+  sha.update(pack([history.lineCount, history.next, history.damagedPosition]))
+  if (history.next !== null) next[HISTORY.name] = history.next
+  return { next, damagedPosition: history.damagedPosition }
+}
+
+/** @returns the key below which the next slice starts; null if this slice reached the oldest row */
+function* hashRowsBefore(
+  db: Database,
+  { name, columns }: Table,
+  { before, limit }: { readonly before: number; readonly limit: number },
+  sha: Hash,
+): Generator<void, number | null, void> {
+  const [key] = columns.split(',')
+  const select = db
+    .prepare<[number, number], [key: number, ...unknown[]]>(
+      `SELECT ${columns} FROM ${name} WHERE ${key} < ? ORDER BY ${key} DESC LIMIT ?`,
+    )
+    .raw()
+  let next: number | null = before
+  for (let left = limit; left > 0 && next !== null; left -= PAGE_ROWS) {
+    const wanted = Math.min(PAGE_ROWS, left)
+    const page = select.all(next, wanted)
+    sha.update(pack(page))
+    next = page[wanted - 1]?.[0] ?? null
+    yield
+  }
+  return next
 }
 
 /** A damaged block is left out, so that this node's hash differs from the others'. */

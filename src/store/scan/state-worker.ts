@@ -31,7 +31,7 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerReque
       scans.close(request.scan)
       return null
     case 'hash':
-      return scans.hash(request.scan)
+      return scans.hash(request.scan, request.slice)
     case 'checkpoint':
       return checkpoint(db, request.reset)
     case 'stop':

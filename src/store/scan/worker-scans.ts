@@ -1,6 +1,6 @@
 // The scans (long reads) that are open in the worker thread. Each is a read transaction on its own connection.
 import { setImmediate } from 'node:timers/promises'
-import { assert } from '../../lib/index.js'
+import { assert, type StateSlice } from '../../lib/index.js'
 import { type Database, openDatabase } from '../open.js'
 import type { WorkerOptions } from './messages.js'
 import { ScanQueries } from './scan-queries.js'
@@ -44,11 +44,11 @@ export class WorkerScans {
   }
 
   /** Yields to the worker's event loop after every page. @throws if the scan is closed meanwhile */
-  async hash(scan: number): Promise<StateHash> {
+  async hash(scan: number, slice?: StateSlice): Promise<StateHash> {
     this.#hashingScans.add(scan)
     const db = this.#begin()
     try {
-      const hashing = hashState(db)
+      const hashing = hashState(db, slice)
       for (;;) {
         const step = hashing.next()
         if (step.done) return step.value
