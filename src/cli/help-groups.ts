@@ -14,6 +14,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'restore',
     'check',
     'downgrade',
+    'vacuum',
     'effects',
     'clock',
   ],

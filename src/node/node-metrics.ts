@@ -270,5 +270,6 @@ export function addNodeGauges(
       },
     )
   }
+  addGauge(registry, 'store_free_bytes', 'Unused space inside state.db', () => store.freeBytes())
   addGauge(registry, 'gateway_pending_commands', 'Commands waiting for a result', pendingCount)
 }

@@ -1,4 +1,4 @@
-// Background work on a state file: the worker thread, scans (long reads) and SQLite checkpoints.
+// Background work on a state file: the worker thread, scans (long reads), SQLite checkpoints and the vacuum.
 import type { Clock, Index, Log } from '../raft/index.js'
 import { Checkpointer } from './checkpointer.js'
 import { FileScans } from './scan/file-scans.js'
@@ -6,6 +6,7 @@ import { ScanSlots } from './scan/scan-slots.js'
 import { StateWorker } from './scan/state-worker-client.js'
 import type { Transaction } from './transaction.js'
 import type { OpenStoreOptions } from './types.js'
+import { StateVacuum, type StateVacuumDependencies } from './vacuum/state-vacuum.js'
 
 const CHECKPOINT_MS = 1000
 /**
@@ -25,7 +26,10 @@ const SCANS_ACTIVE_MAX = 4
 const SCANS_WAITING_MAX = 64
 const SCAN_CACHE_BYTES = 2 << 20
 
-export type FileBackgroundDependencies = {
+export type FileBackgroundDependencies = Pick<
+  StateVacuumDependencies,
+  'db' | 'room' | 'isAvailable'
+> & {
   readonly log: Log
   readonly clock: Clock
   /** The open write transaction. While `isEager` is set, it commits after every batch of entries. */
@@ -40,6 +44,7 @@ export class BackgroundTasks {
   readonly #scans: FileScans
   readonly #worker: StateWorker
   readonly #checkpointer: Checkpointer
+  readonly #vacuum: StateVacuum
 
   /** All applied entries must be durable at this point, as they are right after opening. */
   constructor(
@@ -69,6 +74,10 @@ export class BackgroundTasks {
       { ...dependencies, worker, slots },
       dependencies.appliedIndex(),
     )
+    this.#vacuum = new StateVacuum(options.checkpointMs ?? CHECKPOINT_MS, {
+      ...dependencies,
+      checkpointer: this.#checkpointer,
+    })
   }
 
   get scans(): FileScans {
@@ -77,6 +86,10 @@ export class BackgroundTasks {
 
   durableIndex(): Index {
     return this.#checkpointer.durableIndex()
+  }
+
+  freeBytes(): number {
+    return this.#vacuum.freeBytes
   }
 
   checkpoint(): Promise<void> {
@@ -108,12 +121,14 @@ export class BackgroundTasks {
 
   /** Stops checkpoints and waits for the remaining scans, which the scan timeout bounds. */
   async drain(): Promise<void> {
+    this.#vacuum.stop()
     await this.#checkpointer.stop()
     this.#slots.resume()
     await this.#slots.idle()
   }
 
   async close(): Promise<void> {
+    this.#vacuum.stop()
     await this.#checkpointer.stop()
     this.#scans.close()
     await this.#worker.close()

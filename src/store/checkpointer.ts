@@ -39,6 +39,7 @@ export class Checkpointer {
   #running: Promise<void> | null = null
   #cancelTimer: () => void = () => {}
   #isStopped = false
+  #pendingPages = 0
 
   constructor(
     options: CheckpointerOptions,
@@ -58,6 +59,22 @@ export class Checkpointer {
   /** Starts a checkpoint, or joins the running one. Never rejects: failures go to `onFailure`. */
   run(): Promise<void> {
     return this.#runExclusive(() => this.#checkpoint())
+  }
+
+  /** The pages of the write-ahead log that the last checkpoint could not copy, because a reader was in the way. */
+  pendingPages(): number {
+    return this.#pendingPages
+  }
+
+  /** Shrinks the write-ahead log to nothing. @returns false if a scan or a checkpoint is running; try again later */
+  async truncateWal(): Promise<boolean> {
+    const { slots } = this.#dependencies
+    if (this.#running !== null || slots.active > 0) return false
+    slots.hold()
+    await this.#runExclusive(async () => {
+      await this.#resetWal({ truncate: true })
+    })
+    return true
   }
 
   #runExclusive(work: () => Promise<void>): Promise<void> {
@@ -100,19 +117,25 @@ export class Checkpointer {
     // A reader prevents the reset, so hold back new scans. Running ones end within the scan timeout.
     slots.hold()
     if (slots.active > 0) return
-    await this.#requestCheckpoint(false)
-    // After that second checkpoint little is left to copy, so the reset blocks commits only briefly. `isEager` commits
-    // every batch at once, as the worker can take the write lock only between transactions.
-    const { transaction } = this.#dependencies
-    transaction.isEager = true
-    const { didReset } = await this.#requestCheckpoint(true).finally(() => {
-      transaction.isEager = false
-    })
-    slots.resume()
+    const didReset = await this.#resetWal({ truncate: false })
     if (didReset) log.debug({ walPages }, 'write-ahead log reset')
     else if (walPages > this.#options.walPagesMax * WAL_WARNING_FACTOR) {
       log.warn({ walPages }, 'write-ahead log grows: another program keeps the state file open')
     }
+  }
+
+  /** Call while scans are held back; it resumes them. @returns whether the log was reset */
+  async #resetWal({ truncate }: { readonly truncate: boolean }): Promise<boolean> {
+    await this.#requestCheckpoint(false)
+    // After that checkpoint little is left to copy, so the reset blocks commits only briefly. `isEager` commits
+    // every batch at once, as the worker can take the write lock only between transactions.
+    const { transaction, slots } = this.#dependencies
+    transaction.isEager = true
+    const { didReset } = await this.#requestCheckpoint(true, truncate).finally(() => {
+      transaction.isEager = false
+    })
+    slots.resume()
+    return didReset
   }
 
   /**
@@ -129,8 +152,9 @@ export class Checkpointer {
     return (await stat(walPath)).size
   }
 
-  async #requestCheckpoint(reset: boolean): Promise<CheckpointReport> {
-    const report = await this.#dependencies.worker.call({ type: 'checkpoint', reset })
+  async #requestCheckpoint(reset: boolean, truncate = false): Promise<CheckpointReport> {
+    const report = await this.#dependencies.worker.call({ type: 'checkpoint', reset, truncate })
+    this.#pendingPages = report.walPages - report.movedPages
     this.#durableIndex = Math.max(this.#durableIndex, report.durableIndex)
     return report
   }

@@ -7,7 +7,7 @@ export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
 export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
-export { removeDatabase } from './directory-layout.js'
+export { finderFile, removeDatabase } from './directory-layout.js'
 export { lostLabelKey, lostTagKey } from './finder/loss-table.js'
 export { occupantMatcher, splitSearchWords } from './finder/occupant-words.js'
 export { beginningSpans, beginningTest } from './finder/partial-addresses.js'
@@ -100,5 +100,6 @@ export type {
   StoreOptions,
   StoreView,
 } from './types.js'
+export { assertRoomToRewrite, readFileSpace, rewriteFile } from './vacuum/rewrite-file.js'
 export { cidrsOverlapping } from './visible-cidrs.js'
 export type { WebhookReads } from './webhook-view.js'

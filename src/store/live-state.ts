@@ -16,6 +16,7 @@ import { SqliteRows } from './rows.js'
 import type { BatchResult } from './rule-failures.js'
 import { MemoryScans } from './scan/memory-scans.js'
 import type { Scans } from './scan/scans.js'
+import { systemDiskSpace } from './snapshot/no-room-error.js'
 import { SqliteReads } from './sqlite-reads.js'
 import { clusterTimeMsOf } from './tables/state-row.js'
 import { Transaction } from './transaction.js'
@@ -40,7 +41,7 @@ export class LiveState {
   readonly #transaction: Transaction
   readonly #options: OpenStoreOptions
   readonly #dependencies: LiveStateDependencies
-  /** Set while the ledger's memory is being loaded again. */
+  /** Set while the ledger's memory is being loaded. */
   #loading: Generator<void, void, void> | null = null
   #closed: Promise<void> | null = null
 
@@ -77,6 +78,9 @@ export class LiveState {
           log,
           clock,
           transaction: this.#transaction,
+          db,
+          room: dependencies.room ?? systemDiskSpace,
+          isAvailable: () => this.#loading === null && !guard.hasFailed,
           appliedIndex: () => this.#rows.state.appliedIndex,
           onFailure: error => guard.fail(error),
         })
@@ -99,7 +103,9 @@ export class LiveState {
     try {
       // The "image" is the set of stored rows from which the ledger builds its in-memory data.
       const loading = live.#ledger.load(readLedgerImage(db))
+      live.#loading = loading
       while (!loading.next().done) await setImmediate()
+      live.#loading = null
       // The guard reports a failing disk, and any other error is met again by the first request with a key.
       live.#loadKeys().catch(() => {})
       return live

@@ -9,12 +9,11 @@ import {
   syncPath,
 } from './directory-layout.js'
 import { lossesOfReverse, migrate, migrateBack, schemaOf } from './migrations/index.js'
-import { type Database, emptyWal, type OpenOptions, openDatabase } from './open.js'
+import { type Database, emptyWal, withDatabase } from './open.js'
 import { hashState } from './scan/state-hash.js'
 import { assertRoomForCopy, systemDiskSpace } from './snapshot/no-room-error.js'
 import { removeLeftovers } from './snapshot/snapshot-files.js'
 
-const CACHE_BYTES = 16 << 20
 /** The copy, and its write-ahead log while tables are rewritten. */
 const COPIES = 2
 
@@ -31,7 +30,7 @@ export function inspectSchema({ databasePath, schema }: Conversion): {
   readonly schema: number
   readonly losses: readonly string[]
 } {
-  return using(databasePath, 'read', db => {
+  return withDatabase(databasePath, 'read', db => {
     return { schema: schemaOf(db), losses: lossesOfReverse(db, schema) }
   })
 }
@@ -51,17 +50,17 @@ export async function convertState(conversion: Conversion): Promise<string> {
   const path = freeStatePath(conversion)
   mkdirSync(dirname(path), { mode: 0o700 })
   try {
-    const hash = using(databasePath, 'write', db => {
+    const hash = withDatabase(databasePath, 'write', db => {
       // Unlike a copy of the file, this includes what a crash left in the write-ahead log.
       db.prepare('VACUUM INTO ?').run(path)
       return hashAtNewestSchema(db)
     })
-    using(path, 'write', db => {
+    withDatabase(path, 'write', db => {
       migrateBack(db, schema)
       if (!emptyWal(db)) throw new Error(`Another program has ${path} open.`)
     })
     syncPath(path)
-    using(path, 'write', db => readBack(db, { schema, hash }))
+    withDatabase(path, 'write', db => readBack(db, { schema, hash }))
   } catch (error) {
     rmSync(dirname(path), { recursive: true, force: true })
     throw error
@@ -106,14 +105,5 @@ function hashAtNewestSchema(db: Database): string {
     }
   } finally {
     if (db.inTransaction) db.exec('ROLLBACK')
-  }
-}
-
-function using<T>(path: string, mode: OpenOptions['mode'], work: (db: Database) => T): T {
-  const db = openDatabase(path, { mode, cacheBytes: CACHE_BYTES })
-  try {
-    return work(db)
-  } finally {
-    db.close()
   }
 }

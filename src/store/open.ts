@@ -19,6 +19,7 @@ export const DRIVER: string =
 export const APPLICATION_ID = 0x4950414d
 /** How long a statement waits for a lock. The checkpoint worker holds one for two fsyncs when it resets the WAL. */
 const BUSY_TIMEOUT_MS = 5000
+const BRIEF_USE_CACHE_BYTES = 16 << 20
 
 export type OpenOptions = {
   /** `create` creates a missing file; `write` and `read` require it to exist. */
@@ -46,6 +47,20 @@ export function openDatabase(path: string, options: OpenOptions): Database {
     throw error
   }
   return db
+}
+
+/** Opens a database for the duration of `work`. */
+export function withDatabase<T>(
+  path: string,
+  mode: OpenOptions['mode'],
+  work: (db: Database) => T,
+): T {
+  const db = openDatabase(path, { mode, cacheBytes: BRIEF_USE_CACHE_BYTES })
+  try {
+    return work(db)
+  } finally {
+    db.close()
+  }
 }
 
 /**
@@ -106,6 +121,9 @@ function setPragmas(db: Database, { mode, cacheBytes }: OpenOptions): void {
   // The ledger checks references itself, and ended allocations outlive their networks.
   db.pragma('foreign_keys = OFF')
   if (mode === 'read' || db.memory) return
+  // Incremental vacuum can be enabled only before the first page is written, which setting the journal mode does.
+  const isNewFile = mode === 'create' && db.pragma('page_count', { simple: true }) === 0
+  if (isNewFile) db.pragma('auto_vacuum = INCREMENTAL')
   const journal = db.pragma('journal_mode = WAL', { simple: true })
   if (journal !== 'wal') {
     throw new Error(

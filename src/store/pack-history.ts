@@ -8,6 +8,7 @@ import { type Database, emptyWal, openDatabase } from './open.js'
 import { BLOCK_LINES, ChangePacker } from './tables/change-packer.js'
 import { readState } from './tables/state-row.js'
 import type { StoreDependencies } from './types.js'
+import { fileSpaceOf, writeCompactCopy } from './vacuum/free-pages.js'
 
 const SLICE_LINES = 5000
 /** For the estimate in the log; on the slow side. */
@@ -52,14 +53,14 @@ async function packSlices(db: Database): Promise<void> {
 }
 
 function freeShareOf(db: Database): number {
-  const pages = (name: string) => db.pragma(name, { simple: true }) as number
-  return pages('freelist_count') / pages('page_count')
+  const { bytes, freeBytes } = fileSpaceOf(db)
+  return freeBytes / bytes
 }
 
 /** A plain VACUUM would build its copy in memory. @returns false if it failed, as on a full disk */
 function copyWithoutFreePages(db: Database, path: string, log: Log): boolean {
   try {
-    db.prepare('VACUUM INTO ?').run(path)
+    writeCompactCopy(db, path)
     syncPath(path)
     return true
   } catch (error) {

@@ -179,6 +179,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return this.#live.background?.durableIndex() ?? this.appliedIndex()
   }
 
+  freeBytes(): number {
+    return this.#live.background?.freeBytes() ?? 0
+  }
+
   hasFailed(): boolean {
     return this.#failure !== null
   }

@@ -61,6 +61,8 @@ export interface StoreView {
   readonly finder: Finder
   /** Why the search index failed, until it has been built again; otherwise null. */
   finderFailure(): string | null
+  /** Unused space inside the state's file. */
+  freeBytes(): number
   /** After a disk failure every read throws. The node is then stopping, and reports the cause itself. */
   hasFailed(): boolean
   /** A rule threw, and the ledger's memory is being loaded again. Until then `reads` may show a part of its work. */

@@ -22,6 +22,7 @@ for (const command of [
   ['check'],
   ['cluster', 'recover', '--dry-run'],
   ['downgrade', '--to', '1.3.0'],
+  ['vacuum'],
 ])
   t.test(command.join(' '), async t => {
     for (const [flags, environment, directory] of [

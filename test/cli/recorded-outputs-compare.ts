@@ -5,7 +5,7 @@ import type { Result } from './recorded-outputs-file.js'
 
 /** Fields and columns whose values differ between runs or releases. They only have to stay. */
 const VARYING =
-  /^(bytes|stateBytes|headerBytes|databasePath|program|program_commit|server_commit|command_?version|schemaBefore)$/i
+  /^(bytes|bytesBefore|bytesAfter|stateBytes|headerBytes|databasePath|program|program_commit|server_commit|command_?version|schemaBefore)$/i
 
 /** @returns what a program that read `recorded` would miss in `actual` */
 export function breaks(recorded: Result, actual: Result): string[] {

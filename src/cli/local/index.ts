@@ -25,6 +25,11 @@ export const localCommands: readonly CommandEntry[] = [
     description: 'roll a stopped node back to an earlier release, during an upgrade hold',
     load: async io => (await import('./downgrade.js')).downgradeCommand(io),
   },
+  {
+    name: 'vacuum',
+    description: "reclaim the unused disk space in a stopped node's database and search index",
+    load: async io => (await import('./vacuum.js')).vacuumCommand(io),
+  },
 ]
 
 /** Subcommands of `ipam cluster` that work on a local data directory. */

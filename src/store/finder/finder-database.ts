@@ -12,6 +12,8 @@ const FINDER_VERSION = 15
 /** A large sort takes as much again, and the C library does not return that memory to the system. */
 const CACHE_BYTES = 8 << 20
 const CHECKPOINT_PAGES = 4000
+/** A write-ahead log that one large transaction has grown is cut back to this size. */
+const WAL_BYTES_KEPT = 20 << 20
 const MEMORY = ':memory:'
 const ABSENT = Buffer.alloc(0)
 const FILE_MODE = 0o600
@@ -271,6 +273,7 @@ function open(path: string): Database {
     Number(vlanMention(Number(vlanId)).test(String(text))),
   )
   db.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`)
+  db.pragma(`journal_size_limit = ${WAL_BYTES_KEPT}`)
   return db
 }
 

@@ -4,6 +4,7 @@
 import type { Change, Network } from '../../ledger/index.js'
 import type { Database } from '../open.js'
 import { parseChangeLine } from '../tables/change-encoding.js'
+import { IndexVacuum } from '../vacuum/index-vacuum.js'
 import { AddressTable } from './address-table.js'
 import { ChangeTable } from './change-table.js'
 import { OCCUPANT_INDEXES, writeInTransaction } from './finder-database.js'
@@ -68,6 +69,7 @@ export class IndexUpdater {
   /** A bitmap of which 10.X.Y.0/24 networks are regions. */
   readonly #regionBits: RegionBits
   readonly #progressRow: ProgressRow
+  readonly #vacuum: IndexVacuum
   readonly #deletedNetworks: {
     readonly add: (id: number) => void
     readonly list: () => readonly number[]
@@ -83,6 +85,7 @@ export class IndexUpdater {
     this.#changes = new ChangeTable(db, rows)
     this.#otherVrfs = elsewhere
     this.#regionBits = new RegionBits(db)
+    this.#vacuum = new IndexVacuum(db)
     this.#progressRow = new ProgressRow(db)
     this.#progress = this.#progressRow.read()
     const add = db.prepare<[number]>('INSERT OR IGNORE INTO gone VALUES (?)')
@@ -129,10 +132,11 @@ export class IndexUpdater {
   tidy(): boolean {
     const progress = this.#progress
     if (progress?.phase !== 'changes') return false
-    return writeInTransaction(this.#db, () => {
+    const hasRowsToDelete = writeInTransaction(this.#db, () => {
       const isPruned = this.#prune(progress)
       return this.#purgeDeletedNetwork() || !isPruned
     })
+    return this.#vacuum.step() || hasRowsToDelete
   }
 
   #initialProgress(): Progress {

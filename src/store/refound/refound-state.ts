@@ -13,6 +13,7 @@ import { openStateAt } from '../open-state.js'
 import { SqliteRows } from '../rows.js'
 import { stateFolderName } from '../snapshot/snapshot-files.js'
 import { clusterTimeMsOf, readState } from '../tables/state-row.js'
+import { convertIfRoom } from '../vacuum/rewrite-file.js'
 import { lostDhcpWork, restartZones } from './lost-work.js'
 
 /**
@@ -121,6 +122,7 @@ export async function installAsCurrentState(
   rmSync(dirname(path), { recursive: true, force: true })
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await rename(databasePath, path)
+  await convertIfRoom(path)
   readBack(path, mark)
   // Makes the directory's CURRENT file name the new state.
   await setCurrentDatabase(directory, path)

@@ -14,11 +14,13 @@ type CheckpointRow = { readonly busy: number; readonly log: number; readonly che
  * copy, and advances even if a long scan keeps the copy from finishing.
  * @param reset wait for a gap between writers and make the next commit restart the WAL. Otherwise a WAL under constant
  * writes is never fully copied and keeps growing.
+ * @param truncate a reset also shrinks the WAL's file to nothing
  */
-export function checkpoint(db: Database, reset: boolean): CheckpointReport {
+export function checkpoint(db: Database, reset: boolean, truncate = false): CheckpointReport {
   const durableIndex = db.prepare('SELECT applied_index FROM state').pluck().get() as number
   syncPath(`${db.name}-wal`)
-  const mode = reset ? 'RESTART' : 'PASSIVE'
+  const resetMode = truncate ? 'TRUNCATE' : 'RESTART'
+  const mode = reset ? resetMode : 'PASSIVE'
   const [row] = db.pragma(`wal_checkpoint(${mode})`) as CheckpointRow[]
   // `busy` means that another connection was in the way, such as a commit in progress. The next
   // checkpoint copies the rest.

@@ -11,7 +11,7 @@ export type WorkerRequest =
   | { readonly type: 'next'; readonly scan: number }
   | { readonly type: 'close'; readonly scan: number }
   | { readonly type: 'hash'; readonly scan: number; readonly slice?: StateSlice | undefined }
-  | { readonly type: 'checkpoint'; readonly reset: boolean }
+  | { readonly type: 'checkpoint'; readonly reset: boolean; readonly truncate?: boolean }
   | { readonly type: 'stop' }
 
 export type CheckpointReport = {

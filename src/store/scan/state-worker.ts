@@ -33,7 +33,7 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswers[WorkerReque
     case 'hash':
       return scans.hash(request.scan, request.slice)
     case 'checkpoint':
-      return checkpoint(db, request.reset)
+      return checkpoint(db, request.reset, request.truncate)
     case 'stop':
       scans.closeAll()
       db.close()

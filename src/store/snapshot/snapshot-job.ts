@@ -5,7 +5,7 @@ import { startWorker } from '../worker-thread.js'
 export type SnapshotJob =
   /** Copies the state at `databasePath` into a new file at `path`, and makes that durable. */
   | { readonly type: 'copy'; readonly databasePath: string; readonly path: string }
-  /** Verifies a received file against the sender's header, and makes it durable. */
+  /** Verifies a received file against the sender's header, enables incremental vacuum in it, and makes it durable. */
   | { readonly type: 'verify'; readonly path: string; readonly header: SnapshotHeader }
 
 export type SnapshotReport = { readonly header: SnapshotHeader } | { readonly error: string }

@@ -1,25 +1,28 @@
 // A worker that creates or verifies one snapshot file, then exits. A snapshot's "mark" is the last log entry that it
 // covers, with the membership at that entry.
 import { createHash } from 'node:crypto'
-import { createReadStream, rmSync } from 'node:fs'
+import { closeSync, openSync, readSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../lib/index.js'
 import type { SnapshotHeader, SnapshotMark } from '../../raft/index.js'
 import { syncPath } from '../directory-layout.js'
 import { openDatabase } from '../open.js'
+import { writeCompactCopy } from '../vacuum/free-pages.js'
+import { convertIfRoom } from '../vacuum/rewrite-file.js'
 import { assertSameBytes, assertSameMark, readSnapshotMark } from './same-snapshot.js'
 import type { SnapshotJob, SnapshotReport } from './snapshot-job.js'
 
-const CACHE_BYTES = 8 << 20
+const CACHE_BYTES = 2 << 20
 const READ_BYTES = 1 << 20
 
 async function run(job: SnapshotJob): Promise<SnapshotHeader> {
   if (job.type === 'copy') copy(job.databasePath, job.path)
-  const header = await computeHeader(job.path)
+  const header = computeHeader(job.path)
   if (job.type === 'verify') {
     assertSameBytes(header, job.header)
     assertSameMark(header.mark, job.header.mark)
+    await convertIfRoom(job.path)
   }
   syncPath(job.path)
   syncPath(dirname(job.path))
@@ -31,18 +34,25 @@ function copy(databasePath: string, path: string): void {
   rmSync(path, { force: true })
   const db = openDatabase(databasePath, { mode: 'read', cacheBytes: CACHE_BYTES })
   try {
-    db.prepare('VACUUM INTO ?').run(path)
+    writeCompactCopy(db, path)
   } finally {
     db.close()
   }
 }
 
-async function computeHeader(path: string): Promise<SnapshotHeader> {
+/** One buffer is reused, because the allocator would keep the memory of a stream's many buffers. */
+function computeHeader(path: string): SnapshotHeader {
   const sha = createHash('sha256')
   let bytes = 0
-  for await (const chunk of createReadStream(path, { highWaterMark: READ_BYTES })) {
-    sha.update(chunk as Buffer)
-    bytes += (chunk as Buffer).length
+  const buffer = Buffer.allocUnsafe(READ_BYTES)
+  const file = openSync(path, 'r')
+  try {
+    for (let length = readSync(file, buffer); length > 0; length = readSync(file, buffer)) {
+      sha.update(buffer.subarray(0, length))
+      bytes += length
+    }
+  } finally {
+    closeSync(file)
   }
   return { mark: readMarkOfFile(path), bytes, sha256: sha.digest('hex') }
 }

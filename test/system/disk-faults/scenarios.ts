@@ -162,6 +162,14 @@ export const scenarios = {
     assert.deepEqual(await leftForNewer(trial.data, OLDEST_WAY_BACK), [])
     await trial.judgeSingle(HOLD)
   },
+
+  async vacuum(trial, template, signal) {
+    trial.beginWith(await template('held'))
+    await trial.runCommand(['vacuum', '--data-dir', trial.data, '--yes'], null, async () => {
+      if (signal === 'SIGKILL') await trial.judgeSingle(HOLD)
+    })
+    await trial.judgeSingle(HOLD)
+  },
 } satisfies Record<string, Scenario>
 
 export type ScenarioName = keyof typeof scenarios
