@@ -6,6 +6,7 @@ export { Gateway, gatewayDefaults } from './gateway.js'
 export type { QuorumRisk } from './live-quorum.js'
 export { describeRisk, quorumRisk, quorumRiskOfRemoving } from './live-quorum.js'
 export { PeerQuestions } from './peer-questions.js'
+export { PeerSearch } from './peer-search.js'
 export type {
   Availability,
   GatewayView,

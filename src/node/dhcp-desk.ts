@@ -13,11 +13,15 @@ export function createDhcpDesk(
   raft: RaftDriver,
   sessionStart: number,
 ): NodeDhcpDesk {
-  const questions = new PeerQuestions<DecisionQuestion, readonly DhcpDecision[]>(sessionStart, {
-    raft,
-    clock: systemClock,
-    answer: question => (isQuestion(question) ? decisionsOf(dhcp, question) : null),
-  })
+  const questions = new PeerQuestions<DecisionQuestion, readonly DhcpDecision[]>(
+    'dhcp',
+    sessionStart,
+    {
+      raft,
+      clock: systemClock,
+      answer: question => (isQuestion(question) ? decisionsOf(dhcp, question) : null),
+    },
+  )
   const isLinked = (nodeId: number) => joining.connected().some(node => node.nodeId === nodeId)
   // An older node would warn of each frame.
   const canAnswer = (nodeId: number) =>

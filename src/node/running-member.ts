@@ -23,6 +23,7 @@ import { addNodeGauges, raftMetrics } from './node-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
 import { addLinkHealthMetrics, addOtherClusterGauge, addPeerMetrics } from './peer-metrics.js'
+import { startPeerSearch } from './peer-search.js'
 import { SecretWatch } from './secrets/secret-watch.js'
 import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { signInFacts } from './sign-in-facts.js'
@@ -57,7 +58,7 @@ export function startMember(opened: NodeResources): RunningMember {
     history: conflicts.history,
     // Receives the frames that are not Raft messages.
     onApplication: (from, frame) => {
-      if (dhcpDesk.onFrame(from, frame)) return
+      if (dhcpDesk.onFrame(from, frame) || peerSearch.onFrame(from, frame)) return
       if (!comparison.onFrame(from, frame)) gateway.onFrame(from, frame)
     },
   })
@@ -86,6 +87,7 @@ export function startMember(opened: NodeResources): RunningMember {
   const comparison: DivergenceMonitor = startDivergenceMonitor(config, comparisonDependencies)
   closing.add('comparison of states', () => comparison.close())
   const dhcpDesk = createDhcpDesk(opened, driver, directory.identity.startCount)
+  const peerSearch = startPeerSearch(opened, { driver, gateway, serving })
   const secretWatch = SecretWatch.start(opened, driver)
   const member = {
     driver,

@@ -49,6 +49,17 @@ function memberIdsOf({ membership, addressBook }: VersionView): number[] {
   return [...new Set(ids)].sort((left, right) => left - right)
 }
 
+/** The other nodes that last reported the same program and command version as this one. */
+export function peersOfSameRelease(
+  nodeId: number,
+  versions: VersionView['peerVersions'],
+): number[] {
+  const own = versions.get(nodeId)
+  const isSame = ({ program, commandVersion }: ProgramVersion) =>
+    program === own?.program && commandVersion === own?.commandVersion
+  return [...versions].filter(([id, version]) => id !== nodeId && isSame(version)).map(([id]) => id)
+}
+
 /** Whether that program opens this one's state. A program between two releases counts as the earlier one. */
 export function opensOurState({ program, commandVersion }: ProgramVersion): boolean {
   const candidates = RELEASES.filter(release => release.commandVersion === commandVersion)

@@ -9,8 +9,16 @@ export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
 export { finderFile, removeDatabase } from './directory-layout.js'
 export { lostLabelKey, lostTagKey } from './finder/loss-table.js'
+export type { FinderQuery } from './finder/messages.js'
 export { occupantMatcher, splitSearchWords } from './finder/occupant-words.js'
 export { beginningSpans, beginningTest } from './finder/partial-addresses.js'
+export type {
+  FinderAnswer,
+  FinderPeers,
+  IndexPart,
+  PeerQueryOptions,
+  SharedIndex,
+} from './finder/shared-index.js'
 export { FinderBusyError } from './finder-busy-error.js'
 export { FinderFailedError } from './finder-failed-error.js'
 export type {

@@ -17,6 +17,7 @@ import {
 } from '../raft/index.js'
 import { stateFailedError } from './connection-guard.js'
 import { finderFile } from './directory-layout.js'
+import type { SharedIndex } from './finder/shared-index.js'
 import { StoreFinder } from './finder/store-finder.js'
 import type { Finder } from './finder-queries.js'
 import { LiveState } from './live-state.js'
@@ -119,6 +120,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** The search index. */
   get finder(): Finder {
     this.#assertUsable()
+    return this.#finder
+  }
+
+  get sharedIndex(): SharedIndex {
     return this.#finder
   }
 

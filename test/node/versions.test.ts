@@ -1,7 +1,12 @@
 // Which command version may enter the log while members run different software versions.
 
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
-import { assertKnownVersion, type ProgramVersion, versionLimit } from '../../src/node/versions.js'
+import {
+  assertKnownVersion,
+  type ProgramVersion,
+  peersOfSameRelease,
+  versionLimit,
+} from '../../src/node/versions.js'
 import { t } from '../support/tap.js'
 
 const peerVersionsOf = (versions: { readonly [nodeId: number]: number }) =>
@@ -87,4 +92,10 @@ t.test('a program that is older than the state does not start, and says what to 
   t.throws(() => assertKnownVersion(COMMAND_VERSION + 1), {
     message: /holds commands of version \d+, .* start this node with the newer program again/,
   })
+})
+
+t.test('peers of the same release have the same program and command version', async t => {
+  const versions = peerVersionsOf({ 1: 19, 2: 18, 3: 19, 4: 20 })
+  versions.set(5, { program: '1.0.1', commandVersion: 19 })
+  t.strictSame(peersOfSameRelease(1, versions), [3])
 })

@@ -1,5 +1,6 @@
 // The search index of one open state database. It is kept up to date from `startIndexing` or the first query on; a query
-// waits for the part that it needs. After a failure queries are refused with its cause, until an attempt has succeeded.
+// waits for the part that it needs, unless another member answers first. After a failure queries are refused with its
+// cause, until an attempt has succeeded.
 import { setImmediate } from 'node:timers/promises'
 import { type Allocation, DamagedHistoryError } from '../../ledger/index.js'
 import { type Deferred, deferred, orAborted } from '../../lib/index.js'
@@ -22,9 +23,7 @@ import type {
 } from '../finder-queries.js'
 import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
-import { ScanError } from '../scan/scan-slots.js'
 import { BurstPause, type WriteProgress } from './burst-pause.js'
-import { QUERY_TIMEOUT_MS } from './finder-engine.js'
 import {
   type Answers,
   type DayQuery,
@@ -34,6 +33,8 @@ import {
   isSearch,
   type Reply,
 } from './messages.js'
+import { QueryDeadline } from './query-deadline.js'
+import type { FinderPeers, IndexPart } from './shared-index.js'
 
 /** How often the index is brought up to date. */
 const CATCH_UP_INTERVAL_MS = 1000
@@ -56,10 +57,14 @@ export type StateFinderDependencies = {
 }
 
 export class StateFinder implements Finder {
+  /** The members to ask while the index is being built; null on a standalone node. */
+  peers: FinderPeers | null = null
   readonly #dependencies: StateFinderDependencies
   readonly #closing = new AbortController()
   readonly #pendingQueries = new Set<Promise<unknown>>()
   readonly #deadlines = new Set<QueryDeadline>()
+  /** The queries that were passed to other members, each with the part that it lacks here. */
+  readonly #peerQueries = new Map<AbortController, IndexPart>()
   readonly #burstPause = new BurstPause()
   /** The running catch-up, shared by all waiting queries. */
   #catchingUp: Promise<void> | null = null
@@ -69,6 +74,8 @@ export class StateFinder implements Finder {
   #percent = 0
   /** Whether the occupants have caught up at least once. */
   #isBuilt = false
+  /** Whether history has too. */
+  #isHistoryBuilt = false
   /** The log index up to which the search index is known to be current. */
   #caughtUpIndex = 0
   #cancelCatchUpTimer: (() => void) | null = null
@@ -114,14 +121,14 @@ export class StateFinder implements Finder {
   }
 
   async candidates(query: CandidateQuery, signal: AbortSignal): Promise<Candidates> {
+    const question = { type: 'candidates', query } as const
+    const fromPeer = await this.#queryPeers(question, signal)
+    if (fromPeer !== null) return fromPeer
     const timeout = new AbortController()
     const waitMs = this.#isBuilt ? CANDIDATES_WAIT_MS : CANDIDATES_BUILD_WAIT_MS
     const cancel = this.#dependencies.clock.after(waitMs, () => timeout.abort(this.#busyError()))
     try {
-      return await this.#query(
-        { type: 'candidates', query },
-        AbortSignal.any([signal, timeout.signal]),
-      )
+      return await this.queryLocally(question, AbortSignal.any([signal, timeout.signal]))
     } finally {
       cancel()
       this.startIndexing()
@@ -130,6 +137,10 @@ export class StateFinder implements Finder {
 
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]> {
     return this.#query({ type: 'regionDays', query }, signal)
+  }
+
+  has(part: IndexPart): boolean {
+    return this.#failure === null && (part === 'occupants' ? this.#isBuilt : this.#isHistoryBuilt)
   }
 
   failure(): string | null {
@@ -146,6 +157,53 @@ export class StateFinder implements Finder {
   }
 
   async #query<Q extends FinderQuery>(
+    question: Q,
+    signal: AbortSignal,
+  ): Promise<Answers[Q['type']]> {
+    if (this.peers === null) return this.queryLocally(question, signal)
+    return (await this.#queryPeers(question, signal)) ?? this.queryLocally(question, signal)
+  }
+
+  /** Asks other members until the local build has got far enough or has failed. @returns null to query locally */
+  async #queryPeers<Q extends FinderQuery>(
+    question: Q,
+    signal: AbortSignal,
+  ): Promise<Answers[Q['type']] | null> {
+    const part = this.#missingPart(question)
+    if (this.peers === null || part === null || this.#failure !== null) return null
+    // Without an answer, a list scans for its candidates, and a search uses as much history as is indexed.
+    const hasFallback = question.type === 'candidates' || (isSearch(question) && part === 'history')
+    const stop = new AbortController()
+    this.#peerQueries.set(stop, part)
+    void this.#catchUp()
+    this.startIndexing()
+    try {
+      const answer = await this.peers.query(question, {
+        part,
+        shouldRetry: !hasFallback,
+        signal: AbortSignal.any([signal, stop.signal]),
+      })
+      if (answer === null && signal.aborted) throw this.#busyError()
+      return answer as Answers[Q['type']] | null
+    } finally {
+      this.#peerQueries.delete(stop)
+    }
+  }
+
+  #missingPart(question: FinderQuery): IndexPart | null {
+    if (isSearch(question) && !this.#isBuilt) return 'occupants'
+    const readsHistory = !isSearch(question) || question.type === 'periods'
+    return readsHistory && !this.#isHistoryBuilt ? 'history' : null
+  }
+
+  #recordProgress({ percent, hasOccupants, isCurrent }: Reply): void {
+    this.#percent = percent
+    this.#isBuilt ||= hasOccupants
+    this.#isHistoryBuilt ||= isCurrent
+    for (const [stop, part] of this.#peerQueries) if (this.has(part)) stop.abort()
+  }
+
+  async queryLocally<Q extends FinderQuery>(
     question: Q,
     signal: AbortSignal,
   ): Promise<Answers[Q['type']]> {
@@ -181,8 +239,7 @@ export class StateFinder implements Finder {
       if (this.#failure !== null) throw this.#failure
       deadline.start()
       const reply = await this.#call({ question, cancelFlag, isSearchWaiting }, signal)
-      this.#percent = reply.percent
-      this.#isBuilt ||= reply.hasOccupants
+      this.#recordProgress(reply)
       this.startIndexing()
       if (reply.answer !== null) return reply.answer
       deadline.pause()
@@ -225,6 +282,7 @@ export class StateFinder implements Finder {
   #catchUp(): Promise<void> {
     this.#catchingUp ??= this.#runCatchUp().finally(() => {
       this.#catchingUp = null
+      for (const stop of this.#peerQueries.keys()) stop.abort()
     })
     // Waiting queries see a failure. If none is waiting, the next query will run into it.
     this.#catchingUp.catch(() => {})
@@ -247,9 +305,8 @@ export class StateFinder implements Finder {
         },
         this.#closing.signal,
       )
-      this.#percent = reply.percent
+      this.#recordProgress(reply)
       if (reply.hasOccupants) {
-        this.#isBuilt = true
         this.#occupantsReady?.resolve()
         this.#occupantsReady = null
       }
@@ -277,44 +334,5 @@ export class StateFinder implements Finder {
       this.#cancelCatchUpTimer = null
       this.startIndexing()
     })
-  }
-}
-
-/** A query's timeout and cancellation. */
-class QueryDeadline {
-  readonly #controller = new AbortController()
-  readonly #clock: Clock
-  #cancel: (() => void) | null = null
-  /** True while the query waits for the index to catch up. */
-  isPaused = false
-
-  constructor(clock: Clock) {
-    this.#clock = clock
-  }
-
-  get signal(): AbortSignal {
-    return this.#controller.signal
-  }
-
-  /** Starts or restarts the query timeout. */
-  start(): void {
-    this.stop()
-    this.isPaused = false
-    const onTimeout = () => this.abort(new ScanError('scan-too-long', 'the search took too long'))
-    this.#cancel = this.#clock.after(QUERY_TIMEOUT_MS, onTimeout)
-  }
-
-  pause(): void {
-    this.stop()
-    this.isPaused = true
-  }
-
-  stop(): void {
-    this.#cancel?.()
-    this.#cancel = null
-  }
-
-  abort(reason: unknown): void {
-    this.#controller.abort(reason)
   }
 }

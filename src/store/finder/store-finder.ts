@@ -18,13 +18,15 @@ import type {
 } from '../finder-queries.js'
 import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from '../listing-queries.js'
 import type { ChangeRow, Occupant } from '../reads.js'
-import type { DayQuery } from './messages.js'
+import type { DayQuery, FinderQuery } from './messages.js'
+import type { FinderAnswer, FinderPeers, IndexPart, SharedIndex } from './shared-index.js'
 import type { StateFinder } from './state-finder.js'
 
-export class StoreFinder implements Finder {
+export class StoreFinder implements Finder, SharedIndex {
   readonly #open: () => StateFinder
   #current: StateFinder | null = null
   #closing: Promise<void> = Promise.resolve()
+  #peers: FinderPeers | null = null
   #isClosed = false
 
   /** @param open creates a finder for the current state */
@@ -75,6 +77,18 @@ export class StoreFinder implements Finder {
     return this.#query(finder => finder.regionDays(query, signal), signal)
   }
 
+  usePeers(peers: FinderPeers): void {
+    this.#peers = peers
+  }
+
+  has(part: IndexPart): boolean {
+    return this.#current?.has(part) ?? false
+  }
+
+  queryLocally(question: FinderQuery, signal: AbortSignal): Promise<FinderAnswer> {
+    return this.#query(finder => finder.queryLocally(question, signal), signal)
+  }
+
   /** Why the index failed, until it has been built again; otherwise null. */
   failure(): string | null {
     return this.#current?.failure() ?? null
@@ -114,6 +128,7 @@ export class StoreFinder implements Finder {
     await this.#closing
     if (this.#isClosed) throw closedError()
     this.#current ??= this.#open()
+    this.#current.peers = this.#peers
     return this.#current
   }
 
