@@ -5,6 +5,7 @@ import {
   bytesToAddress,
   type EndedClaim,
   families,
+  type Ledger,
   type LedgerImage,
   type Reservation,
   type StoredCatalogue,
@@ -32,13 +33,45 @@ type LoadedReservation = Pick<Reservation, 'id' | 'family' | 'first' | 'prefixLe
 type ReservationRaw = [number, number, number, Uint8Array, number | null]
 
 export function readLedgerImage(db: Database): LedgerImage {
+  return {
+    ...readRest(db),
+    networks: readAll(db, storedTables.networks),
+    ranges: readAll(db, storedTables.ranges),
+  }
+}
+
+/** Also yields while it reads the largest tables, since a node that installs a snapshot must keep answering. */
+export function* loadLedger(
+  ledger: Pick<Ledger, 'load'>,
+  db: Database,
+): Generator<void, void, void> {
+  const networks = yield* readInSlices(db, storedTables.networks)
+  const ranges = yield* readInSlices(db, storedTables.ranges)
+  yield* ledger.load({ ...readRest(db), networks, ranges })
+}
+
+function* readInSlices<Value extends { readonly id: number }>(
+  db: Database,
+  table: StoredTable<Value, unknown>,
+): Generator<void, Value[], void> {
+  const select = new RecordReader(db, table).select<[number]>(
+    `WHERE id > ? ORDER BY id LIMIT ${PAGE_ROWS}`,
+  )
+  const rows: Value[] = []
+  for (;;) {
+    const page = select.all(rows.at(-1)?.id ?? -1)
+    rows.push(...page)
+    if (page.length < PAGE_ROWS) return rows
+    yield
+  }
+}
+
+function readRest(db: Database): Omit<LedgerImage, 'networks' | 'ranges'> {
   const { cluster, sequences } = readState(db)
   return {
     cluster,
     vrfs: readAll(db, storedTables.vrfs),
-    networks: readAll(db, storedTables.networks),
     outsideNetworks: readAll(db, storedTables.outsideNetworks),
-    ranges: readAll(db, storedTables.ranges),
     zones: readAll(db, storedTables.zones),
     zoneKeys: readAll(db, storedTables.zoneKeys),
     sessions: readSessions(db),

@@ -9,7 +9,7 @@ import { ConnectionGuard } from './connection-guard.js'
 import { MemoryPort } from './finder/memory-port.js'
 import { StateFinder } from './finder/state-finder.js'
 import { WorkerPort } from './finder/worker-port.js'
-import { readLedgerImage } from './ledger-image.js'
+import { loadLedger } from './ledger-image.js'
 import type { Database } from './open.js'
 import type { HashNow } from './pending-state-hash.js'
 import { SqliteRows } from './rows.js'
@@ -101,8 +101,7 @@ export class LiveState {
       throw error
     }
     try {
-      // The "image" is the set of stored rows from which the ledger builds its in-memory data.
-      const loading = live.#ledger.load(readLedgerImage(db))
+      const loading = loadLedger(live.#ledger, db)
       live.#loading = loading
       while (!loading.next().done) await setImmediate()
       live.#loading = null
@@ -195,7 +194,7 @@ export class LiveState {
   async reload(): Promise<void> {
     const { clock = systemClock } = this.#dependencies
     this.reads.endLists()
-    const loading = this.#ledger.load(readLedgerImage(this.#db))
+    const loading = loadLedger(this.#ledger, this.#db)
     this.#loading = loading
     while (!loading.next().done) await new Promise<void>(resolve => clock.soon(resolve))
     this.#loading = null
