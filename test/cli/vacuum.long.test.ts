@@ -19,7 +19,8 @@ import { vacuumDirectory } from '../../src/node/index.js'
 import { DirectoryLock } from '../../src/raft/index.js'
 import { openFinderDatabase } from '../../src/store/finder/finder-database.js'
 import { finderFile, NoRoomError, readFileSpace, rewriteFile } from '../../src/store/index.js'
-import { openDatabase } from '../../src/store/open.js'
+import { openDatabase, withDatabase } from '../../src/store/open.js'
+import { hashState } from '../../src/store/scan/state-hash.js'
 import {
   createNetwork,
   EntryMaker,
@@ -62,16 +63,19 @@ async function olderNode(t: Test, directory = temporaryDirectory(t), used = 1): 
   return directory
 }
 
-async function hashOf(t: Test, directory: string): Promise<string> {
-  const store = await openStoreAsItIs(t, directory)
-  const { hash } = await store.scans.stateHash(neverAborted)
-  await store.close()
-  return hash
+function hashOf(directory: string): string {
+  return withDatabase(stateFileOf(directory), 'write', db => {
+    const pages = hashState(db)
+    for (;;) {
+      const step = pages.next()
+      if (step.done) return step.value.hash
+    }
+  })
 }
 
 t.test('it converts both files, and keeps their owner and mode', async t => {
   const directory = await olderNode(t)
-  const hash = await hashOf(t, directory)
+  const hash = hashOf(directory)
   chmodSync(stateFileOf(directory), 0o640)
   if (process.getuid?.() === 0) spawnSync('chown', ['-R', `${NOBODY}:${NOBODY}`, directory])
   const permissions = () =>
@@ -88,7 +92,7 @@ t.test('it converts both files, and keeps their owner and mode', async t => {
   t.strictSame(permissions(), before.permissions)
   for (const path of filesOf(directory))
     t.has(readFileSpace(path), { freeBytes: 0, isIncremental: true })
-  t.equal(await hashOf(t, directory), hash)
+  t.equal(hashOf(directory), hash)
 })
 
 t.test('what a crash left in the write-ahead log survives', async t => {
@@ -101,7 +105,7 @@ t.test('what a crash left in the write-ahead log survives', async t => {
   cpSync(running, directory, { recursive: true })
   t.ok(statSync(`${stateFileOf(directory)}-wal`).size > 0)
   await vacuumDirectory(directory, FOR_REAL)
-  t.equal(await hashOf(t, directory), hash)
+  t.equal(hashOf(directory), hash)
 })
 
 t.test(
@@ -125,7 +129,7 @@ t.test(
 
 t.test('kill -9 during either copy loses nothing, and the next run cleans up', async t => {
   const directory = await olderNode(t, temporaryDirectory(t), 30)
-  const hash = await hashOf(t, directory)
+  const hash = hashOf(directory)
   const copyFolders = () => readdirSync(directory).filter(name => name.startsWith('.ipam-check-'))
   for (const name of ['state.db', 'finder.db']) {
     const child = spawn(process.execPath, argumentsFor(directory, '--yes'), { stdio: 'ignore' })
@@ -134,11 +138,11 @@ t.test('kill -9 during either copy loses nothing, and the next run cleans up', a
     while (child.exitCode === null && !isCopying()) await setImmediate()
     child.kill('SIGKILL')
     t.strictSame(await exited, [null, 'SIGKILL'])
-    t.equal(await hashOf(t, directory), hash)
+    t.equal(hashOf(directory), hash)
   }
   await vacuumDirectory(directory, FOR_REAL)
   t.strictSame(copyFolders(), [])
-  t.equal(await hashOf(t, directory), hash)
+  t.equal(hashOf(directory), hash)
 })
 
 t.test('a full disk loses nothing', async t => {
