@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import { setImmediate } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
 import { COMMAND_VERSION } from '../../src/ledger/index.js'
 import { vacuumDirectory } from '../../src/node/index.js'
@@ -135,7 +135,7 @@ t.test('kill -9 during either copy loses nothing, and the next run cleans up', a
     const child = spawn(process.execPath, argumentsFor(directory, '--yes'), { stdio: 'ignore' })
     const exited = once(child, 'exit')
     const isCopying = () => copyFolders().some(folder => existsSync(join(directory, folder, name)))
-    while (child.exitCode === null && !isCopying()) await setImmediate()
+    while (child.exitCode === null && !isCopying()) await sleep(2)
     child.kill('SIGKILL')
     t.strictSame(await exited, [null, 'SIGKILL'])
     t.equal(hashOf(directory), hash)
