@@ -66,7 +66,8 @@ export class CompanyNode {
   }
 
   async indexed(): Promise<void> {
-    await waitForIndex(this.daemon.url, await this.#headersOf('admin'))
+    // With the long Request-Timeout, the node would hold the request for longer than the client waits.
+    await waitForIndex(this.daemon.url, { authorization: `Bearer ${await this.tokenOf('admin')}` })
   }
 
   /** Sends a request as the admin. @throws unless it succeeds */
