@@ -1,11 +1,20 @@
 // Verifies a backup: every byte of the file, and then the state inside it, as `ipam check` does.
-import { rm } from 'node:fs/promises'
+import { rm, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
 import { COMMAND_VERSION } from '../ledger/index.js'
-import { type CheckReport, checkStateFile, migrateStateFile } from '../store/index.js'
+import {
+  type CheckOptions,
+  type CheckReport,
+  checkStateFile,
+  checkStateInThread,
+  migrateStateFile,
+} from '../store/index.js'
 import { extractBackup } from './extract-backup.js'
-import { createCheckFolder, writableDirectory } from './temporary-files.js'
+import { createCheckFolder, keepSqliteFilesIn, writableDirectory } from './temporary-files.js'
+
+/** For a smaller state, a thread would cost more memory than it saves. */
+const THREAD_FROM_BYTES = 4 << 20
 
 export type BackupReport = { readonly header: BackupHeader; readonly state: CheckReport }
 
@@ -18,7 +27,7 @@ export async function checkBackup(file: string): Promise<BackupReport> {
   try {
     const path = join(folder, 'state.db')
     const header = await extractBackup(file, path)
-    return { header, state: checkExtracted(path) }
+    return { header, state: await checkExtracted(path) }
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
@@ -28,9 +37,17 @@ export async function checkBackup(file: string): Promise<BackupReport> {
  * Migrates a backup from an older release first, as the daemon would.
  * @throws a readable error for one from a newer release, whose rules this program cannot judge
  */
-export function checkExtracted(path: string): CheckReport {
+export async function checkExtracted(
+  path: string,
+  options: CheckOptions = {},
+): Promise<CheckReport> {
+  // A migration may sort a large table, and the system's temporary directory may be small or read-only.
+  keepSqliteFilesIn(dirname(path))
   migrateStateFile(path)
-  const report = checkStateFile(path)
+  const isSmall = (await stat(path)).size < THREAD_FROM_BYTES
+  const report = isSmall
+    ? checkStateFile(path, options)
+    : await checkStateInThread({ path, ...options })
   const version = report.commandVersion ?? 1
   if (version <= COMMAND_VERSION) return report
   throw new Error(

@@ -139,7 +139,7 @@ export async function restoreState(
   { path, nodeId }: { readonly path: string; readonly nodeId: number },
 ): Promise<RestoredState> {
   const header = await extractBackup(file, path)
-  const report = checkExtracted(path)
+  const report = await checkExtracted(path, { skipHash: true })
   if (!report.ok) throw new Error(damagedMessage(report))
   const clusterUuid = randomUUID()
   const oldCluster = oldClusterOf(readStateFile(path), 'restored')

@@ -12,7 +12,7 @@ export type RestoreVerdict =
 
 /** Errors of a program that is older than the backup, or lacks SQLite. */
 const PROGRAM_UNFIT = /this program knows|SQLite is not compiled/
-const SQLITE_MACHINE_CODES = /^SQLITE_(?:FULL|IOERR|CANTOPEN|NOMEM|BUSY|READONLY)/
+const MACHINE_CODES = /^ERR_WORKER_|^SQLITE_(?:FULL|IOERR|CANTOPEN|NOMEM|BUSY|READONLY)/
 
 /** Needs as much space beside the file as the file takes. Never throws. */
 export async function tryRestore(file: string, disk = systemDiskSpace): Promise<RestoreVerdict> {
@@ -43,6 +43,6 @@ export function assertRoomForTrial(
 
 function saysNothingOfBackup(error: NodeJS.ErrnoException): boolean {
   if (error instanceof NoRoomError || error.syscall !== undefined) return true
-  if (SQLITE_MACHINE_CODES.test(error.code ?? '') || PROGRAM_UNFIT.test(error.message)) return true
+  if (MACHINE_CODES.test(error.code ?? '') || PROGRAM_UNFIT.test(error.message)) return true
   return error.cause instanceof Error && saysNothingOfBackup(error.cause)
 }

@@ -2,6 +2,7 @@
 // the switch for background jobs ("effects").
 import { randomBytes } from 'node:crypto'
 import { connect } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { BackupReader } from '../../src/backup/index.js'
 import { NoRoomError } from '../../src/store/index.js'
 import { fakeSnapshot } from '../support/fake-snapshot.js'
@@ -34,6 +35,15 @@ t.test('a backup contains at least every write acknowledged before it', async t 
     t.match(reader.end(), { index, term: 3, clusterUuid: 'c-1', clusterId: 100, nodeId: 1 })
   }
   t.equal(released, 2)
+})
+
+t.test('the copy may take longer than a connection may be idle', async t => {
+  const harness = await start(t, { socketIdleTimeoutMs: 1000 })
+  harness.gateway.store.take = index => sleep(1500, fakeSnapshot(index, STATE.subarray(0, 100)))
+  const response = await fetch(`${harness.url}/api/v1/backup`)
+  const reader = new BackupReader()
+  reader.push(Buffer.from(await response.arrayBuffer()))
+  t.equal(reader.end().stateBytes, 100)
 })
 
 t.test('only one backup runs at a time, and a client that disconnects frees the slot', async t => {

@@ -3,7 +3,8 @@
 import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { checkState } from '../../src/store/index.js'
+import { checkState, checkStateInThread } from '../../src/store/index.js'
+import { connect } from '../../src/store/open.js'
 import { goldenLogs, readGoldenLog } from '../support/golden-log.js'
 import { t } from '../support/tap.js'
 import { assertDamageFound, type Damage, STATE_FILE } from './damaged-state.js'
@@ -105,6 +106,11 @@ t.test('states replayed from the recorded logs pass', async t => {
 })
 
 const damages: readonly Damage[] = [
+  {
+    sql: 'UPDATE past_allocations SET first = substr(first, 2) WHERE id = 1',
+    area: 'columns',
+    message: /^Allocation 1 has an address that cannot be read/,
+  },
   {
     sql: `UPDATE changes SET line = replace(line, 'alice', 'mallory') WHERE position = 6 * 4096`,
     area: 'chain',
@@ -220,6 +226,16 @@ const damages: readonly Damage[] = [
 t.test('each kind of corruption is reported', async t => {
   const sound = await makeState(t)
   for (const damage of damages) assertDamageFound(t, sound, damage)
+})
+
+t.test('the check of a restore skips the hash, but notices what hashing would', async t => {
+  const directory = await makeState(t)
+  const job = { path: join(directory, STATE_FILE), skipHash: true }
+  t.strictSame(await checkStateInThread(job), { ...checkState(directory), stateHash: null })
+  connect(job.path).exec(`UPDATE outcomes SET packed = x'01'`).close()
+  await t.rejects(checkStateInThread(job), /outcome/i)
+  connect(job.path).exec('DROP TABLE ends').close()
+  await t.rejects(checkStateInThread(job), { message: /no such table: ends/, code: 'SQLITE_ERROR' })
 })
 
 t.test('a file that is not a database is reported', async t => {

@@ -1,54 +1,56 @@
 // Verifies the history's hash chain: no change was edited or removed. The anchor is the last pruned change, where
 // verification starts, and the head is the newest change.
 import type { Change } from '../../ledger/index.js'
-import type { Database } from '../open.js'
-import { type ChangeBlock, nameOfBlock, PackedLine, timesOf } from '../tables/change-block.js'
+import type { Database, Statement } from '../open.js'
 import {
   formatPosition,
-  nextHash,
   packChangePosition,
   parseChangeLine,
   revisionOf,
 } from '../tables/change-encoding.js'
-import { ChangeLines, type ChangeRaw } from '../tables/change-lines.js'
+import type { ChangeRaw } from '../tables/change-lines.js'
 import type { State } from '../tables/state-row.js'
-import type { Findings } from './findings.js'
+import { type Findings, ReversedFindings } from './findings.js'
+import { type ChainPoint, sequentialReader, verifyLine } from './verify-chain.js'
 
-/** @returns how many changes were verified. */
-export function checkChain(db: Database, state: State, findings: Findings): number {
-  let hash = state.anchorHash
-  let position = state.anchorPosition
+/**
+ * Reads the history once, newest change first.
+ * @param visit receives each change that can be parsed
+ * @returns how many changes were verified
+ */
+export function checkChain(
+  db: Database,
+  state: State,
+  findings: Findings,
+  visit?: (position: number, change: Change) => void,
+): number {
+  const found = new ReversedFindings()
+  const onProblem = (message: string): void => found.add('chain', message)
+  const networkChanges = new NetworkChangesCheck(db)
+  const anchor: ChainPoint = { position: state.anchorPosition, hash: state.anchorHash }
+  let head = anchor
+  let next: ChangeRaw | null = null
   let count = 0
-  // Two pages may both meet a damaged block.
-  const damages = new Set<string>()
-  const lines = new ChangeLines(db, ({ message }) => {
-    if (!damages.has(message)) findings.add('chain', message)
-    damages.add(message)
-  })
-  const select = db.prepare('SELECT position, network_id FROM network_changes').raw()
-  // Rows that agree with their line are taken out; missing ones are put in.
-  const networkIds = new Map(select.all() as [number, number][])
-  for (const row of lines.allAfter(-1)) {
-    if (row.position <= state.anchorPosition) {
-      findings.add('chain', `Change ${formatPosition(row.position)} is older than the anchor.`)
-    }
-    if (!sameBytes(nextHash(hash, row.line), row.hash))
-      findings.add('chain', describeBreak(row, position))
-    const change = checkLine(row, findings)
-    const networkId = change?.entity === 'network' ? change.entityId : undefined
-    if (change === null || networkIds.get(row.position) === networkId)
-      networkIds.delete(row.position)
-    else networkIds.set(row.position, 0)
-    if (row instanceof PackedLine && row.position === row.block.row.first)
-      checkTimes(row.block, findings)
-    // Continue from the stored hash, so that one edited row produces only one finding.
-    hash = row.hash
-    position = row.position
+  for (const row of sequentialReader(db, onProblem).allNewestFirst()) {
+    if (next === null) head = row
+    else verifyLine(row, next, onProblem)
+    const change = checkLine(row, found)
+    if (row.position <= anchor.position)
+      found.add('chain', `Change ${formatPosition(row.position)} is older than the anchor.`)
+    networkChanges.visit(row.position, change)
+    if (change !== null) visit?.(row.position, change)
+    next = row
     count++
   }
-  for (const wrong of networkIds.keys())
-    findings.add('chain', `Table network_changes is wrong about Change ${formatPosition(wrong)}.`)
-  if (position !== state.headPosition || !sameBytes(hash, state.headHash)) {
+  if (next !== null) verifyLine(anchor, next, onProblem)
+  found.copyTo(findings)
+  checkHead(head, state, findings)
+  networkChanges.finish(findings)
+  return count
+}
+
+function checkHead({ position, hash }: ChainPoint, state: State, findings: Findings): void {
+  if (position !== state.headPosition || Buffer.compare(hash, state.headHash) !== 0) {
     findings.add(
       'chain',
       `The history ends with Change ${formatPosition(position)}, and the state says ${formatPosition(state.headPosition)}: Changes at the end are missing or were edited.`,
@@ -60,24 +62,10 @@ export function checkChain(db: Database, state: State, findings: Findings): numb
       `The newest Change is ${formatPosition(state.headPosition)}, beyond the applied index ${state.appliedIndex}.`,
     )
   }
-  return count
-}
-
-function checkTimes({ row, lines }: ChangeBlock, findings: Findings): void {
-  const { first_ms, times } = timesOf(lines)
-  if (row.first_ms !== first_ms || row.times !== times)
-    findings.add('chain', `The ${nameOfBlock(row)} lists other times than its lines have.`)
-}
-
-/** A block has no hash for each line, so an edit anywhere in it shows at its last. */
-function describeBreak(row: ChangeRaw, previous: number): string {
-  if (row instanceof PackedLine && row.position !== row.block.row.first)
-    return `The ${nameOfBlock(row.block.row)} does not match its hash: it was edited.`
-  return `Change ${formatPosition(row.position)} does not follow from the one before it (${formatPosition(previous)}): one of them was edited, or one between them is missing.`
 }
 
 /** Checks that the change's text (`line`) can be parsed, and names the position that it is stored at. */
-function checkLine(row: ChangeRaw, findings: Findings): Change | null {
+function checkLine(row: ChangeRaw, findings: ReversedFindings): Change | null {
   try {
     const change = parseChangeLine(row.line)
     if (packChangePosition(change) === row.position) return change
@@ -85,15 +73,63 @@ function checkLine(row: ChangeRaw, findings: Findings): Change | null {
       'chain',
       `Change ${formatPosition(row.position)} identifies itself as a different change.`,
     )
+    return change
   } catch (error) {
     findings.add(
       'chain',
       `Change ${formatPosition(row.position)} cannot be read: ${(error as Error).message}.`,
     )
+    return null
   }
-  return null
 }
 
-function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
-  return Buffer.compare(left, right) === 0
+type NetworkChange = { readonly position: number; readonly networkId: number }
+
+/** Reads the table `network_changes` in step with the history. It must list exactly the changes of networks. */
+class NetworkChangesCheck {
+  readonly #before: Statement<[number], NetworkChange>
+  readonly #found = new ReversedFindings()
+  /** The newest row that has not been compared yet. */
+  #row: NetworkChange | undefined
+
+  constructor(db: Database) {
+    this.#before = db.prepare(
+      'SELECT position, network_id AS networkId FROM network_changes WHERE position < ? ORDER BY position DESC LIMIT 1',
+    )
+    this.#row = this.#before.get(Infinity)
+  }
+
+  /** @param change null if it cannot be read, which has been reported already */
+  visit(position: number, change: Change | null): void {
+    this.#rejectRowsAfter(position)
+    const listedId = this.#row?.position === position ? this.#row.networkId : undefined
+    if (listedId !== undefined) this.#row = this.#before.get(position)
+    if (change === null) return
+    const networkId = change.entity === 'network' ? change.entityId : undefined
+    if (listedId !== networkId) this.#report(position)
+  }
+
+  finish(findings: Findings): void {
+    this.#rejectRowsAfter(-Infinity)
+    this.#found.copyTo(findings)
+  }
+
+  #rejectRowsAfter(position: number): void {
+    while (this.#row !== undefined && this.#row.position > position) {
+      const stray = this.#row.position
+      this.#report(stray)
+      // A position beyond the safe integers is rounded, and continuing from it could find the same row forever.
+      this.#row =
+        stray < Number.MIN_SAFE_INTEGER
+          ? undefined
+          : this.#before.get(Math.min(stray, Number.MAX_SAFE_INTEGER))
+    }
+  }
+
+  #report(position: number): void {
+    this.#found.add(
+      'chain',
+      `Table network_changes is wrong about Change ${formatPosition(position)}.`,
+    )
+  }
 }

@@ -14,11 +14,7 @@ import {
 import { readAll } from '../ledger-image.js'
 import type { Database } from '../open.js'
 import { storedTables } from '../records/stored-tables.js'
-import {
-  ALLOCATION_COLUMNS,
-  type AllocationRaw,
-  allocationFromRaw,
-} from '../tables/allocation-row.js'
+import { ALLOCATION_JSON, allocationFromJson } from '../tables/allocation-row.js'
 import { deletedPoolsReader } from '../tables/deletion-rows.js'
 import { NETWORK_VRF_SQL } from '../tables/misplaced-claims.js'
 import type { Findings } from './findings.js'
@@ -43,11 +39,11 @@ export function checkClaims(db: Database, findings: Findings): number {
        (SELECT prefix_length FROM networks WHERE networks.id = claims.network_id), id`,
   )
   const read = db
-    .prepare<[number], AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM claims WHERE id = ?`)
-    .raw()
+    .prepare<[number], string>(`SELECT ${ALLOCATION_JSON} FROM claims WHERE id = ?`)
+    .pluck()
   let count = 0
   for (const id of sorted.pluck().iterate()) {
-    const claim = allocationFromRaw(read.get(id) as AllocationRaw)
+    const claim = allocationFromJson(read.get(id) as string)
     if (deleted.has(claim.networkId)) continue
     sweep.visit(claim)
     count++

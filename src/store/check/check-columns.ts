@@ -94,6 +94,11 @@ const detailsRules: readonly ColumnRule[] = ['claims', 'past_allocations'].flatM
     violation: 'details IS NULL AND coalesce(mac, former_macs) IS NOT NULL',
     message: 'has a MAC and no details',
   },
+  {
+    table,
+    violation: `length(first) <> ${ADDRESS_BYTES} OR length(last) <> ${ADDRESS_BYTES}`,
+    message: 'has an address that cannot be read',
+  },
 ])
 
 /** In a reservation's `details`, item 4 holds the tags and item 5 the custom fields. */
@@ -155,8 +160,19 @@ export function checkConsistency(db: Database, findings: Findings): void {
   )
 }
 
+/** Tests all rules of a table in one scan, so that a large, intact table is not read once for each. */
+function hasViolation(db: Database, table: string, rules: readonly ColumnRule[]): boolean {
+  const conditions = rules
+    .filter(rule => rule.table === table)
+    .map(({ violation }) => `(${violation})`)
+  return db.prepare(`SELECT 1 FROM ${table} WHERE ${conditions.join(' OR ')}`).get() !== undefined
+}
+
 function checkRules(db: Database, rules: readonly ColumnRule[], findings: Findings): void {
+  const tables = [...new Set(rules.map(({ table }) => table))]
+  const violatedTables = tables.filter(table => hasViolation(db, table, rules))
   for (const { table, violation, message, ...rule } of rules) {
+    if (!violatedTables.includes(table)) continue
     const { key = 'id', noun = table === 'networks' ? 'Network' : 'Allocation' } = rule
     const select = db.prepare<[], number>(
       `SELECT ${key} FROM ${table} WHERE ${violation} ORDER BY ${key}`,

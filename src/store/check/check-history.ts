@@ -1,103 +1,93 @@
 // Verifies the history: each change's `before` equals its entity's previous `after`, and each row matches its latest
-// change. `before` and `after` are images: JSON copies of the entity. History is read twice from its start, because
-// reading single changes would inflate a block for each.
-import { createHash } from 'node:crypto'
-import { type Change, DamagedHistoryError, type Image } from '../../ledger/index.js'
+// change. `before` and `after` are images: JSON copies of the entity.
+import type { Change } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import {
-  changeNumberOf,
-  formatPosition,
-  parseChangeLine,
-  revisionOf,
-} from '../tables/change-encoding.js'
+import { changeNumberOf, formatPosition, revisionOf } from '../tables/change-encoding.js'
 import { ChangeLines } from '../tables/change-lines.js'
-import type { Findings } from './findings.js'
+import type { State } from '../tables/state-row.js'
+import { checkChain } from './check-chain.js'
+import { Continuity } from './continuity.js'
+import { type Findings, ReversedFindings } from './findings.js'
 import { type RowImage, type RowSource, rowSources } from './row-sources.js'
 
-/** As many as a number holds. */
-const DIGEST_BYTES = 6
+/** Reading this many rows with one statement takes half the time of reading them one by one. */
+const BATCH_ROWS = 64
 
-/** `ordinal` counts the changes that are checked, from 0. */
-type CheckedChange = {
-  readonly position: number
-  readonly ordinal: number
-  readonly change: Change
-}
-/** Keeps only the ordinal of each entity's latest change, by kind and id, as there may be millions. */
-type LatestOrdinals = ReadonlyMap<string, ReadonlyMap<number, number>>
+type CheckedChange = { readonly position: number; readonly change: Change }
 
-type HistoryContext = { readonly pruned: boolean; readonly lines: ChangeLines }
-
-/** @param pruned whether old changes were pruned, so an entity's oldest change need not be its creation */
-export function checkHistory(db: Database, pruned: boolean, findings: Findings): void {
-  const lines = new ChangeLines(db, () => {})
-  const newest = checkContinuity({ pruned, lines }, findings)
-  checkRows(db, { pruned, lines, newest }, findings)
-}
-
-/** Skips cluster changes, which are events without rows, and what cannot be read, which `checkChain` reports. */
-function* changesIn(lines: ChangeLines): Generator<CheckedChange> {
-  let ordinal = 0
-  for (const { position, line } of lines.allAfter(-1)) {
-    try {
-      const change = parseChangeLine(line)
-      if (change.entity !== 'cluster') yield { position, ordinal: ordinal++, change }
-    } catch (error) {
-      if (!(error instanceof DamagedHistoryError)) throw error
+/** Also verifies the hash chain, in the same pass. @returns how many changes were verified */
+export function checkHistory(db: Database, state: State, findings: Findings): number {
+  const gaps = new ReversedFindings()
+  const continuities = new Map<string, Continuity>()
+  const rows = new RowCheck(db)
+  const count = checkChain(db, state, findings, (position, change) => {
+    const { entity } = change
+    // Cluster changes are events without rows.
+    if (entity === 'cluster') return
+    let continuity = continuities.get(entity)
+    if (continuity === undefined) {
+      continuity = new Continuity(entity, gaps)
+      continuities.set(entity, continuity)
     }
-  }
+    const isNewest = continuity.visit(position, change)
+    if (isNewest) rows.add({ position, change })
+  })
+  rows.flush()
+  // The anchor is the last pruned change. After pruning, an entity's creation, or all its changes, may be gone.
+  const isPruned = state.anchorPosition > 0
+  if (!isPruned)
+    for (const continuity of continuities.values()) continuity.reportMissingCreations(findings)
+  gaps.copyTo(findings)
+  rows.mismatches.copyTo(findings)
+  if (!isPruned) rows.reportRowsWithoutHistory(findings)
+  return count
 }
 
-function checkContinuity({ pruned, lines }: HistoryContext, findings: Findings): LatestOrdinals {
-  const newest = new Map<string, Map<number, number>>()
-  const afterDigests: number[] = []
-  for (const { position, ordinal, change } of changesIn(lines)) {
-    const { entity, entityId: id } = change
-    const ordinals = newest.get(entity) ?? new Map<number, number>()
-    newest.set(entity, ordinals)
-    const last = ordinals.get(id)
-    ordinals.set(id, ordinal)
-    afterDigests.push(digestOf(change.after))
-    const previous = last === undefined ? digestOf(null) : afterDigests[last]
-    if (digestOf(change.before) === previous || (last === undefined && pruned)) continue
-    findings.add(
-      'history',
-      `Change ${formatPosition(position)} of ${entity} ${id} does not begin where the one before it ended.`,
-    )
-  }
-  return newest
-}
+/** Compares rows with their newest changes. */
+class RowCheck {
+  readonly mismatches = new ReversedFindings()
+  readonly #sources: ReadonlyMap<string, RowSource>
+  readonly #rowsWithHistory = new Map<string, number>()
+  /** Before command version 9, ended rows could be deleted while a part of their last revision was still in history. */
+  readonly #halfPrunedRevision: number | null
+  /** Changes of one kind of entity whose rows have not been read yet. */
+  readonly #batch: CheckedChange[] = []
 
-/** Images can be compared as text because one function writes them all, field by field. */
-function digestOf(image: Image | null): number {
-  if (image === null) return -1
-  return createHash('sha256').update(JSON.stringify(image)).digest().readUIntBE(0, DIGEST_BYTES)
-}
-
-function checkRows(
-  db: Database,
-  { pruned, lines, newest }: HistoryContext & { readonly newest: LatestOrdinals },
-  findings: Findings,
-): void {
-  // Before command version 9, ended rows could be deleted while a part of their last revision was still in history.
-  const oldest = lines.after(-1, 1)[0]?.position ?? 0
-  const halfPruned = changeNumberOf(oldest) > 0 ? revisionOf(oldest) : null
-  const sources = new Map(Object.entries(rowSources(db)))
-  const rowsWithHistory = new Map<string, number>()
-  for (const checked of changesIn(lines)) {
-    const { entity, entityId: id, revision, after } = checked.change
-    const source = sources.get(entity)
-    if (source === undefined || newest.get(entity)?.get(id) !== checked.ordinal) continue
-    const row = source.image(id)
-    if (row !== null) rowsWithHistory.set(entity, (rowsWithHistory.get(entity) ?? 0) + 1)
-    else if (after !== null && source.mayBeMissing?.(after) === true) continue
-    else if (after !== null && revision === halfPruned && hasEnded(after)) continue
-    checkRow(checked, { source, row }, findings)
+  constructor(db: Database) {
+    const oldest = new ChangeLines(db, () => {}).after(-1, 1)[0]?.position ?? 0
+    this.#halfPrunedRevision = changeNumberOf(oldest) > 0 ? revisionOf(oldest) : null
+    this.#sources = new Map(Object.entries(rowSources(db)))
   }
-  for (const [entity, source] of pruned ? [] : sources) {
-    const rowsWithoutHistory = source.count() - (rowsWithHistory.get(entity) ?? 0)
-    if (rowsWithoutHistory > 0)
-      findings.add('history', `${rowsWithoutHistory} rows of kind ${entity} have no history.`)
+
+  add(newest: CheckedChange): void {
+    const isSameKind = this.#batch[0]?.change.entity === newest.change.entity
+    if (!isSameKind || this.#batch.length === BATCH_ROWS) this.flush()
+    this.#batch.push(newest)
+  }
+
+  flush(): void {
+    const batch = this.#batch.splice(0)
+    const source = batch[0] && this.#sources.get(batch[0].change.entity)
+    if (source === undefined) return
+    const rows = source.images(batch.map(({ change }) => change.entityId))
+    for (const [index, newest] of batch.entries())
+      this.#compare(newest, { source, row: rows[index] ?? null })
+  }
+
+  #compare(newest: CheckedChange, { source, row }: CurrentRow): void {
+    const { entity, revision, after } = newest.change
+    if (row !== null)
+      this.#rowsWithHistory.set(entity, (this.#rowsWithHistory.get(entity) ?? 0) + 1)
+    else if (after !== null && source.mayBeMissing?.(after) === true) return
+    else if (after !== null && revision === this.#halfPrunedRevision && hasEnded(after)) return
+    checkRow(newest, { source, row }, this.mismatches)
+  }
+
+  reportRowsWithoutHistory(findings: Findings): void {
+    for (const [entity, source] of this.#sources) {
+      const count = source.count() - (this.#rowsWithHistory.get(entity) ?? 0)
+      if (count > 0) findings.add('history', `${count} rows of kind ${entity} have no history.`)
+    }
   }
 }
 
@@ -112,8 +102,13 @@ type CurrentRow = {
   readonly row: RowImage | null
 }
 
-function checkRow(newest: CheckedChange, { source, row }: CurrentRow, findings: Findings): void {
+function checkRow(
+  newest: CheckedChange,
+  { source, row }: CurrentRow,
+  findings: ReversedFindings,
+): void {
   const { entity, entityId: id, after } = newest.change
+  if (row !== null && after !== null && differsOnlyInTimes(row, asStored(entity, after))) return
   const change = `Change ${formatPosition(newest.position)}`
   if (after === null) {
     if (row === null) return
@@ -131,6 +126,18 @@ function checkRow(newest: CheckedChange, { source, row }: CurrentRow, findings: 
       `${entity} ${id} has ${field} ${formatValue(row[field])}, and ${change} left ${formatValue(image[field])}.`,
     )
   }
+}
+
+/** The fast path for nearly all rows, which need no other exception of `comparedFields`. */
+function differsOnlyInTimes(row: RowImage, image: RowImage): boolean {
+  let fieldCount = 0
+  for (const name in image) {
+    const value = row[name]
+    if (value === undefined) return false
+    if (!sameValue(value, image[name]) && !TIME_FIELD.test(name)) return false
+    fieldCount++
+  }
+  return fieldCount === Object.keys(row).length
 }
 
 /** Times are not compared, because a clock correction shifts them without a history entry. */
@@ -158,5 +165,10 @@ function formatValue(value: unknown): string {
 }
 
 function sameValue(left: unknown, right: unknown): boolean {
+  if (left === right) return true
+  if (typeof left === 'string' || typeof right === 'string') return false
+  if (Array.isArray(left) && Array.isArray(right) && left.length === right.length) {
+    if (left.every((item, index) => item === right[index])) return true
+  }
   return JSON.stringify(left) === JSON.stringify(right)
 }

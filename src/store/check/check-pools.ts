@@ -12,6 +12,7 @@ import type { Database } from '../open.js'
 import { storedTables } from '../records/stored-tables.js'
 import { readDeletions } from '../tables/deletion-rows.js'
 import type { Findings } from './findings.js'
+import { IdSet } from './id-set.js'
 
 export function checkPools(db: Database, findings: Findings): void {
   const networks = readAll(db, storedTables.networks)
@@ -41,13 +42,16 @@ function checkAddressPools(networks: readonly Network[], findings: Findings): vo
 }
 
 function checkBlocks(db: Database, findings: Findings): void {
-  const duplicateIds = db.prepare<[], number>(
-    `SELECT block_id FROM (SELECT block_id FROM claims WHERE block_id IS NOT NULL
-       UNION ALL SELECT block_id FROM past_allocations WHERE block_id IS NOT NULL)
-     GROUP BY block_id HAVING count(*) > 1`,
+  // GROUP BY would sort every block that was ever released in memory.
+  const blockIds = db.prepare<[], number>(
+    `SELECT block_id FROM claims WHERE block_id IS NOT NULL
+     UNION ALL SELECT block_id FROM past_allocations WHERE block_id IS NOT NULL`,
   )
-  for (const id of duplicateIds.pluck().iterate()) {
-    findings.add('pools', `Two blocks have the number ${id}.`)
+  const seen = new IdSet()
+  const reported = new IdSet()
+  for (const id of blockIds.pluck().iterate()) {
+    if (!seen.add(id) && reported.add(id))
+      findings.add('pools', `Two blocks have the number ${id}.`)
   }
   const blocksWithoutId = db.prepare<[], number>(
     `SELECT claims.id FROM claims JOIN networks ON networks.id = claims.network_id

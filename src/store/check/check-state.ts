@@ -7,7 +7,7 @@ import { hashState } from '../scan/state-hash.js'
 import { readSettings } from '../tables/catalogue-rows.js'
 import { changeNumberOf, revisionOf } from '../tables/change-encoding.js'
 import { readState, type State } from '../tables/state-row.js'
-import { checkChain } from './check-chain.js'
+import { assertLoadable } from './assert-loadable.js'
 import { checkClaims } from './check-claims.js'
 import { checkColumns, checkConsistency } from './check-columns.js'
 import { checkDhcp } from './check-dhcp.js'
@@ -22,9 +22,14 @@ import { type CheckFinding, Findings } from './findings.js'
 import { misplacedNotes } from './misplaced-notes.js'
 
 /** Small, to leave memory for other processes. The OS caches the file anyway. */
-const CACHE_BYTES = 16 << 20
+const CACHE_BYTES = 8 << 20
 /** How the integrity check reports a read that failed: SQLITE_IOERR_READ, or SQLITE_IOERR_CORRUPTFS for EIO. */
 const UNREAD_PAGE = /error code=(266|8458)\b/
+
+export type CheckOptions = {
+  /** Skips the state hash, which takes a second pass over all data and verifies nothing. */
+  readonly skipHash?: boolean
+}
 
 export type CheckReport = {
   readonly ok: boolean
@@ -59,7 +64,7 @@ export type CheckReport = {
   readonly commandVersion: number | null
   /** The cluster's backup retention setting; null if the file is unreadable. */
   readonly backupsKeptDays: number | null
-  /** To be compared with other nodes at the same applied index. */
+  /** To be compared with other nodes at the same applied index; null if skipped or the file is unreadable. */
   readonly stateHash: string | null
   /** The newest change in the history's hash chain; `n` is its number within the revision. */
   readonly chainHead: {
@@ -81,7 +86,7 @@ export function checkState(directory: string): CheckReport {
 }
 
 /** The same check for a state at any path. @throws a readable error if the disk fails, or its schema is not the current one */
-export function checkStateFile(path: string): CheckReport {
+export function checkStateFile(path: string, options: CheckOptions = {}): CheckReport {
   const findings = new Findings()
   let db: Database
   try {
@@ -99,7 +104,7 @@ export function checkStateFile(path: string): CheckReport {
     // One transaction, so that everything is seen at one applied index.
     db.exec('BEGIN')
     const isReadable = checkIntegrity(db, findings) && checkColumns(db, findings)
-    return isReadable ? checkContent(db, findings) : unreadableReport(path, findings)
+    return isReadable ? checkContent(db, options, findings) : unreadableReport(path, findings)
   } finally {
     db.close()
   }
@@ -126,11 +131,9 @@ function throwIfDiskFailed(path: string, error: unknown): void {
     throw new Error(`${path} could not be checked: ${(error as Error).message}`, { cause: error })
 }
 
-function checkContent(db: Database, findings: Findings): CheckReport {
+function checkContent(db: Database, { skipHash }: CheckOptions, findings: Findings): CheckReport {
   const state = readState(db)
-  const changes = checkChain(db, state, findings)
-  // The anchor is the last pruned change, so its position is above 0 once history has been pruned.
-  checkHistory(db, state.anchorPosition > 0, findings)
+  const changes = checkHistory(db, state, findings)
   const liveClaims = checkClaims(db, findings)
   checkPools(db, findings)
   checkReservations(db, findings)
@@ -143,6 +146,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
   checkCounters(db, state, findings)
   checkRowCounts(db, state, findings)
   checkKeys(db, findings)
+  assertLoadable(db)
   const { headPosition, headHash } = state
   return {
     ok: findings.list.length === 0,
@@ -155,7 +159,7 @@ function checkContent(db: Database, findings: Findings): CheckReport {
     clusterUuid: state.cluster?.clusterUuid ?? null,
     commandVersion: state.cluster?.commandVersion ?? 1,
     backupsKeptDays: (readSettings(db) ?? defaultSettings).backupRetentionDays,
-    stateHash: computeStateHash(db),
+    stateHash: skipHash ? null : computeStateHash(db),
     chainHead: {
       revision: revisionOf(headPosition),
       n: changeNumberOf(headPosition),

@@ -2,4 +2,6 @@
 import { parentPort } from 'node:worker_threads'
 import { checkStateFile } from './check-state.js'
 
-parentPort?.on('message', (path: string) => parentPort?.postMessage(checkStateFile(path)))
+parentPort?.on('message', (path: string) =>
+  parentPort?.postMessage(checkStateFile(path, { skipHash: true })),
+)

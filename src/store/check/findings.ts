@@ -32,3 +32,18 @@ export class Findings {
     if (this.list.length < FINDINGS_MAX) this.list.push({ area, message })
   }
 }
+
+/** For a check that runs from the newest change to the oldest. It keeps the oldest findings, where the damage began. */
+export class ReversedFindings {
+  readonly #newestFirst: CheckFinding[] = []
+
+  add(area: CheckArea, message: string): void {
+    this.#newestFirst.push({ area, message })
+    if (this.#newestFirst.length > FINDINGS_MAX) this.#newestFirst.shift()
+  }
+
+  /** Adds them oldest first. */
+  copyTo(findings: Findings): void {
+    for (const { area, message } of this.#newestFirst.toReversed()) findings.add(area, message)
+  }
+}

@@ -14,11 +14,7 @@ import {
 import type { Database } from '../open.js'
 import { RecordReader } from '../records/record-table.js'
 import { type StoredTable, storedTables } from '../records/stored-tables.js'
-import {
-  ALLOCATION_COLUMNS,
-  type AllocationRaw,
-  allocationFromRaw,
-} from '../tables/allocation-row.js'
+import { ALLOCATION_JSON, allocationFromJson } from '../tables/allocation-row.js'
 import { readSettings } from '../tables/catalogue-rows.js'
 import { NUMBER_COLUMNS, type NumberRaw, numberClaimFromRaw } from '../tables/number-rows.js'
 import { SqliteReservationRows } from '../tables/reservation-rows.js'
@@ -27,14 +23,14 @@ import { clusterTimeMsOf, readState } from '../tables/state-row.js'
 export type RowImage = Readonly<Record<string, unknown>>
 
 export type RowSource = {
-  /** null when there is no such row. */
-  image(id: number): RowImage | null
+  /** In the order of `ids`; null where there is no such row. */
+  images(ids: readonly number[]): (RowImage | null)[]
   count(): number
   /** Whether the row may be missing, given the entity's last image. Defaults to never. */
   mayBeMissing?(image: RowImage): boolean
   /** Fields that change without a history entry. */
   readonly untrackedFields?: readonly string[]
-  /** Set if `image` returns only some of the fields that history records. */
+  /** Set if `images` returns only some of the fields that history records. */
   readonly isPartial?: true
 }
 
@@ -103,10 +99,11 @@ function tableSource(db: Database, name: keyof typeof kinds): RowSource {
   const rows = new RecordReader(db, table)
   const byKey = rows.select<[number]>(`WHERE ${table.columns.split(',')[0]} = ?`)
   return {
-    image: id => {
-      const row = byKey.get(id)
-      return row === null ? null : imageOf(kinds[name] as RecordDescription<unknown>, row)
-    },
+    images: ids =>
+      ids.map(id => {
+        const row = byKey.get(id)
+        return row === null ? null : imageOf(kinds[name] as RecordDescription<unknown>, row)
+      }),
     count: rows.prepareCount(''),
   }
 }
@@ -132,24 +129,29 @@ function grantRows(db: Database): RowSource {
 function settingsRow(db: Database): RowSource {
   const settings = readSettings(db)
   return {
-    image: id => (settings === null || id !== SETTINGS_ID ? null : imageOf(Settings, settings)),
+    images: ids =>
+      ids.map(id => (settings === null || id !== SETTINGS_ID ? null : imageOf(Settings, settings))),
     count: () => (settings === null ? 0 : 1),
   }
 }
 
 function allocationRows(db: Database): RowSource {
-  const select = ['claims', 'past_allocations'].map(table =>
-    db
-      .prepare<[number], AllocationRaw>(`SELECT ${ALLOCATION_COLUMNS} FROM ${table} WHERE id = ?`)
-      .raw(),
+  // Times are not compared, and reading and formatting them is slow.
+  const withoutTimes = ALLOCATION_JSON.replace(
+    'allocated_ms, expires_ms, released_ms, held_until_ms',
+    '0, NULL, NULL, NULL',
   )
+  const rowIn = (table: string) => `(SELECT ${withoutTimes} FROM ${table} WHERE id = wanted.value)`
+  const select = db
+    .prepare<[string], string | null>(
+      `SELECT coalesce(${rowIn('claims')}, ${rowIn('past_allocations')}) FROM json_each(?) AS wanted`,
+    )
+    .pluck()
   return {
-    image: id => {
-      const raw = select.map(statement => statement.get(id)).find(found => found !== undefined)
-      return raw === undefined
-        ? null
-        : allocationImage(allocationFromRaw(raw as unknown as AllocationRaw))
-    },
+    images: ids =>
+      select
+        .all(JSON.stringify(ids))
+        .map(json => (json === null ? null : allocationImage(allocationFromJson(json)))),
     count: () => countOf(db, ['claims', 'past_allocations']),
   }
 }
@@ -157,10 +159,11 @@ function allocationRows(db: Database): RowSource {
 function reservationRows(db: Database): RowSource {
   const rows = new SqliteReservationRows(db)
   return {
-    image: id => {
-      const reservation = rows.reservation(id)
-      return reservation === null ? null : imageOf(Reservation, reservation)
-    },
+    images: ids =>
+      ids.map(id => {
+        const reservation = rows.reservation(id)
+        return reservation === null ? null : imageOf(Reservation, reservation)
+      }),
     count: () => countOf(db, ['reservations', 'past_reservations']),
   }
 }
@@ -171,14 +174,15 @@ function numberRows(db: Database): RowSource {
     db.prepare<[number], NumberRaw>(`SELECT ${NUMBER_COLUMNS} FROM ${table} WHERE id = ?`).raw(),
   )
   return {
-    image: id => {
-      const [live, past] = select.map(statement => statement.get(id) as NumberRaw | undefined)
-      const raw = live ?? past
-      if (raw === undefined) return null
-      const { poolId: pool_id, value, description, owner, revision } = numberClaimFromRaw(raw)
-      const status = live === undefined ? 'released' : 'allocated'
-      return { pool_id, value, description, owner, status, revision }
-    },
+    images: ids =>
+      ids.map(id => {
+        const [live, past] = select.map(statement => statement.get(id) as NumberRaw | undefined)
+        const raw = live ?? past
+        if (raw === undefined) return null
+        const { poolId: pool_id, value, description, owner, revision } = numberClaimFromRaw(raw)
+        const status = live === undefined ? 'released' : 'allocated'
+        return { pool_id, value, description, owner, status, revision }
+      }),
     count: () => countOf(db, ['number_claims', 'past_numbers']),
     isPartial: true,
   }

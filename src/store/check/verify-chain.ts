@@ -1,6 +1,6 @@
 // Verifies the links of the history's hash chain, for `ipam check` and for a running node. It does not parse the changes.
 import type { Database } from '../open.js'
-import { nameOfBlock, PackedLine } from '../tables/change-block.js'
+import { nameOfBlock, PackedLine, timesOf } from '../tables/change-block.js'
 import { formatPosition, nextHash } from '../tables/change-encoding.js'
 import { ChangeLines, type ChangeRaw } from '../tables/change-lines.js'
 
@@ -29,8 +29,7 @@ export function verifyChain(
   let previous = from
   let count = 0
   for (const row of sequentialReader(db, onProblem).allAfter(from.position)) {
-    const problem = problemOfLink(previous, row)
-    if (problem !== null) onProblem(problem)
+    verifyLine(previous, row, onProblem)
     previous = row
     count++
     const isInsideBlock = row instanceof PackedLine && row.position !== row.block.row.last
@@ -49,8 +48,23 @@ export function sequentialReader(db: Database, onProblem: (message: string) => v
   return new ChangeLines(db, onDamage, CACHED_BLOCKS)
 }
 
+/** Verifies the line's link to its predecessor and, at the start of a block, the times that the block lists. */
+export function verifyLine(
+  previous: ChainPoint,
+  row: ChangeRaw,
+  onProblem: (message: string) => void,
+): void {
+  const problem = problemOfLink(previous, row)
+  if (problem !== null) onProblem(problem)
+  if (!(row instanceof PackedLine) || row.position !== row.block.row.first) return
+  const stored = row.block.row
+  const { first_ms, times } = timesOf(row.block.lines)
+  if (stored.first_ms !== first_ms || stored.times !== times)
+    onProblem(`The ${nameOfBlock(stored)} lists other times than its lines have.`)
+}
+
 /** Starts from the stored hash of `previous`, so that one edited row breaks only one link. */
-export function problemOfLink(previous: ChainPoint, row: ChangeRaw): string | null {
+function problemOfLink(previous: ChainPoint, row: ChangeRaw): string | null {
   const isPacked = row instanceof PackedLine
   if (isPacked && row.derivesHashFrom(previous)) return null
   if (Buffer.compare(nextHash(previous.hash, row.line), row.hash) === 0) return null

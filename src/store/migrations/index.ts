@@ -82,10 +82,24 @@ export function migrate(db: Database, schema = SCHEMA_VERSION): void {
   db.function('name_key_of', { deterministic: true }, nameKeyOf)
   defineKeyBlock(db)
   for (let version = schemaOf(db); version < schema; version++) {
-    db.transaction(() => {
+    const step = db.transaction(() => {
       db.exec(steps[version] ?? '')
       db.pragma(`user_version = ${version + 1}`)
-    }).immediate()
+    })
+    // The setting cannot always be changed in a transaction. Only a downgrade has one open, and it indexes no history.
+    if (db.memory || db.inTransaction) step.immediate()
+    else sortingOnDisk(db, () => step.immediate())
+  }
+}
+
+/** Creating an index sorts its whole table, and released allocations may not fit in memory. */
+function sortingOnDisk(db: Database, work: () => void): void {
+  const before = db.pragma('temp_store', { simple: true })
+  db.pragma('temp_store = FILE')
+  try {
+    work()
+  } finally {
+    db.pragma(`temp_store = ${before}`)
   }
 }
 

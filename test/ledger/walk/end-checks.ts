@@ -6,10 +6,13 @@ import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeBackup } from '../../../src/backup/index.js'
-
-import { checkExtracted } from '../../../src/node/check-backup.js'
 import { restoreDirectory } from '../../../src/node/restore-directory.js'
-import { checkState, resetStateForNewCluster } from '../../../src/store/index.js'
+import {
+  checkState,
+  checkStateFile,
+  migrateStateFile,
+  resetStateForNewCluster,
+} from '../../../src/store/index.js'
 
 import { openDatabase } from '../../../src/store/open.js'
 import { SqliteRows } from '../../../src/store/rows.js'
@@ -39,7 +42,8 @@ export async function checkEnd(episode: Episode, throughFile: boolean): Promise<
 function restoreState(state: Uint8Array, folder: string): string {
   const path = join(folder, 'state.db')
   writeFileSync(path, state)
-  requireClean(checkExtracted(path))
+  migrateStateFile(path)
+  requireClean(checkStateFile(path))
   resetStateForNewCluster(path, {
     action: 'cluster.restored',
     clusterUuid: CLUSTER_UUID,

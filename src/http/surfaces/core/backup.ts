@@ -82,12 +82,16 @@ async function sendSnapshot(call: Call): Promise<void> {
 }
 
 /** @throws ApiError 507 */
-async function takeSnapshot({ app, access }: Call) {
+async function takeSnapshot({ app, access, request }: Call) {
+  // Copying a large state can take longer than a connection may otherwise be idle.
+  request.socket.setTimeout(0)
   try {
     return await app.service.takeSnapshot(access.revision)
   } catch (error) {
     if (!(error instanceof NoRoomError)) throw error
     throw new ApiError(507, 'no-room', `${error.message} Ask another node, or free up disk space.`)
+  } finally {
+    request.socket.setTimeout(app.options.socketIdleTimeoutMs)
   }
 }
 
