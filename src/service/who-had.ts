@@ -46,9 +46,9 @@ type Version = Entity & {
 }
 type Step = { readonly change: Change; readonly before: Version; readonly after: Version }
 
-/** The time of the oldest change that is kept. */
+/** The time of the oldest change that is kept. @throws DamagedHistoryError if it is unreadable */
 export function historyStartMs({ service }: Access): number | null {
-  return service.nodeView.reads.retentionStats().changes.oldestMs
+  return service.nodeView.reads.changesAfter({ revision: 0, n: 0 }, 1)[0]?.timeMs ?? null
 }
 
 /**

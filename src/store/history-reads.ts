@@ -1,4 +1,5 @@
 // Reads the history. reads.ts documents the methods.
+import { DamagedHistoryError } from '../ledger/index.js'
 import { ChangeScope } from './change-scope.js'
 import type { Database } from './open.js'
 import type { ChangePosition, ChangeRow } from './reads.js'
@@ -35,9 +36,15 @@ export class HistoryReads {
     return this.#lines.timeOf(revision)
   }
 
+  /** Also null if the oldest change is unreadable: the status and the metrics, which report damage, depend on this. */
   oldestChangeMs(): number | null {
-    const line = this.#lines.after(-1, 1)[0]?.line
-    return line === undefined ? null : parseChangeLine(line).timeMs
+    try {
+      const line = this.#lines.after(-1, 1)[0]?.line
+      return line === undefined ? null : parseChangeLine(line).timeMs
+    } catch (error) {
+      if (error instanceof DamagedHistoryError) return null
+      throw error
+    }
   }
 
   /** Returns the oldest complete revision; a partly pruned one does not count. */

@@ -62,7 +62,7 @@ export type ChangeRow = Change & { readonly hash: Uint8Array }
 /** `n` numbers the changes made by one log entry. */
 export type ChangePosition = { readonly revision: number; readonly n: number }
 
-/** `oldestMs`: the time of the log entry that wrote the oldest row; null when there is none. */
+/** `oldestMs`: the time of the log entry that wrote the oldest row; null if there is none, or it is unreadable. */
 export type RetentionStats = { readonly count: number; readonly oldestMs: number | null }
 
 /** The networks equal to, containing and directly inside a CIDR, which need not be a network itself. */

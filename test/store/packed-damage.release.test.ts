@@ -71,6 +71,12 @@ t.test('a damaged block is named by readers and by the check, and the rest works
   t.equal(after(REVISIONS).length, 1)
 })
 
+t.test('the figures for the status and the metrics survive damage in the oldest block', async t => {
+  const directory = editedCopy(t, db => db.exec("UPDATE change_blocks SET lines = x'00'"))
+  const store = await openStore(t, directory)
+  t.same(store.reads.retentionStats().changes, { count: REVISIONS + 1, oldestMs: null })
+})
+
 t.test('the check finds a block whose lines were edited', async t => {
   const directory = editBlock(t, lines =>
     deflateSync(inflateSync(lines).toString().replace('alice', 'mallory')),
