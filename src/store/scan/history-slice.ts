@@ -2,7 +2,6 @@
 // although each node packs its own blocks.
 import { sequentialReader, verifyChain } from '../check/verify-chain.js'
 import type { Database } from '../open.js'
-import { type ChangeRaw, PackedLine, timesOf } from '../tables/change-block.js'
 import { positionOfLine } from '../tables/change-encoding.js'
 import type { State } from '../tables/state-row.js'
 
@@ -43,19 +42,11 @@ export function* verifyHistorySlice(
     const isAtHead =
       end.position === state.headPosition && Buffer.compare(end.hash, state.headHash) === 0
     if (end.count < linkCount && !isAtHead) onProblem()
-    if (!page.every(hasCorrectColumns)) onProblem()
+    // The chain does not cover the position at which a loose line is stored.
+    if (page.some(({ line, position }) => positionOfLine(line) !== position)) onProblem()
     lineCount += page.length
     next = oldest?.position ?? null
     yield
   }
   return { lineCount, next, damagedPosition }
-}
-
-/** Checks what the chain does not cover: the position of a loose line, and the times that a block lists. */
-function hasCorrectColumns(raw: ChangeRaw): boolean {
-  if (!(raw instanceof PackedLine)) return positionOfLine(raw.line) === raw.position
-  const { row, lines } = raw.block
-  if (raw.position !== row.first) return true
-  const { first_ms, times } = timesOf(lines)
-  return row.first_ms === first_ms && row.times === times
 }
