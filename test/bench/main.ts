@@ -2,6 +2,7 @@
 
 /** Each is a script that measures as it is loaded. */
 const benchmarks = new Map<string, () => Promise<unknown>>([
+  ['aged', () => import('./aged/main.js')],
   ['apply', () => import('./apply.js')],
   ['bulk', () => import('./bulk.js')],
   ['cli', () => import('./command-line.js')],

@@ -11,15 +11,16 @@ export type CallOptions = {
   readonly method?: string
   readonly body?: unknown
   readonly headers?: { readonly [name: string]: string }
+  readonly timeoutMs?: number
 }
 
-/** @throws if the connection breaks, or there is no response within 30 s */
+/** @throws if the connection breaks, or there is no response in time (by default 30 s) */
 export async function call(url: string, path: string, options: CallOptions = {}): Promise<Answer> {
-  const { method = 'GET', body, headers = {} } = options
+  const { method = 'GET', body, headers = {}, timeoutMs = 30_000 } = options
   const response = await fetch(`${url}${path}`, {
     method,
     headers: body === undefined ? headers : { 'content-type': 'application/json', ...headers },
-    signal: AbortSignal.timeout(30_000),
+    signal: AbortSignal.timeout(timeoutMs),
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
   })
   const text = await response.text()
