@@ -28,7 +28,7 @@ const RUNNING_POLLS_MAX = 20
 const TOKEN_REUSE_MS = 300_000
 
 export class CompanyNode {
-  readonly #logins = new Map<User, { token: string; untilMs: number }>()
+  readonly #logins = new Map<User, { token: Promise<string>; untilMs: number }>()
 
   private constructor(
     readonly daemon: Daemon,
@@ -147,17 +147,21 @@ export class CompanyNode {
     return { authorization: `Bearer ${await this.tokenOf(username)}`, 'request-timeout': '120' }
   }
 
-  async tokenOf(username: User): Promise<string> {
+  /** Concurrent callers share one sign-in, because a node refuses many at once. */
+  tokenOf(username: User): Promise<string> {
     let login = this.#logins.get(username)
     if (login === undefined || login.untilMs < Date.now()) {
-      const body = { username, password: COMPANY_PASSWORD }
-      const answer = await call(this.daemon.url, '/api/auth/login', { method: 'POST', body })
-      if (answer.status !== 200) throw new Error(`${username} cannot sign in: ${answer.status}`)
-      const token = (answer.body as { access_token: string }).access_token
-      login = { token, untilMs: Date.now() + TOKEN_REUSE_MS }
+      login = { token: this.#signIn(username), untilMs: Date.now() + TOKEN_REUSE_MS }
       this.#logins.set(username, login)
     }
     return login.token
+  }
+
+  async #signIn(username: User): Promise<string> {
+    const body = { username, password: COMPANY_PASSWORD }
+    const answer = await call(this.daemon.url, '/api/auth/login', { method: 'POST', body })
+    if (answer.status !== 200) throw new Error(`${username} cannot sign in: ${answer.status}`)
+    return (answer.body as { access_token: string }).access_token
   }
 }
 
