@@ -116,7 +116,8 @@ spec:
             failureThreshold: 1
             timeoutSeconds: 2
           resources:
-            requests: { cpu: 500m, memory: 512Mi }
+            # For 3,000 networks and 30,000 hosts. See "Sizing" in docs/operate/deploy.md.
+            requests: { cpu: 500m, memory: 768Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
