@@ -15,6 +15,7 @@ import type { DivergenceMonitor } from './divergence-monitor.js'
 import type { HistoryConflictHandler } from './history-conflict.js'
 import type { NodeCertificates } from './node-certificates.js'
 import type { NodeLog, NodeState } from './open-log-and-state.js'
+import type { ReadinessListener } from './readiness-report.js'
 import type { NodeSecrets } from './secrets/node-secrets.js'
 import type { SecretWatch } from './secrets/secret-watch.js'
 
@@ -31,6 +32,10 @@ export type NodeEnvironment = {
   readonly print: (text: string) => void
   /** Registers the node's handler for uncaught errors, which stops it in order. */
   readonly onUncaught?: (stopNode: (error: Error) => void) => void
+  /** Subscribes to requests to reload certificates and secrets, including an earlier one. Returns an unsubscribe function. */
+  readonly onReload?: (reload: () => void) => () => void
+  /** Told why the node is not ready, whenever the reason changes or ends. */
+  readonly onReadiness?: ReadinessListener
 }
 
 export type NodeResources = {

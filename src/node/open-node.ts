@@ -34,10 +34,12 @@ import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
 import { deleteCopyOfSecret } from './own-secret.js'
-import { canServe, readinessChecks } from './readiness.js'
+import { canServe, firstFailure, readinessChecks } from './readiness.js'
+import { ReadinessReport } from './readiness-report.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { addScopeGauges } from './scope-metrics.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
+import { followSecretFiles } from './secrets/secret-reloader.js'
 import type { Sideline } from './split-brain-guard.js'
 import { guardWrites, serveNothing, startGuard } from './start-guard.js'
 import { startHealthJobs } from './start-health-jobs.js'
@@ -56,8 +58,6 @@ export type IpamNode = {
   readonly ready: Promise<void>
   /** Resolves when it must serve no more. Close it and open it again: then it stays up only to say why. */
   readonly sidelined: Promise<Sideline>
-  /** Reads certificates and secrets again. */
-  reload(): void
   /** `stopping` hands leadership over and finishes requests; `failed` ends at once. */
   close(reason: 'stopping' | 'failed'): Promise<void>
 }
@@ -73,9 +73,11 @@ export async function openNode(
   const log = createLogger({ level: config.logLevel, nodeId: config.nodeId })
   const closing = new CleanupStack()
   const failure = deferred<Error>()
+  const report = new ReadinessReport(systemClock, nodeEnvironment.onReadiness ?? null)
   let hasFailed = false
   const fail = (error: Error): void => {
     hasFailed = true
+    report.close(`stopping after a failure: ${error.message}`)
     failure.resolve(error)
   }
   nodeEnvironment.onUncaught?.(error => {
@@ -84,6 +86,7 @@ export async function openNode(
     fail(error)
   })
   try {
+    await report.enter(() => 'its Raft log is being read')
     const nodeLog = await openLog(config, log, closing)
     const certificates = await openCertificates(config, { clock: systemClock, log }, closing)
     if (certificates.http === null) warnOfPlainHttp(config, log)
@@ -108,11 +111,11 @@ export async function openNode(
       ...createWorkloads(config, log),
     }
     const registry = createRegistry()
-    let isStateLoaded = false
+    void report.enter(() => describeJoinWait(joining))
     const options = { ...httpOptions(config), tls: certificates.http }
     const http = createHttpServer(options, {
       node: { nodeId: config.nodeId, mode: modeOf(config) },
-      startupWaitReason: () => describeWait(joining.bootstrap, isStateLoaded),
+      startupWaitReason: () => report.reason ?? 'starting',
       log,
       clock: systemClock,
       registry,
@@ -123,14 +126,20 @@ export async function openNode(
     closing.add('waiting requests', () => http.close())
     const servers = await openServers(config, { log, registry }, closing)
     const failed = failure.promise
-    const members = await unlessFailed(join(joining, closing, nodeEnvironment.abort, log), failed)
+    onReload({ nodeEnvironment, closing }, () => certificates.reload())
+    const stopFollowing = followSecretFiles(secrets, config.secretFiles, {
+      clock: systemClock,
+      log,
+    })
+    const joined = join(joining, closing, nodeEnvironment.abort, log)
+    const members = await unlessFailed(joined, failed).finally(stopFollowing)
+    await report.enter(() => describeWait(joining.bootstrap, false))
     const state = await openState(config, nodeLog, members, {
       log,
       closing,
       onFailure: fail,
       onRuleFailure: ruleFailureCounter(registry),
     })
-    isStateLoaded = true
     // From now on, peer addresses come from the replicated member list. Closing unsubscribes from it.
     closing.add('address book', joining.useState(state.store))
     closing.add('addresses of the certificate', certificates.useState(state.store))
@@ -139,11 +148,25 @@ export async function openNode(
     const parts = { certificates, dhcp, nodeLog, joining, members, state, identity, http, registry }
     const opened = { config, nodeEnvironment, log, closing, dns, secrets, ...parts, fail, failed }
     const httpAddress = { host: address?.address ?? '', port: address?.port ?? 0 }
-    return { httpAddress, ...(await run(opened, servers)) }
+    return { httpAddress, ...(await run(opened, servers, report)) }
   } catch (error) {
+    report.close('stopping')
     await closing.run(log)
     throw error
   }
+}
+
+function onReload(
+  { nodeEnvironment, closing }: Pick<NodeResources, 'nodeEnvironment' | 'closing'>,
+  reload: () => void,
+): void {
+  if (nodeEnvironment.onReload) closing.add('reload requests', nodeEnvironment.onReload(reload))
+}
+
+function describeJoinWait({ bootstrap, transport }: ClusterConnection): string {
+  const wait = describeWait(bootstrap, false)
+  const isRefused = transport instanceof WsTransport && transport.isSecretRefused
+  return isRefused ? `${wait}; another node has a different secret_file` : wait
 }
 
 /** DNS and DHCP, where switched on. They listen before the cluster is joined, so that a port in use is reported at once. */
@@ -200,14 +223,24 @@ async function join(
 async function run(
   opened: NodeResources,
   servers: readonly Server[],
+  report: ReadinessReport,
 ): Promise<Omit<IpamNode, 'httpAddress'>> {
   const { config, log, closing, state, http, failed, nodeEnvironment } = opened
+  void report.enter(() => 'checking that no other copy of this node or cluster is running')
   const stopReason = await unlessFailed(startGuard(opened), failed)
-  if (stopReason !== null) return serveNothing(opened, stopReason)
+  if (stopReason !== null) {
+    void report.enter(() => stopReason)
+    return serveNothing(opened, stopReason)
+  }
   const member = startMember(opened)
   const clockChecked = startJobs(opened, member)
   const handOver = startPriorityJob(opened, member)
   let unavailable: string | null = null
+  const { secretWatch } = member
+  onReload(opened, () => {
+    if (unavailable === null && !state.store.hasFailed()) secretWatch?.reload()
+  })
+  void report.enter(() => secretWatch?.need() ?? describeWait(opened.joining.bootstrap, true))
   await unlessAborted(unlessFailed(waitForGenesis(state.store), failed), nodeEnvironment.abort)
   // A new leader checks the cluster's time. A single node leads at once, so wait for that before accepting writes.
   const { voters } = member.driver.status().membership
@@ -223,20 +256,19 @@ async function run(
   closing.add('report of DHCP interfaces', startDhcpReport(dependencies.service, opened.dhcp, log))
   closing.add('alerts about health', startHealthJobs(opened, member, dependencies.service))
   addScopeGauges(member.registry, opened.state.store, dependencies.service)
+  void report.enter(() => firstFailure(dependencies.checks))
   const ready = deferred<void>()
   closing.add('readiness', onceReady(dependencies.checks, systemClock, ready.resolve))
   // Added last, and so closed first, so that requests finish before the parts they use are closed.
   closing.add('http', () => http.close())
   return {
     failed,
-    ready: ready.promise,
+    // The status is brought up to date first, so that it is right when `systemctl start` returns.
+    ready: ready.promise.then(() => report.refresh()),
     sidelined: opened.joining.guard.sidelined,
-    reload() {
-      opened.certificates.reload()
-      if (unavailable === null && !state.store.hasFailed()) member.secretWatch?.reload()
-    },
     async close(reason) {
       unavailable = reason
+      report.close('stopping')
       if (reason === 'failed') member.gateway.close()
       else {
         http.drain()

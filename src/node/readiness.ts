@@ -118,6 +118,15 @@ export function canServe(checks: readonly ReadinessCheck[]): boolean {
   return checks.every(({ name, check }) => name === SLOW_DISK_CHECK || check() === null)
 }
 
+/** The reason of the first check that fails; null if the node is ready. */
+export function firstFailure(checks: readonly ReadinessCheck[]): string | null {
+  for (const { check } of checks) {
+    const reason = check()
+    if (reason !== null) return reason
+  }
+  return null
+}
+
 /** If there is no leader because disks were restored from older copies, says so and what to do; otherwise null. */
 function noLeaderAdvice({ nodeId, missing, conflicts }: RaftStatus): string | null {
   if (missing !== null)

@@ -67,6 +67,27 @@ t.test(
 )
 
 t.test(
+  'a node that is not ready says why, and finds a missing secret',
+  { skip: skipReason() },
+  async t => {
+    const { outputLines, errorOutput } = await boot(t, 'systemd-waiting.sh')
+    const expected = [
+      'node 1 is activating: waiting for node 2 and node 3',
+      'node 3 is activating: different secret_file',
+      'started: Ready',
+      'node 3 is inactive: Stopped',
+      'node 3 is activating: has changed to a secret that this node lacks',
+      'reloaded: 0, Ready, restarts: 0',
+      'node 3 is active: Not ready:',
+      'node 3 is active: Ready',
+      'node 3 is activating: Not ready:',
+      'the status has the reason of /readyz',
+    ]
+    t.same(outputLines, expected, { errorOutput })
+  },
+)
+
+t.test(
   'the units are hardened',
   { skip: spawnSync('systemd-analyze', ['--version']).status === 0 ? false : 'no systemd' },
   async t => {

@@ -3,7 +3,8 @@
 import type { NodeFacts } from '../../src/gateway/index.js'
 import { watchHealthierPeers } from '../../src/node/healthier-peers.js'
 import { onceReady } from '../../src/node/once-ready.js'
-import { canServe, readinessChecks } from '../../src/node/readiness.js'
+import { canServe, firstFailure, readinessChecks } from '../../src/node/readiness.js'
+import { ReadinessReport } from '../../src/node/readiness-report.js'
 import {
   allocate,
   allocationOf,
@@ -84,6 +85,24 @@ t.test('a follower that hears its leader but gets no answers has no leader', asy
   cluster.network.heal()
   allocationOf(await cluster.runUntilSettled(waiting))
   t.same(failures(follower), [])
+})
+
+t.test('a reason is reported when it begins and ends, and its counter every 5 s', async t => {
+  const { cluster, follower, checksOf } = await start()
+  const reasons: (string | null)[] = []
+  const report = new ReadinessReport(follower.process, async reason => void reasons.push(reason))
+  await report.enter(() => firstFailure(checksOf(follower)))
+  for (const other of cluster.followersOf(follower))
+    cluster.network.cut(follower.nodeId, other.nodeId)
+  await cluster.clock.run(19_000)
+  t.equal(reasons.length, 3)
+  t.match(reasons, [null, /not answered for 1[01] s/, /not answered for 1[56] s/])
+  cluster.network.heal()
+  await cluster.clock.run(5_000)
+  t.equal(reasons.at(-1), null)
+  report.close('stopping')
+  await report.enter(() => 'too late')
+  t.equal(reasons.at(-1), 'stopping')
 })
 
 t.test('a slow node is unready only while a peer is known to be healthier', async t => {

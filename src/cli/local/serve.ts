@@ -16,7 +16,7 @@ import { checkCertificates } from './check-certificates.js'
 import { exposedSecretWarnings } from './exposed-secrets.js'
 import { loadMemberConfig } from './member-config.js'
 import { explainStartFailure } from './start-failure.js'
-import { tellSystemd } from './tell-systemd.js'
+import { SystemdNotifier } from './tell-systemd.js'
 import { tuneHeap } from './tune-heap.js'
 
 type ServeOptions = {
@@ -45,10 +45,20 @@ export function serveCommand(io: ProcessIo): Command {
     .option('--peer-listen <host:port...>', 'addresses to listen on for other nodes')
     .option('--join', 'start without data, and wait to be added to a cluster')
     .option('--check', 'validate, print the effective configuration, and exit')
-    .action((options: ServeOptions) => serve(options, io))
+    .action((options: ServeOptions) => {
+      const systemd = options.check ? null : SystemdNotifier.open(io)
+      // systemd keeps showing the last status line after the process has ended.
+      return serve(options, io, systemd).finally(() => systemd?.status('Stopped'))
+    })
 }
 
-async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
+async function serve(
+  options: ServeOptions,
+  io: ProcessIo,
+  systemd: SystemdNotifier | null,
+): Promise<void> {
+  const onReload = options.check ? null : reloadSignal()
+  void systemd?.status(statusLine('reading the configuration'))
   const { environment } = io
   const file = options.config ?? environment.IPAM_CONFIG ?? null
   const { config, values } = await load(file, options, environment)
@@ -73,10 +83,9 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
     ...(file !== null && { configFile: file }),
     print,
     onUncaught,
+    ...(onReload && { onReload }),
+    ...(systemd && { onReadiness: (reason: string | null) => systemd.status(statusLine(reason)) }),
   }
-  let node: IpamNode | null = null
-  // SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node.
-  process.on('SIGHUP', () => node?.reload())
   const refuse = (error: unknown): never => {
     exitSoon()
     throw new CommandError(
@@ -85,11 +94,11 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
     )
   }
   const watchLoad = tuneHeap()
-  node = await openNode(config, nodeEnvironment).catch(refuse)
+  const node = await openNode(config, nodeEnvironment).catch(refuse)
   void node.failed.then(exitSoon)
   printBanner(config, node, stdout)
   watchLoad()
-  void node.ready.then(() => tellSystemd(environment, stderr))
+  void node.ready.then(() => systemd?.ready())
   const reason = await Promise.race([stop.received, node.failed, node.sidelined])
   if (typeof reason === 'string') {
     stderr(`${reason}: finishing requests in progress\n`)
@@ -97,7 +106,6 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
   } else await node.close('failed')
   const isSidelined = typeof reason !== 'string' && !(reason instanceof Error)
   if (isSidelined) {
-    node = null
     await openNode(config, { ...nodeEnvironment, ...reason }).catch(refuse)
     return
   }
@@ -105,6 +113,10 @@ async function serve(options: ServeOptions, io: ProcessIo): Promise<void> {
   const failure = await Promise.race([node.failed, null])
   if (failure !== null)
     throw new CommandError(`this node has stopped: ${failure.message}`, exitCodes.refused)
+}
+
+function statusLine(notReadyReason: string | null): string {
+  return notReadyReason === null ? 'Ready' : `Not ready: ${notReadyReason}`
 }
 
 /** A failure may keep a part from closing. The process must end all the same, or nothing would start it again. */
@@ -161,6 +173,22 @@ function printBanner(config: Config, node: IpamNode, stdout: (text: string) => v
       '',
     ].join('\n'),
   )
+}
+
+/**
+ * SIGHUP only reloads, so a closing terminal, which also sends it, does not stop the node. A part of the node that
+ * subscribes after a signal is called at once, because its files may have changed since they were read.
+ */
+function reloadSignal(): (reload: () => void) => () => void {
+  let wasReceived = false
+  process.on('SIGHUP', () => {
+    wasReceived = true
+  })
+  return reload => {
+    process.on('SIGHUP', reload)
+    if (wasReceived) reload()
+    return () => void process.off('SIGHUP', reload)
+  }
 }
 
 /** The first signal starts a graceful shutdown and resolves `received` with its name. Repeating it kills the process. */

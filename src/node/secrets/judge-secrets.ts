@@ -18,6 +18,7 @@ export type Reload = {
 }
 
 const SEE_STATUS = 'ipam cluster status says which step is next'
+const REREADS = 'This node rereads its secret files automatically'
 
 /**
  * A single member counts, not only a majority: it could not open what this node would seal. One that is off does not.
@@ -62,14 +63,14 @@ export function describeNeed(standing: Standing): string | null {
   const isLinked = connected.some(({ report }) => report === null || canLink(own, report))
   if (isLinked || isLeader || others.length === 0)
     return lacksSecretInUse(own, heard)
-      ? `stored values are sealed with a secret that this node lacks. Put it back into ${alsoFile}, and reload this node`
+      ? `stored values are sealed with a secret that this node lacks. Put it back into ${alsoFile}. ${REREADS}`
       : null
   const ahead = heard.find(({ main }) => !acceptsSecret(own, main))
   if (ahead !== undefined)
-    return `node ${ahead.nodeId} has changed to a secret that this node lacks. Copy its secret_file to ${alsoFile} here, and reload this node`
+    return `node ${ahead.nodeId} has changed to a secret that this node lacks. Copy its secret_file to ${alsoFile} here. ${REREADS}`
   if (heard.length > 0)
-    return `the main secret of this node is not accepted yet by ${nodeList(heard.map(({ nodeId }) => nodeId))}. Put it into the second file there, or swap back here, and reload`
+    return `the main secret of this node is not accepted yet by ${nodeList(heard.map(({ nodeId }) => nodeId))}. Put it into the second file there and reload there, or swap back here. ${REREADS}`
   return isRefused
-    ? 'the members refuse the secret of this node. If it was changed while this node was off, copy secret_file from a member, and restart this node'
+    ? `the members refuse the secret of this node. If it was changed while this node was off, copy secret_file from a member. ${REREADS}`
     : null
 }

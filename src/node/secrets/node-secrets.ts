@@ -80,6 +80,6 @@ export function reportOf({ main, also }: SecretPair): SecretReport {
   return { main: fingerprintOfSecret(main), ...second }
 }
 
-function withoutDouble({ main, also }: SecretPair): SecretPair {
+export function withoutDouble({ main, also }: SecretPair): SecretPair {
   return { main, also: also === main ? null : also }
 }

@@ -1,5 +1,5 @@
 // Takes a running member through a change of the cluster's secret.
-import { readSecondSecret, readSecret, type SecretFiles } from '../../config/index.js'
+import type { SecretFiles } from '../../config/index.js'
 import { lacksSecretInUse, type MemberSecrets, type SecretReport } from '../../lib/index.js'
 import { type RaftDriver, systemClock, WsTransport } from '../../raft/index.js'
 import type { SecretFacts } from '../../service/index.js'
@@ -8,6 +8,7 @@ import type { NodeResources } from '../node-resources.js'
 import { describeNeed, reloadRefusal } from './judge-secrets.js'
 import { type NodeSecrets, reportOf, type SecretPair } from './node-secrets.js'
 import { neededValues, type SealedValue, sealedKeyOf } from './sealed-values.js'
+import { SecretReloader } from './secret-reloader.js'
 
 const LOOK_EVERY_MS = 1_000
 
@@ -16,6 +17,7 @@ export class SecretWatch implements SecretFacts {
   readonly #secrets: NodeSecrets
   readonly #files: SecretFiles
   readonly #driver: RaftDriver
+  readonly #reloader: SecretReloader
   #lastNeed: string | null = null
   #cancelTimer: () => void = () => {}
 
@@ -41,21 +43,15 @@ export class SecretWatch implements SecretFacts {
     this.#secrets = parts.secrets
     this.#files = parts.files
     this.#driver = parts.driver
+    this.#reloader = new SecretReloader(parts.secrets, parts.files, {
+      findRefusal: pair => this.#findRefusal(pair),
+      log: opened.log,
+    })
   }
 
   /** Reads both files again, and uses them if that harms nobody. */
   reload(): void {
-    const { log } = this.#opened
-    const before = this.#secrets.pair
-    const reason = this.#tryReload()
-    if (reason !== null) {
-      log.error({ reason }, 'the secret files are refused; this node keeps the secrets that it has')
-      this.#secrets.refuse(reason)
-      return
-    }
-    const { main, also } = this.#secrets.pair
-    if (main !== before.main || also !== before.also)
-      log.info({ isMainNew: main !== before.main, hasSecond: also !== null }, 'new secrets in use')
+    this.#reloader.reload({ lacksSecret: this.need() !== null })
     this.#noteSealing()
   }
 
@@ -112,16 +108,7 @@ export class SecretWatch implements SecretFacts {
     return this.#driver.roleStatus().role === 'leader'
   }
 
-  #tryReload(): string | null {
-    let pair: SecretPair
-    try {
-      pair = {
-        main: readSecret(this.#files.main, true) as string,
-        also: readSecondSecret(this.#files),
-      }
-    } catch (error) {
-      return (error as Error).message
-    }
+  #findRefusal(pair: SecretPair): string | null {
     const now = this.#secrets.report
     const wanted = reportOf(pair)
     const dropped = [now.main, now.also].filter(
@@ -131,15 +118,13 @@ export class SecretWatch implements SecretFacts {
       (sum, each) => sum + (each ? this.countSealedWith(each) : 0),
       0,
     )
-    const reason = reloadRefusal({
+    return reloadRefusal({
       now,
       wanted,
       others: this.#others(),
       lostCount,
       isLeader: this.#isLeader,
     })
-    if (reason === null) this.#secrets.use(pair)
-    return reason
   }
 
   #others(): MemberSecrets[] {
@@ -172,6 +157,11 @@ export class SecretWatch implements SecretFacts {
     if (need !== null && need !== this.#lastNeed)
       log.error({ reason: need }, 'this node lacks a secret')
     this.#lastNeed = need
+    // systemd delivers no reload to a service that is still starting, so the node cannot wait for one.
+    if (need !== null) {
+      this.#reloader.poll()
+      this.#noteSealing()
+    }
     // It could send no webhook and no mail. A leader that has both secrets seals the values anew.
     if (this.lacksSecretInUse())
       void handOverLeadership(config, { raft: this.#driver, clock: systemClock })
