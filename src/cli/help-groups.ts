@@ -12,6 +12,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'cluster',
     'backup',
     'restore',
+    'set-aside',
     'check',
     'downgrade',
     'vacuum',

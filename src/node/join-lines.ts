@@ -9,12 +9,11 @@ type Resources = Pick<NodeResources, 'config' | 'nodeEnvironment' | 'joining' | 
 
 export function joinLines(target: JoinTarget, resources: Resources): string {
   const { config, nodeLog } = resources
-  const { directory, identity } = nodeLog.directory
-  const aside = `${directory}.unused-${identity.dataUuid.slice(0, 8)}`
+  const { directory } = nodeLog.directory
   const isService = isRunBySystemd(resources)
   const lines = [
     ...(isService ? ['systemctl stop ipam'] : []),
-    `mv ${shellWord(directory)} ${shellWord(aside)}`,
+    `ipam set-aside --data-dir ${shellWord(directory)}`,
     ...(config.authority === null ? byHand(target, resources) : byInvitation(target, resources)),
   ]
   const first = isService ? 'run as root' : 'stop this node, and run'

@@ -1,7 +1,7 @@
 // Restores a backup into the data directory of a new cluster's first member.
 import { randomUUID } from 'node:crypto'
-import { mkdir, readdir, rm, unlink, writeFile } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { cp, mkdir, readdir, realpath, rm, unlink, writeFile } from 'node:fs/promises'
+import { join, relative, resolve, sep } from 'node:path'
 import type { BackupHeader } from '../backup/index.js'
 import { pathExists } from '../lib/index.js'
 import {
@@ -10,6 +10,7 @@ import {
   DirectoryLock,
   freshIdentity,
   identityFile,
+  OUTGOING_FOLDER,
   OWN_SECRET_FILE,
   RESTORING_FILE,
   readIdentity,
@@ -25,10 +26,13 @@ import {
   readOfflineState,
   readStateFile,
   resetStateForNewCluster,
+  syncPath,
 } from '../store/index.js'
 import { checkExtracted } from './check-backup.js'
 import { extractBackup } from './extract-backup.js'
+import { inheritOwner } from './file-owner.js'
 import { type RestoreSecrets, type SealedReport, settleSealedValues } from './restore-sealed.js'
+import { finishInterruptedMove, replaceData, whileReplacing } from './set-aside.js'
 
 export type RestoreOptions = {
   readonly file: string
@@ -47,6 +51,8 @@ export type RestoreResult = {
   readonly sealed: SealedReport
   readonly unsureScopeCount: number
   readonly longRules: readonly LongRule[]
+  /** Only from `restoreOverData`: the folder with the old data, or null if there was none. */
+  readonly setAside?: string | null
 }
 
 type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & {
@@ -54,11 +60,13 @@ type RestoredState = Pick<RestoreResult, 'header' | 'report' | 'clusterUuid'> & 
   readonly logPosition: SnapshotMark
 }
 
-/** A directory with only these entries still counts as empty. */
+/** A directory with only these and hidden entries still counts as empty. */
 const IGNORED_NAMES = new Set(['lost+found', 'lock', OWN_SECRET_FILE])
 /** What a restore writes. It deletes nothing else, such as a backup that somebody has put here since. */
 const OWN_NAME =
   /^(restoring(\.db(-\w+)?)?|(identity\.json|CURRENT)(\.new)?|secret\.new|state|raft)$/
+/** `restoreOverData` prepares the new data here. After a crash, nodes ignore it and the next run deletes it. */
+const STAGING_FOLDER = '.ipam-restore'
 const NO_SECRETS: RestoreSecrets = { readConfigured: () => [], old: [] }
 
 /**
@@ -75,14 +83,59 @@ export async function restoreDirectory(options: RestoreOptions): Promise<Restore
     // Again, as only the lock keeps a node from starting here.
     await requireEmptyDirectory(directory)
     const hadSecret = pathExists(join(directory, OWN_SECRET_FILE))
-    return await restoreInto(directory, options).catch(async (error: unknown) => {
+    const restored = await restoreInto(directory, options).catch(async (error: unknown) => {
       isCleared = await undoRestore(directory, hadSecret)
       throw error
     })
+    for (const name of [...(await listContents(directory)), 'lock', OWN_SECRET_FILE])
+      await inheritOwner(join(directory, name))
+    return restored
   } finally {
     await lock.release()
     if (isCleared) await rm(join(directory, 'lock'), { recursive: true }).catch(() => {})
   }
+}
+
+/**
+ * Restores into a hidden folder first, so that the directory's data is set aside only for a backup that works.
+ * @throws a readable error
+ */
+export async function restoreOverData(options: RestoreOptions): Promise<RestoreResult> {
+  const directory = resolve(options.directory)
+  await mkdir(directory, { recursive: true, mode: 0o700 })
+  const incoming = join(directory, STAGING_FOLDER)
+  const replacement = { incoming, staying: await entryContaining(directory, options.file) }
+  return whileReplacing(directory, replacement, async () => {
+    await finishInterruptedMove(directory)
+    await rm(incoming, { recursive: true, force: true })
+    try {
+      await mkdir(incoming, { mode: 0o700 })
+      await inheritOwner(incoming)
+      await copyOwnSecret(directory, incoming)
+      const restored = await restoreInto(incoming, options)
+      return { ...restored, setAside: await replaceData(directory, replacement) }
+    } finally {
+      await rm(incoming, { recursive: true, force: true })
+    }
+  })
+}
+
+/** A backup in the data directory stays there, so that an interrupted command can be repeated. */
+async function entryContaining(directory: string, file: string): Promise<string | undefined> {
+  // A pipe has no real path.
+  const path = await realpath(file).catch(() => file)
+  const [name = '..'] = relative(await realpath(directory), path).split(sep)
+  return name === '..' || OWN_NAME.test(name) ? undefined : name
+}
+
+/** Both the old and the restored data need a single node's secret. An interrupted run may have moved it already. */
+async function copyOwnSecret(directory: string, target: string): Promise<void> {
+  const source = [directory, join(directory, OUTGOING_FOLDER)]
+    .map(folder => join(folder, OWN_SECRET_FILE))
+    .find(path => pathExists(path))
+  if (source === undefined) return
+  await cp(source, join(target, OWN_SECRET_FILE))
+  syncPath(join(target, OWN_SECRET_FILE))
 }
 
 /** @returns whether all that the restore wrote is gone */
@@ -167,7 +220,7 @@ async function requireEmptyDirectory(directory: string): Promise<void> {
   const names = await listContents(directory)
   if (names.length === 0 || (await isUnfinishedRestore(directory, names))) return
   throw new Error(
-    `${directory} is not empty (${names.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or move away what is there.`,
+    `${directory} is not empty (${names.slice(0, 5).join(', ')}): a backup is restored into an empty directory. Name another, or add --set-aside to move a stopped node's data into a folder inside it.`,
   )
 }
 
@@ -186,7 +239,9 @@ async function clear(directory: string): Promise<void> {
 }
 
 async function listContents(directory: string): Promise<string[]> {
-  return (await readdir(directory)).filter(name => !IGNORED_NAMES.has(name))
+  return (await readdir(directory)).filter(
+    name => !IGNORED_NAMES.has(name) && !name.startsWith('.'),
+  )
 }
 
 function damagedMessage({ findings }: CheckReport): string {

@@ -23,7 +23,9 @@ export type {
 export {
   DataDirectory,
   DataDirectoryError,
+  INCOMING_FOLDER,
   MOVING_FOLDER,
+  OUTGOING_FOLDER,
   OWN_SECRET_FILE,
   RESTORING_FILE,
   readIdentity,

@@ -23,6 +23,7 @@ for (const command of [
   ['cluster', 'recover', '--dry-run'],
   ['downgrade', '--to', '1.3.0'],
   ['vacuum'],
+  ['set-aside'],
 ])
   t.test(command.join(' '), async t => {
     for (const [flags, environment, directory] of [

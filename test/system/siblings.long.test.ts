@@ -1,5 +1,4 @@
 // A backup is restored on one machine or on all of them, or every node is recovered.
-import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
@@ -50,9 +49,9 @@ async function followPrintedLines(t: Test, node: Daemon, change = 'add'): Promis
     .map(line => line.trim().split(' '))
   t.match(
     [move, serve, add, rest.length],
-    [['mv'], ['ipam', 'serve'], ['ipam', 'cluster', change], 0],
+    [['ipam', 'set-aside'], ['ipam', 'serve'], ['ipam', 'cluster', change], 0],
   )
-  execFileSync('mv', move?.slice(1))
+  t.match(await runIpam(...(move?.slice(1) ?? [])), { code: 0 })
   const joining = new Daemon({ ...node.options, args: serve?.slice(2, -1) ?? [] })
   killOnTeardown(t, [joining])
   joining.start()

@@ -17,8 +17,13 @@ export const localCommands: readonly CommandEntry[] = [
   },
   {
     name: 'restore',
-    description: 'restore a backup into an empty directory, as the first node of a new cluster',
+    description: 'restore a backup as the first node of a new cluster',
     load: async io => (await import('./restore.js')).restoreCommand(io),
+  },
+  {
+    name: 'set-aside',
+    description: "empty a stopped node's data directory without deleting its data",
+    load: async io => (await import('./set-aside.js')).setAsideCommand(io),
   },
   {
     name: 'downgrade',

@@ -12,6 +12,7 @@ import { MEMBERS_FILE, pathExists } from '../../lib/index.js'
 import type { RecoveryPlan } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
+import { withServiceVariables } from './service-variables.js'
 import { longRuleNotes, unsureNote } from './unsure-note.js'
 
 type RecoverOptions = DirectoryOptions & {
@@ -24,7 +25,8 @@ type RecoverOptions = DirectoryOptions & {
 const KEEP_OFF =
   'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses. Recover on one machine only.'
 
-export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Command {
+export function recoverCommand(io: ProcessIo): Command {
+  const { stdout, stderr, environment } = io
   return withDirectoryOptions(new Command('recover'), 'directory of the Raft log and the database')
     .description(
       'disaster recovery: turn a stopped node into a new cluster after permanent quorum loss',
@@ -41,7 +43,7 @@ export function recoverCommand({ stdout, stderr, environment }: ProcessIo): Comm
       const plan = await planRecovery(dataDir)
       stdout(`${options.json ? JSON.stringify(plan, null, 2) : describe(plan)}\n`)
       if (options.dryRun) return
-      const given = givenOptions(options, { environment, stderr })
+      const given = givenOptions(options, await withServiceVariables(options, io))
       if (!options.force) await refuseIfAnswered(dataDir, (given.nodes ?? []) as NodeSpec[])
       // A node writes that file only if it has the CA's key.
       const canInvite = given['tls.ca_key'] !== undefined || pathExists(join(dataDir, MEMBERS_FILE))

@@ -58,9 +58,9 @@ export function sealedJson({ sealedAnew, unopened, nodeSecret }: SealedReport): 
   }
 }
 
-export function sealedLines(report: SealedReport, directory: string): string[] {
+export function sealedLines(report: SealedReport): string[] {
   const done = report.sealedAnew === null ? [] : [sealedAnewLine(report.sealedAnew)]
-  return [...done, ...unopenedLines(report, directory)]
+  return [...done, ...unopenedLines(report)]
 }
 
 function sealedAnewLine(sealedAnew: SealedCounts): string {
@@ -69,10 +69,10 @@ function sealedAnewLine(sealedAnew: SealedCounts): string {
 }
 
 /** A value that does not open causes no error at the start, but mail, webhooks, zone transfers and updates fail later. */
-function unopenedLines({ unopened, nodeSecret }: SealedReport, directory: string): string[] {
+function unopenedLines({ unopened, nodeSecret }: SealedReport): string[] {
   if (totalOf(unopened) === 0) return []
   const values = inWords(unopened)
-  const again = `empty ${directory} and restore again with --old-secret-file FILE`
+  const again = 'restore again with --set-aside --old-secret-file FILE'
   switch (nodeSecret.type) {
     case 'present':
       return [

@@ -12,18 +12,29 @@ import {
 } from './data-directory.js'
 import { nodeIdOf } from './node-id.js'
 import { restoreSecretsOf, sealedJson, sealedLines } from './restore-secrets.js'
+import { withServiceVariables } from './service-variables.js'
+import { setAsideLines } from './set-aside.js'
 import { longRuleNotes, unsureNote } from './unsure-note.js'
 
 type RestoreOptions = DirectoryOptions & {
   readonly nodeId?: number
   readonly oldSecretFile?: readonly string[]
+  readonly setAside?: boolean
   readonly json?: boolean
 }
 
-export function restoreCommand({ stdout, environment }: ProcessIo): Command {
-  return withDirectoryOptions(new Command('restore'), 'empty directory to restore into')
+export function restoreCommand(io: ProcessIo): Command {
+  return withDirectoryOptions(new Command('restore'), 'directory to restore into')
     .argument('<file>', 'backup file')
-    .option('--node-id <id>', 'id of the restored node (default: as for ipam serve)', nodeIdOf)
+    .option(
+      '--set-aside',
+      "move the directory's current data into a folder inside it; without this option, it must be empty",
+    )
+    .option(
+      '--node-id <id>',
+      'id of the restored node (default: as for ipam serve or the service)',
+      nodeIdOf,
+    )
     .option(
       '--old-secret-file <file>',
       "file with a secret that encrypted values in the backup; they are re-encrypted with this node's secret (repeatable)",
@@ -32,15 +43,18 @@ export function restoreCommand({ stdout, environment }: ProcessIo): Command {
     .option('--json', 'print what was restored as JSON')
     .action(async (file: string, options: RestoreOptions) => {
       if (!pathExists(file)) throw new CommandError(`there is no file ${file}`, exitCodes.usage)
-      const { restoreDirectory } = await import('../../node/index.js')
+      const { restoreDirectory, restoreOverData } = await import('../../node/index.js')
+      const { environment } = await withServiceVariables(options, io)
       const nodeId = options.nodeId ?? configuredNodeId(options, environment)
       const directory = dataDirectoryOf(options, environment)
       const configFile = options.config ?? environment.IPAM_CONFIG
       const secrets = restoreSecretsOf(options.oldSecretFile ?? [], configFile, environment)
-      const restored = await restoreDirectory({ file, directory, nodeId, secrets })
-      stdout(
-        `${options.json ? json(restored) : describe(restored, directory, nodeId, configFile)}\n`,
-      )
+      const restore = options.setAside ? restoreOverData : restoreDirectory
+      const restored = await restore({ file, directory, nodeId, secrets })
+      const text = options.json
+        ? json(restored)
+        : await describe(restored, directory, nodeId, configFile)
+      io.stdout(`${text}\n`)
     })
 }
 
@@ -51,6 +65,7 @@ function json({
   index,
   sealed,
   unsureScopeCount,
+  setAside,
 }: RestoreResult): string {
   const { clusterId } = header
   const from = { cluster_uuid: header.clusterUuid, index: header.index, term: header.term }
@@ -63,18 +78,28 @@ function json({
       notes: report.notes,
       unsure_scopes: unsureScopeCount,
       ...sealedJson(sealed),
+      set_aside: setAside,
     },
     null,
     2,
   )
 }
 
-function describe(
-  { header, report, clusterUuid, index, sealed, unsureScopeCount, longRules }: RestoreResult,
+async function describe(
+  {
+    header,
+    report,
+    clusterUuid,
+    index,
+    sealed,
+    unsureScopeCount,
+    longRules,
+    setAside,
+  }: RestoreResult,
   dataDir: string,
   nodeId: number,
   configFile: string | undefined,
-): string {
+): Promise<string> {
   const { networks, allocations, liveClaims } = report.verified
   const clusterIdVariable = header.clusterId === 1 ? '' : `IPAM_CLUSTER_ID=${header.clusterId} `
   const configFlag = configFile === undefined ? '' : ` --config ${configFile}`
@@ -86,9 +111,10 @@ function describe(
     ...(unsureScopeCount === 0 ? [] : [`dhcp:     ${unsureNote(unsureScopeCount)}`]),
     ...longRuleNotes(longRules, Date.now()).map(note => `          ${note}`),
     ...report.notes.map(note => `note:     ${note}`),
-    ...sealedLines(sealed, dataDir),
+    ...sealedLines(sealed),
+    ...(setAside === undefined ? [] : await setAsideLines(dataDir, setAside)),
     '',
-    'Restore on one machine only. The others join this node, with empty directories.',
+    'Restore on one machine only. The others join this node, with empty directories (ipam set-aside).',
     `start it: ${clusterIdVariable}ipam serve${configFlag} --node ${nodeId} --data-dir ${dataDir}`,
     '          or as its service. To add others: ipam cluster invite, on a new machine after ipam cluster init',
     '          By hand, they start empty with --join, then: ipam cluster add ID HOST:PORT',

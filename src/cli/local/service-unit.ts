@@ -14,6 +14,11 @@ export type ServiceUnit = {
   readonly portMin: number
 }
 
+type ServiceVariables = Pick<ServiceUnit, 'environment' | 'origins'> & {
+  /** One message for each file that could not be read. */
+  readonly problems: readonly string[]
+}
+
 const UNIT = 'ipam.service'
 const COMMAND_MS_MAX = 120_000
 const JOURNAL_LINES = 8
@@ -26,8 +31,7 @@ export async function findServiceUnit(): Promise<ServiceUnit | null> {
   const properties =
     '--property=LoadState,User,Environment,EnvironmentFiles,AmbientCapabilities,CapabilityBoundingSet,NoNewPrivileges,PrivateUsers'
   const shown = (await mustRun('systemctl', ['show', properties, UNIT])).split('\n')
-  const values = (name: string) =>
-    shown.filter(line => line.startsWith(`${name}=`)).map(line => line.slice(name.length + 1))
+  const values = (name: string) => valuesIn(shown, name)
   const [state] = values('LoadState')
   if (state === 'not-found') return null
   if (state === 'masked')
@@ -40,6 +44,25 @@ export async function findServiceUnit(): Promise<ServiceUnit | null> {
       'only root can configure and restart the service ipam: run this with sudo. For a node of your own, give --dir',
       exitCodes.refused,
     )
+  const { environment, origins, problems } = variablesIn(shown)
+  if (problems.length > 0) throw new CommandError(problems.join('; '), exitCodes.refused)
+  const user = values('User')[0] || 'root'
+  const idOf = async (flag: string) => Number(await mustRun('id', [flag, user]))
+  const owner = { uid: await idOf('-u'), gid: await idOf('-g') }
+  const portMin = isKeptFromLowPorts(shown, owner.uid) ? readUnprivilegedPortMin() : 0
+  return { environment, origins, owner, portMin }
+}
+
+/** Does not need root. @returns null if systemd does not answer, or has not loaded the unit */
+export async function readServiceVariables(): Promise<ServiceVariables | null> {
+  if (!pathExists('/run/systemd/system')) return null
+  const properties = '--property=LoadState,Environment,EnvironmentFiles'
+  const shown = (await mustRun('systemctl', ['show', properties, UNIT]).catch(() => '')).split('\n')
+  return shown.includes('LoadState=loaded') ? variablesIn(shown) : null
+}
+
+function variablesIn(shown: readonly string[]): ServiceVariables {
+  const problems: string[] = []
   const environment: Record<string, string> = {}
   const origins: Record<string, string> = {}
   const take = (variables: readonly (readonly [string, string])[], origin: string) => {
@@ -48,15 +71,19 @@ export async function findServiceUnit(): Promise<ServiceUnit | null> {
       origins[name] = origin
     }
   }
-  const words = (values('Environment')[0] ?? '').match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? []
+  const words = (valuesIn(shown, 'Environment')[0] ?? '').match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? []
   take(parseVariables(words.map(unquoted).join('\n')), `${UNIT} (systemctl cat ipam)`)
-  for (const file of values('EnvironmentFiles').map(line => line.replace(/ \(\S+\)$/, '')))
-    if (pathExists(file)) take(parseVariables(readFileSync(file, 'utf8')), file)
-  const user = values('User')[0] || 'root'
-  const idOf = async (flag: string) => Number(await mustRun('id', [flag, user]))
-  const owner = { uid: await idOf('-u'), gid: await idOf('-g') }
-  const portMin = isKeptFromLowPorts(shown, owner.uid) ? readUnprivilegedPortMin() : 0
-  return { environment, origins, owner, portMin }
+  for (const file of valuesIn(shown, 'EnvironmentFiles').map(line => line.replace(/ \(\S+\)$/, '')))
+    try {
+      if (pathExists(file)) take(parseVariables(readFileSync(file, 'utf8')), file)
+    } catch (error) {
+      problems.push((error as Error).message)
+    }
+  return { environment, origins, problems }
+}
+
+function valuesIn(shown: readonly string[], name: string): string[] {
+  return shown.filter(line => line.startsWith(`${name}=`)).map(line => line.slice(name.length + 1))
 }
 
 /** False in doubt, so that a unit of the user's own is not refused. @param shown lines of `systemctl show` */

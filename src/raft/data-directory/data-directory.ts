@@ -50,6 +50,9 @@ export const OWN_SECRET_FILE = 'secret'
 export const RESTORING_FILE = 'restoring'
 /** Holds an unused node's files while `ipam cluster init` or `join` moves them aside, the identity file first. */
 export const MOVING_FOLDER = 'moving-aside'
+/** These hold the old and the new data while `ipam set-aside` or `ipam restore --set-aside` exchanges them. */
+export const OUTGOING_FOLDER = 'moving-out'
+export const INCOMING_FOLDER = 'moving-in'
 
 /** Files that an otherwise empty directory may hold. A `.new` file is left by an interrupted write. */
 const namesWithoutData = new Set([
@@ -248,6 +251,8 @@ export async function readIdentity(directory: string): Promise<DirectoryIdentity
 }
 
 function describeMissingIdentity(names: readonly string[]): string {
+  if (names.includes(OUTGOING_FOLDER) || names.includes(INCOMING_FOLDER))
+    return 'ipam set-aside or ipam restore --set-aside was interrupted. No data was lost. Run the same command again.'
   if (names.includes(RESTORING_FILE))
     return 'a restore was begun in it and not finished. Run ipam restore again.'
   if (names.includes(MOVING_FOLDER))
