@@ -6,7 +6,11 @@ import { restoreState } from './restore-directory.js'
 import { createCheckFolder } from './temporary-files.js'
 
 export type RestoreVerdict =
-  | { readonly restorable: true; readonly notes: readonly string[] }
+  | {
+      readonly restorable: true
+      readonly notes: readonly string[]
+      readonly backupsKeptDays: number | null
+    }
   /** null: this program or this machine cannot tell. */
   | { readonly restorable: false | null; readonly reason: string }
 
@@ -22,7 +26,7 @@ export async function tryRestore(file: string, disk = systemDiskSpace): Promise<
     const folder = await createCheckFolder(parent)
     try {
       const { report } = await restoreState(file, { path: join(folder, 'state.db'), nodeId: 1 })
-      return { restorable: true, notes: report.notes }
+      return { restorable: true, notes: report.notes, backupsKeptDays: report.backupsKeptDays }
     } finally {
       await rm(folder, { recursive: true, force: true })
     }

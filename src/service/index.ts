@@ -50,6 +50,7 @@ export {
   type RegionDay,
   type ReservationFilter,
   rangeOfOccupant,
+  SCHEMA_VERSION,
   ScanError,
   type SearchField,
   type Surroundings,

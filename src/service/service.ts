@@ -2,6 +2,7 @@
 
 import type { IdentityView, KeyRing } from '../auth/index.js'
 import type { LeaderView, NodeFacts } from '../gateway/index.js'
+import type { Release } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
 import { Access, type Client } from './access.js'
 import { WatchHub } from './changes/watch-hub.js'
@@ -63,6 +64,11 @@ export class Service {
   /** A copy of the whole state at that revision or later, for a backup. @throws NoRoomError */
   takeSnapshot(leastRevision: number): ReturnType<StoreView['take']> {
     return this.internal.store.take(leastRevision)
+  }
+
+  /** A copy of the current state that an older release can restore. @throws NoRoomError, or a readable error */
+  takeConvertedSnapshot(release: Release): ReturnType<StoreView['takeConverted']> {
+    return this.internal.store.takeConverted(release)
   }
 
   /** Calls the listener after each batch of applied entries. Returns a function that unsubscribes. */

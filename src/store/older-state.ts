@@ -1,6 +1,9 @@
-// Takes the state of a stopped node back to an older schema. The caller holds the directory's lock.
+// Converts a state to an older schema: either that of a stopped node, whose directory lock the caller holds, or the copy
+// that a running node has made for a backup.
+
 import { mkdirSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
+import type { Release, StateSlice } from '../lib/index.js'
 import {
   finderFile,
   removeDatabase,
@@ -8,14 +11,25 @@ import {
   statePath,
   syncPath,
 } from './directory-layout.js'
-import { lossesOfReverse, migrate, migrateBack, schemaOf } from './migrations/index.js'
+import {
+  lossesOfReverse,
+  migrate,
+  migrateBack,
+  reversesInPlace,
+  schemaOf,
+} from './migrations/index.js'
 import { type Database, emptyWal, withDatabase } from './open.js'
 import { hashState } from './scan/state-hash.js'
 import { assertRoomForCopy, systemDiskSpace } from './snapshot/no-room-error.js'
 import { removeLeftovers } from './snapshot/snapshot-files.js'
+import { readState } from './tables/state-row.js'
 
 /** The copy, and its write-ahead log while tables are rewritten. */
 const COPIES = 2
+/** In the worst case, one table fills the copy, and its new version, sort file and journal are each as large. */
+const COPIES_TO_REWRITE_BACKUP = 4
+/** Hashing all history could delay a download by an hour. The trial restore of the backup verifies the rest. */
+const NEWEST_HISTORY: StateSlice = { rows: 1000, before: {} }
 
 export type Conversion = {
   readonly directory: string
@@ -69,6 +83,35 @@ export async function convertState(conversion: Conversion): Promise<string> {
   return path
 }
 
+/** The most disk space that a backup's copy and its conversion need together, as a multiple of the state's size. */
+export function copiesToConvertBackup({ schema }: Release): number {
+  return reversesInPlace(schema) ? 1 : COPIES_TO_REWRITE_BACKUP
+}
+
+/** Converts the file in place. @throws a readable error, after which the caller must delete the file */
+export function convertBackupCopy(path: string, release: Release): void {
+  withDatabase(path, 'write', db => {
+    assertReadableBy(db, release)
+    // A backup is a single file, so nothing may stay in a write-ahead log.
+    db.pragma('journal_mode = DELETE')
+    // Sorting a large table must not use up the running node's memory.
+    db.pragma('temp_store = FILE')
+    const hash = hashAtNewestSchema(db, NEWEST_HISTORY)
+    migrateBack(db, release.schema)
+    db.exec('PRAGMA incremental_vacuum')
+    if (hashAtNewestSchema(db, NEWEST_HISTORY) !== hash)
+      throw new Error('The converted state differs from the original.')
+  })
+}
+
+function assertReadableBy(db: Database, { version, schema, commandVersion }: Release): void {
+  if ((readState(db).cluster?.commandVersion ?? 1) > commandVersion)
+    throw new Error(`The cluster can no longer be rolled back to ${version}.`)
+  const losses = lossesOfReverse(db, schema)
+  if (losses.length > 0)
+    throw new Error(`The state contains data that ${version} cannot read: ${losses.join(', ')}.`)
+}
+
 /** Deletes what a node makes again by itself: the search index, snapshots, and every state but the current one. */
 export function removeDerivedFiles(directory: string, databasePath: string): void {
   // An earlier run may have ended before its change of CURRENT was durable.
@@ -94,11 +137,11 @@ function readBack(
 }
 
 /** Leaves the file as it is. */
-function hashAtNewestSchema(db: Database): string {
+function hashAtNewestSchema(db: Database, slice?: StateSlice): string {
   db.exec('BEGIN')
   try {
     migrate(db)
-    const pages = hashState(db)
+    const pages = hashState(db, slice)
     for (;;) {
       const step = pages.next()
       if (step.done) return step.value.hash

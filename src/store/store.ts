@@ -2,7 +2,7 @@
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
 import type { RehearsalTerms } from '../ledger/index.js'
-import { assert, pathExists, type StateSlice } from '../lib/index.js'
+import { assert, pathExists, type Release, type StateSlice } from '../lib/index.js'
 import {
   type ApplyEntry,
   type Index,
@@ -228,6 +228,12 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   async take(leastIndex: Index): Promise<SnapshotSource> {
     this.#assertUsable()
     return this.#snapshots.take(leastIndex)
+  }
+
+  async takeConverted(release: Release): Promise<SnapshotSource> {
+    this.#assertUsable()
+    if (this.#snapshots instanceof FileSnapshots) return this.#snapshots.takeConverted(release)
+    throw new Error('A state that is kept in memory cannot be converted.')
   }
 
   async rehearse(

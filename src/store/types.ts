@@ -1,5 +1,7 @@
 // The store as other modules see it, and its options.
+
 import type { Outcome, RehearsalTerms } from '../ledger/index.js'
+import type { Release } from '../lib/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
 import type { Finder } from './finder-queries.js'
 import type { Reads } from './reads.js'
@@ -83,6 +85,11 @@ export interface StoreView {
    * @throws NoRoomError or an I/O error; the state itself is unaffected
    */
   take(leastIndex: number): Promise<SnapshotSource>
+  /**
+   * Like `take`, but makes a new copy of the current state, with the schema of an older release.
+   * @throws NoRoomError, or a readable error if the conversion fails or would lose data
+   */
+  takeConverted(release: Release): Promise<SnapshotSource>
   /**
    * Copies the state as it is now, for the steps of an import to be tried on. The caller closes the result.
    * @throws NoRoomError, the signal's reason, or an I/O error; the state itself is unaffected

@@ -39,6 +39,7 @@ async function setUp(t: Test, ownState?: Buffer, version?: number) {
   })
   // Always the same entry, though the note of each backup moves the log on.
   harness.gateway.store.take = async () => fakeSnapshot(1, state)
+  harness.gateway.store.takeConverted = async () => fakeSnapshot(1, state)
   return { harness, state, directory, file: join(directory, 'today.backup') }
 }
 
@@ -153,6 +154,20 @@ t.test('a cluster that is held before notes of backups misses none', async t => 
   const { out } = await ipam(harness, ['cluster', 'status'])
   t.match(out, /voters answer/)
   t.notMatch(out, /backup/)
+})
+
+t.test('a backup that cannot be converted for a rollback is delivered with a warning', async t => {
+  const { harness, file } = await setUp(t, undefined, 17)
+  harness.gateway.store.takeConverted = () => Promise.reject(new Error('The disk is full.'))
+  const warned = { code: 0, err: /^warning: .*1\.3\.0 cannot restore it.*The disk is full\.\n$/ }
+  const run = await ipam(harness, ['backup', file, '--json'])
+  t.match(run, warned)
+  t.match(JSON.parse(run.out), {
+    restorable: true,
+    warnings: [{ code: 'backup-not-converted', details: { release: '1.3.0' } }],
+  })
+  t.ok(harness.logged.some(({ message }) => message.includes('could not be converted')))
+  t.match(await ipam(harness, ['backup', '-', '--no-check']), warned)
 })
 
 t.test('a misplaced allocation is named, and the backup restores', async t => {

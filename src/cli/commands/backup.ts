@@ -5,15 +5,31 @@ import { tmpdir } from 'node:os'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
 import { type BackupHeader, BackupReader } from '../../backup/index.js'
-import { type Client, RefusedError, type Stream, UnreachableError } from '../../client/index.js'
+import {
+  type Api,
+  type Client,
+  RefusedError,
+  type Stream,
+  UnreachableError,
+} from '../../client/index.js'
 import { escapeControls, pathExists } from '../../lib/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
-import { type RestoreVerdict, verdictOnFile, verdictOnStream } from '../local/index.js'
+import {
+  describeRetention,
+  type RestoreVerdict,
+  verdictOnFile,
+  verdictOnStream,
+} from '../local/index.js'
 import { show } from '../output.js'
 import { openTemporaryFile } from '../temporary-file.js'
 
-type Download = { readonly header: BackupHeader; readonly bytes: number; readonly sha256: string }
+type Download = {
+  readonly header: BackupHeader
+  readonly bytes: number
+  readonly sha256: string
+  readonly warnings: readonly Api.Warning[]
+}
 /** `verdict` is null if no trial restore was wanted. */
 type Saved = Download & { readonly file: string; readonly verdict: RestoreVerdict | null }
 type BackupOptions = { readonly force?: boolean; readonly check: boolean; readonly level: string }
@@ -186,7 +202,10 @@ async function receive(
   } finally {
     progress.end()
   }
-  return { header: reader.end(), bytes, sha256: sha.digest('hex') }
+  const header = reader.end()
+  const warnings: readonly Api.Warning[] = JSON.parse(response.header('ipam-warnings') ?? '[]')
+  for (const { message } of warnings) io.stderr(`warning: ${escapeControls(message)}\n`)
+  return { header, bytes, sha256: sha.digest('hex'), warnings }
 }
 
 function sizeOf(response: Stream): number {
@@ -207,7 +226,7 @@ async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-function asJson({ file, header, bytes, sha256, verdict }: Saved) {
+function asJson({ file, header, bytes, sha256, verdict, warnings }: Saved) {
   return {
     file,
     bytes,
@@ -220,6 +239,7 @@ function asJson({ file, header, bytes, sha256, verdict }: Saved) {
     node_id: header.nodeId,
     restorable: verdict?.restorable ?? null,
     notes: verdict?.restorable ? verdict.notes : [],
+    ...(warnings.length > 0 && { warnings }),
   }
 }
 
@@ -228,6 +248,7 @@ function describe({ file, header, bytes, sha256, verdict }: Saved): string {
     `${file}: index ${header.index}, term ${header.term}, ${new Date(header.timeMs).toISOString()}, from node ${header.nodeId} of cluster ${header.clusterId}`,
     `${bytes} bytes, verified, SHA-256 ${sha256}`,
     ...describeSuccess(verdict),
+    ...(verdict?.restorable ? describeRetention(verdict.backupsKeptDays) : []),
   ].join('\n')
 }
 

@@ -5,6 +5,7 @@ import { pathExists } from '../../lib/index.js'
 import type { BackupReport, DirectoryReport } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { type DirectoryOptions, dataDirectoryOf, withDirectoryOptions } from './data-directory.js'
+import { describeRetention } from './trial-restore.js'
 
 type CheckOptions = DirectoryOptions & { readonly json?: boolean }
 
@@ -57,9 +58,7 @@ function describeBackup({ header, state }: BackupReport): string {
   return [
     `backup: every byte verified, SHA-256 of the state ${header.stateSha256}`,
     `backup: index ${index}, taken ${new Date(timeMs).toISOString()} by node ${nodeId} (ipam ${version}) of cluster ${clusterId}, ${clusterUuid}`,
-    ...(state.backupsKeptDays === null
-      ? []
-      : [`backup: to be kept for ${state.backupsKeptDays} days, as this cluster is set`]),
+    ...describeRetention(state.backupsKeptDays),
     ...describeState(state),
   ].join('\n')
 }

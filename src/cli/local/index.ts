@@ -2,7 +2,12 @@
 import type { CommandEntry } from '../index.js'
 
 export { tellSystemd } from './tell-systemd.js'
-export { type RestoreVerdict, verdictOnFile, verdictOnStream } from './trial-restore.js'
+export {
+  describeRetention,
+  type RestoreVerdict,
+  verdictOnFile,
+  verdictOnStream,
+} from './trial-restore.js'
 
 export const localCommands: readonly CommandEntry[] = [
   {

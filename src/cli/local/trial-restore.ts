@@ -44,6 +44,11 @@ export async function verdictOnStream(
   }
 }
 
+/** deploy/ipam-backup parses this line. From `ipam backup`, it also means that the trial restore succeeded. */
+export function describeRetention(days: number | null): string[] {
+  return days === null ? [] : [`backup: to be kept for ${days} days, as this cluster is set`]
+}
+
 function undecided(error: unknown): RestoreVerdict {
   return { restorable: null, reason: (error as Error).message }
 }

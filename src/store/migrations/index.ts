@@ -86,7 +86,7 @@ export function migrate(db: Database, schema = SCHEMA_VERSION): void {
       db.exec(steps[version] ?? '')
       db.pragma(`user_version = ${version + 1}`)
     })
-    // The setting cannot always be changed in a transaction. Only a downgrade has one open, and it indexes no history.
+    // The setting cannot always be changed in a transaction. Only a conversion has one open, and it indexes no history.
     if (db.memory || db.inTransaction) step.immediate()
     else sortingOnDisk(db, () => step.immediate())
   }
@@ -105,7 +105,7 @@ function sortingOnDisk(db: Database, work: () => void): void {
 
 /** Takes the file back to an older schema. What `lossesOfReverse` names is dropped. */
 export function migrateBack(db: Database, schema: number): void {
-  const parts = reversesDownTo(db, schema)
+  const parts = reversesBetween(schemaOf(db), schema)
   db.transaction(() => {
     for (const { sql } of parts) db.exec(sql)
     db.pragma(`user_version = ${schema}`)
@@ -114,7 +114,7 @@ export function migrateBack(db: Database, schema: number): void {
 
 /** Names what the file holds and that schema has no place for, each with its count. */
 export function lossesOfReverse(db: Database, schema: number): string[] {
-  return reversesDownTo(db, schema)
+  return reversesBetween(schemaOf(db), schema)
     .flatMap(({ losses = {} }) => Object.entries(losses))
     .flatMap(([name, rows]) => {
       const count = db.prepare(`SELECT count(*) FROM ${rows}`).pluck().get()
@@ -122,9 +122,14 @@ export function lossesOfReverse(db: Database, schema: number): string[] {
     })
 }
 
-function reversesDownTo(db: Database, schema: number): Reverse[] {
+/** Whether the current schema can be converted to an older one, and back again, without extra disk space. */
+export function reversesInPlace(schema: number): boolean {
+  return reversesBetween(SCHEMA_VERSION, schema).every(({ isInPlace }) => isInPlace)
+}
+
+function reversesBetween(newer: number, older: number): Reverse[] {
   const parts: Reverse[] = []
-  for (let version = schemaOf(db); version > schema; version--) {
+  for (let version = newer; version > older; version--) {
     const reverse = reverses[version]
     if (reverse === undefined) throw new Error(`The migration to schema ${version} has no reverse.`)
     parts.push(...reverse)

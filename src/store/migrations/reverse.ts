@@ -5,4 +5,6 @@ export type Reverse = {
   readonly sql: string
   /** What only the newer schema has a place for: its name in the plural, and `TABLE WHERE …` to find it. */
   readonly losses?: Readonly<Record<string, string>>
+  /** Set if neither direction rewrites or indexes a table that can be large, so that no extra disk space is needed. */
+  readonly isInPlace?: true
 }

@@ -2,7 +2,7 @@
 // folder. A mark is the index, term and membership at which a snapshot was taken.
 import { mkdir, rename, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { assert } from '../../lib/index.js'
+import { assert, type Release } from '../../lib/index.js'
 import type {
   Clock,
   Index,
@@ -12,6 +12,7 @@ import type {
   SnapshotSource,
 } from '../../raft/index.js'
 import { type PointStep, setCurrentDatabase, statePath } from '../directory-layout.js'
+import { copiesToConvertBackup } from '../older-state.js'
 import { FileSink } from './file-sink.js'
 import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'
@@ -55,6 +56,9 @@ export class FileSnapshots {
   /** The deletion of an expired sink, which must finish before a new sink creates a file at the same path. */
   #discarding: Promise<void> = Promise.resolve()
   #cancelDrop: () => void = () => {}
+  /** Resolves when the last copy that was requested is complete or has failed. */
+  #copying: Promise<unknown> = Promise.resolve()
+  #conversionCount = 0
 
   constructor(directory: string, dependencies: FileSnapshotsDependencies) {
     this.#directory = directory
@@ -72,6 +76,12 @@ export class FileSnapshots {
     this.#cancelDrop()
     assert(taken.header.mark.index >= leastIndex, 'the requested index has already been applied')
     return taken.open()
+  }
+
+  /** The converted copy is never cached or sent to a follower. It is deleted when the caller releases it. */
+  async takeConverted(release: Release): Promise<SnapshotSource> {
+    const taken = await this.#afterOtherCopies(() => this.#copyAndConvert(release))
+    return taken.open().finally(() => taken.drop())
   }
 
   async receive(header: SnapshotHeader): Promise<SnapshotSink> {
@@ -135,11 +145,19 @@ export class FileSnapshots {
     this.#cancelDiscard()
     this.#cancelDrop()
     if (this.#taken !== null) await this.#taken.then(taken => taken.drop()).catch(() => {})
+    await this.#copying
     await this.#sink?.discard()
   }
 
+  /** Two concurrent copies could each pass the check for free space, and fill the disk together. */
+  #afterOtherCopies(copy: () => Promise<TakenSnapshot>): Promise<TakenSnapshot> {
+    const copying = this.#copying.then(copy)
+    this.#copying = copying.catch(() => {})
+    return copying
+  }
+
   #startCopy(): Promise<TakenSnapshot> {
-    const copying = this.#copy()
+    const copying = this.#afterOtherCopies(() => this.#copy())
     copying.catch(() => {
       if (this.#taken === copying) this.#taken = null
     })
@@ -163,10 +181,26 @@ export class FileSnapshots {
     }
   }
 
-  #copyTo(path: string): Promise<SnapshotHeader> {
+  async #copyAndConvert(release: Release): Promise<TakenSnapshot> {
+    const folder = outgoingFolder(this.#directory)
+    await makeFolder(folder)
+    const path = join(folder, `converted-${++this.#conversionCount}.db`)
+    try {
+      await this.#copyTo(path, copiesToConvertBackup(release))
+      const header = await runSnapshotJob({ type: 'convert', path, release }, this.#closing.signal)
+      return new TakenSnapshot(header, path, () => {})
+    } catch (error) {
+      for (const suffix of ['-journal', '-wal', '-shm', ''])
+        await rm(path + suffix, { force: true })
+      throw asNoRoomError(error)
+    }
+  }
+
+  /** @param copies the free space to require, as a multiple of the state's size */
+  #copyTo(path: string, copies = 1): Promise<SnapshotHeader> {
     const { signal } = this.#closing
     return this.#dependencies.whileReading(async databasePath => {
-      await assertRoomForCopy(databasePath, this.#dependencies.room)
+      await assertRoomForCopy(databasePath, this.#dependencies.room, copies)
       return runSnapshotJob({ type: 'copy', databasePath, path }, signal)
     }, signal)
   }

@@ -1,10 +1,13 @@
 // Defines and runs jobs for the snapshot worker.
+import type { Release } from '../../lib/index.js'
 import type { SnapshotHeader } from '../../raft/index.js'
 import { startWorker } from '../worker-thread.js'
 
 export type SnapshotJob =
   /** Copies the state at `databasePath` into a new file at `path`, and makes that durable. */
   | { readonly type: 'copy'; readonly databasePath: string; readonly path: string }
+  /** Converts the copy at `path` to the schema of an older release. */
+  | { readonly type: 'convert'; readonly path: string; readonly release: Release }
   /** Verifies a received file against the sender's header, enables incremental vacuum in it, and makes it durable. */
   | { readonly type: 'verify'; readonly path: string; readonly header: SnapshotHeader }
 

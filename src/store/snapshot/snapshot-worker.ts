@@ -1,5 +1,5 @@
-// A worker that creates or verifies one snapshot file, then exits. A snapshot's "mark" is the last log entry that it
-// covers, with the membership at that entry.
+// A worker that creates, converts or verifies one snapshot file, then exits. A snapshot's "mark" is the last log entry
+// that it covers, with the membership at that entry.
 import { createHash } from 'node:crypto'
 import { closeSync, openSync, readSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -18,6 +18,11 @@ const READ_BYTES = 1 << 20
 
 async function run(job: SnapshotJob): Promise<SnapshotHeader> {
   if (job.type === 'copy') copy(job.databasePath, job.path)
+  if (job.type === 'convert') {
+    // Loaded on demand, because the other jobs need neither the migrations nor the ledger.
+    const { convertBackupCopy } = await import('../older-state.js')
+    convertBackupCopy(job.path, job.release)
+  }
   const header = computeHeader(job.path)
   if (job.type === 'verify') {
     assertSameBytes(header, job.header)

@@ -4,6 +4,7 @@ import { queryClient } from '../api/client'
 import { refusalOf } from '../api/refusal'
 import { linkTo } from '../api/request'
 import { makeStore } from '../api/store'
+import { collectWarnings } from '../api/warnings'
 import { t } from '../look/i18n'
 import { statusKey } from './status'
 
@@ -74,10 +75,12 @@ async function failureOf(response: Response): Promise<Failure> {
 
 /** Streams into a blob, which the browser keeps on disk if it is large. Only a whole backup becomes a file. */
 async function receive(
-  { body, headers, url }: Response,
+  response: Response,
   report: (megabytes: number, megabytesInAll: number) => void,
 ): Promise<Failure | null> {
+  const { body, headers, url } = response
   if (!body) return brokenConnection()
+  collectWarnings(response, undefined)
   const reader = body.getReader()
   const megabytesInAll = Number(headers.get('Content-Length')) / MEGABYTE
   let [bytes, reported, hasBroken] = [0, -1, false]

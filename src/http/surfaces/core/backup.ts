@@ -2,12 +2,12 @@
 
 import { Type } from '@sinclair/typebox'
 import { backupFileSize, writeBackup } from '../../../backup/index.js'
-import { NoRoomError } from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { writeWithBackpressure } from '../../answer/backpressure.js'
 import { commonHeaders, recordResponseMetrics } from '../../answer/send.js'
 import type { Call } from '../../call.js'
 import { defineRoute, type Route } from '../../route.js'
+import { copyForBackup } from './backup-copy.js'
 import { noteCheckedBackup, noteSentBackup } from './backup-notes.js'
 import { ErrorBody } from './schemas.js'
 
@@ -18,13 +18,13 @@ const backup = defineRoute({
   tag: 'Backup',
   summary: 'Download a full backup',
   description:
-    "A line of JSON (index, term, cluster, time, SHA-256), then an SQLite database, then checksums. By default it includes every write acknowledged before the request; level=none uses this node's local state. One backup at a time per node.",
+    "A line of JSON (index, term, cluster, time, SHA-256), then an SQLite database, then checksums. By default it includes every write acknowledged before the request; level=none uses this node's local state. One backup at a time per node. Until an upgrade is final, the backup is converted so that the older release can restore it. If that fails, it is sent unconverted, with the warning `backup-not-converted` in the IPAM-Warnings header.",
   permission: 'admin',
   // Clients on other machines need an admin token, even if anonymous access is allowed.
   guarded: true,
   reads: 'in-handler',
   query: Type.Object({}),
-  sends: ['Content-Disposition'],
+  sends: ['Content-Disposition', 'IPAM-Warnings'],
   answers: {
     200: { description: 'A backup, for `ipam restore`.', type: 'application/octet-stream' },
     429: { description: 'This node is sending a backup already.', schema: ErrorBody },
@@ -59,7 +59,7 @@ async function sendSnapshot(call: Call): Promise<void> {
   const { app, view } = call
   const { revision } = call.access
   const cluster = view.reads.cluster()
-  const snapshot = await takeSnapshot(call)
+  const { snapshot, headers } = await copyForBackup(call)
   try {
     const { mark: lastEntry, bytes, sha256 } = snapshot.header
     call.access.revision = Math.max(revision, lastEntry.index)
@@ -75,23 +75,9 @@ async function sendSnapshot(call: Call): Promise<void> {
       stateBytes: bytes,
       stateSha256: sha256,
     }
-    await stream(call, header, writeBackup(header, snapshot))
+    await stream(call, header, writeBackup(header, snapshot), headers)
   } finally {
     snapshot.release()
-  }
-}
-
-/** @throws ApiError 507 */
-async function takeSnapshot({ app, access, request }: Call) {
-  // Copying a large state can take longer than a connection may otherwise be idle.
-  request.socket.setTimeout(0)
-  try {
-    return await app.service.takeSnapshot(access.revision)
-  } catch (error) {
-    if (!(error instanceof NoRoomError)) throw error
-    throw new ApiError(507, 'no-room', `${error.message} Ask another node, or free up disk space.`)
-  } finally {
-    request.socket.setTimeout(app.options.socketIdleTimeoutMs)
   }
 }
 
@@ -100,13 +86,14 @@ async function stream(
   call: Call,
   header: Parameters<typeof writeBackup>[0],
   chunks: AsyncIterable<Uint8Array>,
+  extraHeaders: readonly string[],
 ): Promise<void> {
   const { app, response } = call
   if (response.destroyed) return
   const { index, timeMs, nodeId } = header
   const bytes = backupFileSize(header)
   let bytesLeft = bytes
-  const headers = commonHeaders(call)
+  const headers = [...commonHeaders(call), ...extraHeaders]
   headers.push('Content-Type', 'application/octet-stream', 'Content-Length', String(bytes))
   headers.push('Content-Disposition', 'attachment; filename="ipam.backup"')
   response.writeHead(200, headers)
