@@ -31,10 +31,12 @@ t.test('a new backup is checked before the oldest is deleted', async t => {
   const backups = join(directory, 'backups')
   mkdirSync(backups)
   // A wrapper for `ipam` that corrupts the backup just before it is checked, if IPAM_TEST_DAMAGE is set. With
-  // IPAM_TEST_UNRESTORABLE, `ipam backup` keeps its file and fails.
+  // IPAM_TEST_UNRESTORABLE, `ipam backup` keeps its file and fails. With IPAM_TEST_UNDECIDED, it gives no verdict.
   writeFileSync(
     join(directory, 'ipam'),
     `#!/bin/sh
+echo "ran ipam $1" >&2
+[ "$1" = backup ] && [ -n "$IPAM_TEST_UNDECIDED" ] && set -- "$@" --no-check
 [ "$1" = check ] && [ -n "$IPAM_TEST_DAMAGE" ] && printf damage | dd of="$2" bs=1 seek=9000 conv=notrunc 2>/dev/null
 [ "$1" = backup ] && [ -n "$IPAM_TEST_UNRESTORABLE" ] && { '${process.execPath}' '${ipamProgram()}' "$@"; exit 1; }
 exec '${process.execPath}' '${ipamProgram()}' "$@"
@@ -49,6 +51,7 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
     writeFileSync(join(backups, `ipam-${day}T020000Z.backup`), 'an old one')
   const firstRun = await runBackupScript('IPAM_BACKUPS_KEPT=3')
   t.match(firstRun, { exitCode: 0, printed: /ipam-20\S+\.backup is good\n$/ }, firstRun.errors)
+  t.notMatch(firstRun.errors, /ran ipam check/, 'the trial restore is the only check')
   t.equal(backupNames().length, 3)
   t.notOk(backupNames().includes('ipam-2020-01-01T020000Z.backup'), 'the oldest was deleted')
   const firstBackup = join(backups, backupNames().at(-1) ?? '')
@@ -59,7 +62,10 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
     writeFileSync(join(backups, `ipam-${day}T020000Z.backup`), 'an old one')
     return `ipam-${day}T020000Z.backup`
   })
-  t.match(await runBackupScript(), { exitCode: 0 })
+  t.match(await runBackupScript('IPAM_TEST_UNDECIDED=yes'), {
+    exitCode: 0,
+    errors: /ran ipam check/,
+  })
   t.notOk(
     backupNames().includes(String(fortyDaysAgo)),
     'backups are kept for thirty days by default',
@@ -75,12 +81,15 @@ exec '${process.execPath}' '${ipamProgram()}' "$@"
   const before = backupNames()
   const newest = before.at(-1) ?? ''
   const failureNamingNewest = new RegExp(`BACKUP FAILED: .*The newest good one: ${newest}\n$`)
-  const damaged = await runBackupScript('IPAM_BACKUPS_KEPT=1 IPAM_TEST_DAMAGE=yes')
+  const damaged = await runBackupScript(
+    'IPAM_BACKUPS_KEPT=1 IPAM_TEST_UNDECIDED=yes IPAM_TEST_DAMAGE=yes',
+  )
   t.match(damaged, { exitCode: 1, errors: failureNamingNewest })
   t.match(damaged.errors, /damaged did not pass its check/)
   t.same(backupNames(), ['damaged', ...before], 'every good one is still there')
 
   const unrestorable = await runBackupScript('IPAM_BACKUPS_KEPT=1 IPAM_TEST_UNRESTORABLE=yes')
+  t.notMatch(unrestorable.errors, /ran ipam check/)
   t.match(unrestorable, { exitCode: 1, errors: failureNamingNewest })
   t.same(backupNames(), ['damaged', ...before])
 
