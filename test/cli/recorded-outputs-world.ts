@@ -169,6 +169,7 @@ function masked(text: string): string {
     .replace(INVITATION_IDS, 'INVITATION')
     .replace(/ipam_\w{49}/g, 'TOKEN')
     .replace(/\bipam_\w{4}\b/g, 'HINT')
+    .replace(/(?<=\.set-aside-)[\dT.]+Z/g, 'TIME')
     .replace(/whsec_[\w+/=-]+/g, 'SECRET')
     .replace(/[\w+/]{43}=/g, 'SECRET')
     .replace(/127\.0\.0\.1:\d+/g, 'SERVER')
