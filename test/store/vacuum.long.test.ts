@@ -155,6 +155,8 @@ t.test('it waits for disk space and for a reader, and finishes between writes', 
     return store.freeBytes() === 0
   })
   await until('the file and its write-ahead log have shrunk', () => sizeWithWal(path) < 15.5 * MB)
+  // The last write may still be in an open transaction, which another connection cannot see.
+  await store.close()
   t.equal(
     withDatabase(path, 'read', db => db.prepare('SELECT count(*) FROM claims').pluck().get()),
     written,
