@@ -123,7 +123,7 @@ export async function goUpAndBack(t: Test, trip: Trip): Promise<void> {
     t.match(await runImport(site, id, 'undo'), { state: 'undone', kept: 0 })
 }
 
-function withHold({ options: { program: _, ...options } }: Daemon): Daemon {
+export function withHold({ options: { program: _, ...options } }: Daemon): Daemon {
   const environment = { ...options.environment, IPAM_UPGRADE_HOLD: 'true' }
   return new Daemon({ ...options, environment })
 }

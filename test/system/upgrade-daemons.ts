@@ -1,10 +1,14 @@
 // The daemons of the upgrade test, with the older program or with this one.
+import { join } from 'node:path'
 import type { Test } from 'tap'
 import { needsLab, openLab, SERVING } from '../dhcp/lab.js'
-import { Daemon } from '../support/processes.js'
+import { Daemon, freePorts } from '../support/processes.js'
 import { type ClusterOfThree, startCluster } from './cluster-of-three.js'
 import { shiftedClockArgs, withClockShifted } from './shifted-clock.js'
+import { signIn } from './signed-in.js'
+import { until } from './until.js'
 import { type Trip, wayBackTo } from './upgrade-back.js'
+import { write } from './upgrade-plan.js'
 
 export const { IPAM_OLDER_PROGRAM: olderProgram } = process.env
 export const ADMIN = { username: 'admin', password: 'a password for tests' }
@@ -34,6 +38,21 @@ const TEST_OPTIONS = {
 
 export function withTestOptions({ options }: Daemon): Daemon {
   return new Daemon({ ...options, environment: { ...options.environment, ...TEST_OPTIONS } })
+}
+
+/** A permanent one, which outlasts the shifted clock and a restore. */
+export async function createToken(url: string): Promise<string> {
+  const site = { url, token: await until('admin can sign in', () => signIn(url, ADMIN)) }
+  return (await write<{ token: string }>(site, '/api/auth/permanent-tokens', {})).token
+}
+
+export async function standalone(directory: string, name: string): Promise<Daemon> {
+  const [port] = await freePorts(1)
+  return new Daemon({
+    url: `http://127.0.0.1:${port}`,
+    logFile: join(directory, `${name}.log`),
+    args: ['--data-dir', join(directory, name), '--listen', `127.0.0.1:${port}`],
+  })
 }
 
 type OlderCluster = ClusterOfThree & {

@@ -8,19 +8,19 @@ import type { Test } from 'tap'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import { openDatabase } from '../../src/store/open.js'
 import { BLOCK_LINES } from '../../src/store/tables/change-packer.js'
-import { Daemon, dataDirectoryOf, freePorts, ipamProgram } from '../support/processes.js'
+import { type Daemon, dataDirectoryOf, ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { killOnTeardown, temporaryDirectory } from './cluster-of-three.js'
 import { checkStatesAgree, listAllocations, untilNewestVersion } from './cluster-queries.js'
 import { type Allocation, allocate, call, createNetwork } from './http.js'
 import { runIpam } from './run-ipam.js'
 import { adjustableClock, shiftedClockArgs, withClockShifted } from './shifted-clock.js'
-import { signIn } from './signed-in.js'
 import { until } from './until.js'
 import { downgrade, goUpAndBack, type Trip } from './upgrade-back.js'
 import {
-  ADMIN,
+  createToken,
   olderProgram,
+  standalone,
   startOlderCluster,
   withCurrentVersion,
   withOlderVersion,
@@ -149,12 +149,6 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
     await stopAndCheck(t, restored, backedUp)
   })
 })
-
-/** A permanent one, which outlasts the shifted clock and a restore. */
-async function createToken(url: string): Promise<string> {
-  const site = { url, token: await until('admin can sign in', () => signIn(url, ADMIN)) }
-  return (await write<{ token: string }>(site, '/api/auth/permanent-tokens', {})).token
-}
 
 /** Fills the older cluster, and notes what it answers. */
 async function prepareOlder(site: Site): Promise<Older> {
@@ -324,15 +318,6 @@ t.test(
     }
   },
 )
-
-async function standalone(directory: string, name: string): Promise<Daemon> {
-  const [port] = await freePorts(1)
-  return new Daemon({
-    url: `http://127.0.0.1:${port}`,
-    logFile: join(directory, `${name}.log`),
-    args: ['--data-dir', join(directory, name), '--listen', `127.0.0.1:${port}`],
-  })
-}
 
 async function checkTimeCorrected(
   t: Test,
