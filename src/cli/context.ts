@@ -1,6 +1,6 @@
 // Builds the context of a client command from the shared options.
 import { type Command, Option } from 'commander'
-import type { Api, Client, ClientOptions } from '../client/index.js'
+import type { Api, Client } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
 import { CommandClient } from './command-client.js'
 import { confinementNote } from './confinement.js'
@@ -48,6 +48,8 @@ type ClientFlags = ConnectionFlags & {
 export type Context = Omit<Connection, 'token' | 'tokenFile'> & {
   readonly client: Client
   readonly output: Output
+  /** Prints a warning once, even if the server sends it too. */
+  readonly warn: (message: string) => void
 }
 
 /** The commands that only read, and whose tables are better old than missing. */
@@ -123,8 +125,10 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   // A program would not see that the data is old.
   const takesOldData = format === 'table' && READING_COMMANDS.includes(command.name())
   const failover = !isNamed && servers.length > 1
+  const warn = warningPrinter(io)
+  const onWarning = ({ message }: Api.Warning): void => warn(message)
   const client = new CommandClient(
-    { servers, token, tokenFile, ca, caOptionName: '--ca', failover, ...warningPrinter(io) },
+    { servers, token, tokenFile, ca, caOptionName: '--ca', failover, onWarning },
     {
       rewordsErrors: isHumanReadable({ format }),
       advice: renews && chosen.members !== undefined ? otherMemberAdvice(connection) : null,
@@ -146,7 +150,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
     },
   }
   if (hasToken) io.onClient?.(client)
-  return { client, output, ...where }
+  return { client, output, warn, ...where }
 }
 
 /** @throws UsageError */
@@ -168,13 +172,12 @@ function oldDataWarning(server: string): string {
 }
 
 /** Each is printed once, though a command may preview its change before it makes it. */
-function warningPrinter({ stderr }: ProcessIo): Pick<ClientOptions, 'onWarning'> {
+function warningPrinter({ stderr }: ProcessIo): (message: string) => void {
   const printed = new Set<string>()
-  const onWarning = ({ message }: Api.Warning) => {
+  return message => {
     if (!printed.has(message)) stderr(`warning: ${escapeControls(message)}\n`)
     printed.add(message)
   }
-  return { onWarning }
 }
 
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {

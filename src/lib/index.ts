@@ -90,6 +90,7 @@ export {
   JOIN_SECRET_BYTES,
   type JoinToken,
 } from './join-token.js'
+export { lastHoldWarning, mayHaveLastHold } from './last-hold.js'
 export { lazy } from './lazy.js'
 export type { Log } from './log.js'
 export {

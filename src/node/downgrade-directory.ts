@@ -22,6 +22,7 @@ import {
   readOfflineState,
   removeDerivedFiles,
 } from '../store/index.js'
+import { checkDowngradeSecrets, type DowngradeSecrets } from './downgrade-secrets.js'
 import { removeLeftovers } from './temporary-files.js'
 
 export type Downgrade = {
@@ -34,6 +35,8 @@ export type Downgrade = {
   readonly appliedIndex: number
   /** Entries that only the log has. The earlier release will apply them. */
   readonly unappliedCount: number
+  /** Problems with the secrets that do not prevent the rollback. */
+  readonly secretWarnings: readonly string[]
 }
 
 /** Running the command again does not help. Nothing was changed. */
@@ -47,7 +50,7 @@ const RESTORE = 'Only a backup from before the upgrade leads back'
 export async function downgradeDirectory(
   path: string,
   release: Release,
-  { isDryRun }: { readonly isDryRun: boolean },
+  { isDryRun, secrets }: { readonly isDryRun: boolean; readonly secrets: DowngradeSecrets },
 ): Promise<Downgrade> {
   const directory = resolve(path)
   // Before the lock, which would leave its folder in a directory that is no node's.
@@ -57,7 +60,7 @@ export async function downgradeDirectory(
     const identity = await requireIdentity(directory)
     const state = readOfflineState(directory)
     if (state === null) throw new DowngradeRefusal(`${directory} holds no state.`)
-    const downgrade = await examine(directory, { identity, state }, release)
+    const downgrade = await examine(directory, { identity, state, secrets }, release)
     const { databasePath } = state
     const mustConvert = downgrade.schemaAfter < downgrade.schemaBefore
     if (!isDryRun) {
@@ -89,7 +92,11 @@ async function requireIdentity(directory: string): Promise<DirectoryIdentity> {
   return identity
 }
 
-type StoppedNode = { readonly identity: DirectoryIdentity; readonly state: OfflineState }
+type StoppedNode = {
+  readonly identity: DirectoryIdentity
+  readonly state: OfflineState
+  readonly secrets: DowngradeSecrets
+}
 
 /** @throws DowngradeRefusal if the release could not read all of it */
 async function examine(directory: string, node: StoppedNode, release: Release): Promise<Downgrade> {
@@ -106,6 +113,8 @@ async function examine(directory: string, node: StoppedNode, release: Release): 
     throw new DowngradeRefusal(
       `The state holds what ${release.version} cannot read: ${losses.join(', ')}. ${RESTORE}.`,
     )
+  const verdict = await checkDowngradeSecrets({ directory, databasePath }, node.secrets, release)
+  if (verdict.refusal !== null) throw new DowngradeRefusal(verdict.refusal)
   return {
     nodeId: node.identity.nodeId,
     to: release.version,
@@ -114,6 +123,7 @@ async function examine(directory: string, node: StoppedNode, release: Release): 
     schemaAfter: Math.min(schema, release.schema),
     appliedIndex: applied.index,
     unappliedCount: entries.filter(({ index }) => index > applied.index).length,
+    secretWarnings: verdict.warnings,
   }
 }
 

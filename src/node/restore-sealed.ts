@@ -103,7 +103,10 @@ function requireEachOpensSome(old: readonly OldSecret[], needy: readonly SealedV
   )
 }
 
-function unopenedBy(secrets: readonly string[], values: readonly SealedValue[]): SealedValue[] {
+export function unopenedBy(
+  secrets: readonly string[],
+  values: readonly SealedValue[],
+): SealedValue[] {
   const sealer = new Sealer(secrets[0] ?? null, systemRandom, secrets.slice(1))
   return values.filter(({ kind, text }) => sealer.open(text, purposes[kind]) === null)
 }

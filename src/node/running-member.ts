@@ -29,7 +29,7 @@ import { type SelfCheck, startSelfCheck } from './self-check.js'
 import { signInFacts } from './sign-in-facts.js'
 import { SnapshotGate } from './snapshot-gate.js'
 import { reportToGuard } from './start-guard.js'
-import { noteHold } from './upgrade-hold.js'
+import { logFinalUpgrade, noteHold } from './upgrade-hold.js'
 import { type VersionView, versionLimit } from './versions.js'
 
 /**
@@ -105,6 +105,7 @@ export function startMember(opened: NodeResources): RunningMember {
   driver.start()
   reportToGuard(opened, driver)
   closing.add('note of the hold', noteHold(opened))
+  closing.add('log of the upgrade', logFinalUpgrade(opened))
   const { clusterId } = config
   // `genesis` is the first command in the log, which creates the cluster's identity.
   const genesisDependencies = {

@@ -180,7 +180,7 @@ export type { Link as NodeLink } from './members/links.js'
 export type { SecretChange } from './members/secret-change.js'
 export { secretChangeOf, secretNames, secretSteps } from './members/secret-change.js'
 export type { Upgrade } from './members/upgrade.js'
-export { describeHold, upgradeOf } from './members/upgrade.js'
+export { describeHold, upgradeOf, warnOfLastHold } from './members/upgrade.js'
 export {
   beginOidcSignIn,
   finishOidcSignIn,

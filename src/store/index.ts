@@ -95,7 +95,11 @@ export {
   resetStateForNewCluster,
 } from './refound/refound-state.js'
 export type { SealedKind, SealedValue } from './refound/sealed-values.js'
-export { readSealedValues, replaceSealedValues } from './refound/sealed-values.js'
+export {
+  inspectSealedValues,
+  readSealedValues,
+  replaceSealedValues,
+} from './refound/sealed-values.js'
 export { readStateUsage } from './refound/state-usage.js'
 export type { Rehearsal } from './rehearsal/rehearsals.js'
 export { ScanError } from './scan/scan-slots.js'

@@ -30,11 +30,12 @@ function completeRemoval(harness: Harness, nodeId: number): void {
   gateway.apply({ type: 'member.forget', nodeId })
 }
 
-/** Runs `callback` shortly after the node's status is first requested, which is detected by its call to `chainHead`. */
+/** Runs `callback` shortly after the first status request that follows a removal. The status calls `chainHead`. */
 function afterFirstStatusRead({ gateway }: Harness, callback: () => void): void {
   const { reads } = gateway.store
   const chainHead = reads.chainHead.bind(reads)
   const hookedChainHead = (): ReturnType<typeof chainHead> => {
+    if (!reads.cluster()?.members.some(({ leaving }) => leaving)) return chainHead()
     Object.assign(reads, { chainHead })
     setTimeout(callback, 50)
     return chainHead()

@@ -1,8 +1,17 @@
 // ipam downgrade on one stopped node's directory.
 import { spawnSync } from 'node:child_process'
-import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
+import { Sealer, systemRandom, WEBHOOK_SECRET_PURPOSE } from '../../src/auth/index.js'
 import { createProgram, runProgram } from '../../src/cli/index.js'
 import { localCommands } from '../../src/cli/local/index.js'
 import type { Release } from '../../src/lib/index.js'
@@ -189,6 +198,40 @@ t.test('rows that the older schema has no place for are refused', async t => {
   db.exec("INSERT INTO other_macs VALUES ('02:00:00:00:00:01', 1, 1)")
   db.close()
   await assertRefused(t, directory, /cannot read: further MACs of addresses \(1\)/)
+})
+
+t.test('a secret rotation is refused, but a lost or unreadable secret only warns', async t => {
+  const directory = await heldNode(t)
+  const oldSecret = 'the old cluster secret'
+  const db = openDatabase(stateOf(directory), { mode: 'write', cacheBytes: 1 << 20 })
+  db.prepare(
+    `INSERT INTO webhooks (user_id, url, secret, events, active, failures, seen_revision, seen_n, created_ms, updated_ms, revision)
+     VALUES (1, 'https://h/', ?, '[]', 1, 0, 0, 0, 1, 1, 1)`,
+  ).run(new Sealer(oldSecret, systemRandom).seal('key', WEBHOOK_SECRET_PURPOSE))
+  db.close()
+  const main = join(temporaryDirectory(t), 'secret')
+  const config = `${main}.yaml`
+  writeFileSync(config, `secret_file: ${main}\n`)
+  const run = (to: string, flag = '--dry-run'): Promise<Run> =>
+    downgrade(directory, '--config', config, '--to', to, flag)
+  const before = dataOf(directory)
+  t.match(await run('1.3.0'), { code: 0, out: /not fully checked \(cannot read secret_file/ })
+  writeFileSync(main, 'the new cluster secret')
+  writeFileSync(`${main}.also`, oldSecret)
+  t.match(await run('1.3.0', '--yes'), { code: 1, err: /Finish.*Cancel.*needed to decrypt 1 /s })
+  t.match(await run('1.4.0'), { code: 0 }, 'a release that supports rotation')
+  rmSync(`${main}.also`)
+  t.match(await run('1.3.0'), { code: 0, out: /cannot decrypt 1 / })
+  writeFileSync(main, oldSecret)
+  for (const [second, expected] of [
+    ['the new cluster secret', { code: 1, err: /If this release no longer starts/ }],
+    ['short', { code: 0, out: /not fully checked.*too short/ }],
+    [oldSecret, { code: 0, out: /^(?!.*secrets:)/s }],
+  ] as const) {
+    writeFileSync(`${main}.also`, second)
+    t.match(await run('1.3.0'), expected, second)
+  }
+  t.strictSame(dataOf(directory), before)
 })
 
 t.test('a copy that has lost a value never becomes the state', async t => {

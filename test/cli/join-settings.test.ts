@@ -1,8 +1,10 @@
 // The sign-in and the id that a newcomer takes from the cluster's answer.
 
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { settingsOf, signInNotes } from '../../src/cli/local/join-settings.js'
 import { machineOf } from '../../src/cli/local/machine.js'
-import { checkConfiguration } from '../../src/cli/local/member-files.js'
+import { checkConfiguration, writeMemberFiles } from '../../src/cli/local/member-files.js'
 import { t } from '../support/tap.js'
 
 const address = '127.0.0.1'
@@ -47,4 +49,26 @@ t.test('IPAM_NODE passes the rehearsal only if it is the id to come', async t =>
   await t.rejects(rehearse({ IPAM_NODE: '1' }, { expected_node_id: 4 }), /IPAM_NODE=1 .* node: 4/)
   await t.rejects(rehearse({ IPAM_NODE: '1' }, {}), /IPAM_NODE=1 .* Remove it/, 'an older member')
   await t.resolves(rehearse({}, {}))
+})
+
+t.test('a newcomer inherits the upgrade hold in a file that it reads', async t => {
+  const dir = t.testdir({ 'node.env': 'IPAM_LOG_LEVEL=info' })
+  const offer = { node_id: 2, options: {}, upgrade_hold: true }
+  const byHand = await machineOf({ dir, address }, {})
+  t.ok((await checkConfiguration(byHand, settingsOf(offer, byHand))).holdsUpgrade)
+  const optedOut = await machineOf({ dir, address }, { IPAM_UPGRADE_HOLD: 'false' })
+  t.notOk((await checkConfiguration(optedOut, settingsOf(offer, optedOut))).holdsUpgrade)
+  const environmentFile = join(dir, 'node.env')
+  const service = {
+    environment: {},
+    origins: {},
+    environmentFile,
+    owner: { uid: 0, gid: 0 },
+    portMin: 0,
+  }
+  const machine = { ...byHand, service }
+  const credentials = { secret: 'secret', authority: { cert: 'cert', key: 'key' } }
+  await writeMemberFiles(machine, { ...settingsOf(offer, machine), ...credentials })
+  t.equal(readFileSync(environmentFile, 'utf8'), 'IPAM_LOG_LEVEL=info\nIPAM_UPGRADE_HOLD=true\n')
+  t.notMatch(readFileSync(machine.configFile, 'utf8'), /\bhold:/)
 })

@@ -71,6 +71,7 @@ export class Harness {
   mode: 'cluster' | 'standalone' = 'cluster'
   /** The software version of each node, by node id. */
   readonly softwareVersions = new Map([[1, { program: '1.0.0', commandVersion: 2 }]])
+  upgradeHolders: readonly number[] = []
   /** Whether this node has been removed from the cluster. */
   removed = false
   /** The reason given to requests that arrive before `serve` is called. */
@@ -187,6 +188,7 @@ export class Harness {
         softwareVersionOf: nodeId => this.softwareVersions.get(nodeId) ?? null,
         // Milliseconds since a peer was last heard from.
         msSinceHeardFrom: () => 61,
+        upgradeHolders: () => this.upgradeHolders,
         removed: () => this.removed,
         addressBook: () => [
           { nodeId: 1, raftAddress: 'n1.example.com:5001', apiAddress: 'n1.example.com:8080' },

@@ -222,7 +222,7 @@ t.test('of two machines with one token, one joins, and waits for a third to vote
   t.match(await joinFrom(second, [token]), { code: 0, text: /joined already, as node 2/ })
   t.match(await joinFrom(second, [(await invite()).token]), {
     code: 1,
-    text: /is node 2 of the cluster that made the invitation.*move what is in/,
+    text: /is node 2 of the cluster that made the invitation.*ipam set-aside/,
   })
 })
 

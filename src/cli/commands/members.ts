@@ -1,13 +1,14 @@
 // ipam cluster add | remove | replace | keep | transfer: requests the change and shows progress until it completes.
 import { Command } from 'commander'
-import { RefusedError } from '../../client/index.js'
-import { escapeControls } from '../../lib/index.js'
+import { type Client, RefusedError, UnreachableError } from '../../client/index.js'
+import { escapeControls, lastHoldWarning, mayHaveLastHold } from '../../lib/index.js'
 import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { named } from '../named-argument.js'
 import { show } from '../output.js'
 import { positiveNumber, wholeNumber } from '../parse.js'
+import { confirmOrTimeOut } from '../timed-question.js'
 
 /** `doneMessage` is printed on completion. */
 type Change = MemberChange & { readonly doneMessage: string }
@@ -15,6 +16,7 @@ type Change = MemberChange & { readonly doneMessage: string }
 const NODES = '/api/v1/cluster/nodes'
 /** Long enough for distant nodes. A request that times out is repeated, which moves the leader again if it has no id. */
 const TRANSFER_TIMEOUT_SECONDS = 4
+const HOLD_CHECK_TIMEOUT_MS = 5_000
 
 export function memberCommands(io: ProcessIo): Command[] {
   const run = (command: Command, change: Change) => runChange(command, io, change)
@@ -34,6 +36,7 @@ export function memberCommands(io: ProcessIo): Command[] {
     .description('remove a node permanently; a leader first transfers leadership')
     .addArgument(named('<id>', 'nodes', 'id of the node to remove').argParser(wholeNumber))
     .option('--force', 'remove the node even if no quorum of the remaining voters is reachable')
+    .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
   remove.action((id: number, options: { force?: boolean }) => run(remove, removal(id, options)))
   const replace = memberCommand('replace')
     .description(
@@ -50,6 +53,7 @@ export function memberCommands(io: ProcessIo): Command[] {
       "peer address of the new node, as host:port; may be the old node's address",
     )
     .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
+    .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
   replace.action((oldId: number, id: number, address: string, options: AddressOption) =>
     run(replace, replacement(oldId, id, addition(id, address, options))),
   )
@@ -76,6 +80,7 @@ function memberCommand(name: string): Command {
     )
 }
 
+type ChangeOptions = { readonly wait?: boolean; readonly timeout?: number; readonly yes?: boolean }
 type AddressOption = { readonly apiAddress?: string }
 
 function addition(id: number, addr: string, { apiAddress }: AddressOption): Change {
@@ -150,8 +155,13 @@ function transferTo(id: number | undefined): Change {
 }
 
 async function runChange(command: Command, io: ProcessIo, change: Change): Promise<void> {
-  const { client, output } = contextOf(command, io)
-  const { wait = true, timeout } = command.opts<{ wait?: boolean; timeout?: number }>()
+  const { client, output, warn } = contextOf(command, io)
+  const { wait = true, timeout, yes } = command.opts<ChangeOptions>()
+  const { removedNodeId } = change
+  if (removedNodeId !== null && (await removesLastHold(client, removedNodeId))) {
+    warn(lastHoldWarning(removedNodeId))
+    if (!yes) await confirmOrTimeOut(io, `Remove node ${removedNodeId}?`)
+  }
   await awaitMemberChange(client, change, {
     wait,
     timeoutMs: timeout === undefined ? null : timeout * 1000,
@@ -160,6 +170,26 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
   const text = wait ? change.doneMessage : 'The change is under way: ipam cluster status'
   if (output.format === 'json') output.write(`${JSON.stringify({ done: wait })}\n`)
   else await show(output, { done: wait }, () => text)
+}
+
+/** The server's own warning arrives only after the removal. An unavailable status must not block a repair. */
+async function removesLastHold(client: Client, nodeId: number): Promise<boolean> {
+  try {
+    const status: ClusterStatusAnswer = await client.call({
+      method: 'GET',
+      path: '/api/v1/cluster/status',
+      timeoutMs: HOLD_CHECK_TIMEOUT_MS,
+    })
+    const member = findMember(status, nodeId)
+    if (status.upgrade == null || member === undefined) return false
+    return mayHaveLastHold(
+      { nodeId, isVersionKnown: member.command_version != null },
+      status.upgrade.held_by,
+    )
+  } catch (error) {
+    if (error instanceof RefusedError || error instanceof UnreachableError) return false
+    throw error
+  }
 }
 
 function catchUpProgress(member: MemberAnswer): string {

@@ -1,8 +1,16 @@
 // ipam downgrade: prepares a stopped node's directory for an earlier release. Without --yes, it only checks.
 import { Command } from 'commander'
-import { ConfigError, optionsRefusedBy, type RefusedOption } from '../../config/index.js'
+import {
+  ConfigError,
+  loadGivenOptions,
+  optionsRefusedBy,
+  type RefusedOption,
+  readSecondSecret,
+  readSecret,
+  secretFilesOf,
+} from '../../config/index.js'
 import { pathExists, RELEASES, type Release } from '../../lib/index.js'
-import type { Downgrade } from '../../node/index.js'
+import type { Downgrade, DowngradeSecrets } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import {
   becomeOwnerOf,
@@ -10,6 +18,7 @@ import {
   dataDirectoryOf,
   withDirectoryOptions,
 } from './data-directory.js'
+import { withServiceVariables } from './service-variables.js'
 
 type DowngradeOptions = DirectoryOptions & {
   readonly to?: string
@@ -36,7 +45,9 @@ export function downgradeCommand(io: ProcessIo): Command {
     .option('--dry-run', 'only check whether the node can be rolled back')
     .option('--yes', 'convert the data directory; no data is lost')
     .option('--json', 'print the report as JSON')
-    .action((options: DowngradeOptions) => downgrade(options, io))
+    .action(async (options: DowngradeOptions) =>
+      downgrade(options, await withServiceVariables(options, io)),
+    )
 }
 
 async function downgrade(options: DowngradeOptions, io: ProcessIo): Promise<void> {
@@ -45,11 +56,12 @@ async function downgrade(options: DowngradeOptions, io: ProcessIo): Promise<void
   if (!pathExists(dataDir))
     throw new CommandError(`there is no directory ${dataDir}`, exitCodes.usage)
   const config = checkConfig(release, options, io)
+  const secrets = readSecrets(options, io)
   const { DowngradeRefusal, downgradeDirectory, loadDriver } = await import('../../node/index.js')
   loadDriver()
   becomeOwnerOf(dataDir)
   const isDryRun = options.dryRun === true || options.yes !== true
-  const result = await downgradeDirectory(dataDir, release, { isDryRun }).catch(error => {
+  const result = await downgradeDirectory(dataDir, release, { isDryRun, secrets }).catch(error => {
     const { message, code } = error as NodeJS.ErrnoException
     if (code === 'directory-in-use')
       throw new CommandError(`${dataDir} is in use: stop the node first`, exitCodes.refused)
@@ -101,6 +113,24 @@ function checkConfig(
   }
 }
 
+/** Call it before dropping root's privileges, as the owner of the data directory may be unable to read these files. */
+function readSecrets({ config }: DirectoryOptions, { environment }: ProcessIo): DowngradeSecrets {
+  const readErrors: string[] = []
+  const attempt = <T>(read: () => T): T | null => {
+    try {
+      return read()
+    } catch (error) {
+      readErrors.push((error as Error).message)
+      return null
+    }
+  }
+  const file = config ?? environment.IPAM_CONFIG ?? null
+  const files = attempt(() => secretFilesOf(loadGivenOptions({ file, environment, flags: {} })))
+  const main = files && attempt(() => readSecret(files.main, true))
+  const second = files && attempt(() => readSecondSecret(files))
+  return { files, main, second, readErrors }
+}
+
 function describe(report: Downgrade & ConfigReport): string {
   const { nodeId, to, commandVersion, schemaBefore, schemaAfter, unappliedCount } = report
   const schema =
@@ -112,6 +142,7 @@ function describe(report: Downgrade & ConfigReport): string {
     `state:   ${schema}; applied up to entry ${report.appliedIndex}`,
     `log:     kept; entries not yet applied: ${unappliedCount}`,
     ...describeOptions(report).map(line => `options: ${line}`),
+    ...report.secretWarnings.map(line => `secrets: ${line}`),
   ].join('\n')
 }
 
@@ -125,7 +156,12 @@ function describeOptions({ to, configFile, refusedOptions }: Downgrade & ConfigR
 }
 
 /** The options come second: this program, started without its hold, could close the way back. */
-function nextSteps({ nodeId, to, refusedOptions }: Downgrade & ConfigReport): string {
+function nextSteps({
+  nodeId,
+  to,
+  refusedOptions,
+  secretWarnings,
+}: Downgrade & ConfigReport): string {
   const keys = refusedOptions.map(({ key }) => key).join(', ')
   const steps = [
     `Install ${to} before the node starts again: this program would undo the downgrade.`,
@@ -133,5 +169,6 @@ function nextSteps({ nodeId, to, refusedOptions }: Downgrade & ConfigReport): st
     'Start the node. It builds its search index anew.',
   ]
   const lines = steps.map((step, at) => `${at + 1}. ${step}`)
-  return [`Node ${nodeId} is ready for ${to}.`, ...lines].join('\n')
+  const caution = secretWarnings.length === 0 ? '' : ' First read the warnings about secrets above.'
+  return [`Node ${nodeId} is ready for ${to}.${caution}`, ...lines].join('\n')
 }

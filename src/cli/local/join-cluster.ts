@@ -17,6 +17,7 @@ import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
 import { checkCertificates } from './check-certificates.js'
 import type { JoinOptions } from './join.js'
 import { askAdmission, awaitVote, type Newcomer, preview, rehearse } from './join-exchange.js'
+import { inheritedHold } from './join-hold.js'
 import { type JoinNonce, joinNonce } from './join-nonce.js'
 import { settingsOf, signInNotes } from './join-settings.js'
 import { type Machine, machineOf } from './machine.js'
@@ -60,6 +61,7 @@ export async function joinCluster(
   )
   io.stdout(describe(joined, machine))
   for (const note of signInNotes(joined, machine)) io.stdout(`${note}\n`)
+  if (joined.upgrade_hold) io.stdout(`${inheritedHold(machine).note}\n`)
   // The member has checked the address. The rest needs the CA, which this machine has only now.
   const { config } = loadConfig({
     file: machine.configFile,
@@ -126,7 +128,7 @@ function isOfCluster({ given }: Machine, { caFingerprint }: JoinToken): boolean 
 function occupied(machine: Machine, { kind, nodeId }: Work, token: JoinToken): CommandError {
   const { dataDirectory, service } = machine
   const stop = service === null ? 'stop its node' : 'run `systemctl stop ipam`'
-  const empty = `${stop}, move what is in ${shellWord(dataDirectory)} elsewhere, and run this again`
+  const empty = `${stop}, set its data aside with \`ipam set-aside --data-dir ${shellWord(dataDirectory)}\`, and run this again`
   const refusal = (message: string) => new CommandError(message, exitCodes.refused)
   if (isOfCluster(machine, token))
     return refusal(

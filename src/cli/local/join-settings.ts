@@ -2,19 +2,28 @@
 import type { Api } from '../../client/index.js'
 import { environmentName, isLoopbackHost } from '../../config/index.js'
 import { CommandError, exitCodes } from '../index.js'
+import { inheritedHold } from './join-hold.js'
 import type { Machine } from './machine.js'
 import type { MemberSettings } from './member-files.js'
 
 /** An older member tells neither `expected_node_id` nor `auth.core`. */
-type Offer = Pick<Api.Joined, 'node_id' | 'options'> & { readonly expected_node_id?: number }
+type Offer = Pick<Api.Joined, 'node_id' | 'options' | 'upgrade_hold'> & {
+  readonly expected_node_id?: number
+}
 
 /** An option that is null has its default. @throws CommandError if a variable sets an id that cannot be checked */
 export function settingsOf(offer: Offer, machine: Machine): MemberSettings {
   const nodeId = offer.node_id ?? offer.expected_node_id
   if (nodeId === undefined) refuseIdVariable(machine)
-  const options = { ...offer.options, 'auth.core': coreAuthOf(offer, machine) }
+  const hold = offer.upgrade_hold ? inheritedHold(machine) : null
+  const options = { ...offer.options, ...hold?.options, 'auth.core': coreAuthOf(offer, machine) }
   // Without an id, any will do to try the configuration.
-  return { nodeId: nodeId ?? 1, clusterId: Number(offer.options.cluster_id ?? 1), options }
+  return {
+    nodeId: nodeId ?? 1,
+    clusterId: Number(offer.options.cluster_id ?? 1),
+    options,
+    holdFile: hold?.environmentFile,
+  }
 }
 
 /** Sentences for a node that is open, or that may not answer as the members do. */

@@ -18,6 +18,7 @@ import {
 } from '../../config/index.js'
 import { makeAuthority, pathExists } from '../../lib/index.js'
 import { CommandError, exitCodes } from '../index.js'
+import { HOLD_LINE } from './join-hold.js'
 import type { Machine } from './machine.js'
 
 export type MemberSettings = {
@@ -25,6 +26,8 @@ export type MemberSettings = {
   readonly clusterId: number
   /** Further options, with values as in cluster.yaml; null stands for the default. */
   readonly options: { readonly [Key in OptionKey]?: unknown }
+  /** The service's environment file, if the upgrade hold must be added to it. */
+  readonly holdFile?: string | undefined
 }
 
 export type MemberFiles = MemberSettings & {
@@ -100,9 +103,21 @@ export async function writeMemberFiles(machine: Machine, files: MemberFiles): Pr
     if (pathExists(path) && !isSame) await link(path, `${path}.before-${Date.now()}`)
     await replace(path, content, access)
   }
-  if (!pathExists(configFile)) await replace(configFile, text, { mode: PUBLIC })
-  else await replace(realpathSync(configFile), text, statSync(configFile))
+  if (files.holdFile !== undefined) await appendLine(files.holdFile, HOLD_LINE)
+  await writeKeepingAccess(configFile, text)
   return paths.cert
+}
+
+function appendLine(path: string, line: string): Promise<void> {
+  const text = pathExists(path) ? readFileSync(path, 'utf8') : ''
+  const separator = text === '' || text.endsWith('\n') ? '' : '\n'
+  return writeKeepingAccess(path, `${text}${separator}${line}\n`)
+}
+
+/** An existing file keeps its owner and mode, and a symbolic link keeps its target. */
+function writeKeepingAccess(path: string, text: string): Promise<void> {
+  if (!pathExists(path)) return replace(path, text, { mode: PUBLIC })
+  return replace(realpathSync(path), text, statSync(path))
 }
 
 /** Where the secret and the CA go. */

@@ -13,6 +13,7 @@ import { checkAddressesByDefault } from '../../lib/index.js'
 import type { IpamNode } from '../../node/index.js'
 import { CommandError, exitCodes, type ProcessIo } from '../index.js'
 import { checkCertificates } from './check-certificates.js'
+import { confirmHoldDrop } from './confirm-hold-drop.js'
 import { exposedSecretWarnings } from './exposed-secrets.js'
 import { loadMemberConfig } from './member-config.js'
 import { explainStartFailure } from './start-failure.js'
@@ -68,6 +69,7 @@ async function serve(
     io.stdout(formatEffectiveConfig(values))
     return
   }
+  await confirmHoldDrop(config, file, io)
   const stop = stopSignal()
   // Imported lazily: other commands start four times faster without this module.
   const { daemonOutput, keepSqliteFilesIn, openNode } = await import('../../node/index.js')

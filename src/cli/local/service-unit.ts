@@ -10,6 +10,8 @@ export type ServiceUnit = {
   /** Where each variable is set, for messages. */
   readonly origins: Readonly<Record<string, string>>
   readonly owner: { readonly uid: number; readonly gid: number }
+  /** The path of node.env, if the unit reads such a file. It need not exist. */
+  readonly environmentFile?: string | undefined
   /** The lowest port on which it may listen. */
   readonly portMin: number
 }
@@ -50,7 +52,8 @@ export async function findServiceUnit(): Promise<ServiceUnit | null> {
   const idOf = async (flag: string) => Number(await mustRun('id', [flag, user]))
   const owner = { uid: await idOf('-u'), gid: await idOf('-g') }
   const portMin = isKeptFromLowPorts(shown, owner.uid) ? readUnprivilegedPortMin() : 0
-  return { environment, origins, owner, portMin }
+  const environmentFile = environmentFilesIn(shown).findLast(file => file.endsWith('/node.env'))
+  return { environment, origins, environmentFile, owner, portMin }
 }
 
 /** Does not need root. @returns null if systemd does not answer, or has not loaded the unit */
@@ -73,13 +76,17 @@ function variablesIn(shown: readonly string[]): ServiceVariables {
   }
   const words = (valuesIn(shown, 'Environment')[0] ?? '').match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? []
   take(parseVariables(words.map(unquoted).join('\n')), `${UNIT} (systemctl cat ipam)`)
-  for (const file of valuesIn(shown, 'EnvironmentFiles').map(line => line.replace(/ \(\S+\)$/, '')))
+  for (const file of environmentFilesIn(shown))
     try {
       if (pathExists(file)) take(parseVariables(readFileSync(file, 'utf8')), file)
     } catch (error) {
       problems.push((error as Error).message)
     }
   return { environment, origins, problems }
+}
+
+function environmentFilesIn(shown: readonly string[]): string[] {
+  return valuesIn(shown, 'EnvironmentFiles').map(line => line.replace(/ \(\S+\)$/, ''))
 }
 
 function valuesIn(shown: readonly string[], name: string): string[] {

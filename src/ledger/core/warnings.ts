@@ -30,6 +30,7 @@ type ClusterWarning =
       readonly preferred: number
     }
   | { readonly code: 'two-voters' }
+  | { readonly code: 'last-upgrade-hold'; readonly node: number }
   | { readonly code: 'member-corrected'; readonly node: number; readonly previous: string }
 
 export type Warning =

@@ -46,6 +46,8 @@ export type Welcome = {
   readonly staysLearner: boolean
   /** Those that it must be able to reach. */
   readonly others: readonly Member[]
+  /** Whether a member has an upgrade hold, which the newcomer should inherit. */
+  readonly isUpgradeHeld: boolean
   readonly options: Admission['options']
   /** null in a dry run. */
   readonly credentials: Credentials | null
@@ -166,6 +168,7 @@ function placeOf(service: Service, { invitation: { use, replaces, createdMs }, n
     expiresMs,
     replaces,
     others,
+    isUpgradeHeld: (service.cluster.upgradeHolders?.() ?? []).length > 0,
   }
 }
 

@@ -1,6 +1,7 @@
 // What the status says of an upgrade that is under way or on hold.
 import { COMMAND_VERSION } from '../../ledger/index.js'
-import { nodeList, oldestWayBack, roughDuration } from '../../lib/index.js'
+import { mayHaveLastHold, nodeList, oldestWayBack, roughDuration } from '../../lib/index.js'
+import type { Access } from '../access.js'
 import type { Attention, Examination } from './health.js'
 
 export type Upgrade = {
@@ -24,6 +25,16 @@ export function upgradeOf({ cluster, reports, upgradeHolders = [] }: Examination
     heldSinceMs: times.length === 0 ? null : Math.min(...times),
     backTo: oldestWayBack(commandVersion)?.version ?? null,
   }
+}
+
+/** Call it before the node is removed or replaced, while its hold still counts. */
+export function warnOfLastHold(access: Access, nodeId: number): void {
+  const { cluster } = access.service
+  const commandVersion = access.view.reads.cluster()?.commandVersion ?? COMMAND_VERSION
+  if (commandVersion >= COMMAND_VERSION) return
+  const isVersionKnown = cluster.softwareVersionOf(nodeId) !== null
+  if (mayHaveLastHold({ nodeId, isVersionKnown }, cluster.upgradeHolders?.() ?? []))
+    access.warn([{ code: 'last-upgrade-hold', node: nodeId }])
 }
 
 /** Such as `upgrade.hold on nodes 1, 3`. */

@@ -8,6 +8,7 @@ import { AddByHand } from './AddByHand'
 import { FlagsHint } from './FlagsHint'
 import { Invite } from './Invite'
 import { lostVotersOf, type Member, type Status, toleratedFailures, votersOf } from './status'
+import { LastHoldWarning } from './UpgradeHold'
 
 type Props = {
   readonly status: Status
@@ -78,11 +79,13 @@ function NewMember({ status, replaces, onClose }: Props): ReactNode {
   const { can_invite: canInvite, members } = before
   // Two voters are weaker than one.
   const count = canInvite && !replaces && members.length === 1 ? 2 : 1
+  const inheritsHold = canInvite && Boolean(status.upgrade?.held_by.length)
   return (
     <>
       <p className="quiet">
         {replaces ? t('replacesNode', { node: replaces.node_id }) : gainOf(before, count)}
       </p>
+      {replaces && !inheritsHold && <LastHoldWarning member={replaces} status={status} />}
       {canInvite ? (
         <Invite status={status} count={count} replaces={replaces} onClose={onClose} />
       ) : (

@@ -5,6 +5,7 @@ import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { cancelRemoval, removeMember } from './membership'
 import { isJoiningOrLeaving, type Member, type Status, toleratedFailures, votersOf } from './status'
+import { LastHoldWarning } from './UpgradeHold'
 import { useWaitText } from './useWaitText'
 
 type Props = { readonly member: Member; readonly status: Status }
@@ -66,6 +67,7 @@ function Joining({ member, status }: Props): ReactNode {
         </Step>
       </ol>
       {waitReason && isReachable && <p className="soon-word">{waitText(member)}</p>}
+      {isAdmin && isReachable && <LastHoldWarning member={member} status={status} />}
       {isAdmin && (
         <ActionButton work={() => removeMember(node)}>{t('stopAdding', { node })}</ActionButton>
       )}

@@ -12,6 +12,7 @@ import { Panel } from '../parts/Page'
 import { AddNode } from './AddNode'
 import { removeMember, transferLeader } from './membership'
 import { type Member, type Status, toleratedFailures, votersOf } from './status'
+import { LastHoldWarning } from './UpgradeHold'
 
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
 
@@ -72,7 +73,8 @@ const conflictTexts = {
 } as const
 
 /** Removal is refused if too few reachable voters would remain. To force it, the user must type the node's name. */
-function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): ReactNode {
+function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
+  const { node_id: id } = member
   const [refusalMessage, setRefusalMessage] = useState('')
   const remainingVoters = votersOf(status).filter(({ node_id }) => node_id !== id).length
   const send = async (isForced: boolean): Promise<void> => {
@@ -93,6 +95,7 @@ function Removal({ member: { node_id: id }, status }: Omit<Props, 'onClose'>): R
           ? t('votersRemain', { voters: remainingVoters, n: toleratedFailures(remainingVoters) })
           : t('votersRemainNoRedundancy', { n: remainingVoters })}
       </p>
+      <LastHoldWarning member={member} status={status} />
       {refusalMessage ? (
         <>
           <p className="wrong-word" role="alert">

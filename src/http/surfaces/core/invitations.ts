@@ -8,7 +8,7 @@ import {
   invitationId,
   isRevoked,
 } from '../../../ledger/index.js'
-import { prepareInvitations } from '../../../service/index.js'
+import { prepareInvitations, warnOfLastHold } from '../../../service/index.js'
 import { callerOf } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'
@@ -96,6 +96,8 @@ const createInvitations = defineRoute({
     const invitations = present(call, ({ hash }) => command.hashes.includes(hash))
     // None has these hashes if the outcome was replayed for a repeated Idempotency-Key.
     if (invitations.length === 0) throw shownBeforeError()
+    const inheritsHold = (call.app.cluster.upgradeHolders?.() ?? []).length > 0
+    if (body.replace !== undefined && !inheritsHold) warnOfLastHold(call.access, body.replace)
     return { status: 201, body: JSON.stringify({ tokens, invitations }), headers: noStoreHeaders }
   },
 })

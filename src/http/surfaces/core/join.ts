@@ -94,6 +94,14 @@ const Joined = view<Welcome>('Joined', {
     ),
     ({ options }) => options,
   ],
+  upgrade_hold: [
+    Type.Optional(
+      Type.Boolean({
+        description: 'True during an upgrade hold, which the new node should set too.',
+      }),
+    ),
+    ({ isUpgradeHeld }) => isUpgradeHeld || undefined,
+  ],
   credentials: [
     Type.Object(
       {

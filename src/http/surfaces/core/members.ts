@@ -12,6 +12,7 @@ import {
   requireLiveQuorum,
   requireRemainingVoter,
   transferLeadership,
+  warnOfLastHold,
 } from '../../../service/index.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
@@ -73,7 +74,7 @@ const removeNode = defineRoute({
   tag,
   summary: 'Remove a node',
   description:
-    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority is reachable without the node.',
+    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority is reachable without the node. Removing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
   permission: 'admin',
   guarded: true,
   query: Type.Object({ force }),
@@ -87,6 +88,7 @@ const removeNode = defineRoute({
     const nodeId = nodeIdOf(call.param('id'))
     if (query.force === true) await requireRemainingVoter(call.access, nodeId)
     else await requireLiveQuorum(call.access, nodeId)
+    warnOfLastHold(call.access, nodeId)
     const forced = query.force === true ? ({ forced: true } as const) : {}
     // In place of a body, so that one Idempotency-Key cannot stand for both kinds of removal.
     const asked = query.force === true ? forced : null
@@ -103,7 +105,7 @@ const replaceNode = defineRoute({
   tag,
   summary: 'Replace a node',
   description:
-    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected.',
+    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected. Replacing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
   permission: 'admin',
   guarded: true,
   body: Replacement,
@@ -120,6 +122,7 @@ const replaceNode = defineRoute({
       replaces,
       ...(reusesAddress ? ({ inPlace: true } as const) : {}),
     }
+    warnOfLastHold(call.access, replaces)
     try {
       const { headers } = await addOrCorrect(call, command, body)
       return { status: 204, body: null, headers }
