@@ -1,14 +1,15 @@
 # Three nodes and a balancer on one machine: docker compose -f deploy/docker/compose.yaml up -d
 # Beforehand, once: echo "IPAM_SECRET=$(head -c 32 /dev/urandom | base64)" > deploy/docker/.env
+# For upgrades, backups and secret rotation, see docs/operate/compose.md.
 name: ipam
 
 x-node: &node
-  image: ipam
+  image: ${IPAM_IMAGE:-ipam}
   build:
     context: ../..
     dockerfile: deploy/docker/Dockerfile
   # Compose cannot copy `secrets` and `configs` into a read-only container, and a mounted file would keep its owner on
-  # the host, who need not be user 1000. So each node writes its two files itself, into memory.
+  # the host, who need not be user 1000. So each node writes its files itself, into memory.
   entrypoint:
     - sh
     - -ec
@@ -16,9 +17,13 @@ x-node: &node
       umask 077
       printf %s "$$CLUSTER_SECRET" > /run/ipam/cluster.secret
       printf %s "$$CLUSTER_YAML" > /run/ipam/cluster.yaml
-      unset CLUSTER_SECRET
+      [ -z "$${CLUSTER_SECRET_ALSO-}" ] || printf %s "$$CLUSTER_SECRET_ALSO" > /run/ipam/cluster.secret.also
+      # For `ipam restore --old-secret-file`.
+      [ -z "$${OLD_SECRET-}" ] || printf %s "$$OLD_SECRET" > /run/ipam/old.secret
+      unset CLUSTER_SECRET CLUSTER_SECRET_ALSO OLD_SECRET
       # For compose.dns.yaml. The option takes no 0.0.0.0, and the container's address is known only now.
-      if [ -n "$${DNS_PORT-}" ]; then
+      # Other commands skip this, because a stopped node's name does not resolve under `docker compose run`.
+      if [ "$${1-}" = serve ] && [ -n "$${DNS_PORT-}" ]; then
         export IPAM_DNS_LISTEN="$$(getent ahostsv4 "node$$IPAM_NODE" | sed 's/ .*//;q'):$$DNS_PORT"
       fi
       exec ipam "$$@"
@@ -27,6 +32,8 @@ x-node: &node
   tmpfs: ["/run/ipam:uid=1000,gid=1000,mode=0700,size=1m"]
   environment: &options
     CLUSTER_SECRET: ${IPAM_SECRET:?put it into deploy/docker/.env, as the top of compose.yaml shows}
+    # The second secret, which the nodes also accept during a rotation.
+    CLUSTER_SECRET_ALSO: ${IPAM_SECRET_ALSO:-}
     CLUSTER_YAML: |
       secret_file: /run/ipam/cluster.secret
       nodes:
@@ -35,6 +42,9 @@ x-node: &node
         - { node_id: 3, raft_addr: "node3:5001", api_addr: "node3:8080" }
     IPAM_CONFIG: /run/ipam/cluster.yaml
     IPAM_PEER_LISTEN: 0.0.0.0:5001
+    # These two have no value here, so they are passed on only if they are set. A default would override cluster.yaml.
+    IPAM_UPGRADE_HOLD:
+    IPAM_JOIN:
     # Without it the first leader makes a password for `admin` and prints it: docker compose logs | grep password
     IPAM_ADMIN_PASSWORD: ${IPAM_ADMIN_PASSWORD:-}
   restart: unless-stopped

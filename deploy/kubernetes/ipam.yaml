@@ -2,6 +2,7 @@
 # Beforehand, once:
 #   kubectl create secret generic ipam --from-literal=cluster.secret="$(head -c 32 /dev/urandom | base64)" \
 #     --from-literal=admin.password="$(head -c 12 /dev/urandom | base64)"
+# For upgrades, backups and secret rotation, see docs/operate/kubernetes.md.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -138,4 +139,6 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
+          # For 3,000 networks, 30,000 hosts and 10,000 new leases per day. See "Sizing" in docs/operate/deploy.md.
+          # Choose the size before the first apply, because Kubernetes refuses to change it in an existing StatefulSet.
           requests: { storage: 10Gi }

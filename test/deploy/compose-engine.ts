@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import type { Test } from 'tap'
@@ -12,8 +12,10 @@ import { temporaryDirectory } from '../system/cluster-of-three.js'
 
 /** The body of `POST /containers/create`. */
 export type CreateRequest = {
+  readonly Image: string
   readonly Entrypoint: readonly string[] | null
   readonly Cmd: readonly string[] | null
+  /** A name without `=` means that the variable is unset. */
   readonly Env: readonly string[]
   readonly User: string
   readonly Labels: { readonly [name: string]: string }
@@ -106,7 +108,7 @@ export async function composeUp(
   mkdirSync(env.DOCKER_CONFIG)
   const envFile = join(directory, '.env')
   writeFileSync(envFile, variables)
-  const fileArgs = files.flatMap(file => ['-f', join(projectRoot(), 'deploy', 'docker', file)])
+  const fileArgs = files.flatMap(file => ['-f', resolve(projectRoot(), 'deploy', 'docker', file)])
   const args = [...fileArgs, '--env-file', envFile, 'up', '-d']
   await promisify(execFile)('docker-compose', args, { env })
   return new Map([...engine.containers].filter(([name]) => engine.started.has(name)))

@@ -71,7 +71,8 @@ async function makeMachine(t: Test) {
 
   function run({ Entrypoint, Cmd, Env, HostConfig }: CreateRequest, at: number) {
     const imageVariables = Object.entries(imageEnvironment()).map(pair => pair.join('='))
-    const variables = [...imageVariables, ...Env].map(variable =>
+    const assignments = Env.filter(variable => variable.includes('='))
+    const variables = [...imageVariables, ...assignments].map(variable =>
       variable
         .replaceAll('0.0.0.0', addressOf(at))
         .replaceAll(':8080', `:${httpPort}`)

@@ -1,5 +1,5 @@
 // Runs a command much as a container of our image would: as user 1000 without capabilities, on a read-only root that
-// has the system's programs and `ipam`. Bubblewrap makes the namespaces; the network is the machine's.
+// has the system's programs and `ipam`. Bubblewrap makes the namespaces; by default, the network is the machine's.
 import { spawn, spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
@@ -13,6 +13,10 @@ export type ContainerOptions = {
   readonly environment: { readonly [name: string]: string }
   /** Arguments of bwrap, such as `--bind FROM TO`. */
   readonly mounts: readonly string[]
+  /** The root of the built release to run. By default, this checkout. */
+  readonly release?: string
+  /** A process whose network namespace the container joins. */
+  readonly networkPid?: number
 }
 
 export type Container = {
@@ -20,6 +24,8 @@ export type Container = {
   log(): string
   readonly ended: Promise<{ readonly code: number | null; readonly output: Buffer }>
   kill(): Promise<unknown>
+  /** Sends SIGTERM to the command, and waits until it has exited. */
+  stop(): Promise<unknown>
 }
 
 const ISOLATION = '--unshare-user --uid 1000 --gid 1000 --cap-drop ALL --die-with-parent'.split(' ')
@@ -40,10 +46,15 @@ export function startContainer(t: Test, options: ContainerOptions): Container {
     ...imageEnvironment(),
     ...options.environment,
   }
-  const child = spawn('bwrap', [
+  const { networkPid, release = projectRoot() } = options
+  const enterNetwork =
+    networkPid === undefined ? [] : ['nsenter', `--target=${networkPid}`, '--net']
+  const child = spawn('env', [
+    ...enterNetwork,
+    'bwrap',
     ...ISOLATION,
     ...SYSTEM_FOLDERS.flatMap(folder => ['--ro-bind-try', folder, folder]),
-    ...['--ro-bind', projectRoot(), '/opt/ipam'],
+    ...['--ro-bind', release, '/opt/ipam'],
     // With its whole prefix, where it may have libraries.
     ...['--ro-bind', dirname(dirname(process.execPath)), '/opt/node'],
     ...['--symlink', `/opt/node/bin/${basename(process.execPath)}`, '/opt/bin/node'],
@@ -66,11 +77,18 @@ export function startContainer(t: Test, options: ContainerOptions): Container {
     child.kill('SIGKILL')
     return ended
   }
+  const stop = () => {
+    if (child.exitCode !== null || child.signalCode !== null) return ended
+    // Bubblewrap does not forward signals.
+    const commandPid = Number(spawnSync('ps', ['-o', 'pid=', '--ppid', String(child.pid)]).stdout)
+    if (commandPid > 0) process.kill(commandPid, 'SIGTERM')
+    return ended
+  }
   t.teardown(async () => {
     await kill()
     if (!t.passing()) t.comment(log)
   })
-  return { log: () => log, ended, kill }
+  return { log: () => log, ended, kill, stop }
 }
 
 /** The variables that the image sets. */

@@ -13,7 +13,9 @@ const dockerDirectory = join(projectRoot(), 'deploy', 'docker')
 
 type Compose = {
   readonly services: {
-    readonly [name: string]: { readonly environment: { readonly [name: string]: string | number } }
+    readonly [name: string]: {
+      readonly environment: { readonly [name: string]: string | number | null }
+    }
   }
 }
 
@@ -31,7 +33,7 @@ t.test('nodes accept the options of the image and the compose file', async t => 
       ...imageEnvironment(),
       ...serviceEnvironment,
       IPAM_CONFIG: file,
-    })
+    }).filter(([, value]) => value !== null)
     const environment = Object.fromEntries(variables.map(([name, value]) => [name, String(value)]))
     const options = execFileSync(process.execPath, [ipamProgram(), 'serve', '--check'], {
       env: { ...environmentWithoutTestHooks(), ...environment },
