@@ -43,6 +43,18 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     t.match(await world.get('api/v1/cluster/status'), { leader_id: 1 })
   })
 
+  await t.test('only the last node with the upgrade hold has a warning', async t => {
+    const status = (await world.get('api/v1/cluster/status')) as object
+    const json = { ...status, upgrade: { held_by: [3], held_since: null, back_to: '1.4.0' } }
+    await page.route('**/api/v1/cluster/status', route => route.fulfill({ json }))
+    const warning = page.getByText('no node is known to have the upgrade hold')
+    await page.getByRole('link', { name: 'Node 3' }).click()
+    t.match(await warning.textContent(), /^Without node 3,/)
+    await page.getByRole('link', { name: 'Node 2' }).click()
+    await warning.waitFor({ state: 'detached' })
+    await page.unrouteAll()
+  })
+
   await t.test('a node is replaced by another one', async t => {
     await page.getByRole('link', { name: 'Node 3' }).click()
     await page.getByRole('button', { name: 'Replace' }).click()
