@@ -9,7 +9,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { Test } from 'tap'
 import { parseAllDocuments } from 'yaml'
 import { freePorts, ipamProgram, projectRoot } from '../support/processes.js'
@@ -23,6 +23,7 @@ import { missingProgram, startKubernetes } from './kube-api.js'
 
 const file = join(projectRoot(), 'deploy', 'kubernetes', 'ipam.yaml')
 const PODS = ['ipam-0', 'ipam-1', 'ipam-2']
+const IMAGES = 'jsonpath={..initContainers[*].image},{..containers[*].image}'
 
 t.test(
   'Kubernetes accepts the manifests and creates three pods',
@@ -66,6 +67,18 @@ t.test(
       const [label = []] = Object.entries(JSON.parse(selector))
       t.equal(await kubectl('get', 'pod', '-l', label.join('='), '-o', 'name'), `pod/${pod}\n`)
     }
+
+    const template = (name: string) => readFileSync(join(dirname(file), name), 'utf8')
+    const rollback = template('ipam-rollback.patch.yaml')
+    const patch = (text: string) =>
+      kubectl('patch', 'statefulset/ipam', '--warnings-as-errors', '-p', text, '-o', IMAGES)
+    t.equal(await patch(rollback), 'NEW_IMAGE,OLD_IMAGE', 'a rollback adds an init container')
+    const manual = readFileSync(join(projectRoot(), 'docs/operate/kubernetes.md'), 'utf8')
+    const removal = /^removal='(.+)'$/m.exec(manual)?.[1] ?? ''
+    t.equal(await patch(removal), ',OLD_IMAGE', "the manual's second patch removes it")
+    const maintenance = join(temporaryDirectory(t), 'maintenance.yaml')
+    writeFileSync(maintenance, template('ipam-maintenance.yaml').replace('NODE_POD', 'ipam-0'))
+    t.match(await kubectl('create', '--validate=strict', '-f', maintenance), 'created')
   },
 )
 
