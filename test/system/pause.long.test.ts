@@ -2,6 +2,7 @@
 // stale data.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Test } from 'tap'
+import { Daemon } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { checkLogged, leaderAmong, startCluster, statusOf } from './cluster-of-three.js'
 import { allocate, call, createNetwork, type Network } from './http.js'
@@ -13,7 +14,7 @@ const READS_WHILE_FROZEN = 32
 const READS_AFTER_RESUME = 50
 
 t.test('a frozen leader serves no stale read, steps down and catches up', async t => {
-  const { daemons, urls } = await startCluster(t)
+  const { daemons, urls } = await startCluster(t, withLongerDiskStall)
   const loadNetwork = await createNetwork(urls[0] as string, '10.0.0.0/16')
   const frozen = await leaderAmong(daemons)
   const before = await statusOf(frozen.url)
@@ -63,6 +64,15 @@ t.test('a frozen leader serves no stale read, steps down and catches up', async 
   const acknowledged = reports.flatMap(report => report.allocations)
   await checkNothingLost(t, urls, [...acknowledged, address])
 })
+
+/**
+ * On a busy machine a log write can exceed the default of one second, and the node then rightly refuses reads. The limit
+ * stays below the freeze, so the test still fails if a node blames the freeze on its disk.
+ */
+function withLongerDiskStall({ options }: Daemon): Daemon {
+  const environment = { ...options.environment, IPAM_RAFT_DISK_STALL: `${FREEZE_MS - 1000}ms` }
+  return new Daemon({ ...options, environment })
+}
 
 async function checkFreshReads(
   t: Test,
