@@ -26,12 +26,15 @@ export function checkChain(
 ): number {
   const found = new ReversedFindings()
   const onProblem = (message: string): void => found.add('chain', message)
+  // Unreadable blocks are listed first, because they cause the broken links next to them.
+  const unreadable = new ReversedFindings()
+  const lines = sequentialReader(db, message => unreadable.add('chain', message))
   const networkChanges = new NetworkChangesCheck(db)
   const anchor: ChainPoint = { position: state.anchorPosition, hash: state.anchorHash }
   let head = anchor
   let next: ChangeRaw | null = null
   let count = 0
-  for (const row of sequentialReader(db, onProblem).allNewestFirst()) {
+  for (const row of lines.allNewestFirst()) {
     if (next === null) head = row
     else verifyLine(row, next, onProblem)
     const change = checkLine(row, found)
@@ -43,6 +46,7 @@ export function checkChain(
     count++
   }
   if (next !== null) verifyLine(anchor, next, onProblem)
+  unreadable.copyTo(findings)
   found.copyTo(findings)
   checkHead(head, state, findings)
   networkChanges.finish(findings)
