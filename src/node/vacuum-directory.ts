@@ -3,7 +3,7 @@ import { statSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { basename, join, resolve } from 'node:path'
 import { pathExists } from '../lib/index.js'
-import { DirectoryLock, readIdentity } from '../raft/index.js'
+import { DirectoryLock, identityFile, readIdentity } from '../raft/index.js'
 import {
   assertRoomToRewrite,
   finderFile,
@@ -31,7 +31,9 @@ export async function vacuumDirectory(
 ): Promise<readonly VacuumedFile[]> {
   const directory = resolve(path)
   // Taking the lock would leave its folder in a directory that belongs to no node.
-  if ((await readIdentity(directory)) === null) throw new Error(`${directory} holds no node.`)
+  const hasNode =
+    pathExists(join(directory, identityFile)) && (await readIdentity(directory)) !== null
+  if (!hasNode) throw new Error(`${directory} holds no node. Check --data-dir.`)
   const lock = await DirectoryLock.take(directory)
   try {
     const state = readOfflineState(directory)
