@@ -14,6 +14,7 @@ import {
   syncDirectory,
 } from '../raft/index.js'
 import { type OfflineState, readOfflineState, readStateUsage } from '../store/index.js'
+import { refuseSymbolicLink } from './file-owner.js'
 import { hasUnappliedWork } from './unapplied-work.js'
 
 export type DirectoryContents =
@@ -102,6 +103,7 @@ export async function moveContentsAside(directory: string): Promise<string> {
   const lock = await DirectoryLock.take(directory)
   try {
     const moving = join(directory, MOVING_FOLDER)
+    refuseSymbolicLink(moving)
     await mkdir(moving, { recursive: true, mode: 0o700 })
     const move = (name: string) => rename(join(directory, name), join(moving, name))
     if (pathExists(join(directory, identityFile))) await move(identityFile)

@@ -1,4 +1,5 @@
-// The service cannot read the files that root creates in its data directory, unless they are handed over to its user.
+// Precautions for commands that root runs in a data directory that belongs to the service's user.
+import { lstatSync } from 'node:fs'
 import { lchown, lstat, readdir, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { pathExists } from '../lib/index.js'
@@ -17,4 +18,12 @@ export async function inheritOwner(path: string): Promise<void> {
     // In a container, root may lack the capability to change owners.
     if (error.code !== 'EPERM') throw error
   })
+}
+
+/** The service's user could otherwise make root move files into or out of any directory, such as /etc/cron.d. */
+export function refuseSymbolicLink(folder: string): void {
+  if (lstatSync(folder, { throwIfNoEntry: false })?.isSymbolicLink())
+    throw new Error(
+      `${folder} is a symbolic link, so nothing was moved. Remove the link, or replace it with a real directory.`,
+    )
 }

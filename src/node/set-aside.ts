@@ -18,7 +18,7 @@ import {
   syncDirectory,
 } from '../raft/index.js'
 import { isDirectoryInUse } from './directory-contents.js'
-import { inheritOwner } from './file-owner.js'
+import { inheritOwner, refuseSymbolicLink } from './file-owner.js'
 
 export type Replacement = {
   /** A folder in the data directory, whose contents take the place of the current data. */
@@ -71,6 +71,7 @@ export function putDataBack(directory: string, folder: string): Promise<PutBack>
       const names = folders.map(path => basename(path)).join(', ') || 'none'
       throw new Error(`${folder} is not a set-aside folder of ${directory}, which has: ${names}.`)
     }
+    refuseSymbolicLink(incoming)
     if (await isDirectoryInUse(incoming))
       throw new Error(`A node is running on ${incoming}. Stop it, and run this again.`)
     // A command that inspected the folder has left its own lock there.
@@ -92,6 +93,8 @@ export async function whileReplacing<T>(
   { staying }: Replacement,
   work: () => Promise<T>,
 ): Promise<T> {
+  for (const name of ['lock', OUTGOING_FOLDER, INCOMING_FOLDER])
+    refuseSymbolicLink(join(directory, name))
   const names = await readdir(directory)
   const harmless = [staying, OWN_SECRET_FILE, MEMBERS_FILE]
   const unknown = names.filter(name => isData(name) && !harmless.includes(name))

@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
@@ -15,6 +16,7 @@ import type { Test } from 'tap'
 import {
   checkDirectory,
   listSetAsideFolders,
+  moveContentsAside,
   putDataBack,
   restoreDirectory,
   restoreOverData,
@@ -154,4 +156,23 @@ t.test('a backup inside the directory stays there', async t => {
   t.equal((await restoreOverData({ file, directory, nodeId: 1 })).setAside, null)
   t.type((await restoreOverData({ file, directory, nodeId: 1 })).setAside, 'string')
   t.ok(statSync(file).isFile())
+})
+
+t.test('no file is moved through a symbolic link', async t => {
+  for (const [link, run] of [
+    ['lock', setDataAside],
+    ['moving-out', setDataAside],
+    ['moving-in', setDataAside],
+    ['moving-aside', moveContentsAside],
+    ['.set-aside-1', (directory: string) => putDataBack(directory, '.set-aside-1')],
+  ] as const) {
+    const directory = temporaryDirectory(t)
+    const outside = temporaryDirectory(t)
+    writeFileSync(join(directory, 'identity.json'), '')
+    writeFileSync(join(outside, 'other'), '')
+    symlinkSync(outside, join(directory, link))
+    const attempt: Promise<unknown> = run(directory)
+    await t.rejects(attempt, /is a symbolic link/, link)
+    t.strictSame(readdirSync(outside), ['other'], link)
+  }
 })
