@@ -24,6 +24,7 @@ export type { HolderFilter, HolderPageRequest } from './core/claims/holder-index
 export { checkHolder } from './core/claims/holders.js'
 export { isKept, keeperOf } from './core/claims/kept.js'
 export * from './core/claims/range.js'
+export type { MentionedAs } from './core/claims/reservation.js'
 export * from './core/claims/reservation.js'
 export { reservationText } from './core/claims/reservation-text.js'
 export * from './core/commands.js'

@@ -105,6 +105,9 @@ export const NAME_SOURCE_VERSION = 18
 /** From this version, an import keeps the addresses that its file only mentions from automatic choice. */
 export const KEPT_VERSION = 18
 
+/** From this version, an import reservation records how it was mentioned, and a single address survives a new range. */
+export const MENTION_ORIGIN_VERSION = 19
+
 /** From this version, the undo of an import also gives back what its steps took from others. */
 export const GIVE_BACK_VERSION = 18
 

@@ -78,6 +78,8 @@ export const reservationStatuses = new NameCodes('status of a reservation', [
   'cancelled',
 ])
 
+export const mentionKinds = new NameCodes('kind of mention', ['address', 'range'])
+
 export const alertKinds = new NameCodes('kind of alert', [
   'utilization',
   'expiry',

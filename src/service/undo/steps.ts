@@ -2,7 +2,14 @@
 // are not overwritten. An `Image` is an entity's fields as the history stores them.
 
 import { randomUUID } from 'node:crypto'
-import type { Change, Command, DetailChanges, Image, TransactionStep } from '../../ledger/index.js'
+import type {
+  Change,
+  Command,
+  DetailChanges,
+  Image,
+  MentionedAs,
+  TransactionStep,
+} from '../../ledger/index.js'
 import { because, becauseIt, type Why } from '../../lib/index.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
 import { reservationChanges, reservedHostChanges, undoNumberEdit, undoRangeEdit } from './edits.js'
@@ -158,12 +165,14 @@ function undoReservation(change: NetChange, context: UndoContext): readonly Undo
     return [{ command, frees: true }]
   }
   if (image?.kept) {
+    const mentionedAs = image.mentioned_as as MentionedAs | undefined
     const fields = { uid: randomUUID(), reason: String(reason), expiresMs: null }
     const command = {
       type: 'reservation.add',
       ...place,
       ...fields,
       keptBy: String(holder),
+      ...(mentionedAs && { mentionedAs }),
     } as const
     return [{ command, frees: false }]
   }

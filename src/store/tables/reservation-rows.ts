@@ -1,5 +1,5 @@
 // Reservation rows: active ones in one table, ended ones in another. A single address has a NULL prefix length, and a
-// reservation outside any network has network id 0. The column `discovered` is 2 for a kept address.
+// reservation outside any network has network id 0. The column `discovered` also marks import reservations.
 
 import {
   type AddressRange,
@@ -73,7 +73,8 @@ export const ACTIVE_FIELDS = RESERVATION_COLUMNS.split(',').length
 export const NO_NETWORK = 0
 
 const DISCOVERED = 1
-const KEPT = 2
+/** The values of `discovered` for an import reservation, by how its address was mentioned. */
+const KEPT = { unknown: 2, address: 3, range: 4 } as const
 
 const detailsCodec = new RecordCodec(ReservationDetails)
 
@@ -251,7 +252,9 @@ export function activeReservationFromRow(raw: ActiveReservationRow): Reservation
     revision: raw[11],
     details: raw[13] === null ? null : detailsCodec.fromRow(JSON.parse(raw[13])),
     discovered: raw[14] === DISCOVERED,
-    ...(raw[14] === KEPT && { isKept: true }),
+    ...(raw[14] >= KEPT.unknown && { isKept: true }),
+    ...(raw[14] === KEPT.address && { mentionedAs: 'address' }),
+    ...(raw[14] === KEPT.range && { mentionedAs: 'range' }),
   }
 }
 
@@ -286,7 +289,9 @@ function activeToRaw(reservation: Reservation): ActiveReservationRow {
     revision,
     prefixLength,
     details,
-    reservation.isKept ? KEPT : Number(reservation.discovered),
+    reservation.isKept
+      ? KEPT[reservation.mentionedAs ?? 'unknown']
+      : Number(reservation.discovered),
   ]
 }
 

@@ -7,11 +7,15 @@ import { type AddressRange, usableRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
-import type { Reservation } from './reservation.js'
+import type { MentionedAs, Reservation } from './reservation.js'
 import { endReservationAsCancelled, reserve } from './reservation-life.js'
 
 /** A network with so many reservations gets no more kept ones, as one command must be able to end them all. */
 export const KEPT_PER_NETWORK_MAX = 3000
+
+type KeptFacts = Pick<Reservation, 'holder' | 'reason' | 'discovered'> & {
+  readonly mentionedAs?: MentionedAs | undefined
+}
 
 export const isKept = (reservation: Reservation): boolean => reservation.isKept === true
 
@@ -59,7 +63,7 @@ export function keep(
   context: CommandContext,
   node: NetworkNode,
   address: bigint,
-  { holder, reason, discovered }: Pick<Reservation, 'holder' | 'reason' | 'discovered'>,
+  { holder, reason, discovered, mentionedAs }: KeptFacts,
 ): Reservation | Refused | null {
   if (!isFreeForHost(node, address)) return null
   const { network } = node
@@ -69,7 +73,7 @@ export function keep(
   }
   const { vrfId, family } = network
   const cidr = { family, first: address, prefixLength: addressBits(family) }
-  const kind = discovered ? { discovered } : { isKept: true }
+  const kind = discovered ? { discovered } : { isKept: true, ...(mentionedAs && { mentionedAs }) }
   const facts = { uid: uidFromHistory(context), reason, expiresMs: null, ...kind }
   const origin = { actor: holder, clientAddress: null, userAgent: null }
   return reserve(context, { node, vrfId, cidr }, facts, origin)

@@ -13,7 +13,7 @@ import { Reservation } from './reservation.js'
 
 /** The client-supplied fields. */
 export type ReservationFacts = Pick<Reservation, 'uid' | 'reason' | 'expiresMs'> &
-  Partial<Pick<Reservation, 'details' | 'discovered' | 'isKept'>>
+  Partial<Pick<Reservation, 'details' | 'discovered' | 'isKept' | 'mentionedAs'>>
 
 /** A reservation's final status, with the allocation or network it was converted to, or why it was cancelled. */
 export type ReservationEnding = Partial<
@@ -29,7 +29,15 @@ const ADDRESSES_PER_PAGE = 1000
 export function reserve(
   context: CommandContext,
   place: { readonly node: NetworkNode | null; readonly vrfId: number; readonly cidr: Cidr },
-  { uid, reason, expiresMs, details = null, discovered = false, isKept }: ReservationFacts,
+  {
+    uid,
+    reason,
+    expiresMs,
+    details = null,
+    discovered = false,
+    isKept,
+    mentionedAs,
+  }: ReservationFacts,
   holder: Origin = context.origin,
 ): Reservation {
   const { rows, timeMs, revision } = context
@@ -57,6 +65,7 @@ export function reserve(
     details,
     discovered,
     ...(isKept && { isKept }),
+    ...(mentionedAs && { mentionedAs }),
   }
   rows.insertReservation(reservation)
   context.state.holdings.reservationChanged(null, reservation)

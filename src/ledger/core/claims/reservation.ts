@@ -17,7 +17,7 @@ import {
   time,
 } from '../../records/field.js'
 import type { NameOf } from '../../records/name-codes.js'
-import { families, reservationStatuses } from '../../records/names.js'
+import { families, mentionKinds, reservationStatuses } from '../../records/names.js'
 import { part, type RecordOf, record } from '../../records/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -25,6 +25,9 @@ import { addressBits } from '../../space/address/family.js'
 import { type Cidr, isSingleAddress } from '../../space/address/range.js'
 
 export type ReservationStatus = NameOf<typeof reservationStatuses>
+
+/** Whether an imported file mentions an address on its own, or as part of a range. */
+export type MentionedAs = NameOf<typeof mentionKinds>
 
 /** What the allocation gets when the reservation is allocated. */
 export const ReservationDetails = record({
@@ -95,5 +98,7 @@ export const Reservation = record({
   ),
   /** Made because an imported file mentions the address; see kept.ts. Absent unless true. */
   isKept: optional(historyAs('kept', flag, isKept => isKept || undefined)),
+  /** Only with `isKept`. Absent if the reservation was made before `MENTION_ORIGIN_VERSION`. */
+  mentionedAs: optional(oneOf(mentionKinds)),
 })
 export type Reservation = RecordOf<typeof Reservation>

@@ -23,7 +23,8 @@ export function keepMentioned(context: CommandContext, step: KeepStep, uid: stri
   const vrf = context.vrfs.named(step.vrf)
   const node = vrf && nodeAtAddress(context.space, vrf.id, address)
   if (node === null || isInDhcpRange(node, address.value)) return done()
-  const facts = { holder: keeperOf(uid), reason: step.reason, discovered: false }
+  const { reason, mentionedAs } = step
+  const facts = { holder: keeperOf(uid), reason, mentionedAs, discovered: false }
   const reservation = keep(context, node, address.value, facts)
   if (reservation === null) return done()
   return isFailure(reservation) ? reservation : answer({ type: 'reservation', reservation })

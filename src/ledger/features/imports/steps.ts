@@ -1,6 +1,7 @@
 // An import's steps, one per row that changes something, and the records needed to undo them.
 
 import type { AllocationFacts } from '../../core/allocation-facts.js'
+import type { MentionedAs } from '../../core/claims/reservation.js'
 import type { Command } from '../../core/commands.js'
 import type { Refusal } from '../../core/outcomes.js'
 import type { RegionFacet } from '../../core/region-facts.js'
@@ -14,6 +15,7 @@ import {
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
   KEPT_VERSION,
+  MENTION_ORIGIN_VERSION,
   MODEL_VERSION,
   NAME_SOURCE_VERSION,
   PROMISE_VERSION,
@@ -84,6 +86,7 @@ export type KeepStep = {
   readonly vrf: string
   readonly ip: string
   readonly reason: string
+  readonly mentionedAs?: MentionedAs
 }
 /** The network's VLAN, which an earlier step may have made. If it is not there, the network gets only its number. */
 export type VlanLink = { readonly vlan?: { readonly pool: string; readonly number: number } }
@@ -148,7 +151,8 @@ export type PlainStep =
 
 /** The command version that the step needs beyond that of imports; 1 if it needs none. */
 export function importStepVersion(step: ImportCommand): number {
-  if (step.type === 'address.keep') return KEPT_VERSION
+  if (step.type === 'address.keep')
+    return step.mentionedAs === undefined ? KEPT_VERSION : MENTION_ORIGIN_VERSION
   if (step.type === 'scope.place' || 'isCopyTarget' in step) return COPY_VERSION
   if ('aroundNetworks' in step) return GIVE_BACK_VERSION
   if (step.type === 'allocation.release' || factsOf(step)?.nameFrom !== undefined)

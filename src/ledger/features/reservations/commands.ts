@@ -1,17 +1,24 @@
 // Commands for reservations, which set an address or CIDR aside so that only their holder can allocate it.
 import type { AllocationFacts } from '../../core/allocation-facts.js'
 import { type AnyCommandOf, byValue, command, since } from '../../records/command.js'
-import { HOLDER_VERSION, KEPT_VERSION, MODEL_VERSION } from '../../records/command-versions.js'
+import {
+  HOLDER_VERSION,
+  KEPT_VERSION,
+  MENTION_ORIGIN_VERSION,
+  MODEL_VERSION,
+} from '../../records/command-versions.js'
 import {
   count,
   customFieldChanges,
   field,
   maybe,
   number,
+  oneOf,
   optional,
   text,
   texts,
 } from '../../records/field.js'
+import { mentionKinds } from '../../records/names.js'
 import { changes, type ValueOf } from '../../records/record.js'
 import type { RegionFacts } from '../regions/commands.js'
 
@@ -66,6 +73,8 @@ export const reservationCommands = {
     details,
     /** For an undo: the address is kept again, in the name of that import. Does nothing if it is not free. */
     keptBy: since(KEPT_VERSION, optional(text)),
+    /** Only with `keptBy`. */
+    mentionedAs: since(MENTION_ORIGIN_VERSION, optional(oneOf(mentionKinds))),
   }).asStep(3),
   /** Cancels an address's reservation. Allowed for its holder and admins. */
   'reservation.drop': command(78, 7, 'release', {
