@@ -1,4 +1,4 @@
-// What the preview of a copy says beyond its rows.
+// What the preview of a copy says beyond its rows, and why its undo keeps the parts of a site together.
 
 export const copyTemplates = {
   'row-copy-of': 'from {source}',
@@ -12,10 +12,15 @@ export const copyTemplates = {
   'row-copy-devices': 'Copied without the MAC or name of their device: {list}.',
   'row-copy-no-vlans': 'Without a new site, the copies of these networks have no VLAN: {list}.',
   'row-copy-pool-exists': 'These VLAN pools exist, and their VLANs stay as they are: {list}.',
+  'row-copy-no-host':
+    'The copied DHCP settings name {ip} as a router or server, but no host will exist there. Used by: {list}.',
+  'row-copy-no-host-more': 'Further routers and servers at which no host will exist: {n}.',
   'row-copy-outside': 'Kept in DHCP settings, as they lie outside: {list}.',
   'row-copy-texts': 'An address in a text is shifted too: {list}.',
   'row-copy-bytes': 'Not shifted, though these bytes may hold an address of the source: {list}.',
   'row-copy-old-site': 'These texts still name the old site: {list}.',
   'row-copy-wires': 'The copies share no wire with these, which lie outside: {list}.',
   'row-copy-zones': 'These zones have the source, but no zone publishes the copy: {list}.',
+  'row-network-stays': 'it belongs to a network that stays',
+  'row-subnet-stays': 'it contains a subnet that stays',
 } as const

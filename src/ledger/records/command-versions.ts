@@ -135,6 +135,9 @@ export const DNS_UPDATE_VERSION = 18
 /** From this version, a filter with too many candidates to sort is searched in address order instead of refused. */
 export const WIDE_FILTER_VERSION = 19
 
+/** From this version, a network that the undo of an import cannot delete keeps its parent, VLAN, ranges and DHCP scope. */
+export const UNDO_DEPENDENTS_VERSION = 19
+
 /** From this version, a node can report more than 256 DHCP relays. */
 export const MANY_RELAYS_VERSION = 19
 
