@@ -5,6 +5,7 @@ import { Identities } from './core/access/identities.js'
 import { DeletionTable } from './core/claims/deletion-table.js'
 import type { LedgerState } from './core/command-context.js'
 import type { LedgerImage, LedgerRows } from './core/ports.js'
+import { ReferenceIndex } from './core/references/reference-index.js'
 import { Catalogue } from './features/catalogue/catalogue.js'
 import { withTagCounting } from './features/catalogue/load-tag-uses.js'
 import { TagUses } from './features/catalogue/tag-uses.js'
@@ -20,6 +21,8 @@ import { UndoList } from './space/undo-list.js'
 export function emptyState(rows: LedgerRows): LedgerState {
   const undo = new UndoList()
   const space = new AddressSpace(undo)
+  const references = new ReferenceIndex(undo)
+  space.scoped.observer = references
   return {
     cluster: null,
     vrfs: new VrfTable(undo),
@@ -29,6 +32,7 @@ export function emptyState(rows: LedgerRows): LedgerState {
     deletions: new DeletionTable(undo),
     countries: new CountryTable(),
     zones: new ZoneTable(undo),
+    references,
     undo,
     identities: new Identities(rows, undo),
     catalogue: new Catalogue(rows, undo),
@@ -54,5 +58,6 @@ export function* loadState(
   const tagCountingImage = withTagCounting(state.tagUses, image)
   yield* loadAddressSpace(state.space, tagCountingImage)
   yield* loadNumberSpaces(state.numbers, tagCountingImage)
+  yield* state.references.load(image.references())
   return state
 }

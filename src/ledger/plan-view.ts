@@ -28,6 +28,8 @@ import type { Allocation, Network, NumberClaim, NumberPool } from './core/entiti
 import type { Change } from './core/history/change.js'
 import { type HostsAt, hostsAt } from './core/names/hosts-at.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
+import { isChosenLast, unreferencedOf } from './core/references/chosen-last.js'
+import { type Reference, referencesTo } from './core/references/lookup.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import { firstThingIn } from './features/imports/import-copy.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
@@ -110,6 +112,36 @@ export class PlanView extends RangeView {
       this.#passedOver(place.node),
       place.range.first,
     )
+  }
+
+  /** The range's free addresses that are not chosen last, in address order. Valid until the next command. */
+  unreferencedInRange(id: number, from = 0n): Iterable<AddressRange> {
+    const place = this.state().space.ranges.get(id)
+    if (place === null) return []
+    const { node, range } = place
+    return unreferencedOf(momentOf(this.state(), this.rows), {
+      node,
+      bounds: { first: from > range.first ? from : range.first, last: range.last },
+      space: node.space,
+      from: first => this.freeInRange(id, first),
+    })
+  }
+
+  isChosenLast(vrfId: number, address: Address): boolean {
+    return isChosenLast(momentOf(this.state(), this.rows), vrfId, address)
+  }
+
+  /** Up to `limit` records and DHCP settings that refer to the address. */
+  referencesTo(
+    vrfId: number,
+    address: Address,
+    limit: number,
+    isShown: (reference: Reference) => boolean = () => true,
+  ): Reference[] {
+    const found: Reference[] = []
+    for (const reference of referencesTo({ state: this.state(), rows: this.rows }, vrfId, address))
+      if (isShown(reference) && found.push(reference) >= limit) break
+    return found
   }
 
   #passedOver(node: NetworkNode): readonly AddressRange[] {

@@ -12,6 +12,7 @@ import {
   type StoredIdentities,
 } from '../ledger/index.js'
 import { readClaims } from './image-claims.js'
+import { readReferences } from './image-references.js'
 import type { Database } from './open.js'
 import { RecordReader } from './records/record-table.js'
 import { type StoredTable, storedTables } from './records/stored-tables.js'
@@ -82,6 +83,7 @@ function readRest(db: Database): Omit<LedgerImage, 'networks' | 'ranges'> {
     numberPools: readAll(db, storedTables.numberPools),
     deletions: readDeletions(db),
     reservations: () => readReservations(db),
+    references: () => readReferences(db),
     claims: () => readClaims(db),
     numberClaims: () => readNumberClaims(db),
     endedClaims: (networkId, sinceRevision) => readEndedClaims(db, networkId, sinceRevision),

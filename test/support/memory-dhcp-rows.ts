@@ -22,6 +22,10 @@ export function memoryDhcpRows(
   all: () => Iterable<Allocation>,
 ): DhcpRows {
   const live = (id: number) => claimsOf(id).filter(({ status }) => status === 'allocated')
+  const naming = (ip: string) =>
+    Array.from(all()).filter(
+      claim => claim.status === 'allocated' && serversOf(hostSettingsOf(claim)).includes(ip),
+    )
   return {
     withMac: (id, mac, limit) =>
       live(id)
@@ -34,12 +38,12 @@ export function memoryDhcpRows(
         .sort((a, b) => a.id - b.id)
         .slice(0, limit),
     indexHost: () => {},
-    networksNaming: ip =>
-      Array.from(all())
-        .filter(
-          claim => claim.status === 'allocated' && serversOf(hostSettingsOf(claim)).includes(ip),
-        )
-        .map(({ networkId }) => networkId),
+    networksNaming: ip => naming(ip).map(({ networkId }) => networkId),
+    hostIdsNaming: (ip, limit) =>
+      naming(ip)
+        .sort((a, b) => a.networkId - b.networkId || a.id - b.id)
+        .slice(0, limit)
+        .map(({ id }) => id),
     namedServers: (prefix, limit) => {
       const hosts = Array.from(all()).filter(({ status }) => status === 'allocated')
       const named = new Set(hosts.flatMap(host => serversOf(hostSettingsOf(host))))

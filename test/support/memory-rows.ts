@@ -27,6 +27,7 @@ import { MemoryImportRows } from './memory-import-rows.js'
 import { MemoryJobRows } from './memory-job-rows.js'
 import { memoryNameRows } from './memory-name-rows.js'
 import { MemoryPersonalRows } from './memory-personal-rows.js'
+import { storedReferences } from './memory-references.js'
 import { MemoryRegionRows } from './memory-region-rows.js'
 import { MemoryReservationRows } from './memory-reservation-rows.js'
 import { memorySightingRows } from './memory-sighting-rows.js'
@@ -345,6 +346,8 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
       ranges: this.ranges.all(),
       zones: this.zones.all(),
       zoneKeys: this.zoneKeys.all(),
+      references: () =>
+        storedReferences(this.zones.all(), this.dnsRecords.all(), this.allocations()),
       sessions: [...sessions].map(sessionState),
       identity: this.identity(),
       catalogue: this.catalogue(),

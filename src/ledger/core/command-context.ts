@@ -30,6 +30,7 @@ import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
 import type { Namesakes } from './names/namesakes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
+import { indexRecord, indexZone, type ReferenceIndex } from './references/reference-index.js'
 import type { Taken } from './taken.js'
 import { WARNINGS_MAX, type Warning } from './warnings.js'
 
@@ -47,6 +48,7 @@ export type LedgerState = {
   readonly deletions: DeletionTable
   readonly holdings: Holdings
   readonly zones: ZoneTable
+  readonly references: ReferenceIndex
   /** Rolls back what the steps changed in memory when a bulk or transaction is refused partway. */
   readonly undo: UndoList
 }
@@ -175,11 +177,13 @@ export class CommandContext {
     if (!willRollBack) this.rows.addChange(regionId === null ? change : { regionId, ...change })
     this.changeCount += 1
     if (entity === 'network') this.networkChanges.delete(revision)
+    else if (entity === 'record') indexRecord(this, change)
+    else if (entity === 'zone') indexZone(this, change)
     this.state.tagUses.changed(entity, before, after)
     indexHolders(this.rows.holders, change)
     for (const name of INDEXED_HOST_FIELDS)
       if (before?.[name] || after?.[name]) {
-        indexHost(this.rows.dhcp, change)
+        indexHost(this, change)
         break
       }
   }

@@ -43,6 +43,7 @@ import type {
 } from './entities.js'
 import type { Change } from './history/change.js'
 import type { Outcome } from './outcomes.js'
+import type { StoredReference } from './references/reference-index.js'
 
 export type ClusterIdentity = {
   readonly clusterId: number
@@ -240,6 +241,8 @@ export interface LedgerImage {
   readonly ranges: readonly Range[]
   readonly zones: readonly Zone[]
   readonly zoneKeys: readonly ZoneKey[]
+  /** One item for each A or AAAA record, and for each address in the DHCP settings of a live host. */
+  references(): Iterable<StoredReference>
   readonly sessions: readonly SessionState[]
   /** Users, tokens and signing keys. */
   readonly identity: StoredIdentities

@@ -135,6 +135,9 @@ export const DNS_UPDATE_VERSION = 18
 /** From this version, a filter with too many candidates to sort is searched in address order instead of refused. */
 export const WIDE_FILTER_VERSION = 19
 
+/** From this version, an address that a DNS record or a DHCP setting refers to is chosen last. */
+export const REFERENCE_VERSION = 19
+
 /** From this version, a network that the undo of an import cannot delete keeps its parent, VLAN, ranges and DHCP scope. */
 export const UNDO_DEPENDENTS_VERSION = 19
 

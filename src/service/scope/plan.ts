@@ -10,6 +10,7 @@ import {
   networkRange,
   type Occupant,
   type Range,
+  type Reference,
   type SharedWire,
   wirePlaceOf,
 } from '../../ledger/index.js'
@@ -71,6 +72,8 @@ export function scopedPlan(sight: Sight): PlanReads {
     rangeFullness: id => rangeIfShown(plan.range(id)) && plan.rangeFullness(id),
     freeInRange: (id, from) => (rangeIfShown(plan.range(id)) ? plan.freeInRange(id, from) : []),
     offeredInRange: id => (rangeIfShown(plan.range(id)) ? plan.offeredInRange(id) : []),
+    referencesTo: (vrfId, address, limit, isWanted = () => true) =>
+      plan.referencesTo(vrfId, address, limit, one => showsReference(sight, one) && isWanted(one)),
     leasesOutsideRanges: ifShown(sight, plan.leasesOutsideRanges.bind(plan), 0),
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),
@@ -117,6 +120,8 @@ export function scopedPlan(sight: Sight): PlanReads {
     // Only the DHCP and DNS servers ask.
     claimsOfClient: closed(sight),
     isServerOfHost: closed(sight),
+    isChosenLast: closed(sight),
+    unreferencedInRange: closed(sight),
     isKnownMac: closed(sight),
     hostsAt: closed(sight),
     takenOver: closed(sight),
@@ -127,6 +132,12 @@ export function scopedPlan(sight: Sight): PlanReads {
     effectsOf: closed(sight),
     subnetRefusal: closed(sight),
   }
+}
+
+function showsReference(sight: Sight, reference: Reference): boolean {
+  if (reference.kind === 'record') return sight.showsZone(reference.record.zoneId)
+  if (reference.kind === 'scope') return sight.showsNetwork(reference.network)
+  return sight.showsContent(reference.host)
 }
 
 /** A sighting is shown with the innermost network around it. */

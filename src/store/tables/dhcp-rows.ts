@@ -46,6 +46,7 @@ export class SqliteDhcpRows implements DhcpRows {
   readonly #otherMacs: Record<'add' | 'remove', Statement<[string, number, number]>>
   readonly #servers: Record<'add' | 'remove', Statement<[string, number, number]>>
   readonly #networksNaming: Statement<[string], number>
+  readonly #hostIdsNaming: Statement<[string, number], number>
   readonly #nextServer: Statement<[string], string>
   /** Spares each lease a look-up while no host has any. It is never reset, so it needs no rollback. */
   #mayHaveServers: boolean
@@ -78,6 +79,11 @@ export class SqliteDhcpRows implements DhcpRows {
     }
     this.#networksNaming = db
       .prepare<[string], number>('SELECT DISTINCT network_id FROM host_servers WHERE ip = ?')
+      .pluck()
+    this.#hostIdsNaming = db
+      .prepare<[string, number], number>(
+        'SELECT id FROM host_servers WHERE ip = ? ORDER BY network_id, id LIMIT ?',
+      )
       .pluck()
     this.#nextServer = db
       .prepare<[string], string>('SELECT ip FROM host_servers WHERE ip > ? ORDER BY ip LIMIT 1')
@@ -145,6 +151,10 @@ export class SqliteDhcpRows implements DhcpRows {
 
   networksNaming(ip: string): number[] {
     return this.#mayHaveServers ? this.#networksNaming.all(ip) : []
+  }
+
+  hostIdsNaming(ip: string, limit: number): number[] {
+    return this.#mayHaveServers ? this.#hostIdsNaming.all(ip, limit) : []
   }
 
   /** Jumps from one to the next, as thousands of hosts may name the same. */

@@ -1,8 +1,9 @@
 // What a static address may have beyond its MAC: DHCP settings of its own, and further MACs of the same device.
 
-import { type HostSettings, NO_ROUTER } from '../../../lib/index.js'
+import type { HostSettings } from '../../../lib/index.js'
 import type { CustomFields, Image } from '../../records/image.js'
 import type { AllocationDetails } from '../entities.js'
+import { serversIn } from '../references/servers.js'
 import { hostOfFields } from './dhcp-fields.js'
 
 export const OTHER_MACS_MAX = 7
@@ -24,15 +25,7 @@ export function hostSettingsOfImage(image: Image | null): HostSettings | null {
 
 /** The addresses of the routers and servers that the settings name. */
 export function serversOf(settings: HostSettings | null): string[] {
-  const { router, routes = [], dnsServers = [], ntpServers = [], boot } = settings ?? {}
-  const named = [
-    router,
-    ...routes.map(({ via }) => via),
-    ...dnsServers,
-    ...ntpServers,
-    boot?.server,
-  ]
-  return [...new Set(named)].flatMap(ip => (ip && ip !== NO_ROUTER ? ip : []))
+  return [...new Set(serversIn(settings ?? {}).map(({ ip }) => ip))]
 }
 
 /** All MACs of its device, the first one first. */

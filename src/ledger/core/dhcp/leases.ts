@@ -34,6 +34,8 @@ export interface DhcpRows {
   ): void
   /** The networks with a live allocation whose settings name that address as a router or server. */
   networksNaming(ip: string): number[]
+  /** The ids of those allocations, ordered by network and id. */
+  hostIdsNaming(ip: string, limit: number): number[]
   /** The addresses that are named so and begin with that text, in the order of their texts. */
   namedServers(prefix: string, limit: number): string[]
   /** Live allocations with that MAC, first or further, by network and id. */

@@ -27,6 +27,7 @@ export class FreeSpace {
   /** The address of offset 0. It is aligned to every block size in the range, so offsets are aligned like addresses. */
   readonly #origin: bigint
   #observer: FreeSpaceObserver | null = null
+  #releaseListeners: Set<(part: AddressRange) => void> | null = null
 
   /**
    * @param range any first <= last within 0..2^128-1; need not be aligned
@@ -123,6 +124,13 @@ export class FreeSpace {
     this.#observer = observer
   }
 
+  /** Calls the listener whenever addresses become free. @returns a function that removes the listener */
+  onRelease(listener: (part: AddressRange) => void): () => void {
+    this.#releaseListeners ??= new Set()
+    this.#releaseListeners.add(listener)
+    return () => this.#releaseListeners?.delete(listener)
+  }
+
   /** True when all of first..last is free; false when any of it is taken or outside the range. */
   isFree(first: bigint, last: bigint): boolean {
     assert(first <= last, 'a range has its ends in order')
@@ -180,6 +188,7 @@ export class FreeSpace {
     else tree.insert(merged)
     this.#freeCount += to - from + 1n
     this.#observer?.freed({ first, last }, this.#range(merged.first, merged.last))
+    this.#notifyReleased(first, last)
   }
 
   /** The free interval that contains the address; null when it is taken or outside the range. */
@@ -188,6 +197,16 @@ export class FreeSpace {
     const interval = this.#tree.atOrBefore(address - this.#origin)
     if (interval === null || interval.last < address - this.#origin) return null
     return this.#range(interval.first, interval.last)
+  }
+
+  /** The first free interval from that address on, clipped to it; null when there is none. */
+  intervalFrom(from: bigint): AddressRange | null {
+    if (from > this.range.last) return null
+    const start = (from < this.range.first ? this.range.first : from) - this.#origin
+    const around = this.#tree.atOrBefore(start)
+    if (around !== null && around.last >= start) return this.#range(start, around.last)
+    const next = this.#tree.lowestWithBlockAfter(0, start)
+    return next && this.#range(next.first, next.last)
   }
 
   /** Up to `limit` free intervals in order, starting at `from`. The first is clipped to `from`. */
@@ -209,6 +228,12 @@ export class FreeSpace {
     assert(this.#observer === null, 'an observed free space is not cleared')
     this.#tree = wholeTree(this.range, { width: this.#tree.width, origin: this.#origin })
     this.#freeCount = rangeSize(this.range)
+    this.#notifyReleased(this.range.first, this.range.last)
+  }
+
+  #notifyReleased(first: bigint, last: bigint): void {
+    if (this.#releaseListeners === null) return
+    for (const listener of this.#releaseListeners) listener({ first, last })
   }
 
   /** Converts offsets to addresses. */

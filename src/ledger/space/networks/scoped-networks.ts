@@ -1,7 +1,13 @@
 // The networks that have a DHCP scope.
 import type { NetworkNode } from './network-node.js'
 
+/** Is told when a scope is added or removed, also during a rollback. A changed scope is removed and added again. */
+export interface ScopeObserver {
+  countScope(node: NetworkNode, difference: 1 | -1): void
+}
+
 export class ScopedNetworks {
+  observer: ScopeObserver | null = null
   readonly #nodes = new Set<NetworkNode>()
   #list: readonly NetworkNode[] | null = null
 
@@ -13,11 +19,14 @@ export class ScopedNetworks {
 
   put(node: NetworkNode): void {
     if (node.network.dhcp === undefined) return
+    if (!this.#nodes.has(node)) this.observer?.countScope(node, 1)
     this.#nodes.add(node)
     this.#list = null
   }
 
   delete(node: NetworkNode): void {
-    if (this.#nodes.delete(node)) this.#list = null
+    if (!this.#nodes.delete(node)) return
+    this.observer?.countScope(node, -1)
+    this.#list = null
   }
 }
