@@ -106,6 +106,7 @@ const isDottedMask = (text: string) => text.startsWith('255.') && readMask(text,
 const isIpv6 = (text: string) => text.includes(':') && isAddress(text)
 const isMask = (text: string) => isDottedMask(text) || /^\/\d{1,3}$/.test(text)
 const isNetwork = (text: string) => readAddresses(text)[0]?.kind === 'network'
+const isVlan = (text: string) => readVlan(text).id !== null
 const isUnknownList = ({ use, values }: Candidate) => use === null && mostly(values, isAddress)
 const withUse = (all: readonly Candidate[], ...uses: ColumnUse[]) =>
   all.find(({ use }) => uses.includes(use as ColumnUse))
@@ -137,6 +138,14 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
       if (hasOther('network')) return 'hostname'
       // It only names what an unknown column beside it holds.
       return !hasOther('address', 'first') && all.some(isUnknownList) ? 'description' : use
+    case 'vlan': {
+      // "VLAN" holds the names if another column, such as "VLAN ID", holds the numbers.
+      const hasNumbers = (one: Candidate): boolean =>
+        one.use === 'vlan' && !isBareNumber(one.title) && mostly(one.values, isVlan)
+      if (mostly(values, isVlan) || !all.some(hasNumbers)) return use
+      const hasNames = mostly(values, text => /\p{L}/u.test(text))
+      return hasNames && !withUse(all, 'vlanName') ? 'vlanName' : null
+    }
     case 'interface':
       return mostly(values, text => /^vlan \d/i.test(text)) && !withUse(all, 'vlan') ? 'vlan' : use
     case 'mask':
@@ -213,7 +222,7 @@ function guessFromHint(
   const rivals = all.filter(one => one.use === hint && !isBareNumber(one.title))
   if (rivals.some(one => mostly(one.values, isIpv6) === mostly(values, isIpv6))) return null
   const fits = (text: string): boolean =>
-    hint === 'vlan' ? readVlan(text).id !== null : readAddresses(text)[0]?.kind === 'address'
+    hint === 'vlan' ? isVlan(text) : readAddresses(text)[0]?.kind === 'address'
   return mostly(values, fits) ? hint : null
 }
 

@@ -154,9 +154,12 @@ export class FileMentions {
 
   /** @param near an address with the same first three octets */
   #scanLastOctets(source: Source, text: string, near: string | null): void {
+    const rangeEnds = new Set(Array.from(stretchesIn(text), ({ last }) => last))
     for (const [, from = '', to] of near === null ? [] : text.matchAll(LAST_OCTETS)) {
       const first = withLastOctet(near ?? '', from)
       const last = to === undefined ? null : withLastOctet(near ?? '', to)
+      // In `10.0.0.2-.99`, the last octet is not a mention of a single address.
+      if (first !== null && last === null && rangeEnds.has(first)) continue
       if (first !== null && !this.#isFree(source, first))
         this.#add(source, first, last ?? undefined, text)
     }

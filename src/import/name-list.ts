@@ -9,7 +9,10 @@ export class NameList {
   readonly #names = new Set<string>()
   #hasMore = false
 
-  constructor(readonly code: CodeWith<'names'>) {}
+  constructor(
+    readonly code: CodeWith<'names'>,
+    readonly shorten: (name: string) => string = excerptOf,
+  ) {}
 
   add(name: string): void {
     if (this.#names.size < NAMES_MAX) this.#names.add(name)
@@ -18,7 +21,7 @@ export class NameList {
 
   /** One note, or none. */
   get notes(): Sentence[] {
-    const names = [...this.#names].map(excerptOf).join(', ')
+    const names = [...this.#names].map(this.shorten).join(', ')
     return names === ''
       ? []
       : [[clause(this.code, { names: this.#hasMore ? `${names} …` : names })]]

@@ -20,9 +20,9 @@ const CASES: { readonly [name: string]: readonly [file: string, kept: string] } 
     '1 2 254',
   ],
   'last octets in such a column': [lines('Subnet,VLAN,Core A', '10.1.0.0/24,41,.2'), '2'],
-  'a description, but not the networks of others': [
-    lines('IP,Description', '10.1.0.2/24,VRRP 10.1.0.1 and DNS 10.9.0.53'),
-    '1',
+  'a description, also about another existing network': [
+    lines('IP,Description', '10.1.0.2/24,VRRP 10.1.0.1 and DNS 10.9.0.53 or 10.8.0.53'),
+    '1 10.9.0.53',
   ],
   'a range in a text': [
     lines('Subnet,Description', '10.1.0.0/24,tills at 10.1.0.8-10 and 10.1.0.20 - 10.1.0.21'),

@@ -16,19 +16,25 @@ export async function readKept(
 ): Promise<readonly Api.KeptAddress[]> {
   if (!(count > 0)) return []
   if (!isHuman) return client.fetchAllPages(PATH, {}, { id })
-  return client.call({ method: 'GET', path: PATH, params: { id }, query: { limit: SHOWN_MAX } })
+  const request = { method: 'GET', path: PATH, params: { id } } as const
+  const first = await client.call({ ...request, query: { limit: SHOWN_MAX } })
+  // Only a server that reports ranges accepts `grouped`.
+  if (first.every(one => one.range === undefined)) return first
+  return client.call({ ...request, query: { limit: SHOWN_MAX, grouped: true } })
 }
 
 export function keptText(shown: Import, kept: readonly Api.KeptAddress[]): string {
   if (kept.length === 0) return ''
-  const nameOf = ({ ip, vrf }: Api.KeptAddress): string =>
-    vrf === 'default' ? ip : `${ip} (${vrf})`
+  const nameOf = ({ ip, vrf, range, count = 1 }: Api.KeptAddress): string => {
+    const name = count > 1 ? `${count} addresses in ${range}` : ip
+    return vrf === 'default' ? name : `${name} (${vrf})`
+  }
   const width = kept.reduce((widest, one) => Math.max(widest, nameOf(one).length), 0)
   const lines = kept.map(one => {
     const place = [one.sheet, `line ${one.row}`, one.column].filter(Boolean).join(', ')
     return `  ${nameOf(one).padEnd(width)}  ${place}: ${one.text}`
   })
-  const hiddenCount = shown.kept_addresses - kept.length
+  const hiddenCount = kept.reduce((rest, { count = 1 }) => rest - count, shown.kept_addresses)
   if (hiddenCount > 0) lines.push(`  … and ${hiddenCount} more; -o json shows all.`)
   return [
     'Import reservations (addresses that the file mentions but does not allocate):',

@@ -7,6 +7,10 @@ export const noteTemplates = {
   'row-too-many-mentions':
     'The file mentions more than {max} addresses that it does not allocate. The rest stay free.',
   'row-networks-mentioned': 'Networks that are not made, as they stand only in a text: {names}.',
+  'row-ranges-mentioned':
+    'Ranges that the file mentions, but that the import does not protect: {names}. If one is in use, create a range for it.',
+  'row-end-columns':
+    'Columns that contain only the first or last usable address of each network: {names}. If no device uses these addresses, skip the column (--column HEADER=none), or free the import reservations afterwards (--free).',
   'row-cells-left-out': 'Columns with cells that are left out, as their rows say: {names}.',
   'row-titles-left-out': 'Rows above a table with cells that are left out: {names}.',
   'row-fields-left-out': 'Fields that are left out: {names}.',

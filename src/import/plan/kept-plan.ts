@@ -5,6 +5,7 @@ import {
   type ImportCommand,
   type ImportStep,
   KEPT_VERSION,
+  MENTION_ORIGIN_VERSION,
   parseAddress,
   stepText,
 } from '../../ledger/index.js'
@@ -12,7 +13,7 @@ import { type Clause, clause, type Sentence } from '../clauses/clause.js'
 import { excerptOf } from '../fitting.js'
 import { MENTIONED_RANGE_MAX, OTHER_ROWS_MAX } from '../limits.js'
 import { isOfDhcp } from '../mentioned.js'
-import type { KeptAddress } from './mentions.js'
+import { type KeptAddress, yieldsToRanges } from './mentions.js'
 import type { PlanParts } from './plan-parts.js'
 import type { PlanRequest, Rehearsing } from './rehearsed-plan.js'
 import type { ShownRow } from './shown-rows.js'
@@ -29,14 +30,22 @@ export function* planKept(
   parts: PlanParts,
   candidates: readonly KeptAddress[],
 ): Rehearsing<KeptPlan> {
-  const all = candidates.slice(0, OTHER_ROWS_MAX)
+  const own = candidates.filter(one => !one.isElsewhere)
+  const all = own.concat(candidates.filter(one => one.isElsewhere)).slice(0, OTHER_ROWS_MAX)
   if (all.length === 0) return { kept: [], notes: [] }
   if (request.version < KEPT_VERSION)
     return { kept: [], notes: stayFree(all, clause('row-needs-upgrade')) }
+  const hasOrigins = request.version >= MENTION_ORIGIN_VERSION
   const stepOf = (one: KeptAddress, at: number): ImportStep => ({
     // Beyond the file's rows, so that no row gets its outcome.
     row: parts.rowRoom + at,
-    command: { type: 'address.keep', vrf: one.vrf, ip: one.ip, reason: reasonOf(request, one) },
+    command: {
+      type: 'address.keep',
+      vrf: one.vrf,
+      ip: one.ip,
+      reason: reasonOf(request, one),
+      ...(hasOrigins && { mentionedAs: yieldsToRanges(one) ? 'range' : 'address' }),
+    },
   })
   if (!parts.hadSteps) yield { type: 'begin', parts }
   const steps = all.map(stepOf)
@@ -72,7 +81,15 @@ export function addressesOfRefused(
   const length = Math.min(Number(last.value - first.value) + 1, MENTIONED_RANGE_MAX)
   return Array.from({ length }, (_, at) => {
     const ip = formatAddress(first.family, first.value + BigInt(at))
-    return { row, sheet, column: null, text, vrf: command.vrf, ip }
+    return {
+      row,
+      sheet,
+      column: null,
+      text,
+      vrf: command.vrf,
+      ip,
+      ...(length > 1 && { range: value }),
+    }
   })
 }
 

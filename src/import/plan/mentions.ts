@@ -1,9 +1,10 @@
 // Decides which of the addresses that a file mentions could still be handed out after its import, and names the networks
-// that stand only in its texts.
+// and ranges that stand only in its texts.
 import {
   type Address,
   type AddressRange,
   formatAddress,
+  type HostCidr,
   isDhcpField,
   parseAddress,
   rangeContains,
@@ -17,20 +18,43 @@ import { isOfDhcp, type Mentioned, stretchesIn } from '../mentioned.js'
 import { NameList } from '../name-list.js'
 import type { AddressItem, Item, ItemRow, Place } from '../rows.js'
 import type { AddressPlanner } from './addresses.js'
+import { EndColumns } from './end-columns.js'
 import { nearlyFills } from './ranges.js'
 import type { PlannedRow } from './types.js'
 
 /** An address to keep, with the cell or line that mentions it. */
 export type KeptAddress = Place &
-  Pick<Mentioned, 'column' | 'text'> & { readonly vrf: string; readonly ip: string }
+  Pick<Mentioned, 'column' | 'text'> & {
+    readonly vrf: string
+    readonly ip: string
+    /** The mentioned range that the address is part of, as `FIRST-LAST`. */
+    readonly range?: string
+    /** It comes from a zone, which may name every address of a future DHCP pool. */
+    readonly isFromZone?: true
+    /** It lies in an existing network in which the file has no row. */
+    readonly isElsewhere?: true
+  }
 
-/** `isRefused`: the planner has seen a row for it, and has allocated nothing. */
-type Candidate = Mentioned & { readonly vrf?: string; readonly isRefused?: true }
+type Candidate = Mentioned &
+  Pick<KeptAddress, 'range' | 'isFromZone' | 'isElsewhere'> & {
+    readonly vrf?: string
+    /** The planner has seen a row for it, and has allocated nothing. */
+    readonly isRefused?: true
+    /** It comes from an export or a copy, which must not change the networks that its texts refer to. */
+    readonly isExported?: true
+  }
+
+/** Whether a later range or DHCP pool may take the address. */
+export function yieldsToRanges(one: Pick<KeptAddress, 'range' | 'isFromZone'>): boolean {
+  return one.range !== undefined || one.isFromZone === true
+}
 
 export class Mentions {
   /** From the rows' own texts and verdicts. Their VRF is known. */
   readonly #ofRows = new Map<string, Candidate>()
   readonly #networks = new NameList('row-networks-mentioned')
+  readonly #ranges = new NameList('row-ranges-mentioned', range => range)
+  readonly #endColumns = new EndColumns()
   /** The VRF of the lines that the reader found something in, once a row of theirs has one. */
   readonly #vrfOfLine = new Map<string, string | null>()
   readonly #kept = new Map<string, KeptAddress>()
@@ -59,7 +83,7 @@ export class Mentions {
       hasOwnRow ||= takesAddresses
       isNew ||= row.step !== null
       if (mayBeKept && takesAddresses && (row.result === 'refused' || row.result === 'left-out'))
-        this.#addOfRow(refusedRow(vrf, row))
+        this.#addOfRow({ ...refusedRow(vrf, row), ...sourceOf(item) })
       yield row
     }
     if (!mayBeKept) return
@@ -79,31 +103,37 @@ export class Mentions {
 
   /** After the last row. @param defaultVrf that of the rows without one @returns in the order of the file's sheets */
   *finish(defaultVrf: string): Generator<null, KeptAddress[]> {
-    for (const one of [...this.read, ...this.#ofRows.values()] as Candidate[]) {
+    const candidates: Candidate[] = [...this.read, ...this.#ofRows.values()]
+    for (const one of candidates) {
       const first = parseAddress(one.first)
       if (first === null) continue
-      for (const vrf of this.#vrfsOf(one, first, defaultVrf))
-        for (const value of this.#valuesOf(vrf, one, first)) {
-          this.#consider(vrf, { family: first.family, value }, one)
-          yield null
-        }
+      for (const vrf of this.#vrfsOf(one, first, defaultVrf)) yield* this.#protect(vrf, one, first)
+      yield null
+    }
+    // Other networks come last, so that they cannot use up the limit before the file's own.
+    for (const one of candidates) {
+      const first = parseAddress(one.first)
+      if (first === null || one.isExported || one.isFromZone) continue
+      const vrf = this.#otherVrfOf(one, first, defaultVrf)
+      if (vrf !== null) yield* this.#protect(vrf, { ...one, isElsewhere: true }, first)
       yield null
     }
     return [...this.#kept.values()]
   }
 
   get notes(): Sentence[] {
-    return this.#networks.notes
+    return [...this.#networks.notes, ...this.#ranges.notes, ...this.#endColumns.notes]
   }
 
   #addText({ row, sheet, item }: ItemRow, vrf: string, text: string): void {
     const { networks, state } = this.addresses
     const mentions = [...addressesIn(text)]
     if (mentions.length === 0) return
+    const source = { row, sheet, vrf, column: null, ...sourceOf(item) }
     for (const { at: _, ...stretch } of stretchesIn(text)) {
       const address = parseAddress(stretch.first)
       if (address !== null && (stretch.last !== undefined || this.addresses.isFree(vrf, address)))
-        this.#addOfRow({ row, sheet, vrf, ...stretch, column: null, text: excerptOf(text) })
+        this.#addOfRow({ ...source, ...stretch, text: excerptOf(text) })
     }
     for (const mention of 'own' in item ? [] : mentions) {
       const cidr = NEVER_INVENTORY.test(mention.ip) ? null : networkOfMention(mention)
@@ -127,17 +157,49 @@ export class Mentions {
     return vrfs.size === 0 && one.hasRow ? [defaultVrf] : vrfs
   }
 
-  /** Of a long range, only the ends. None of one that stands for its whole network. */
-  #valuesOf(vrf: string, one: Candidate, first: Address): bigint[] {
+  /** The VRF to look in if the address lies in none of the file's networks there; otherwise null. */
+  #otherVrfOf(one: Candidate, address: Address, defaultVrf: string): string | null {
+    const covered = [...this.#vrfsOf(one, address, defaultVrf)]
+    const ofLine = one.vrf ?? this.#vrfOfLine.get(lineOf(one))
+    if (ofLine) return covered.includes(ofLine) ? null : ofLine
+    return covered.length === 0 ? defaultVrf : null
+  }
+
+  *#protect(vrf: string, one: Candidate, first: Address): Generator<null> {
+    const { family } = first
     const last = one.last === undefined ? null : parseAddress(one.last)
-    if (last === null) return [first.value]
-    if (last.family !== first.family) return [first.value]
-    const range = { first: first.value, last: last.value }
-    const network = this.addresses.networks.at(vrf, first)
-    if (network !== null && !one.isRefused && nearlyFills(range, network.cidr)) return []
-    const count = Number(last.value - first.value) + 1
-    if (count < 1 || count > MENTIONED_RANGE_MAX) return [first.value, last.value]
-    return Array.from({ length: count }, (_, at) => first.value + BigInt(at))
+    const network = this.addresses.networks.at(vrf, first)?.cidr ?? null
+    if (last?.family === family && last.value > first.value) {
+      const from = { ...one, range: `${one.first}-${one.last}` }
+      for (const value of this.#valuesOf(from, { first: first.value, last: last.value }, network)) {
+        this.#consider(vrf, { family, value }, from)
+        yield null
+      }
+    } else {
+      this.#consider(vrf, first, one)
+      // Two addresses in descending order are not a range.
+      if (last?.family === family) this.#consider(vrf, last, one)
+    }
+    const isKept = this.#kept.get(`${vrf} ${one.first}`)?.column === one.column
+    if (network !== null) this.#endColumns.add(one, first.value, usableRange(network), isKept)
+  }
+
+  /** The addresses of a range to reserve. A range that is not reserved in full is named in a note. */
+  #valuesOf(
+    one: Candidate & { readonly range: string },
+    range: AddressRange,
+    network: HostCidr | null,
+  ): bigint[] {
+    if (network === null && one.isElsewhere) return []
+    const fillsNetwork = network !== null && !one.isRefused && nearlyFills(range, network)
+    // Such a range only describes the network.
+    if (fillsNetwork && rangeContains(range, usableRange(network))) return []
+    const count = Number(range.last - range.first) + 1
+    const isOnlyNamed = fillsNetwork || one.isElsewhere
+    if (!isOnlyNamed && count <= MENTIONED_RANGE_MAX)
+      return Array.from({ length: count }, (_, at) => range.first + BigInt(at))
+    this.#ranges.add(one.range)
+    return isOnlyNamed ? [] : [range.first, range.last]
   }
 
   #consider(vrf: string, address: Address, from: Candidate): void {
@@ -146,10 +208,18 @@ export class Mentions {
     const isFree = from.isRefused
       ? this.#staysFree(vrf, address)
       : this.addresses.isFree(vrf, address)
-    if (!isFree || this.#kept.has(key) || this.addresses.state.isUnheld(vrf, address)) return
-    const { row, sheet, column, text } = from
-    if (this.#kept.size >= OTHER_ROWS_MAX) this.isCut = true
-    else this.#kept.set(key, { row, sheet, column, text, vrf, ip })
+    const earlier = this.#kept.get(key)
+    // A mention of the address alone replaces one in a range, as it protects the address for longer.
+    const addsNothing = earlier !== undefined && (!yieldsToRanges(earlier) || yieldsToRanges(from))
+    if (!isFree || addsNothing || this.addresses.state.isUnheld(vrf, address)) return
+    const { row, sheet, column, text, range, isFromZone, isElsewhere } = from
+    const origin = {
+      ...(range && { range }),
+      ...(isFromZone && { isFromZone }),
+      ...(isElsewhere && { isElsewhere }),
+    }
+    if (earlier === undefined && this.#kept.size >= OTHER_ROWS_MAX) this.isCut = true
+    else this.#kept.set(key, { row, sheet, column, text, vrf, ip, ...origin })
   }
 
   /** As `isFree`, but for an address that has a row. The rehearsal finds what other rows take of a range. */
@@ -167,6 +237,11 @@ export class Mentions {
 }
 
 const lineOf = ({ sheet, row }: Place): string => `${row} ${sheet}`
+
+function sourceOf(item: Item): Pick<Candidate, 'isFromZone' | 'isExported'> {
+  if ('own' in item) return { isExported: true }
+  return item.type === 'address' && item.dns !== undefined ? { isFromZone: true } : {}
+}
 
 function refusedRow(vrf: string, { row, sheet, value, cells }: PlannedRow): Candidate {
   const [first = '', last] = value.split('-')

@@ -8,6 +8,8 @@ import {
   clause,
   english,
   type FileColumn,
+  groupKept,
+  type KeptGroup,
   type PlanOptions,
   type PlanParts,
   type PlanRequest,
@@ -26,6 +28,7 @@ import {
 } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
+import { visitInSlices } from '../time-slicer.js'
 import { requireDiskRoom } from './disk-room.js'
 import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
 import { appendList, type StoredList } from './stored-list.js'
@@ -63,6 +66,8 @@ export type ImportMetadata = {
   readonly dhcp?: StoredDhcp
   /** Of `KeptAddress`. Absent if it keeps none. */
   readonly kept?: StoredList
+  /** Of `KeptGroup`. Absent if no range has several of the addresses, and in an import of an earlier release. */
+  readonly keptGroups?: StoredList
   /** Only for a copy: the places that must be empty. */
   readonly targets?: { readonly vrf: string; readonly cidrs: readonly string[] }
   /** Only if it was uploaded with an Idempotency-Key: the hashes of the key and of the plan. */
@@ -110,6 +115,10 @@ export async function planImport(
   const lossCount = dhcp ? plannedLossCount(dhcp) : 0
   if (lossCount > 0) notes.push([clause('row-left-behind', { n: lossCount })])
   const kept = planned.kept.length > 0 && (await appendList(uploader.access, parts, planned.kept))
+  const groups: KeptGroup[] = []
+  await visitInSlices(uploader.access, groupKept(planned.kept, groups), () => {})
+  const keptGroups =
+    groups.length < planned.kept.length && (await appendList(uploader.access, parts, groups))
   const about = {
     ...fileInfo,
     notes: notes.map(english),
@@ -118,6 +127,7 @@ export async function planImport(
     isRehearsed: whyNotRehearsed === null,
     ...(dhcp && { dhcp }),
     ...(kept && { kept }),
+    ...(keptGroups && { keptGroups }),
   }
   return storePlan(uploader, { name, about, parts }, key)
 }

@@ -1,6 +1,7 @@
 // The addresses that an import keeps from automatic choice, each with the cell that mentions it.
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
+import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { showError, showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
@@ -11,20 +12,26 @@ const SHOWN_MAX = 100
 /** A longer list would push the rows off the screen. */
 const OPEN_MAX = 20
 
+function nameOf({ ip, vrf, range, count = 1 }: Api.KeptAddress): string {
+  const name = count > 1 ? `${range} (${t('nAddresses', { n: count })})` : ip
+  return vrf === 'default' ? name : `${name} (${vrf})`
+}
+
 export function KeptAddresses({ importJob }: { readonly importJob: Import }): ReactNode {
   const { id, state, kept_addresses: count } = importJob
   const shown =
     useData(['import-kept', id], {
       path: '/api/v1/imports/{id}/kept-addresses',
       params: { id },
-      query: { limit: SHOWN_MAX },
+      query: { limit: SHOWN_MAX, grouped: true },
     }) ?? []
-  const lines = shown.map(({ ip, vrf, sheet, row, column, text }) => {
-    const address = vrf === 'default' ? ip : `${ip} (${vrf})`
-    const place = [sheet, `${t('line')} ${row}`, column].filter(Boolean).join(', ')
-    return `${address.padEnd(15)}  ${place}: ${text}`
+  const width = Math.max(0, ...shown.map(one => nameOf(one).length))
+  const lines = shown.map(one => {
+    const place = [one.sheet, `${t('line')} ${one.row}`, one.column].filter(Boolean).join(', ')
+    return `${nameOf(one).padEnd(width)}  ${place}: ${one.text}`
   })
-  if (count > SHOWN_MAX) lines.push(t('andMore', { n: count - SHOWN_MAX }))
+  const hiddenCount = shown.reduce((rest, one) => rest - (one.count ?? 1), count)
+  if (shown.length > 0 && hiddenCount > 0) lines.push(t('andMore', { n: hiddenCount }))
   const free = async (): Promise<void> => {
     const { freed, refused } = await call({
       method: 'POST',
@@ -36,7 +43,7 @@ export function KeptAddresses({ importJob }: { readonly importJob: Import }): Re
     else showError(`${summary} ${t('nKeptRefused', { n: refused })}`)
   }
   return (
-    <details className="unread" open={count <= OPEN_MAX}>
+    <details className="unread" open={(lines.length || count) <= OPEN_MAX}>
       <summary>{t('nKept', { n: count })}</summary>
       <pre>{lines.join('\n')}</pre>
       {state === 'applied' && <ActionButton work={free}>{t('freeKept')}</ActionButton>}

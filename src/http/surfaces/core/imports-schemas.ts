@@ -165,6 +165,18 @@ export const KeptAddress = Type.Object(
     sheet: optionalText,
     column: optionalText,
     text: Type.String({ description: 'The cell, or a part of the row or line.' }),
+    range: Type.Optional(
+      Type.String({
+        description: 'The mentioned range that it is part of.',
+        examples: ['10.0.0.1-10.0.0.9'],
+      }),
+    ),
+    count: Type.Optional(
+      Type.Integer({
+        description:
+          'With `grouped`, how many reserved addresses the entry stands for; 1 if absent.',
+      }),
+    ),
   },
   { title: 'KeptAddress', ...noExtraFields },
 )

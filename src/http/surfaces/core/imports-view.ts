@@ -3,7 +3,7 @@
 import {
   type Clause,
   clause,
-  type KeptAddress,
+  type KeptGroup,
   PART_ROWS,
   type Reason,
   type RowResult,
@@ -102,11 +102,14 @@ export class ImportView {
     for (const loss of this.#losses?.losses(afterId) ?? []) yield { id: ++id, loss }
   }
 
-  *keptAddresses(afterId: number): Generator<{ readonly id: number; readonly kept: KeptAddress }> {
+  *keptAddresses(
+    afterId: number,
+    isGrouped = false,
+  ): Generator<{ readonly id: number; readonly kept: KeptGroup }> {
     const { view } = this.access
-    const { kept: list } = this.about
+    const list = (isGrouped && this.about.keptGroups) || this.about.kept
     let id = afterId
-    for (const kept of list ? itemsOfList<KeptAddress>(view, this.stored.uid, list, afterId) : [])
+    for (const kept of list ? itemsOfList<KeptGroup>(view, this.stored.uid, list, afterId) : [])
       yield { id: ++id, kept }
   }
 

@@ -166,15 +166,22 @@ const listKeptAddresses = defineRoute({
   permission: 'read',
   scoped: true,
   reads: true,
-  query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
+  query: Type.Object({
+    ...pageParameters(PAGE_LIMIT_MAX),
+    grouped: Type.Optional(
+      Type.Boolean({
+        description: 'List only the first address of each mentioned range, with a `count`.',
+      }),
+    ),
+  }),
   answers: { 200: { description: 'Each with its cell.', schema: listOf(KeptAddress) } },
   handle: (call, { query }) => {
     const view = findImport(call)
     return answerList(call, query, {
-      page: ({ afterId, limit }) => takeFirst(view.keptAddresses(afterId), limit),
+      page: ({ afterId, limit }) => takeFirst(view.keptAddresses(afterId, query.grouped), limit),
       idOf: ({ id }) => id,
       render: ({ kept }) => writeKept(kept),
-      scan: () => inSlices(view.keptAddresses(0)),
+      scan: () => inSlices(view.keptAddresses(0, query.grouped)),
     })
   },
 })
