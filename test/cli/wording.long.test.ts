@@ -60,6 +60,15 @@ t.test('imports and copies are reworded only in tables', async t => {
   await run(`import --undo ${id}`, /not reverted: .*1 imported object could not be reverted/s, 1)
 })
 
+t.test('a mentioned range is one line, except in JSON', async t => {
+  const run = await start(t)
+  const file = join(temporaryDirectory(t), 'plan.csv')
+  writeFileSync(file, 'Subnet,Static,Core\n10.1.0.0/24,10.1.0.2-150,10.1.0.9\n')
+  const lines = /:\n {2}148 addresses in 10.1.0.2-10.1.0.150 .*\n {2}10.1.0.9 .*\nThey are/
+  await run(`import ${file} --dry-run`, lines)
+  await run(`import ${file} --dry-run --json`, '"10.1.0.149"')
+})
+
 t.test('a list with spaces is refused with a hint about commas', async t => {
   const run = await start(t)
   await run('zone add lab.example --networks 10.0.0.0/24 10.0.1.0/24', /too many.*commas/s, 2)
