@@ -1,5 +1,12 @@
 // What a DISCOVER is answered, and why. It changes nothing, so the server and `ipam dhcp explain` both ask here.
-import { type Allocation, dhcpOf, equipmentOf, hasMac, isDhcpLease } from '../ledger/index.js'
+import {
+  type Allocation,
+  DEFAULT_VRF_ID,
+  dhcpOf,
+  equipmentOf,
+  hasMac,
+  isDhcpLease,
+} from '../ledger/index.js'
 import type { Declines } from './declines.js'
 import { isInDoubt, isOnlyHint, isProbed, isUnsure } from './doubts.js'
 import {
@@ -42,7 +49,7 @@ export type Answered =
 /** The answer, or what must be done before asking again. */
 export type Step =
   | Answered
-  | { readonly type: 'probe'; readonly address: number }
+  | { readonly type: 'probe'; readonly address: number; readonly isLastResort: boolean }
   | { readonly type: 'end-lease'; readonly lease: Allocation }
 
 export const NOT_PROBED: Probed = { tried: [], passed: null }
@@ -69,6 +76,21 @@ export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed 
 export function passesOn({ reason }: Verdict): boolean {
   const { drop } = reasons[reason]
   return drop === 'no-address' || drop === 'denied'
+}
+
+/** Whether the step leads to the offer of a referenced address. The other scopes on the wire are asked before that. */
+export function usesLastResort(step: Step): boolean {
+  if (step.type === 'probe') return step.isLastResort
+  return step.type === 'new-offer' && step.verdict.reason === 'referenced'
+}
+
+/** Whether a DNS record or DHCP setting refers to the address, and the client neither asks for it nor had it last. */
+function isLastResort(exchange: Exchange, address: number): boolean {
+  return (
+    exchange.reads.plan.isChosenLast(DEFAULT_VRF_ID, { family: 4, value: BigInt(address) }) &&
+    address !== exchange.request.requested &&
+    !isFormerAddress(exchange, address)
+  )
 }
 
 /** Whether the client gets no answer if the address cannot be probed. */
@@ -140,7 +162,9 @@ function chooseKnown(
     if (!isFree(exchange, address) && !isInDoubt(exchange, address))
       return offerNew(exchange, address, 'former-address')
     // An older answer may have been this client's own.
-    if (!probes.isJustFound(exchange, address)) return { type: 'probe', address }
+    if (probes.isJustFound(exchange, address)) continue
+    const isSpare = address === spares.of(exchange)
+    return { type: 'probe', address, isLastResort: isSpare && isLastResort(exchange, address) }
   }
   return null
 }
@@ -181,15 +205,19 @@ function chooseFree(memory: Memory, exchange: Exchange, tried: readonly number[]
     key: client.key,
     requested,
     isBarred,
+    isLastResort: (address: number) => isLastResort(exchange, address),
     declined,
     salt: (declined[0] ?? 0) + tried.length,
   }
   const address = offers.choose(exchange, wish, nowMs)
   if (address === null) return { type: 'none-left', verdict: { reason: whyNone } }
-  if (!isProbing) return offerNew(exchange, address, 'free')
+  const isReferenced = isLastResort(exchange, address)
+  if (!isProbing) return offerNew(exchange, address, isReferenced ? 'referenced' : 'free')
   // In an unsure scope, the ledger does not know who had it last.
   const isFormer = isSure && isFormerAddress(exchange, address)
-  return isFormer ? offerNew(exchange, address, 'former-address') : { type: 'probe', address }
+  return isFormer
+    ? offerNew(exchange, address, 'former-address')
+    : { type: 'probe', address, isLastResort: isReferenced }
 }
 
 function offerOwn(exchange: Exchange, own: Allocation): Step {

@@ -8,6 +8,7 @@ import {
   NOT_PROBED,
   offerNew,
   passesOn,
+  usesLastResort,
 } from './decide-offer.js'
 import type { Declines } from './declines.js'
 import { isUnsure } from './doubts.js'
@@ -28,27 +29,40 @@ export type Parts = {
   readonly spares: Spares
 }
 
-/** @returns the first offer on the wire, or else why the first scope has none */
+/**
+ * A scope that has only referenced addresses left is asked again after all other scopes.
+ * @returns the first offer on the wire, or else why the first scope has none
+ */
 export async function answerDiscover(
   parts: Parts,
   exchanges: readonly Exchange[],
 ): Promise<Decided> {
   const [first, ...others] = inOrderOfOffer(exchanges) as [Exchange, ...Exchange[]]
-  const decided = { exchange: first, verdict: await offerIn(parts, first) }
-  for (const other of passesOn(decided.verdict) ? others : []) {
-    const exchange = other.ranges.length === 0 ? null : parts.commands.look(other)
-    const verdict = exchange && (await offerIn(parts, exchange))
-    if (exchange && verdict && !passesOn(verdict)) return { exchange, verdict }
+  const scopes = [first, ...others.filter(({ ranges }) => ranges.length > 0)]
+  const turns = scopes.map(scope => ({ scope, mayDefer: scopes.length > 1 }))
+  let refusal: Verdict = { reason: 'no-scope' }
+  for (const [index, { scope, mayDefer }] of turns.entries()) {
+    const exchange = index === 0 ? scope : parts.commands.look(scope)
+    if (exchange === null) continue
+    const verdict = await offerIn(parts, exchange, mayDefer)
+    if (verdict === 'deferred') turns.push({ scope, mayDefer: false })
+    else if (!passesOn(verdict)) return { exchange, verdict }
+    else if (scope === first) refusal = verdict
   }
-  return decided
+  return { exchange: first, verdict: refusal }
 }
 
-async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
+async function offerIn(
+  parts: Parts,
+  first: Exchange,
+  mayDefer: boolean,
+): Promise<Verdict | 'deferred'> {
   const { commands, declines, endings, offers, probes } = parts
   let exchange: Exchange | null = first
   let probed = NOT_PROBED
   for (let round = 0; exchange !== null; round++) {
     const step = decideOffer(parts, exchange, probed)
+    if (mayDefer && usesLastResort(step)) return 'deferred'
     // Also before a probe, so that those who ask meanwhile choose another.
     if ('address' in step) offers.put(exchange, exchange.client.key, step.address, exchange.nowMs)
     if (step.type === 'end-lease') {
@@ -62,7 +76,11 @@ async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
       const result = typeof checked === 'string' ? checked : await checked
       if (isNeeded && result === 'impossible') return { reason: 'unsure' }
       if (isUnsureNow && result === 'busy') return { reason: 'probes-busy' }
-      const reason = result === 'clear' ? 'probed' : 'unprobed'
+      const isUnprobed = result === 'busy' || result === 'impossible'
+      const usualReason = isUnprobed ? 'unprobed' : 'probed'
+      const reason = step.isLastResort ? 'referenced' : usualReason
+      // The warning takes the place of the reason by which `noted` counts unprobed offers.
+      if (isUnprobed && step.isLastResort) probes.countUnprobed(exchange)
       // Nothing has changed without a wait, and a flood must not read the ledger twice.
       if (checked === result && result !== 'in-use')
         return noted(parts, exchange, offerNew(exchange, address, reason))

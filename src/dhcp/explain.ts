@@ -45,8 +45,11 @@ export function explainOffer(
   const tried = inOrderOfOffer(
     exchangesIn(scopes, { request, arrival, wire, nowMs, senders: null }),
   ).map(exchange => ({ exchange, ...suppose(memory, exchange) }))
+  const answers = tried.filter(one => !passesOn(one.verdict))
   const { exchange, verdict, isProbedFirst } =
-    tried.find(one => !passesOn(one.verdict)) ?? (tried[0] as (typeof tried)[number])
+    answers.find(one => one.verdict.reason !== 'referenced') ??
+    answers[0] ??
+    (tried[0] as (typeof tried)[number])
   const { reason, reply, own = null } = verdict
   const address = reply?.yiaddr ?? null
   const range =
@@ -82,7 +85,8 @@ function suppose(
   const { address } = step
   if (!canProbe && mustBeProbed(memory, exchange, address))
     return { verdict: { reason: 'unsure' }, isProbedFirst: false }
-  const reason = isFree(exchange, address) ? 'free' : 'former-address'
+  const usualReason = isFree(exchange, address) ? 'free' : 'former-address'
+  const reason = step.isLastResort ? 'referenced' : usualReason
   return suppose(memory, exchange, {
     tried: [...probed.tried, address],
     passed: { address, reason },

@@ -15,6 +15,10 @@ const table = {
   free: { sentence: 'The address was free.' },
   probed: { sentence: 'The address was free, and no other device answered a probe of it.' },
   unprobed: { sentence: 'The address was free, but could not be probed.' },
+  referenced: {
+    sentence:
+      'Warning: a DNS record or DHCP setting refers to the address, but no other address is available for this client. Use ipam who to see what refers to it.',
+  },
   'still-used': { sentence: 'The client uses the address, whatever the backup or a scan said.' },
   informed: { sentence: 'The client asked only for settings.' },
   // NAKs

@@ -68,6 +68,7 @@ const NO_SCOPE: { exchange: null; verdict: Verdict } = {
   verdict: { reason: 'no-scope' },
 }
 const NO_PROBER: Prober = { canProbe: false, probe: async () => null, close: () => {} }
+const WARN_EVERY_MS = 60_000
 
 export class Responder {
   readonly #prober: Prober
@@ -76,6 +77,7 @@ export class Responder {
   readonly #selections = new Map<number, { readonly link: number; readonly giaddr: number }>()
   /** Cached until a selection changes, because a scrape reads the list once for every scope. */
   #selectionTexts: readonly string[] | null = null
+  #warnedMs = -Infinity
 
   constructor(private readonly dependencies: ResponderDependencies) {
     const { log, now, registry, prober = NO_PROBER } = dependencies
@@ -146,6 +148,7 @@ export class Responder {
       ...ruleNamesOf(exchange),
     }
     this.dependencies.decided?.(decision, arrival)
+    if (reason === 'referenced') this.#warnOfReferenced(decision)
     if (exchange === null || reply === undefined) return null
     return {
       type: reply.type,
@@ -153,6 +156,16 @@ export class Responder {
       yiaddr: reply.yiaddr ?? 0,
       ...destinationOf(exchange, reply.type),
     }
+  }
+
+  /** Any client can cause this warning, so it is rate-limited. The decisions list every such offer. */
+  #warnOfReferenced({ timeMs, ip, mac }: DhcpDecision): void {
+    if (timeMs - this.#warnedMs < WARN_EVERY_MS) return
+    this.#warnedMs = timeMs
+    this.dependencies.log.warn(
+      { ip, mac },
+      'a DHCP client was offered an address that a DNS record or DHCP setting refers to, because no other address is available',
+    )
   }
 
   #switchedOffAt(address: number): Network | null {

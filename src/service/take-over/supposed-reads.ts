@@ -1,5 +1,5 @@
 // What the DHCP server reads of the ledger, and the same as it would be after a take-over.
-import type { AddressRange, TakenOver } from '../../ledger/index.js'
+import { type AddressRange, DEFAULT_VRF_ID, type TakenOver } from '../../ledger/index.js'
 import type { PlanReads, Reads } from '../../store/index.js'
 
 export type DhcpReads = Pick<
@@ -9,17 +9,19 @@ export type DhcpReads = Pick<
   readonly plan: Pick<
     PlanReads,
     | 'claimsOfClient'
+    | 'isChosenLast'
     | 'isKnownMac'
     | 'isServerOfHost'
     | 'occupants'
     | 'promisesOf'
     | 'servingNetwork'
     | 'sightings'
+    | 'unreferencedInRange'
     | 'useOf'
     | 'wireNaming'
     | 'wireOf'
   > & {
-    range(id: number): AddressRange | null
+    range(id: number): (AddressRange & { readonly id: number }) | null
   }
 }
 
@@ -54,6 +56,11 @@ export function supposedReads(
       wireNaming: address => plan.wireNaming(address),
       wireOf: id => plan.wireOf(id),
       isServerOfHost: (id, ip) => plan.isServerOfHost(id, ip),
+      isChosenLast: (vrfId, address) => plan.isChosenLast(vrfId, address),
+      unreferencedInRange: (id, from = 0n) => {
+        const run = runs.find(one => one.id === id)
+        return run ? unreferencedInRun(reads, run, from) : plan.unreferencedInRange(id, from)
+      },
       promisesOf: (claim, nowMs) => plan.promisesOf(claim, nowMs),
       servingNetwork: id => plan.servingNetwork(id),
       range: id => runs.find(run => run.id === id) ?? plan.range(id),
@@ -66,4 +73,15 @@ export function supposedReads(
       },
     },
   }
+}
+
+/** A run becomes an empty range when it is taken over, so all of its addresses count as free. */
+function* unreferencedInRun(
+  { plan }: DhcpReads,
+  run: AddressRange,
+  from: bigint,
+): Generator<AddressRange> {
+  for (let value = from > run.first ? from : run.first; value <= run.last; value++)
+    if (!plan.isChosenLast(DEFAULT_VRF_ID, { family: 4, value }))
+      yield { first: value, last: value }
 }
