@@ -34,6 +34,13 @@ t.test('an address shows its records, and the other addresses of its host', asyn
     ['who 10.0.0.1', /same name: +fd00::1\nsame mac: +fd00::2\n/],
     ['who fd00::1', /same name: +10.0.0.1\n/],
     ['release 10.0.0.1', /vip.lab.example still points to 10.0.0.1/],
+    ['network add 10.0.1.0/24', /added/],
+    ['dhcp set 10.0.1.0/24 --range 10.0.1.100-199 --dns 10.0.0.53', /10.0.0.53/],
+    ['who 10.0.0.53', /nobody.*dns server for: +DHCP scope 10.0.1.0\/24/s],
+    ['allocate --ip 10.0.0.53', /10.0.0.53/],
+    ['vrf add lab', /lab/],
+    ['network move net-1 lab --dry-run', /10.0.0.53 is still a DNS server/],
+    ['release 10.0.0.53', /still a DNS server in the DHCP scope 10.0.1.0\/24/],
   ] as const) {
     const run = await cli(line)
     t.match({ code: run.code, text: run.out + run.err }, { code: 0, text }, line)

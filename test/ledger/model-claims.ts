@@ -4,6 +4,7 @@ import {
   type Allocation,
   addressBits,
   type Command,
+  dhcpOf,
   formatAddress,
   formatCidr,
   type Network,
@@ -369,13 +370,27 @@ export class ModelClaims {
         ? found.details
         : { ...(found.details ?? noDetails(null)), releaseReason }
     const claim = { ...found, details }
-    if (command.force && details?.dhcp)
+    if (command.force && details?.dhcp) {
+      this.warnOfScopes(claim)
       return this.put({ ...this.end(claim, 'released'), heldUntilMs: null })
+    }
     const isGone = command.force && details?.promises
     const ended = this.end(isGone ? promising(this.now, claim, []) : claim, 'released')
     const [promise] = promised(this.now, ended)
     if (promise) this.warnings.push(warningOf('held-for-client', textOf(ended), promise))
+    this.warnOfScopes(claim)
     return ended
+  }
+
+  /** Names the first scope that has the released address as a DNS server. */
+  private warnOfScopes(claim: Allocation): void {
+    const ip = textOf(claim)
+    const naming = this.space.networks.find(
+      one => one.vrfId === claim.vrfId && dhcpOf(one)?.dnsServers.includes(ip),
+    )
+    if (naming === undefined) return
+    const scope = formatCidr(naming)
+    this.warnings.push({ code: 'setting-stays-behind', ip, what: 'dns-server', scope })
   }
 
   /** Ends the claim, and starts its hold if the network has a hold period. */

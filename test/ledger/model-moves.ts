@@ -63,8 +63,7 @@ function settingAt({ space }: ModelClaims, old: Allocation) {
   const home = space.network(old.networkId)
   if (home?.subnet?.gateway === old.first) return 'gateway'
   const scope = home && dhcpOf(home)
-  if (scope && [...space.wires.values()].flat().includes(textOf(old))) return 'node'
-  return scope?.dnsServers.includes(textOf(old)) ? 'dns-server' : null
+  return scope && [...space.wires.values()].flat().includes(textOf(old)) ? 'node' : null
 }
 
 function pointerTo(other: Allocation) {

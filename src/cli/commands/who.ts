@@ -98,7 +98,13 @@ async function readRelationLines(
 ): Promise<Lines> {
   const path = '/api/v1/addresses/{ip}/related'
   try {
-    const { records, addresses, truncated } = await client.call({
+    // An older server sends no DHCP settings.
+    const {
+      records,
+      addresses,
+      truncated,
+      dhcp_settings: settings = [],
+    } = await client.call({
       method: 'GET',
       path,
       params: { ip },
@@ -113,15 +119,28 @@ async function readRelationLines(
     return {
       ...(isStatic && (await readHostLines(client, holder.resource))),
       records: records.map(({ name, type }) => `${name} (${type})`).join(', '),
+      ...settingLines(settings),
       'same name': others('same_name'),
       'same mac': others('same_mac'),
-      note: truncated ? 'only the first records and addresses are shown' : '',
+      note: truncated ? 'only the first records, settings and addresses are shown' : '',
     }
   } catch (error) {
     // An older server lacks the route, and a deleted VRF has only its history.
     if (error instanceof RefusedError && error.status === 404) return {}
     throw error
   }
+}
+
+/** One line for each role, such as `dns server for: DHCP scope 10.1.10.0/24`. */
+function settingLines(settings: readonly Api.DhcpReference[]): Lines {
+  const lines: Record<string, string> = {}
+  for (const { role, scope, rule, host } of settings) {
+    const label = `${role.replace('-', ' ')} for`
+    const owner = host === null ? `DHCP scope ${scope}` : `DHCP host ${host}`
+    const place = rule === null ? owner : `${owner} (rule ${rule})`
+    lines[label] = label in lines ? `${lines[label]}, ${place}` : place
+  }
+  return lines
 }
 
 /** @param owner `import ID` */

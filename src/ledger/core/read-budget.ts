@@ -14,6 +14,7 @@ type Purpose =
   | 'networks'
   | 'hosts'
   | 'names'
+  | 'references'
 type Budget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
 const budgets = new WeakMap<CommandContext, Budget>()
@@ -50,6 +51,7 @@ function budgetOf(context: CommandContext): Budget {
       networks: 0,
       hosts: 0,
       names: 0,
+      references: 0,
       answers: new Map(),
     }
     budgets.set(context, budget)

@@ -15,7 +15,7 @@ import { type AllocationFields, allocate, allocateBoth } from './actions'
 import { timeIn } from './durations'
 import { chosenHours, ExpiryField } from './ExpiryField'
 import { OtherFamilyField } from './OtherFamilyField'
-import { RecordsNote } from './Relations'
+import { ReferencesNote } from './Relations'
 import { reserve } from './reservations'
 import type { TakenIndex } from './taken'
 
@@ -87,7 +87,7 @@ export function AllocateForm({ network, address, taken, onClose }: Props): React
         autoCapitalize="none"
         spellCheck={false}
       />
-      <RecordsNote vrf={network.vrf} ip={target.ip} />
+      <ReferencesNote vrf={network.vrf} ip={target.ip} />
       {isExpanded && (
         <>
           <OtherFamilyField

@@ -1,4 +1,4 @@
-// The DNS records that point to an address, and the other addresses of its name or MAC.
+// The DNS records and DHCP settings that refer to an address, and the other addresses of its name or MAC.
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { pageOf } from '../dns/zones'
@@ -8,6 +8,13 @@ import { liveQueryKey, useData } from '../parts/useData'
 import { Fact } from './AddressFacts'
 
 type Props = { readonly vrf: string; readonly ip: string }
+
+const roleTexts = {
+  router: 'dhcpRouter',
+  'dns-server': 'dhcpDnsServers',
+  'ntp-server': 'dhcpNtpServers',
+  'boot-server': 'dhcpBootServer',
+} as const
 
 const useRelations = ({ vrf, ip }: Props): Api.AddressRelations | undefined =>
   useData(liveQueryKey('related', ip, vrf), {
@@ -20,7 +27,12 @@ const useRelations = ({ vrf, ip }: Props): Api.AddressRelations | undefined =>
 export function RelationFacts(
   props: Props & { readonly duplicates: readonly string[] | undefined },
 ): ReactNode {
-  const { records = [], addresses = [], truncated } = useRelations(props) ?? {}
+  const {
+    records = [],
+    addresses = [],
+    dhcp_settings: settings = [],
+    truncated,
+  } = useRelations(props) ?? {}
   const others = addresses.filter(
     ({ ip, vrf }) => vrf !== props.vrf || !props.duplicates?.includes(ip),
   )
@@ -31,6 +43,20 @@ export function RelationFacts(
           records.map(({ id, zone, name, type }) => (
             <div key={id} className="relation">
               <Link to={pageOf(zone)}>{name}</Link> <span className="quiet small">{type}</span>
+            </div>
+          ))}
+      </Fact>
+      <Fact name={t('settingsToIt')}>
+        {settings.length > 0 &&
+          settings.map(({ network_id, scope, rule, host, role }) => (
+            <div key={[scope, rule, host, role].join()} className="relation">
+              <Link to={`networks/${network_id}?${host ? `a=${host}` : 'dhcp'}`} className="mono">
+                {scope ?? host}
+              </Link>{' '}
+              <span className="quiet small">
+                {rule !== null && `${t('dhcpRuleNamed', { name: rule })} `}
+                {t(roleTexts[role])}
+              </span>
             </div>
           ))}
       </Fact>
@@ -55,9 +81,14 @@ export function RelationFacts(
 }
 
 /** Said before a free address is allocated. */
-export function RecordsNote(props: Props): ReactNode {
-  const names = useRelations(props)
-    ?.records.map(({ name }) => name)
-    .join(', ')
-  return names && <p className="soon-word relation">{t('recordsPointHere', { names })}</p>
+export function ReferencesNote(props: Props): ReactNode {
+  const { records = [], dhcp_settings: settings = [] } = useRelations(props) ?? {}
+  const names = records.map(({ name }) => name).join(', ')
+  const places = [...new Set(settings.map(({ scope, host }) => scope ?? host))].join(', ')
+  return (
+    <>
+      {names && <p className="soon-word relation">{t('recordsPointHere', { names })}</p>}
+      {places && <p className="soon-word relation">{t('settingsPointHere', { places })}</p>}
+    </>
+  )
 }

@@ -1,5 +1,7 @@
 // Hosts get other addresses, and are warned of the records that point to them.
 
+import { serve } from '../../ledger/dhcp-commands.js'
+import { move, vrf } from '../../ledger/reshaping.js'
 import { allocate, moveHost, network, release, restore } from '../../ledger/world.js'
 import { record, zone } from '../../ledger/zone-commands.js'
 import type { GoldenScript } from '../golden-script.js'
@@ -17,6 +19,18 @@ export function moves(script: GoldenScript): void {
   const next = script.runAndGetId(moveHost(id, { networkId: to }))
   const steps = [release(next), restore(id), moveHost(id, { ip: '198.19.96.9' })]
   script.run({ type: 'transaction', steps })
+}
+
+/** Since command version 19: a DNS server leaves the address that the scope of another network names. */
+export function settingsLeft(script: GoldenScript): void {
+  const servers = script.runAndGetId(network('198.19.182.0/24'))
+  const clients = script.runAndGetId(network('198.19.183.0/24'))
+  const id = script.runAndGetId(allocate(servers, { ip: '198.19.182.2' }))
+  script.run(serve(clients, { dnsServers: ['198.19.182.2', '198.19.182.3'] }))
+  script.run(release(script.runAndGetId(moveHost(id, { ip: '198.19.182.3' }))))
+  script.run(restore(id))
+  script.run(vrf('servers-moved'))
+  script.run(move(servers, 'servers-moved'))
 }
 
 /** Since command version 18. */

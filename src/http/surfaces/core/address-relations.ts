@@ -1,11 +1,13 @@
-// GET /api/v1/addresses/{ip}/related: the DNS records that point to an address, and the other addresses of its host.
+// GET /api/v1/addresses/{ip}/related: the DNS records and DHCP settings that refer to an address, and the other addresses of its host.
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
   DEFAULT_VRF_ID,
   formatAddress,
+  formatCidr,
   fqdnOf,
   macsOf,
+  type Reference,
   shareMac,
 } from '../../../ledger/index.js'
 import { idSchema, listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
@@ -22,8 +24,6 @@ import { networkId, networkVrf, vrfNameOf } from './views.js'
 import { DnsRecord, recordJson } from './zone-views.js'
 
 const SHOWN_MAX = 20
-/** Records of other VRFs are among those read. */
-const RECORDS_READ_MAX = 500
 
 type Related = Allocation & { readonly hasName: boolean; readonly hasMac: boolean }
 
@@ -37,11 +37,39 @@ const RelatedAddress = view<Related, Call>('RelatedAddress', {
   same_mac: [Type.Boolean(), ({ hasMac }) => hasMac],
 })
 
+type Setting = Exclude<Reference, { kind: 'record' }>
+
+const nullableText = (description: string) => Type.String({ nullable: true, description })
+
+const DhcpReference = view<Setting, Call>('DhcpReference', {
+  role: [
+    Type.String({ enum: ['router', 'dns-server', 'ntp-server', 'boot-server'] }),
+    ({ role }) => role,
+  ],
+  network_id: [
+    networkId,
+    one => formatId.network(one.kind === 'scope' ? one.network.id : one.host.networkId),
+  ],
+  scope: [
+    nullableText('The CIDR of the scope that has the setting; null if a host has it.'),
+    one => (one.kind === 'scope' ? formatCidr(one.network) : null),
+  ],
+  rule: [
+    nullableText("The name of the scope's rule, if a rule has the setting."),
+    one => (one.kind === 'scope' ? one.rule : null),
+  ],
+  host: [
+    nullableText('The address of the host that has the setting; null if a scope has it.'),
+    one => (one.kind === 'host' ? formatAddress(one.host.family, one.host.first) : null),
+  ],
+})
+
 const AddressRelations = Type.Object(
   {
     records: listOf(DnsRecord.schema),
     addresses: listOf(RelatedAddress.schema),
     truncated: Type.Boolean({ description: `Whether a list was cut to ${SHOWN_MAX}.` }),
+    dhcp_settings: listOf(DhcpReference.schema),
   },
   { title: 'AddressRelations', ...noExtraFields },
 )
@@ -51,9 +79,9 @@ const addressRelations = defineRoute({
   paths: ['/api/v1/addresses/:ip/related'],
   id: 'addressRelations',
   tag: 'Allocations',
-  summary: "List an address's DNS records, and its host's other addresses",
+  summary: "List what refers to an address, and its host's other addresses",
   description:
-    "The A or AAAA records that point to it, even if it is free, and the CNAMEs of its host's name; the allocations with that name in its VRF, or with its MAC in any.",
+    "The A or AAAA records that point to it, even if it is free, and the CNAMEs of its host's name; the DHCP scopes, rules and hosts that name it as a router or server; the allocations with that name in its VRF, or with its MAC in any.",
   permission: 'read',
   scoped: true,
   reads: 'in-handler',
@@ -68,16 +96,18 @@ const addressRelations = defineRoute({
     const others = host === undefined ? [] : await otherAddressesOf(call, host)
     const { reads } = call.view
     const name = host === undefined ? null : fqdnOf(host, reads.zones())
+    // The lookup has limits of its own. A shared limit here would let many records hide the settings.
+    const references = reads.plan.referencesTo(vrfId, { family, value }, Number.POSITIVE_INFINITY)
+    const settings = references.filter(one => one.kind !== 'record')
     const records = [
-      ...reads.names
-        .recordsTo(family === 4 ? 'A' : 'AAAA', ip, RECORDS_READ_MAX)
-        .filter(({ zoneId }) => reads.zones().byId(zoneId)?.vrfId === vrfId),
+      ...references.flatMap(one => (one.kind === 'record' ? one.record : [])),
       ...(name === null ? [] : reads.names.recordsTo('CNAME', name, SHOWN_MAX + 1)),
     ]
     const shownRecords = records.slice(0, SHOWN_MAX).map(record => recordJson(call, record))
     const addresses = others.slice(0, SHOWN_MAX).map(row => RelatedAddress.toJson(row, call))
-    const isCut = Math.max(records.length, others.length) > SHOWN_MAX
-    const body = `{"records":[${shownRecords.join(',')}],"addresses":[${addresses.join(',')}],"truncated":${isCut}}`
+    const shownSettings = settings.slice(0, SHOWN_MAX).map(one => DhcpReference.toJson(one, call))
+    const isCut = Math.max(settings.length, records.length, others.length) > SHOWN_MAX
+    const body = `{"records":[${shownRecords.join(',')}],"addresses":[${addresses.join(',')}],"truncated":${isCut},"dhcp_settings":[${shownSettings.join(',')}]}`
     return { status: 200, body }
   },
 })

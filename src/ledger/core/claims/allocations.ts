@@ -33,12 +33,13 @@ import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import { checkMayMarkAsScope } from '../dhcp/scope-marks.js'
 import { checkMayBeStatic } from '../dhcp/shared-macs.js'
 import type { Allocation } from '../entities.js'
-import { publishName, warnOfRecordsTo } from '../names/answer-warnings.js'
+import { publishName } from '../names/answer-warnings.js'
 import { withNameIfFree } from '../names/lease-names.js'
 import { withNameSource } from '../names/name-source.js'
 import { decideAddressRecord, decidePublication } from '../names/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../names/ttl-rights.js'
 import { changesNothing } from '../no-change.js'
+import { warnOfReferencesLeft } from '../references/reference-warnings.js'
 import {
   changedDetails,
   checkReason,
@@ -199,7 +200,7 @@ export function releaseClaim(
   const allocation = endAllocation(context, claim, 'released', details, holdHours, isDeviceGone)
   const [promise] = promisesIn(context, allocation)
   if (promise !== undefined) warnOfPromise(context, 'held-for-client', allocation, promise)
-  warnOfRecordsTo(context, allocation)
+  warnOfReferencesLeft(context, allocation)
   return answer({ type: 'allocation', allocation })
 }
 

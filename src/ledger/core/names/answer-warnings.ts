@@ -15,8 +15,6 @@ import { keyOfName } from './names.js'
 import { Namesakes } from './namesakes.js'
 import { fqdnOf, NAMESAKES_MAX } from './published.js'
 
-/** Of a run, so many addresses are looked up. */
-const RUN_ADDRESSES_MAX = 16n
 /** From so many on, they are kept for the command's later steps. */
 const MANY_NAMESAKES = 4
 
@@ -40,35 +38,6 @@ export function publishName(context: CommandContext, claim: Allocation, before?:
   else if (zones.hasAddressRecords(rows.names)) warnOfRecordNamed(context, claim, name)
   if (others.length === NAMESAKES_MAX || others.some(isClientNamed))
     displaceClients(context, [claim])
-}
-
-/**
- * Call it when an allocation has begun or ended.
- * @param sinceRevision older records are passed over: they pointed to a restored host before its release
- */
-export function warnOfRecordsTo(
-  context: CommandContext,
-  claim: Allocation,
-  sinceRevision = 0,
-): void {
-  const {
-    rows,
-    state: { zones },
-  } = context
-  if (!zones.hasAddressRecords(rows.names)) return
-  if (context.version < DNS_WARNING_VERSION || claim.kind === 'block') return
-  const code = claim.status === 'allocated' ? 'record-points-here' : 'record-left-behind'
-  const ownName = fqdnOf(claim, zones)
-  const isSurprise = (record: DnsRecord) =>
-    record.name !== ownName &&
-    record.revision > sinceRevision &&
-    zones.longestFor(record.name)?.vrfId === claim.vrfId &&
-    seesZone(context, record)
-  for (let at = claim.first; at <= claim.last && at < claim.first + RUN_ADDRESSES_MAX; at++) {
-    const ip = formatAddress(claim.family, at)
-    const record = rows.names.recordsTo(typeOf(claim), ip, NAMESAKES_MAX).find(isSurprise)
-    if (record !== undefined) context.warn({ code, name: record.name, ip })
-  }
 }
 
 /** Call it for a new record, before clients yield its name. */

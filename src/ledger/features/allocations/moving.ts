@@ -18,7 +18,6 @@ import { checkMayEndHold, holdThatYields } from '../../core/dhcp/held-addresses.
 import { macsOf } from '../../core/dhcp/host.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
-import type { Equipment } from '../../core/dhcp/scope.js'
 import { equipmentOf, servingNode } from '../../core/dhcp/served.js'
 import { nodesOnWire } from '../../core/dhcp/shared-wires.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
@@ -26,6 +25,11 @@ import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { fqdnOf } from '../../core/names/published.js'
 import { decidePublication } from '../../core/names/published-names.js'
+import {
+  type SettingWarning,
+  warnOfReferencesLeft,
+} from '../../core/references/reference-warnings.js'
+import { REFERENCE_VERSION } from '../../records/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import type { CreateAllocationCommand } from './commands.js'
@@ -42,8 +46,7 @@ export type MoveRefusal = {
 export type MoveWarning =
   | { readonly code: 'name-stays-behind'; readonly ip: string; readonly name: string }
   | { readonly code: 'client-leaves-scope'; readonly ip: string; readonly mac: string }
-  /** `ip` is the old address. */
-  | { readonly code: 'setting-stays-behind'; readonly ip: string; readonly what: Equipment }
+  | SettingWarning
 
 /** Succeeds without a change if it has the named address already. */
 export function moveAllocation(context: CommandContext, command: Move): Decision {
@@ -77,6 +80,8 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   releaseClaim(context, old, leftDetails(old, next))
   const facts = withNaming({ ...old, details: movedDetails(old), ttlMs, former: old }, publication)
   const allocation = claimPlace(context, node, chosen, held, facts)
+  // The host's own settings may name its old address, and they did not count while it was released.
+  warnOfReferencesLeft(context, old, one => one.kind === 'host' && one.host.id === allocation.id)
   for (const id of mapped.ids) pointNatAt(context, id, allocation)
   return answer({ type: 'allocation', allocation })
 }
@@ -173,5 +178,8 @@ function warnOfMove(context: CommandContext, old: Allocation, planned: Allocatio
     home !== null && gatewayOf(home.network) === old.first
       ? 'gateway'
       : serving && equipmentOf(serving.network, cluster).get(Number(old.first))
-  if (what) context.warn({ code: 'setting-stays-behind', ip: claimText(old), what })
+  const isWarnedOnRelease =
+    context.version >= REFERENCE_VERSION && what !== 'gateway' && what !== 'node'
+  if (what && !isWarnedOnRelease)
+    context.warn({ code: 'setting-stays-behind', ip: claimText(old), what })
 }

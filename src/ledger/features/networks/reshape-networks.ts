@@ -17,14 +17,20 @@ import type { NameUse } from '../../core/names/name-rule.js'
 import { decidePublication } from '../../core/names/published-names.js'
 import type { ClaimStretch } from '../../core/ports.js'
 import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
-import { CARRY_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import type { Reference } from '../../core/references/lookup.js'
+import { warnOfReferencesLeft } from '../../core/references/reference-warnings.js'
+import {
+  CARRY_VERSION,
+  PROMISE_VERSION,
+  REFERENCE_VERSION,
+} from '../../records/command-versions.js'
 import { CHANGES_PER_REVISION, COMMAND_ROWS_MAX } from '../../records/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { cidrContains } from '../../space/address/range.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import { type Adoption, type NetworkContents, planAdoption } from './adoption.js'
-import { carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
+import { carried, carryChangeCount, planCarry, shiftsOf, warnOfCarry } from './carry/carry.js'
 import type { CarriedKind } from './carry/followers.js'
 import { checkChildrenMayRegroup, checkClaimsMayMeet } from './holder-clashes.js'
 import { impactOf } from './impact/impact.js'
@@ -93,6 +99,21 @@ function warnOfReshaping(context: CommandContext, reshaping: Reshaping): void {
   if (!leavesVrf(reshaping)) return
   const { count, first } = nameChanges(context, reshaping).vanish
   if (first[0] !== undefined) context.warn({ code: 'names-vanish', count, name: first[0].name })
+  if (context.version >= REFERENCE_VERSION) warnOfReferencesInOldVrf(context, reshaping)
+}
+
+function warnOfReferencesInOldVrf(
+  context: CommandContext,
+  { sources, plans, carry }: Reshaping,
+): void {
+  const movedZoneIds = new Set(carried(carry.zones).map(({ after }) => after.id))
+  const movedNetworkIds = new Set(sources.map(({ network }) => network.id))
+  const stays = (reference: Reference): boolean => {
+    if (reference.kind === 'record') return !movedZoneIds.has(reference.record.zoneId)
+    return reference.kind === 'scope' || !movedNetworkIds.has(reference.host.networkId)
+  }
+  for (const claim of plans.flatMap(({ claims }) => claims))
+    if (claim.status === 'allocated') warnOfReferencesLeft(context, claim, stays)
 }
 
 /** Gives each target its contents. */
