@@ -168,7 +168,7 @@ export class Ledger {
    */
   statistics(networkId: number): NetworkStatistics | null {
     const node = this.state.space.nodeOfClaims(networkId)
-    const [next] = this.plan.offered(networkId, 0n, 1)
+    const [next] = this.plan.nextFree(networkId)
     return node === null ? null : statisticsOf(node, this.rows, next?.first ?? null)
   }
 

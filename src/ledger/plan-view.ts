@@ -20,7 +20,7 @@ import {
   makesKnown,
   WITH_MAC_MAX,
 } from './core/dhcp/leases.js'
-import { gapsIn, momentOf, openStretches, passedOver, without } from './core/dhcp/passed-over.js'
+import { gapsIn } from './core/dhcp/passed-over.js'
 import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
@@ -28,17 +28,16 @@ import type { Allocation, Network, NumberClaim, NumberPool } from './core/entiti
 import type { Change } from './core/history/change.js'
 import { type HostsAt, hostsAt } from './core/names/hosts-at.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
-import { isChosenLast, unreferencedOf } from './core/references/chosen-last.js'
-import { type Reference, referencesTo } from './core/references/lookup.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import { firstThingIn } from './features/imports/import-copy.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
 import { prepareSubnet } from './features/networks/subnets.js'
 import { networksInVlan, type Vlan, vlanOf } from './features/networks/vlan-links.js'
 import { isLongPreview, type NetworkCommand, prepareNetworkCommand } from './features/previews.js'
-import { type Fullness, RangeView } from './features/ranges/range-view.js'
+import type { Fullness } from './features/ranges/range-view.js'
 import type { SightingReads } from './features/sightings/entities.js'
 import type { Zone } from './features/zones/entities.js'
+import { NextFreeView } from './next-free-view.js'
 import { TIME_MS_MAX } from './records/iso-time.js'
 import { commandTable } from './registry.js'
 import type { Address } from './space/address/address-text.js'
@@ -47,15 +46,14 @@ import { type AddressUse, useOfAddress } from './space/networks/address-use.js'
 import { freeBlocksOf } from './space/networks/free-blocks.js'
 import { ALL_SHOWN, labelValueOf, withHeirs } from './space/networks/labels.js'
 import { labelTerm } from './space/networks/network-index.js'
-import type { NetworkNode } from './space/networks/network-node.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './space/networks/occupants.js'
 import { countHeld } from './space/networks/outside-networks.js'
 import type { LabelKey } from './space/networks/tag-forms.js'
-import { countFreeUsable, countOffered, offeredHostRanges } from './space/networks/usable-space.js'
+import { countFreeUsable, countOffered } from './space/networks/usable-space.js'
 
 const NOBODY = { actor: '', clientAddress: null, userAgent: null }
 
-export class PlanView extends RangeView {
+export class PlanView extends NextFreeView {
   get sightings(): SightingReads {
     return this.rows.sightings
   }
@@ -89,63 +87,6 @@ export class PlanView extends RangeView {
     if (node === null) return null
     const [size, free] = [node.usableSize, countFreeUsable(node)]
     return { size, used: size - free, free, offered: countOffered(node) }
-  }
-
-  /** Up to `limit` stretches of the addresses that "next free" takes from, in address order. */
-  offered(networkId: number, from: bigint, limit: number): readonly AddressRange[] {
-    const node = this.state().space.node(networkId)
-    if (node === null) return []
-    const passed = this.#passedOver(node)
-    if (passed.length === 0) return offeredHostRanges(node, from, limit)
-    const stretches: AddressRange[] = []
-    for (const stretch of openStretches(node, passed, from))
-      if (stretches.push(stretch) >= limit) break
-    return stretches
-  }
-
-  /** Likewise for a range. Valid until the next command. */
-  offeredInRange(id: number): Iterable<AddressRange> {
-    const place = this.state().space.ranges.get(id)
-    if (place === null) return []
-    return without(
-      from => this.freeInRange(id, from),
-      this.#passedOver(place.node),
-      place.range.first,
-    )
-  }
-
-  /** The range's free addresses that are not chosen last, in address order. Valid until the next command. */
-  unreferencedInRange(id: number, from = 0n): Iterable<AddressRange> {
-    const place = this.state().space.ranges.get(id)
-    if (place === null) return []
-    const { node, range } = place
-    return unreferencedOf(momentOf(this.state(), this.rows), {
-      node,
-      bounds: { first: from > range.first ? from : range.first, last: range.last },
-      space: node.space,
-      from: first => this.freeInRange(id, first),
-    })
-  }
-
-  isChosenLast(vrfId: number, address: Address): boolean {
-    return isChosenLast(momentOf(this.state(), this.rows), vrfId, address)
-  }
-
-  /** Up to `limit` records and DHCP settings that refer to the address. */
-  referencesTo(
-    vrfId: number,
-    address: Address,
-    limit: number,
-    isShown: (reference: Reference) => boolean = () => true,
-  ): Reference[] {
-    const found: Reference[] = []
-    for (const reference of referencesTo({ state: this.state(), rows: this.rows }, vrfId, address))
-      if (isShown(reference) && found.push(reference) >= limit) break
-    return found
-  }
-
-  #passedOver(node: NetworkNode): readonly AddressRange[] {
-    return passedOver(momentOf(this.state(), this.rows), node)
   }
 
   /** The first `limit` of the largest CIDRs that hold nothing. For an empty network, that is its own. */

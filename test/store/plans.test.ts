@@ -142,6 +142,7 @@ t.test('DHCP finds a client by network and MAC, and counts leases by their holde
       'PRIMARY KEY (other_mac=? AND network_id=? AND id=?)',
       'PRIMARY KEY (ip=? AND network_id=? AND id=?)',
       'PRIMARY KEY (ip=?)',
+      'PRIMARY KEY (ip=?)',
       'PRIMARY KEY (ip>?)',
       'PRIMARY KEY (ip>?)',
       'claims_by_client_name (name_key=?)',
@@ -185,7 +186,9 @@ t.test(
     // What the ledger loads into memory at startup.
     const image = readLedgerImage(db)
     const prepared = recordStatements(db)
-    const paged = [image.claims(), image.numberClaims()].flatMap(rows => [...rows])
+    const paged = [image.claims(), image.numberClaims(), image.references()].flatMap(rows => [
+      ...rows,
+    ])
     const hashing = hashState(db)
     while (!hashing.next().done);
     t.strictSame(paged, [])

@@ -2,11 +2,21 @@
 import type { AllocationWarning } from '../../ledger/index.js'
 import type { Sentences } from './sentences.js'
 
+const referrerKinds = {
+  record: 'the DNS record',
+  scope: 'the DHCP scope of',
+  host: 'a DHCP setting of the host',
+}
+
 export const allocationWarnings: Sentences<AllocationWarning> = {
   'network-is-container': ({ cidr }) =>
     `${cidr} is a container, so this takes space that is meant for its inner networks.`,
   'network-is-deprecated': ({ cidr }) =>
     `${cidr} is deprecated, so it is not meant to get new addresses.`,
   'network-is-reserved': ({ cidr }) => `${cidr} is reserved, so it is not meant to be used yet.`,
+  'referenced-address-chosen': ({ ip, kind, referrer }) => {
+    const subject = kind ? `${referrerKinds[kind]} ${referrer}` : 'a DNS record or DHCP setting'
+    return `${ip} may already be in use, because ${subject} refers to it. It was chosen because no unreferenced address is free in this network or range.`
+  },
   'required-fields-missing': ({ names }) => `Required custom fields are not set: ${names}.`,
 }

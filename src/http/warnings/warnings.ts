@@ -67,8 +67,13 @@ export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answ
   return { ...answer, headers: [...headers, ...warningsHeader(warnings)] }
 }
 
-/** These say that a value does not count as it was written, which no caller can tell from the answer. */
-const FIELD_WARNINGS = ['dns-ttl-capped', 'dns-ttl-ignored', 'dns-only-ignored'] as const
+/** These say that a value does not count as written, or that an address may be in use. No answer shows that. */
+const FIELD_WARNINGS = [
+  'dns-ttl-capped',
+  'dns-ttl-ignored',
+  'dns-only-ignored',
+  'referenced-address-chosen',
+] as const
 
 /** For the APIs whose bodies have no place for warnings. One of each code, as proxies limit the size of headers. */
 export function withFieldWarnings(answer: Answer, warnings: readonly Warning[]): Answer {

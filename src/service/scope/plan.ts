@@ -71,12 +71,13 @@ export function scopedPlan(sight: Sight): PlanReads {
     rangeAt: (vrfId, address) => useOf(vrfId, address).range,
     rangeFullness: id => rangeIfShown(plan.range(id)) && plan.rangeFullness(id),
     freeInRange: (id, from) => (rangeIfShown(plan.range(id)) ? plan.freeInRange(id, from) : []),
-    offeredInRange: id => (rangeIfShown(plan.range(id)) ? plan.offeredInRange(id) : []),
+    nextFreeInRange: id => (rangeIfShown(plan.range(id)) ? plan.nextFreeInRange(id) : []),
     referencesTo: (vrfId, address, limit, isWanted = () => true) =>
       plan.referencesTo(vrfId, address, limit, one => showsReference(sight, one) && isWanted(one)),
     leasesOutsideRanges: ifShown(sight, plan.leasesOutsideRanges.bind(plan), 0),
     fullness: ifShown(sight, plan.fullness.bind(plan), null),
     offered: ifShown(sight, plan.offered.bind(plan), []),
+    nextFree: ifShown(sight, plan.nextFree.bind(plan), []),
     freeBlocks: ifShown(sight, plan.freeBlocks.bind(plan), []),
     firstThingIn: (vrfId, cidr) => {
       const isSeen = sight.showsSpan(vrfId, { family: cidr.family, ...networkRange(cidr) })

@@ -156,7 +156,7 @@ const countAddresses = defineRoute({
         sums.set(state, (sums.get(state) ?? 0n) + last - first + 1n)
     })
     const free = reads.plan.fullness(network.id)?.free ?? 0n
-    const [offered] = reads.plan.offered(network.id, network.first, 1)
+    const [offered] = reads.plan.nextFree(network.id)
     const body = writeCounts({
       counts: addExactTexts({ ...(isTooMany() ? {} : Object.fromEntries(sums)), free }),
       next_ip: offered === undefined ? null : formatAddress(network.family, offered.first),

@@ -44,7 +44,7 @@ export const Range = view<Row, Reads>('Range', {
   next_ip: [
     Type.String({ nullable: true, readOnly: true, description: 'The address it hands out next.' }),
     ({ id, family }, { plan }) => {
-      const [free] = plan.offeredInRange(id)
+      const [free] = plan.nextFreeInRange(id)
       return free === undefined ? null : formatAddress(family, free.first)
     },
   ],

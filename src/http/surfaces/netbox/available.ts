@@ -110,16 +110,16 @@ const createPrefixes: RouteHandler = (call, { query, body }) => {
 }
 
 function listAddresses(network: Network, limit: number, context: Context) {
-  const { id, family, first, prefixLength } = network
+  const { id, family, prefixLength } = network
   if (isInReservedRegion(network, context)) return []
-  return addressesIn(context.reads.plan.offered(id, first, limit), { family, prefixLength }, limit)
+  return addressesIn(context.reads.plan.nextFree(id), { family, prefixLength }, limit)
 }
 
 function listAddressesInRange(range: IpRange, limit: number, context: Context) {
   const { reads } = context
   const network = reads.network(range.networkId) as Network
   if (whyNoneIn(range, context) !== null || isInReservedRegion(network, context)) return []
-  const free = isRun(range) ? [range] : reads.plan.offeredInRange(range.id)
+  const free = isRun(range) ? [range] : reads.plan.nextFreeInRange(range.id)
   return addressesIn(free, { family: range.family, prefixLength: maskOf(range, context) }, limit)
 }
 

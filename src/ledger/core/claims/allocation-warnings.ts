@@ -1,4 +1,5 @@
 // Warns of an allocation that is allowed, but probably not what the plan intends.
+
 import { fieldRoleOf, statusOf } from '../../../lib/index.js'
 import { CHOICE_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -6,8 +7,10 @@ import { missingRequiredFields } from '../catalogue/custom-values.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation, Network } from '../entities.js'
 import { oncePerCommand } from '../read-budget.js'
+import type { ReferencedAddressWarning } from '../references/chosen-warning.js'
 
 export type AllocationWarning =
+  | ReferencedAddressWarning
   | { readonly code: 'network-is-container'; readonly cidr: string }
   | { readonly code: 'network-is-deprecated'; readonly cidr: string }
   | { readonly code: 'network-is-reserved'; readonly cidr: string }

@@ -23,8 +23,15 @@ import {
 import { checkPrefixLength, readAddress } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused, refuse } from '../decision.js'
-import { equipmentIn, gapsIn, openStretches, passedOver, without } from '../dhcp/passed-over.js'
+import { equipmentIn, gapsIn, openStretches, passedOver } from '../dhcp/passed-over.js'
 import type { Allocation } from '../entities.js'
+import {
+  type Choosable,
+  choosableInNetwork,
+  choosableInRange,
+  isChosenLast,
+  unreferencedOf,
+} from '../references/chosen-last.js'
 import {
   addressTaken,
   checkAddressInNetwork,
@@ -36,7 +43,7 @@ import {
 } from './address-holders.js'
 import { keptIn, lowestTaken } from './kept.js'
 import { nodeForAddress } from './outside.js'
-import { freeInRange, namedRange } from './range-places.js'
+import { namedRange } from './range-places.js'
 import type { Reservation } from './reservation.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
@@ -45,6 +52,8 @@ export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'pref
   readonly reservation?: Reservation
   /** The kept addresses in a run that the caller named. */
   readonly kept?: readonly Reservation[]
+  /** Set if automatic allocation found no unreferenced address. */
+  readonly isReferenced?: boolean
 }
 
 /** The network that the command allocates in. It may stand in for a hidden one: see `nodeForAddress`. */
@@ -118,6 +127,36 @@ function chooseNext(
   passed: readonly AddressRange[],
 ): ChosenAddresses | Refused {
   if ('rangeId' in place) return chooseInRange(context, place.rangeId, passed)
+  const lowest = chooseLowest(node, place, passed)
+  if (isFailure(lowest) || lowest.kind !== 'address') return lowest
+  return isReferenced(context, node, lowest.first)
+    ? avoidReferenced(context, choosableInNetwork(node, passed), lowest)
+    : lowest
+}
+
+function isReferenced(context: CommandContext, { network }: NetworkNode, value: bigint): boolean {
+  return isChosenLast(context, network.vrfId, { family: network.family, value })
+}
+
+/** Replaces the lowest free address, which is referenced, with the lowest unreferenced one if there is any. */
+function avoidReferenced(
+  context: CommandContext,
+  choosable: Choosable,
+  lowest: ChosenAddresses,
+): ChosenAddresses {
+  const [free] = unreferencedOf(context, choosable)
+  return free === undefined ? { ...lowest, isReferenced: true } : singleAddress(free.first)
+}
+
+function singleAddress(value: bigint): ChosenAddresses {
+  return { first: value, last: value, kind: 'address', prefixLength: null }
+}
+
+function chooseLowest(
+  node: NetworkNode,
+  place: Exclude<NextPlace, { readonly rangeId: number }>,
+  passed: readonly AddressRange[],
+): ChosenAddresses | Refused {
   const lowest =
     'count' in place ? chooseRun(node, place.count) : chooseBlock(node, place.prefixLength)
   if (passed.length === 0 || isFailure(lowest) || !passed.some(one => rangesOverlap(one, lowest)))
@@ -142,9 +181,13 @@ function chooseInRange(
 ): ChosenAddresses | Refused {
   const place = context.space.ranges.get(id)
   if (place === null) return refuse({ code: 'range-not-found', id })
-  const [free] = without(from => freeInRange(context, place, from), passed, place.range.first)
+  const choosable = choosableInRange(context, place, passed)
+  const [free] = choosable.from(place.range.first)
   if (free === undefined) return refuse({ code: 'range-full', ...namedRange(place.range) })
-  return { first: free.first, last: free.first, kind: 'address', prefixLength: null }
+  const lowest = singleAddress(free.first)
+  return isReferenced(context, place.node, free.first)
+    ? avoidReferenced(context, choosable, lowest)
+    : lowest
 }
 
 /** Picks the lowest `count` consecutive free addresses (a "run"). */
@@ -152,7 +195,7 @@ function chooseRun(node: NetworkNode, count: number): ChosenAddresses | Refused 
   if (count === 1) {
     const first = firstFreeHostAddress(node)
     if (first === null) return noSpace(node, '1', countOffered(node))
-    return { first, last: first, kind: 'address', prefixLength: null }
+    return singleAddress(first)
   }
   if (!Number.isSafeInteger(count) || count < 1) {
     return invalid('count', count, 'must be a whole number above 0')

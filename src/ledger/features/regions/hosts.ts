@@ -11,8 +11,13 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
-import { openStretches, passedOver } from '../../core/dhcp/passed-over.js'
+import { passedOver } from '../../core/dhcp/passed-over.js'
 import type { Allocation } from '../../core/entities.js'
+import {
+  choosableInNetwork,
+  inOrderOfChoice,
+  isChosenLast,
+} from '../../core/references/chosen-last.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAndDescendants } from '../../space/networks/region-figures.js'
 import { regionOf } from '../../space/networks/region-table.js'
@@ -26,7 +31,7 @@ const HOSTNAME = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?
 /** A host and the region it is in. */
 export type HostPlace = { readonly allocation: Allocation; readonly region: NetworkNode }
 
-/** Lowercases the names and assigns them the lowest free addresses, in order. */
+/** Lowercases the names and assigns them the next free addresses, in order. */
 export function createHosts(context: CommandContext, command: Command<'hosts.create'>): Decision {
   const { description } = command
   const found = findRegion(context, command.regionId)
@@ -40,7 +45,7 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   if (isFailure(names)) return names
   const refused = checkMayAllocate(node) ?? checkNamesFree(context, node, names, null)
   if (refused !== null) return refused
-  const addresses = lowestFree(context, node, names.length)
+  const addresses = nextFree(context, node, names.length)
   if (addresses.length < names.length) {
     const [wanted, free] = [String(names.length), String(addresses.length)]
     return refuse({ code: 'no-space', networkId: node.network.id, wanted, free })
@@ -55,8 +60,12 @@ export function createHosts(context: CommandContext, command: Command<'hosts.cre
   })
   if (unfit !== null) return unfit
   const facts = { description, owner, tags: tagList.tags, ttlMs: null }
-  const allocations = addresses.map((first, index) => {
-    const place = { first, last: first, kind: 'address', prefixLength: null } as const
+  const { vrfId, family } = node.network
+  const places = addresses.map(first => {
+    const isReferenced = isChosenLast(context, vrfId, { family, value: first })
+    return { first, last: first, kind: 'address', prefixLength: null, isReferenced } as const
+  })
+  const allocations = places.map((place, index) => {
     return claimChosenAddresses(context, node, place, {
       ...facts,
       hostname: names[index] ?? null,
@@ -153,10 +162,11 @@ function readNames(hostnames: readonly string[]): readonly string[] | Refused {
   return names
 }
 
-/** The network's lowest free addresses, at most `count` of them. */
-function lowestFree(context: CommandContext, node: NetworkNode, count: number): bigint[] {
+/** The network's next free addresses, at most `count` of them. */
+function nextFree(context: CommandContext, node: NetworkNode, count: number): bigint[] {
   const addresses: bigint[] = []
-  for (const { first, last } of openStretches(node, passedOver(context, node))) {
+  const choosable = choosableInNetwork(node, passedOver(context, node))
+  for (const { first, last } of inOrderOfChoice(context, choosable)) {
     if (addresses.length === count) break
     for (let address = first; address <= last && addresses.length < count; address += 1n)
       addresses.push(address)

@@ -1,9 +1,10 @@
 // In-memory queries on regions (10.X.Y.0/24 networks) and countries (ranges of X values).
 
 import type { LedgerState } from '../../core/command-context.js'
-import { momentOf, openStretches, passedOver } from '../../core/dhcp/passed-over.js'
+import { momentOf, passedOver } from '../../core/dhcp/passed-over.js'
 import type { Network } from '../../core/entities.js'
 import type { LedgerRows } from '../../core/ports.js'
+import { choosableInNetwork, inOrderOfChoice } from '../../core/references/chosen-last.js'
 import type { Address } from '../../space/address/address-text.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { AddressSpace } from '../../space/networks/address-space.js'
@@ -76,7 +77,8 @@ export class RegionView {
   nextHost(regionId: number): Address | null {
     const node = this.space.node(regionId)
     if (node?.network.region?.status !== 'Active') return null
-    const [free] = openStretches(node, passedOver(momentOf(this.state, this.rows), node))
+    const moment = momentOf(this.state, this.rows)
+    const [free] = inOrderOfChoice(moment, choosableInNetwork(node, passedOver(moment, node)))
     return free === undefined ? null : { family: node.network.family, value: free.first }
   }
 }

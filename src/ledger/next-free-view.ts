@@ -1,0 +1,81 @@
+// Queries about automatic allocation: which addresses it may choose, in which order, and what refers to an address.
+
+import { momentOf, openStretches, passedOver } from './core/dhcp/passed-over.js'
+import {
+  choosableInNetwork,
+  choosableInRange,
+  inOrderOfChoice,
+  isChosenLast,
+  unreferencedOf,
+} from './core/references/chosen-last.js'
+import { type Reference, referencesTo } from './core/references/lookup.js'
+import { RangeView } from './features/ranges/range-view.js'
+import type { Address } from './space/address/address-text.js'
+import type { AddressRange } from './space/address/range.js'
+import type { NetworkNode } from './space/networks/network-node.js'
+import { offeredHostRanges } from './space/networks/usable-space.js'
+
+/** The iterables are valid until the next command. */
+export class NextFreeView extends RangeView {
+  /** Up to `limit` stretches of the addresses that "next free" takes from, in address order. */
+  offered(networkId: number, from: bigint, limit: number): readonly AddressRange[] {
+    const node = this.state().space.node(networkId)
+    if (node === null) return []
+    const passed = this.#passedOver(node)
+    if (passed.length === 0) return offeredHostRanges(node, from, limit)
+    const stretches: AddressRange[] = []
+    for (const stretch of openStretches(node, passed, from))
+      if (stretches.push(stretch) >= limit) break
+    return stretches
+  }
+
+  /** The same addresses, in the order in which requests for a single address would receive them. */
+  nextFree(networkId: number): Iterable<AddressRange> {
+    const node = this.state().space.node(networkId)
+    if (node === null) return []
+    return inOrderOfChoice(this.#moment(), choosableInNetwork(node, this.#passedOver(node)))
+  }
+
+  /** Like `nextFree`, for a range. */
+  nextFreeInRange(id: number): Iterable<AddressRange> {
+    const place = this.state().space.ranges.get(id)
+    if (place === null) return []
+    const moment = this.#moment()
+    return inOrderOfChoice(moment, choosableInRange(moment, place, this.#passedOver(place.node)))
+  }
+
+  /** The range's free addresses that are not chosen last, in address order. */
+  unreferencedInRange(id: number, from = 0n): Iterable<AddressRange> {
+    const place = this.state().space.ranges.get(id)
+    if (place === null) return []
+    const moment = this.#moment()
+    const { first, last } = place.range
+    const bounds = { first: from > first ? from : first, last }
+    return unreferencedOf(moment, { ...choosableInRange(moment, place, []), bounds })
+  }
+
+  isChosenLast(vrfId: number, address: Address): boolean {
+    return isChosenLast(this.#moment(), vrfId, address)
+  }
+
+  /** Up to `limit` records and DHCP settings that refer to the address. */
+  referencesTo(
+    vrfId: number,
+    address: Address,
+    limit: number,
+    isShown: (reference: Reference) => boolean = () => true,
+  ): Reference[] {
+    const found: Reference[] = []
+    for (const reference of referencesTo({ state: this.state(), rows: this.rows }, vrfId, address))
+      if (isShown(reference) && found.push(reference) >= limit) break
+    return found
+  }
+
+  #passedOver(node: NetworkNode): readonly AddressRange[] {
+    return passedOver(this.#moment(), node)
+  }
+
+  #moment(): ReturnType<typeof momentOf> {
+    return momentOf(this.state(), this.rows)
+  }
+}

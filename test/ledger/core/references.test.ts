@@ -1,0 +1,152 @@
+// An address that a DNS record or a DHCP setting refers to is found by one lookup, and is chosen last.
+
+import type { Test } from 'tap'
+import {
+  type Address,
+  ANY_NETWORK,
+  COMMAND_VERSION,
+  type Command,
+  formatAddress,
+  type Outcome,
+  parseAddress,
+} from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
+import { serve, setHost, stopServing, withMac } from '../dhcp-commands.js'
+import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
+import { mirrorToSqlite } from '../mirror-to-sqlite.js'
+import { range } from '../range-commands.js'
+import { hosts, region } from '../regions-world.js'
+import { allocate, GENESIS, moveHost, network, release, World } from '../world.js'
+import { deleteRecord, editRecord, editZone, record, zone } from '../zone-commands.js'
+
+const SERVERS = 2
+const FIRST = '10.0.1.1'
+const SECOND = '10.0.1.2'
+const PLAN: Command[] = [
+  { type: 'vrf.create', name: 'other', description: null },
+  network('10.0.0.0/24'),
+  network('10.0.1.0/30', { tags: ['role=servers'] }),
+  zone('corp.example'),
+  withMac(1, '10.0.0.9'),
+]
+const byRecord = record('vip', 'A', FIRST)
+const byScope = serve(1, { dnsServers: [FIRST], enabled: false })
+const rule = { name: 'phones', match: { vendor_class: ['phone'] }, ranges: [], deny: false }
+const byRule = serve(1, { rules: [{ ...rule, settings: { ntp_servers: [FIRST] } }] })
+const byHost = setHost(1, { dhcpSettings: JSON.stringify({ dnsServers: [FIRST] }) })
+const toVrf = (vrf: string): Command => editZone('corp.example', { vrf })
+
+function prepared(commands: readonly Command[], world = new World()): World {
+  for (const command of [...PLAN, ...commands]) world.result(command)
+  return world
+}
+
+function ipOf(world: World, command: Command): string {
+  const { family, first } = world.allocation(command)
+  return formatAddress(family, first)
+}
+
+function assertNext(t: Test, world: World, expected: string, name: string): void {
+  const announced = [world.ledger, world.reopened()].map(ledger =>
+    formatAddress(4, ledger.statistics(SERVERS)?.firstAvailable ?? 0n),
+  )
+  t.same([...announced, ipOf(world, allocate(SERVERS))], [expected, expected, expected], name)
+}
+
+const firstWarning = (outcome: Outcome): unknown => outcome.ok && outcome.warnings?.[0]
+
+t.test('the choice follows every change of a reference, also after a restart', async t => {
+  const cases: Record<string, [Command[], string]> = {
+    'a record': [[byRecord], SECOND],
+    'a TXT record': [[record('vip', 'TXT', FIRST)], FIRST],
+    'an edited record': [[byRecord, editRecord(1, { data: SECOND })], FIRST],
+    'a deleted record': [[byRecord, deleteRecord(1)], FIRST],
+    'one of two references deleted': [[byRecord, byScope, deleteRecord(1)], SECOND],
+    'a zone that left the VRF': [[byRecord, toVrf('other')], FIRST],
+    'a zone that joined the VRF': [[toVrf('other'), byRecord, toVrf('default')], SECOND],
+    'a disabled scope': [[byScope], SECOND],
+    'a changed scope': [[byScope, serve(1)], FIRST],
+    'a deleted scope': [[byScope, stopServing(1)], FIRST],
+    'a rule': [[byRule], SECOND],
+    'a host': [[byHost], SECOND],
+    'a moved host': [[byHost, moveHost(1, { ip: '10.0.0.10' })], SECOND],
+    'a released host': [[byHost, release(1)], FIRST],
+  }
+  for (const [name, [commands, expected]] of Object.entries(cases))
+    assertNext(t, prepared(commands), expected, name)
+  assertNext(t, prepared([byRecord], new World(true, 18)), FIRST, 'command version 18')
+})
+
+t.test('a refused transaction leaves the references as they were', async t => {
+  const world = prepared([byHost])
+  t.has(world.refusal({ type: 'bulk', steps: [release(1), release(99)] }), { step: 1 })
+  assertNext(t, world, SECOND, 'the host still refers to the address')
+})
+
+t.test(
+  'ranges, filters, moves and IPv6 avoid it, but runs and explicit requests do not',
+  async t => {
+    const among = { ids: [], filter: { ...ANY_NETWORK, role: 'servers' } }
+    const cases: [Command[], Command, string][] = [
+      [[range(SERVERS, FIRST, SECOND)], allocate(0, { rangeId: 2 }), SECOND],
+      [[range(SERVERS, FIRST, FIRST)], allocate(0, { rangeId: 2 }), FIRST],
+      [[range(SERVERS, SECOND, SECOND)], allocate(SERVERS), FIRST],
+      [[serve(SERVERS, { dnsServers: [SECOND] })], allocate(SERVERS), FIRST],
+      [[], { ...allocate(0), among }, SECOND],
+      [[], moveHost(1, { networkId: SERVERS }), SECOND],
+      [[network('fd00::/64'), record('vip', 'AAAA', 'FD00:0::1')], allocate(3), 'fd00::2'],
+      [[], allocate(SERVERS, { count: 2 }), FIRST],
+      [[], allocate(SERVERS, { ip: FIRST }), FIRST],
+    ]
+    for (const [commands, request, expected] of cases)
+      t.equal(ipOf(prepared([byRecord, ...commands]), request), expected, JSON.stringify(request))
+  },
+)
+
+t.test('the hosts of a region avoid it', async t => {
+  const world = prepared([
+    region('10.5.23.0/24'),
+    record('a', 'A', '10.5.23.1'),
+    record('b', 'A', '10.5.23.3'),
+  ])
+  t.equal(world.ledger.regions().nextHost(3)?.value, 0x0a051702n)
+  t.has(world.result(hosts(3, ['x', 'y'])), {
+    allocations: [{ first: 0x0a051702n }, { first: 0x0a051704n }],
+  })
+})
+
+t.test('the last address comes with a warning that names only a visible referrer', async t => {
+  const warning = { code: 'referenced-address-chosen', ip: FIRST }
+  const cases = [
+    [byRecord, 'record', 'vip.corp.example'],
+    [byScope, 'scope', '10.0.0.0/24'],
+    [byHost, 'host', '10.0.0.9'],
+  ] as const
+  for (const [reference, kind, referrer] of cases) {
+    const world = prepared([reference])
+    t.equal(firstWarning(world.run(allocate(SERVERS))), undefined)
+    t.strictSame(firstWarning(world.run(allocate(SERVERS))), { ...warning, kind, referrer })
+    const members = prepared(
+      [reference, allocate(SERVERS), grant(MIA, 'allocate', '10.0.1.0/30')],
+      worldOfMembers(),
+    )
+    t.strictSame(firstWarning(new Caller(members, MIA).run(allocate(SERVERS))), warning)
+  }
+})
+
+t.test('the lookup lists every kind of reference within the VRF', async t => {
+  const hidden = [zone('other.example', { vrf: 'other' }), record('x', 'A', FIRST, 'other.example')]
+  const { ledger } = prepared([byHost, byRule, ...hidden, byRecord])
+  const vrfId = ledger.network(1)?.vrfId as number
+  t.has(ledger.plan.referencesTo(vrfId, parseAddress(FIRST) as Address, 10), [
+    { kind: 'record', record: { name: 'vip.corp.example' } },
+    { kind: 'scope', network: { id: 1 }, rule: 'phones', role: 'ntp-server' },
+    { kind: 'host', host: { id: 1 }, role: 'dns-server' },
+  ])
+})
+
+t.test('a ledger that is loaded from SQLite makes the same choices', async t => {
+  const world = mirrorToSqlite(t, new World(false))
+  world.apply(world.request(GENESIS, { version: COMMAND_VERSION }))
+  prepared([byHost, record('vip', 'A', SECOND), allocate(SERVERS), allocate(SERVERS)], world)
+})
