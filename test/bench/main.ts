@@ -20,6 +20,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['flatness', () => import('./flatness.js')],
   ['free-space', () => import('./free-space.js')],
   ['choice', () => import('./choice.js')],
+  ['references', () => import('./references.js')],
   ['grants', () => import('./grants.js')],
   ['holders', () => import('./holders.js')],
   ['http', () => import('./http.js')],

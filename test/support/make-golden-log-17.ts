@@ -25,6 +25,7 @@ import { optionTexts } from './golden-chapters/option-texts.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
+import { references } from './golden-chapters/references.js'
 import { regions } from './golden-chapters/regions.js'
 import { rules } from './golden-chapters/rules.js'
 import { shortImports } from './golden-chapters/short-imports.js'
@@ -63,7 +64,7 @@ function record(): readonly ApplyEntry[] {
   vlanDomains(script)
   switchedOff(script)
   growth(script, users)
-  moves(script)
+  moves(script, 19)
   hostSettings(script)
   troubles(script)
   rules(script)
@@ -79,6 +80,7 @@ function record(): readonly ApplyEntry[] {
   keptAddresses(script)
   copies(script)
   dnsUpdates(script)
+  references(script)
   manyZones(script)
   manySites(script)
   return script.entries
