@@ -23,6 +23,7 @@ import { claimText } from '../history/images.js'
 import { publishName } from '../names/answer-warnings.js'
 import { decidePublication } from '../names/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../names/ttl-rights.js'
+import { warnOfReferencedChoice } from '../references/chosen-warning.js'
 import { warnOfRecordsTo } from '../references/reference-warnings.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { warnOfAllocation } from './allocation-warnings.js'
@@ -273,6 +274,7 @@ export function claimChosenAddresses(
   if (former?.holders !== undefined) made.holders = former.holders
   const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined
   const allocation = hasNewTtl ? withTtlRights(context, made, null, facts) : made
+  if (chosen.isReferenced) warnOfReferencedChoice(context, node.network, chosen.first)
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction in progress must know of every new or changed expiry time ("end").
