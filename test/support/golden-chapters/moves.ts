@@ -6,13 +6,15 @@ import { allocate, moveHost, network, release, restore } from '../../ledger/worl
 import { record, zone } from '../../ledger/zone-commands.js'
 import type { GoldenScript } from '../golden-script.js'
 
-export function moves(script: GoldenScript): void {
+export function moves(script: GoldenScript, version = 18): void {
   const from = script.runAndGetId(network('198.19.96.0/24', { holdHours: 1 }))
   const to = script.runAndGetId(network('198.19.97.0/24'))
   script.run(zone('moves.example', { networks: ['198.19.96.0/24'] }))
   script.run(record('vip', 'A', '198.19.96.1', 'moves.example'))
   const host = { hostname: 'mover', holder: 'vm/1', facts: { mac: '02:00:00:00:09:01' } }
-  const id = script.runAndGetId({ ...allocate(from), ...host, ttlMs: 86_400_000 })
+  // From version 19, the host gets the record's address only if it asks for it.
+  const place = version < 19 ? { count: 1 } : { ip: '198.19.96.1' }
+  const id = script.runAndGetId({ ...allocate(from, place), ...host, ttlMs: 86_400_000 })
   const run = script.runAndGetId(allocate(from, { count: 2 }))
   script.expectRefusal('not-movable', moveHost(run, { networkId: to }))
   script.expectRefusal('address-taken', moveHost(id, { ip: '198.19.96.2' }))
