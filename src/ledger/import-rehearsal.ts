@@ -6,10 +6,16 @@ import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Allocation, Network, Vrf } from './core/entities.js'
 import type { Refusal } from './core/outcomes.js'
 import type { LedgerImage, LedgerRows } from './core/ports.js'
-import { isDoneAlready } from './features/imports/import-advance.js'
+import { partId } from './features/imports/entities.js'
+import { advanceImport, isDoneAlready } from './features/imports/import-advance.js'
 import { runImportStep } from './features/imports/import-steps.js'
 import { parseSteps } from './features/imports/part-text.js'
-import type { ImportCommand, UndoRecord } from './features/imports/steps.js'
+import type {
+  ImportCommand,
+  ImportExceptions,
+  KeptRow,
+  UndoRecord,
+} from './features/imports/steps.js'
 import { loadState } from './ledger-memory.js'
 import { commandTable } from './registry.js'
 
@@ -23,6 +29,8 @@ export type RehearsalTerms = {
   readonly version: number
   /** Cluster time. */
   readonly timeMs: number
+  /** The uid of a stored import, if its undo is rehearsed instead of new steps. */
+  readonly undoOf?: string
 }
 
 /** What a refusal names by id, and only the import itself makes. */
@@ -91,6 +99,26 @@ export class ImportRehearsal {
       }
     }
     return surprises
+  }
+
+  /** Undoes a stored import, batch by batch as the leader would. @returns the rows that stay */
+  undo(uid: string): KeptRow[] {
+    const { imports, parts } = this.rows.imports
+    const stored = imports.byKey(uid)
+    if (stored === null) return []
+    const caller = { actorId: this.terms.userId, apiTokenId: null }
+    imports.save({ ...stored, ...caller, state: 'undoing', part: stored.partCount, step: 0 })
+    for (let now = imports.byKey(uid); now?.state === 'undoing'; now = imports.byKey(uid))
+      advanceImport(this.#nextContext(), {
+        type: 'import.advance',
+        uid,
+        part: now.part,
+        step: now.step,
+      })
+    return Array.from({ length: stored.partCount }).flatMap((_, index) => {
+      const part = parts.byKey(partId(uid, index))
+      return part === null ? [] : (JSON.parse(part.news) as ImportExceptions).kept
+    })
   }
 
   #nextContext(): CommandContext {

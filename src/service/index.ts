@@ -138,6 +138,7 @@ export { asNamesake, fullNameOf, HostNameRule, isLease, type Namesake } from './
 export { namesakeReadings } from './hosts/namesake-reading.js'
 export { freeKept } from './imports/free-kept.js'
 export { readNameAddresses } from './imports/name-addresses.js'
+export { rehearseUndo } from './imports/rehearse-undo.js'
 export type { ListedLoss } from './imports/row-losses.js'
 export {
   type ImportMetadata,

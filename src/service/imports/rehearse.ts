@@ -5,7 +5,7 @@ import {
   type RehearsedPlan,
   rehearsedPlan,
 } from '../../import/index.js'
-import type { Surprise } from '../../ledger/index.js'
+import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
 import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { MemberWrites } from '../hosts/member-writes.js'
@@ -81,18 +81,22 @@ class Stage {
   }
 
   async #begin(parts: PlanParts): Promise<Rehearsal> {
-    const { service, caller, rights } = this.access
+    const { service } = this.access
     const room = {
       bytesMax: await roomToRehearse(service, parts.bytes),
       growthBytes: parts.stepCount * BYTES_PER_STEP + parts.bytes,
     }
-    const terms = {
-      actor: this.access.actor,
-      userId: caller?.user.id ?? null,
-      narrowing: rights?.narrowing ?? null,
-      version: Math.max(PLAN_VERSION, parts.version),
-      timeMs: service.nowMs(),
-    }
+    const terms = rehearsalTermsOf(this.access, Math.max(PLAN_VERSION, parts.version))
     return service.internal.store.rehearse(terms, room, this.#gone.signal)
+  }
+}
+
+export function rehearsalTermsOf(access: Access, version: number): RehearsalTerms {
+  return {
+    actor: access.actor,
+    userId: access.caller?.user.id ?? null,
+    narrowing: access.rights?.narrowing ?? null,
+    version,
+    timeMs: access.service.nowMs(),
   }
 }

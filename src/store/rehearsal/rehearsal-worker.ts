@@ -1,8 +1,11 @@
 // A worker that copies the state, reports that, and then answers each part of an import with its surprises.
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../lib/index.js'
+import { openDatabase } from '../open.js'
 import type { RehearsalJob, RehearsalReport } from './rehearsals.js'
 import { copyOfState, ScratchState } from './scratch-state.js'
+
+const HISTORY_CACHE_BYTES = 1 << 20
 
 assert(parentPort !== null, 'the rehearsal worker is a worker thread')
 const port = parentPort
@@ -18,7 +21,16 @@ function report(work: () => RehearsalReport): void {
 }
 
 report(() => {
-  const db = copyOfState(statePath, bytesMax)
+  const db = copyOfState(statePath, bytesMax, terms.undoOf)
+  if (terms.undoOf !== undefined) {
+    // An undo reads the original's history, so it runs before the report, after which that file may be replaced.
+    const original = openDatabase(statePath, { mode: 'read', cacheBytes: HISTORY_CACHE_BYTES })
+    try {
+      return { surprises: [], kept: new ScratchState(db, terms, original).undo(terms.undoOf) }
+    } finally {
+      original.close()
+    }
+  }
   // Loaded after the report, which lets the state's write-ahead log be reset again.
   let scratch: ScratchState | null = null
   port.on('message', (steps: string) =>

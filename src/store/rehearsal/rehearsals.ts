@@ -4,13 +4,15 @@ import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'
-import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
+import type { KeptRow, RehearsalTerms, Surprise } from '../../ledger/index.js'
 import { openSerializedDatabase } from '../open.js'
 import { asNoRoomError, NoRoomError } from '../snapshot/no-room-error.js'
 import { startWorker } from '../worker-thread.js'
 import { ScratchState } from './scratch-state.js'
 
 export type Rehearsal = {
+  /** The rows that the undo of `terms.undoOf` left in place; empty without that term. */
+  readonly kept: readonly KeptRow[]
   /** One part after another. @throws NoRoomError, the signal's reason, or what a bug in a rule causes */
   run(steps: string): Promise<readonly Surprise[]>
   /** The copy is gone once this has settled. */
@@ -29,8 +31,9 @@ export type RehearsalJob = {
   readonly bytesMax: number
   readonly terms: RehearsalTerms
 }
+type Findings = { readonly surprises: readonly Surprise[]; readonly kept?: readonly KeptRow[] }
 export type RehearsalReport =
-  | { readonly surprises: readonly Surprise[] }
+  | Findings
   | { readonly error: { readonly message: string; readonly stack: string } }
 
 /** Runs work on the current state file, holding off WAL resets meanwhile. */
@@ -62,11 +65,11 @@ export class FileRehearsals {
       const worker = startWorker(new URL('./rehearsal-worker.js', import.meta.url), job)
       this.#workers.set(worker, expectedBytes)
       const rehearsal = this.#rehearsalIn(worker, signal)
-      await rehearsal.copied.catch(async error => {
+      const { kept = [] } = await rehearsal.copied.catch(async error => {
         await rehearsal.close()
         throw error
       })
-      return rehearsal
+      return { ...rehearsal, kept }
     }, signal)
   }
 
@@ -77,7 +80,7 @@ export class FileRehearsals {
   #rehearsalIn(
     worker: Worker,
     signal: AbortSignal,
-  ): Rehearsal & { readonly copied: Promise<unknown> } {
+  ): Omit<Rehearsal, 'kept'> & { readonly copied: Promise<Findings> } {
     const ended = new AbortController()
     const end = (reason: unknown) => ended.abort(reason)
     const onAbort = () => end(signal.reason)
@@ -85,18 +88,18 @@ export class FileRehearsals {
     if (signal.aborted) onAbort()
     worker.on('error', end)
     worker.on('exit', () => end(new Error('The rehearsal worker has ended.')))
-    const nextReport = async (): Promise<readonly Surprise[]> => {
+    const nextReport = async (): Promise<Findings> => {
       const [report] = (await once(worker, 'message', { signal: ended.signal }).catch(() => {
         throw ended.signal.reason
       })) as [RehearsalReport]
-      if ('surprises' in report) return report.surprises
+      if ('surprises' in report) return report
       throw asNoRoomError(Object.assign(new Error(), report.error), 'the rehearsal')
     }
     return {
       copied: nextReport(),
-      run: steps => {
+      run: async steps => {
         worker.postMessage(steps)
-        return nextReport()
+        return (await nextReport()).surprises
       },
       close: async () => {
         signal.removeEventListener('abort', onAbort)
@@ -109,8 +112,11 @@ export class FileRehearsals {
 
 /** For a state in memory, as in tests. @param image its serialized database */
 export function rehearseInMemory(image: Uint8Array, terms: RehearsalTerms): Rehearsal {
-  const scratch = new ScratchState(openSerializedDatabase(image, MEMORY_CACHE_BYTES), terms)
+  const { undoOf } = terms
+  const db = openSerializedDatabase(image, MEMORY_CACHE_BYTES)
+  const scratch = new ScratchState(db, terms, undoOf === undefined ? undefined : db)
   return {
+    kept: undoOf === undefined ? [] : scratch.undo(undoOf),
     run: async steps => {
       await setImmediate()
       return scratch.run(steps)

@@ -1,5 +1,11 @@
 // A throwaway copy of the state, on which the steps of an import are rehearsed.
-import { ImportRehearsal, type RehearsalTerms, type Surprise } from '../../ledger/index.js'
+import {
+  type Change,
+  ImportRehearsal,
+  type KeptRow,
+  type RehearsalTerms,
+  type Surprise,
+} from '../../ledger/index.js'
 import { readLedgerImage } from '../ledger-image.js'
 import { connect, type Database } from '../open.js'
 import { SqliteRows } from '../rows.js'
@@ -9,10 +15,11 @@ const CACHE_KIB = 8 << 10
 /** Each page of the original is read only once. */
 const ORIGINAL_CACHE_KIB = 512
 const PAGE_BYTES = 4096
+const PAST_TABLES = ['past_allocations', 'past_numbers', 'past_reservations']
 /** These stay empty: they can be most of the state, and no step of an import reads them. */
 const NOT_COPIED: ReadonlySet<string> = new Set([
   ...['changes', 'change_blocks', 'network_changes'],
-  ...['past_allocations', 'past_numbers', 'past_reservations'],
+  ...PAST_TABLES,
   ...['imports', 'import_parts', 'idempotency', 'key_blocks', 'sessions', 'outcomes'],
   ...['pending_deliveries', 'delivery_attempts'],
 ])
@@ -22,7 +29,7 @@ const NOT_COPIED: ReadonlySet<string> = new Set([
  * even if the process is killed. A copy that fits the cache never reaches the disk.
  * @param bytesMax the copy cannot grow beyond it, then or later @throws SQLITE_FULL, or another error of the disk
  */
-export function copyOfState(statePath: string, bytesMax: number): Database {
+export function copyOfState(statePath: string, bytesMax: number, undoOf?: string): Database {
   const db = connect('')
   try {
     db.pragma(`cache_size = -${CACHE_KIB}`)
@@ -34,7 +41,10 @@ export function copyOfState(statePath: string, bytesMax: number): Database {
     db.prepare('ATTACH ? AS state').run(statePath)
     db.pragma(`state.cache_size = -${ORIGINAL_CACHE_KIB}`)
     // One transaction, so that all tables are of one moment.
-    db.transaction(() => copyTables(db))()
+    db.transaction(() => {
+      copyTables(db)
+      if (undoOf !== undefined) copyForUndo(db, undoOf)
+    })()
     db.exec('DETACH state')
     return db
   } catch (error) {
@@ -56,6 +66,38 @@ function copyTables(db: Database): void {
       db.exec(`INSERT INTO main."${name}" SELECT * FROM state."${name}"`)
 }
 
+/** An undo also reads its import, and restores allocations and reservations that have ended. */
+function copyForUndo(db: Database, uid: string): void {
+  for (const name of PAST_TABLES) db.exec(`INSERT INTO main.${name} SELECT * FROM state.${name}`)
+  db.prepare('INSERT INTO main.imports SELECT * FROM state.imports WHERE uid = ?').run(uid)
+  db.prepare('INSERT INTO main.import_parts SELECT * FROM state.import_parts WHERE id GLOB ?').run(
+    `${uid}/*`,
+  )
+}
+
+/** Reads the history from the original state. Of its own changes, an undo reads back only those of networks. */
+class RowsWithOriginalHistory extends SqliteRows {
+  readonly #original: SqliteRows
+  readonly #ownChanges = new Map<number, Change[]>()
+
+  constructor(db: Database, original: Database) {
+    super(db)
+    this.#original = new SqliteRows(original)
+  }
+
+  override addChange(change: Change): void {
+    const { revision, n, entity } = change
+    // A change that was rolled back leaves its number to the next one.
+    const earlier = this.#ownChanges.get(revision)?.filter(one => one.n < n) ?? []
+    this.#ownChanges.set(revision, entity === 'network' ? [...earlier, change] : earlier)
+  }
+
+  override changesOf(revision: number): Change[] {
+    if (revision <= this.state.appliedIndex) return this.#original.changesOf(revision)
+    return this.#ownChanges.get(revision) ?? []
+  }
+}
+
 class RowsWithoutHistory extends SqliteRows {
   override addChange(): void {}
 }
@@ -64,12 +106,12 @@ export class ScratchState {
   readonly #db: Database
   readonly #rehearsal: ImportRehearsal
 
-  /** @param db a copy, which it changes and finally closes */
-  constructor(db: Database, terms: RehearsalTerms) {
+  /** @param db a copy, which it changes and finally closes @param original has the history, which an undo needs */
+  constructor(db: Database, terms: RehearsalTerms, original?: Database) {
     this.#db = db
     // Never committed: commits would take a fifth of the time.
     db.exec('BEGIN')
-    const rows = new RowsWithoutHistory(db)
+    const rows = original ? new RowsWithOriginalHistory(db, original) : new RowsWithoutHistory(db)
     this.#rehearsal = ImportRehearsal.open(
       rows,
       readLedgerImage(db),
@@ -81,6 +123,10 @@ export class ScratchState {
   /** After a throw, it can only be closed. */
   run(steps: string): Surprise[] {
     return this.#rehearsal.run(steps)
+  }
+
+  undo(uid: string): KeptRow[] {
+    return this.#rehearsal.undo(uid)
   }
 
   close(): void {

@@ -1,11 +1,14 @@
 // Undoes an import, after saying what that deletes and what it restores.
 import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useRef, useState } from 'react'
+import { call } from '../api/call'
 import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
 import { Form } from '../parts/Form'
 import { useData } from '../parts/useData'
 import { type Import, runImportAction } from './imports'
+import { Reason } from './Reason'
 
 const NAMED_MAX = 8
 
@@ -34,7 +37,7 @@ export function UndoImport({ importJob }: Props): ReactNode {
             </h2>
             <Affected importJob={importJob} result="add" />
             <Affected importJob={importJob} result="change" />
-            <p className="quiet">{t('undoImportKeeps')}</p>
+            <Staying importJob={importJob} />
           </Form>
         </FormPopover>
       )}
@@ -62,5 +65,31 @@ function Affected({ importJob, result }: Props & { readonly result: 'add' | 'cha
         {n > NAMED_MAX && ', …'}
       </span>
     </p>
+  )
+}
+
+/** Shows only the general rule until the server has answered, or if it is too old to tell. */
+function Staying({ importJob: { id } }: Props): ReactNode {
+  const query = { would_stay: true, limit: NAMED_MAX + 1 }
+  const { data: rows = [] } = useQuery({
+    queryKey: ['import-would-stay', id],
+    queryFn: () =>
+      call({ method: 'GET', path: '/api/v1/imports/{id}/rows', params: { id }, query }).catch(
+        () => [],
+      ),
+    gcTime: 0,
+  })
+  if (rows.length === 0) return <p className="quiet">{t('undoImportKeeps')}</p>
+  return (
+    <div>
+      <p>{t('undoImportExcept')}</p>
+      {rows.slice(0, NAMED_MAX).map(({ row, type, value, reason_parts: parts }) => (
+        <p key={`${row} ${type} ${value}`}>
+          <span className="mono">{type === 'dhcp' ? `DHCP ${value}` : value}</span>:{' '}
+          <Reason parts={parts.slice(1)} />
+        </p>
+      ))}
+      {rows.length > NAMED_MAX && <p>…</p>}
+    </div>
   )
 }

@@ -13,7 +13,14 @@ import {
   sentenceFrom,
   unpackRows,
 } from '../../../import/index.js'
-import type { Import, ImportExceptions, PlannedThings, Refusal } from '../../../ledger/index.js'
+import type {
+  Import,
+  ImportExceptions,
+  KeptRow,
+  PlannedThings,
+  Refusal,
+  WhyKept,
+} from '../../../ledger/index.js'
 import {
   type Access,
   type ImportMetadata,
@@ -47,9 +54,11 @@ export class ImportView {
   /** By row index; only rows that did not go as planned. */
   readonly #outcomes = new Map<number, RowOutcome>()
 
+  /** @param wouldStay the rows that a rehearsed undo left in place, which are shown as if it had been real */
   constructor(
     readonly access: Access,
     readonly stored: Import,
+    private readonly wouldStay: readonly KeptRow[] = [],
   ) {
     const { reads } = access.view
     this.#reads = reads
@@ -62,10 +71,10 @@ export class ImportView {
       stored.taken === stored.made &&
       stored.refused + stored.kept === 0 &&
       stored.state !== 'stopped'
-    if (isUnderWay || isAsPlanned) return
     // `partExceptions` returns, as JSON for each part, the rows that did not go as planned.
-    for (const text of reads.imports.partExceptions(stored.uid))
-      this.#recordOutcomes(JSON.parse(text) as ImportExceptions)
+    const texts = isUnderWay || isAsPlanned ? [] : reads.imports.partExceptions(stored.uid)
+    for (const text of texts) this.#recordOutcomes(JSON.parse(text) as ImportExceptions)
+    this.#recordOutcomes({ refused: [], same: [], kept: wouldStay })
   }
 
   present() {
@@ -115,7 +124,7 @@ export class ImportView {
 
   /** The rows that an undo has left in place. */
   *stayingRows(afterId: number): Generator<NumberedRow> {
-    if (this.stored.kept === 0) return
+    if (this.stored.kept + this.wouldStay.length === 0) return
     for (const numbered of this.rows(afterId, 'add'))
       if (this.#outcomes.get(numbered.id - 1)?.planned === null) yield numbered
   }
@@ -166,7 +175,7 @@ export class ImportView {
     for (const [row, refusal] of kept)
       this.#outcomes.set(row, {
         result: 'add',
-        why: whyNotUndone(this.access, refusal),
+        why: reasonOf([clause('row-stays'), whyNotUndone(this.access, refusal)]),
         planned: null,
       })
   }
@@ -184,12 +193,11 @@ export class ImportView {
   }
 }
 
-function whyNotUndone(access: Access, refusal: Refusal): Reason {
-  const why =
-    refusal.code === 'revision-mismatch'
-      ? clause('row-changed-since')
-      : wordRefusal(access, refusal)
-  return reasonOf([clause('row-stays'), why])
+function whyNotUndone(access: Access, why: WhyKept): Clause {
+  if (why.code === 'revision-mismatch') return clause('row-changed-since')
+  if (why.code === 'network-stays') return clause('row-network-stays')
+  if (why.code === 'subnet-stays') return clause('row-subnet-stays')
+  return wordRefusal(access, why)
 }
 
 /** @param planned in a preview, what the refusal names and is not there yet */

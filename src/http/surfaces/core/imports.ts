@@ -16,6 +16,7 @@ import {
   planImport,
   Refused,
   readNameAddresses,
+  rehearseUndo,
   requireTargetsStillEmpty,
   type StoredPlan,
   type Uploader,
@@ -117,13 +118,19 @@ const listImportRows = defineRoute({
   query: Type.Object({
     result: Type.Optional(Type.String({ enum: [...results] })),
     stayed: Type.Optional(Type.Boolean({ description: 'Only the rows that an undo has left.' })),
+    would_stay: Type.Optional(
+      Type.Boolean({
+        description: 'Only the rows that an undo would leave now, with the reasons.',
+      }),
+    ),
     ...pageParameters(PAGE_LIMIT_MAX),
   }),
   answers: { 200: { description: 'Rows in the order of the file.', schema: listOf(ImportRow) } },
-  handle: (call, { query }) => {
-    const view = findImport(call)
+  handle: async (call, { query }) => {
+    const view = query.would_stay ? await asIfUndone(call) : findImport(call)
+    const onlyStaying = query.stayed || query.would_stay
     const result = (query.result as RowResult | undefined) ?? null
-    const rowsAfter = (id: number) => (query.stayed ? view.stayingRows(id) : view.rows(id, result))
+    const rowsAfter = (id: number) => (onlyStaying ? view.stayingRows(id) : view.rows(id, result))
     return answerList(call, query, {
       page: ({ afterId, limit }) => takeFirst(rowsAfter(afterId), limit),
       idOf: ({ id }) => id,
@@ -271,7 +278,7 @@ export async function answerPlanned(call: Call, plan: () => Promise<StoredPlan>)
 }
 
 /** Limits concurrent parsing; `app.importsBeingParsed` counts the files being parsed now. @throws ApiError 422, 429 */
-async function withParseSlot(app: App, work: () => Promise<StoredPlan>): Promise<StoredPlan> {
+async function withParseSlot<Result>(app: App, work: () => Promise<Result>): Promise<Result> {
   if (app.importsBeingParsed >= CONCURRENT_PARSES_MAX)
     throw new ApiError(
       429,
@@ -327,6 +334,12 @@ export function uploaderOf({ access, app }: Call): Uploader {
 function asUploaded({ access, stored }: ImportView): ImportView {
   const progress = { taken: 0, refused: 0, made: 0, kept: 0, endedMs: null }
   return new ImportView(access, { ...stored, ...progress, state: 'planned' })
+}
+
+async function asIfUndone(call: Call): Promise<ImportView> {
+  const { access, stored } = findImport(call)
+  const rehearse = () => rehearseUndo(access, stored, whenClientGone(call))
+  return new ImportView(access, stored, await withParseSlot(call.app, rehearse))
 }
 
 /** Users see their own imports and admins see all. Anonymous callers see only imports that were created anonymously. */

@@ -4,6 +4,7 @@ import { isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { addressTaken, isUnheld } from '../../core/claims/address-holders.js'
 import { keep } from '../../core/claims/kept.js'
+import type { Range } from '../../core/claims/range.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
 import { checkDhcpOff } from '../../core/dhcp/dhcp-guards.js'
@@ -14,12 +15,17 @@ import { CHANGES_PER_REVISION } from '../../records/limits.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { restoreAllocation } from '../allocations/restoring.js'
 import { written } from '../networks/network-effects.js'
-import { deleteNetwork, saveNetwork } from '../networks/networks.js'
+import {
+  deleteNetwork,
+  heldReservationCount,
+  networkInUse,
+  saveNetwork,
+} from '../networks/networks.js'
 import { prepareReshaping } from '../networks/reshape-networks.js'
 import { updateSubnet } from '../networks/subnets.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { nodeOf } from './import-kept.js'
-import type { UndoRecord } from './steps.js'
+import type { RowUndoRecord, UndoRecord } from './steps.js'
 
 type LastIds = Extract<Taken, { kind: 'contents' }>
 
@@ -74,7 +80,7 @@ export function undoNetwork(
   if (node === null) return null
   const ifRevision = revisionAsLeft(context, node.network, revision, uid)
   const lastIds = took?.find(taken => taken.kind === 'contents')
-  if (lastIds !== undefined && hasOnlyOlder(context, node, lastIds)) {
+  if (lastIds !== undefined && hasOnlyOlder(context, node, lastIds, rangesOf(node))) {
     const refused = checkRevision(ifRevision, node.network.revision) ?? checkDhcpOff(node)
     if (refused !== null) return refused
     if (handBack(context, node)) return done()
@@ -85,16 +91,48 @@ export function undoNetwork(
   )
 }
 
+/** Refuses if the network would still be changed or in use after the undo of its `dependents`. Writes nothing. */
+export function checkNetworkCanGo(
+  context: CommandContext,
+  node: NetworkNode,
+  { revision, took, dependents = [] }: RowUndoRecord,
+  uid: string,
+): Decision | null {
+  const { network, liveClaims } = node
+  const changed = checkRevision(revisionAsLeft(context, network, revision, uid), network.revision)
+  if (changed !== null) return changed
+  const importedRevisions = new Map<number, number>()
+  for (const one of dependents)
+    if ('made' in one && one.made === 'range') importedRevisions.set(one.id, one.revision)
+  const ranges = rangesOf(node).filter(range => importedRevisions.get(range.id) !== range.revision)
+  const lastIds = took?.find(taken => taken.kind === 'contents')
+  const canHandBack = lastIds && node.parent && hasOnlyOlder(context, node, lastIds, ranges)
+  if (canHandBack) return null
+  const taken = checkNoClaim(context, node, lastIds)
+  if (taken !== null) return taken
+  const reservations = heldReservationCount(context, node)
+  if (liveClaims + reservations + ranges.length === 0) return null
+  return networkInUse(context, network.id, liveClaims, reservations, ranges.length)
+}
+
+function rangesOf(node: NetworkNode): readonly Range[] {
+  return node.ranges?.overlapping(node.range) ?? []
+}
+
 function claimsOf({ rows }: CommandContext, { network, range }: NetworkNode, limit: number) {
   return rows.claimsIn(network.id, range.first, range.last, limit)
 }
 
-function hasOnlyOlder(context: CommandContext, node: NetworkNode, lastIds: LastIds): boolean {
+function hasOnlyOlder(
+  context: CommandContext,
+  node: NetworkNode,
+  lastIds: LastIds,
+  ranges: readonly Range[],
+): boolean {
   const { network, range } = node
   const limit = CHANGES_PER_REVISION / 2
   if (node.liveClaims + node.reservations > limit) return false
   const claims = claimsOf(context, node, limit)
-  const ranges = node.ranges?.overlapping(range) ?? []
   const reservations = context.rows.reservationsIn(network.id, range.first, range.last, limit)
   return (
     claims.length + ranges.length + reservations.length < limit &&

@@ -12,6 +12,7 @@ import { readsSpent } from '../../core/read-budget.js'
 import {
   BATCH_READS_VERSION,
   PROMISE_VERSION,
+  UNDO_DEPENDENTS_VERSION,
   WISH_VERSION,
 } from '../../records/command-versions.js'
 import { PART_STEPS_MAX } from './commands.js'
@@ -20,6 +21,7 @@ import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
 import type { ImportExceptions, ImportStep, RowUndoRecord, UndoRecord } from './steps.js'
+import { Deferrals, whyNetworkStays } from './undo-dependents.js'
 
 /** A batch stops early after this many changes, since creating a network also moves its contents. */
 const BATCH_CHANGES = 500
@@ -158,12 +160,25 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
   const undoRecords = parseUndoRecords(part.done)
   const exceptions = JSON.parse(part.news) as ImportExceptions
   const kept = [...exceptions.kept]
-  const recordCountBefore = undoRecords.length
+  const keepsDependents = context.version >= UNDO_DEPENDENTS_VERSION
+  const deferrals = new Deferrals(context, current, { part, records: undoRecords })
+  let { made } = current
   while (undoRecords.length > 0 && hasRoom(context)) {
     const undoRecord = undoRecords.pop() as RowUndoRecord
-    const refusal = undoImportStep(context, undoRecord, current.uid)
-    if (refusal !== null) kept.push([undoRecord.row, refusal])
+    if (keepsDependents && deferrals.defer(undoRecord)) continue
+    const { dependents = [], ...own } = undoRecord
+    const whyStays = keepsDependents ? whyNetworkStays(context, undoRecord, current.uid) : null
+    if (whyStays === null && dependents.length > 0) {
+      // The network can be deleted, so its scope and ranges are undone next, and then the network itself.
+      undoRecords.push(own, ...dependents)
+      continue
+    }
+    const why = whyStays ?? undoImportStep(context, own, current.uid)
+    if (why !== null) kept.push([own.row, why])
+    for (const { row } of dependents) kept.push([row, { code: 'network-stays' }])
+    made -= 1 + dependents.length
   }
+  deferrals.save()
   context.rows.imports.parts.save({
     ...part,
     done: undoRecordsText(undoRecords, context.version),
@@ -175,7 +190,7 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
     ...(undoRecords.length === 0
       ? { part: current.part - 1, step: 0 }
       : { step: current.step + 1 }),
-    made: current.made - (recordCountBefore - undoRecords.length),
+    made,
     kept: current.kept + kept.length - exceptions.kept.length,
   }
 }

@@ -7,12 +7,13 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, refuse } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
-import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
+import { IMPORT_EDIT_VERSION, UNDO_DEPENDENTS_VERSION } from '../../records/command-versions.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
 import { restoreAllocation } from '../allocations/restoring.js'
 import { deleteCustomField } from '../catalogue/custom-fields.js'
 import { deleteTag } from '../catalogue/tag-catalogue.js'
 import { switchDhcpOff } from '../dhcp/dhcp-scopes.js'
+import { checkVlansUnused } from '../networks/vlan-links.js'
 import { deleteVrf } from '../networks/vrfs.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
@@ -227,7 +228,9 @@ function releaseNumber(
   const claim = context.rows.numberClaim(poolId, value)
   const pool = context.numbers.pool(poolId)
   if (claim === null || pool === null) return null
-  const refused = checkRevision(revision, claim.revision)
+  const refused =
+    checkRevision(revision, claim.revision) ??
+    (context.version < UNDO_DEPENDENTS_VERSION ? null : checkVlansUnused(context, pool, [claim]))
   if (refused === null) endNumberClaim(context, claim, pool, context.timeMs)
   return refused
 }

@@ -279,14 +279,26 @@ export type UndoRecord = {
   | { readonly deleted: DnsRecord }
   | { readonly released: number }
 )
-export type RowUndoRecord = { readonly row: number } & UndoRecord
+export type RowUndoRecord = UndoRecord & {
+  readonly row: number
+  /** During an undo, a network's record collects those of its ranges and DHCP scope, in execution order. */
+  readonly dependents?: readonly RowUndoRecord[]
+  /** Set on each of the `dependents`, so that it is not deferred a second time. */
+  readonly isDeferred?: true
+}
+/** Why an undo left a row in place: it was refused, or the row's network or one of its subnets stays. */
+export type WhyKept =
+  | Refusal
+  | { readonly code: 'network-stays' }
+  | { readonly code: 'subnet-stays' }
+export type KeptRow = readonly [row: number, why: WhyKept]
 /** Rows that did not go as planned. `type` is the step's type. */
 export type ImportExceptions = {
   readonly refused: readonly (readonly [row: number, type: StepType, refusal: Refusal])[]
   /** Rows whose entity already existed when the step ran. */
   readonly same: readonly (readonly [row: number, type: StepType])[]
   /** Rows that could not be undone, with the reason. */
-  readonly kept: readonly (readonly [row: number, refusal: Refusal])[]
+  readonly kept: readonly KeptRow[]
   /** The row at which a copy has stopped. It is tried again when the import is applied again. */
   readonly stopped?: readonly [row: number, refusal: Refusal]
 }

@@ -1,0 +1,29 @@
+// Finds out what the undo of an import would leave in place, by running it on a copy of the state.
+import { type Import, importBytesOf, type KeptRow } from '../../ledger/index.js'
+import { NoRoomError } from '../../store/index.js'
+import type { Access } from '../access.js'
+import { Refused, ServiceRefused } from '../refusals.js'
+import { roomToRehearse } from './disk-room.js'
+import { PLAN_VERSION, rehearsalTermsOf } from './rehearse.js'
+
+/** @throws Refused import-state, ServiceRefused no-room-for-import, or the signal's reason */
+export async function rehearseUndo(
+  access: Access,
+  stored: Import,
+  signal: AbortSignal,
+): Promise<readonly KeptRow[]> {
+  const { service } = access
+  const { uid, state } = stored
+  if (state === 'filling' || state === 'planned' || state === 'applying')
+    throw new Refused({ code: 'import-state', uid, state })
+  const room = { bytesMax: await roomToRehearse(service, 0), growthBytes: importBytesOf(stored) }
+  const terms = { ...rehearsalTermsOf(access, PLAN_VERSION), undoOf: uid }
+  try {
+    const rehearsal = await service.internal.store.rehearse(terms, room, signal)
+    await rehearsal.close()
+    return rehearsal.kept
+  } catch (error) {
+    if (!(error instanceof NoRoomError)) throw error
+    throw new ServiceRefused({ code: 'no-room-for-import', nodeId: service.cluster.nodeId })
+  }
+}
