@@ -127,6 +127,26 @@ t.test('the preview counts and names what stays behind', async t => {
   )
 })
 
+t.test('the preview names each shifted router or server at which no host will exist', async t => {
+  const { make, office } = await startBerlin(t)
+  const custom_fields = { dhcp_dns_servers: '10.3.20.2' }
+  await make('POST networks', { cidr: '10.3.20.0/24', gateway: '10.3.20.1', custom_fields })
+  await make(`PUT networks/${office.id}/dhcp`, {
+    router: '10.3.10.254',
+    dns_servers: ['10.3.20.2', '10.3.20.1', '10.0.0.53'],
+    rules: [{ name: 'guests', match: { known: false }, settings: { ntp_servers: ['10.3.20.3'] } }],
+  })
+  const notes: Json[] = (await make(COPY, toCologne)).note_parts.flat()
+  t.strictSame(
+    notes.filter(({ code }) => code === 'row-copy-no-host').map(({ fields }) => fields),
+    [
+      { ip: '10.4.10.254', list: '10.4.10.0/24' },
+      { ip: '10.4.20.2', list: '10.4.10.0/24, 10.4.20.0/24' },
+      { ip: '10.4.20.3', list: '10.4.10.0/24' },
+    ],
+  )
+})
+
 t.test('a target that is taken after the preview is not filled', async t => {
   const { node, ask, make, rowsOf } = await startBerlin(t)
   const planned = await make(COPY, toCologne)

@@ -24,7 +24,7 @@ export class CopyNotes {
   }
 }
 
-function listText(items: ReadonlySet<string>): string {
-  const shown = [...items].slice(0, LISTED_MAX).join(', ')
-  return items.size > LISTED_MAX ? `${shown}, … (+${items.size - LISTED_MAX})` : shown
+export function listText(items: ReadonlySet<string>, max = LISTED_MAX): string {
+  const shown = [...items].slice(0, max).join(', ')
+  return items.size > max ? `${shown}, … (+${items.size - max})` : shown
 }

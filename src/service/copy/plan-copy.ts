@@ -11,6 +11,7 @@ import {
 } from '../imports/store-plan.js'
 import { Refused } from '../refusals.js'
 import { noteFollowers } from './followers.js'
+import { missingServerNotes } from './missing-servers.js'
 import { CopyNotes } from './notes.js'
 import { cidrOf, requireEmptyTarget } from './places.js'
 import { type Copy, type CopyTerms, SourceReader } from './read-sources.js'
@@ -28,6 +29,7 @@ export async function planCopy(
   const notes = new CopyNotes()
   const copy = await new SourceReader(access, terms, notes).read(signal)
   await noteFollowers(access, terms, notes, signal)
+  const missingServers = await missingServerNotes(access, terms, copy)
   const text = `{"revision":0,"entries":${JSON.stringify(copy.entries.map(({ entry }) => entry))}}`
   const choices = { ...noChoices, nowMs: access.service.nowMs() }
   const read = await readInProcess(new TextEncoder().encode(text), choices, signal)
@@ -39,7 +41,7 @@ export async function planCopy(
     ...read,
     kind: 'copy',
     encoding: null,
-    notes: [...read.notes, ...notes.sentences()],
+    notes: [...read.notes, ...missingServers, ...notes.sentences()],
     mentioned: [],
     targets: { vrf, cidrs },
   }
