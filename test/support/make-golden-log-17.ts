@@ -34,6 +34,7 @@ import { switchedOff } from './golden-chapters/switched-off.js'
 import { transferable } from './golden-chapters/transferable.js'
 import { troubles } from './golden-chapters/troubles.js'
 import { ttlRights } from './golden-chapters/ttl-rights.js'
+import { undoDependents } from './golden-chapters/undo-dependents.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { wishes } from './golden-chapters/wishes.js'
 import { zones } from './golden-chapters/zones.js'
@@ -79,6 +80,7 @@ function record(): readonly ApplyEntry[] {
   transferable(script)
   keptAddresses(script)
   copies(script)
+  undoDependents(script)
   dnsUpdates(script)
   references(script)
   manyZones(script)
