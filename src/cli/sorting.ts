@@ -60,12 +60,17 @@ function naturalSortKey(text: string): string {
 /** Sort key for IPv6: fully expanded, and ordered after all IPv4 addresses. */
 function ipv6Key(text: string): string {
   const [address = '', length = ''] = text.toLowerCase().split(/[/-]/)
+  // `~` sorts after every digit and letter.
+  return `~${ipv6Digits(address)}/${length.padStart(3, '0')}`
+}
+
+/** The 32 hexadecimal digits of an IPv6 address. */
+export function ipv6Digits(address: string): string {
   const [head = '', tail] = address.split('::')
   const groups = (part: string) => (part === '' ? [] : part.split(':'))
   const before = groups(head)
   const after = groups(tail ?? '')
   const zeros = tail === undefined ? 0 : Math.max(0, 8 - before.length - after.length)
   const all = [...before, ...Array(zeros).fill('0'), ...after]
-  // `~` sorts after every digit and letter.
-  return `~${all.map(group => group.padStart(4, '0')).join('')}/${length.padStart(3, '0')}`
+  return all.map(group => group.padStart(4, '0')).join('')
 }

@@ -3,6 +3,7 @@ import {
   type Allocation,
   DEFAULT_VRF_ID,
   isHint,
+  isKept,
   isUnheld,
   unsureUntilMs,
 } from '../ledger/index.js'
@@ -33,10 +34,10 @@ export function isInDoubt(exchange: Exchange, address: number): boolean {
   const [{ plan }, at] = [exchange.reads, { family: 4, value: BigInt(address) } as const]
   const { occupant } = plan.useOf(DEFAULT_VRF_ID, at)
   if (occupant?.kind !== 'reservation') return isOnlyHint(exchange, claimAt(exchange, address))
-  return (
-    isUnheld(occupant.reservation) &&
-    (isUnsure(exchange) || !plan.sightings.at(DEFAULT_VRF_ID, at)?.mac)
-  )
+  if (!isUnheld(occupant.reservation)) return false
+  const seenMac = plan.sightings.at(DEFAULT_VRF_ID, at)?.mac
+  const isOwnKept = isKept(occupant.reservation) && seenMac === exchange.client.mac
+  return isUnsure(exchange) || !seenMac || isOwnKept
 }
 
 /** Whether the client of the claim there may still rely on it, if the clocks are right about the outage. */

@@ -22,7 +22,15 @@ export type { AllocationWarning } from './core/claims/allocation-warnings.js'
 export * from './core/claims/holder.js'
 export type { HolderFilter, HolderPageRequest } from './core/claims/holder-index.js'
 export { checkHolder } from './core/claims/holders.js'
-export { isKept, keeperOf } from './core/claims/kept.js'
+export { isKept, KEPT_PER_NETWORK_MAX, keeperOf } from './core/claims/kept.js'
+export {
+  type KeptInRange,
+  type KeptWarning,
+  keptAddressesText,
+  keptSpans,
+  keptSpanText,
+  splitKept,
+} from './core/claims/kept-in-range.js'
 export * from './core/claims/range.js'
 export type { MentionedAs } from './core/claims/reservation.js'
 export * from './core/claims/reservation.js'

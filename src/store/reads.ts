@@ -175,6 +175,8 @@ export interface AddressReads {
   /** Up to `limit` occupants of first..last directly in the network, in address order. */
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[]
   reservation(id: number): Reservation | null
+  /** The network's import reservations in the range, in address order. */
+  keptIn(networkId: number, range: AddressRange): readonly Reservation[]
   /** Whether exactly this CIDR is reserved, inside a network or not. */
   exactReservation(vrfId: number, cidr: Cidr): Reservation | null
   /** Live claims, but no DHCP leases, that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */

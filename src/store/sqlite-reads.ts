@@ -26,6 +26,7 @@ import type {
   TagUsesView,
   Vrf,
 } from '../ledger/index.js'
+import { isKept, KEPT_PER_NETWORK_MAX } from '../ledger/index.js'
 import { ActiveReservations, exactReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
@@ -226,6 +227,11 @@ export class SqliteReads extends AlertPages implements Reads {
 
   occupants(networkId: number, first: bigint, last: bigint, limit: number): readonly Occupant[] {
     return this.plan.occupants(networkId, { first, last, limit })
+  }
+
+  keptIn(networkId: number, { first, last }: AddressRange): readonly Reservation[] {
+    const { rows } = this.#ledger
+    return rows.reservationsIn(networkId, first, last, KEPT_PER_NETWORK_MAX).filter(isKept)
   }
 
   exactReservation(vrfId: number, cidr: Cidr): Reservation | null {

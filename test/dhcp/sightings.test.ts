@@ -4,6 +4,7 @@ import { AckReports } from '../../src/dhcp/ack-reports.js'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import { GatewayError } from '../../src/gateway/index.js'
 import type { Command } from '../../src/ledger/index.js'
+import { keep } from '../ledger/model-kept-requests.js'
 import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 import { numberOf } from './messages.js'
@@ -28,6 +29,16 @@ t.test('a discovered address is free only for the client that was seen there', a
   t.not(await desk.offer(3, { requested: OUTSIDE }), OUTSIDE, 'in no range')
   desk.apply(seen(B, 4))
   t.has(await desk.ask({ type: 'request', client: 4, requested: B }), { type: 'ack' }, 'a reboot')
+})
+
+t.test('an import reservation in a pool goes only to a client that uses the address', async t => {
+  const desk = await openDesk(t)
+  for (const ip of [A, B]) desk.apply({ ...keep(1, ip), mentionedAs: 'address' })
+  desk.apply(seen(B, 2))
+  t.not(await desk.offer(3, { requested: A }), A)
+  t.has(await desk.ask({ type: 'request', client: 3, ciaddr: B }), { type: 'nak' })
+  t.has(await desk.ask({ type: 'request', client: 1, ciaddr: A }), { type: 'ack', yiaddr: A })
+  t.has(await desk.ask({ type: 'request', client: 2, ciaddr: B }), { type: 'ack', yiaddr: B })
 })
 
 t.test('ACKs are reported in batches, once an hour, and reserve nothing', async t => {

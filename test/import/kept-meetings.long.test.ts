@@ -7,6 +7,7 @@ import { Importer } from './importer.js'
 
 const PLAN = 'Subnet,Core A,Core B\n10.1.0.0/24,10.1.0.1,10.1.0.15'
 const BOTH = ['10.1.0.1', '10.1.0.15']
+const POOL = 'subnet 10.1.0.0 netmask 255.255.255.0 { range 10.1.0.10 10.1.0.20; }'
 const FIRST_IMPORT = '000000000001'
 
 async function start(t: Test, file = PLAN) {
@@ -43,7 +44,7 @@ const NET = { network_id: 'net-1' }
 const TAKERS: { readonly [name: string]: readonly [string, string, object] } = {
   'an allocation': ['POST', 'allocations', { ip: '10.1.0.15' }],
   'a reservation': ['POST', 'reservations', { cidr: '10.1.0.15/32' }],
-  'a range': ['POST', 'ranges', { ...NET, first: '10.1.0.10', last: '10.1.0.20' }],
+  'a run': ['POST', 'allocations', { ...NET, ip: '10.1.0.10', end_ip: '10.1.0.20' }],
   'a gateway': ['PATCH', 'networks/net-1', { gateway: '10.1.0.15' }],
 }
 
@@ -64,7 +65,6 @@ const LATER_FILES = {
   'a run': 'IP,Description\n10.1.0.10-10.1.0.20,tills',
   'a block': 'entry,network,block\nblock,10.1.0.0/24,10.1.0.8/29',
   'a network that ends there': 'Subnet\n10.1.0.0/28',
-  'a DHCP range': 'subnet 10.1.0.0 netmask 255.255.255.0 { range 10.1.0.10 10.1.0.20; }',
 }
 
 for (const [name, file] of Object.entries(LATER_FILES))
@@ -80,8 +80,22 @@ for (const [name, file] of Object.entries(LATER_FILES))
     t.same(kept(), [], 'the undo of the first import frees it all the same')
   })
 
+t.test('an imported DHCP pool skips a single address, and frees a mentioned range', async t => {
+  const file = 'Subnet,Core A,Spare\n10.1.0.0/24,10.1.0.15,10.1.0.18-19'
+  const { importer, call, kept } = await start(t, file)
+  const before = kept()
+  t.match(importer.import(POOL).rows.at(-1)?.reason, /skips .*0\.15; it frees .*0\.18-10.1.0.19/)
+  importer.undo()
+  t.same(kept(), before)
+  importer.import(POOL)
+  t.has(importer.preview(POOL).rows.at(-1), { result: 'same' })
+  const { status, text } = await call('PUT', 'networks/net-1/dhcp', { take_over: true })
+  t.ok(status < 300, text)
+  t.same(kept(), ['10.1.0.15'])
+})
+
 t.test('an address in a range that came first is not kept', async t => {
-  const { importer, kept } = await start(t, LATER_FILES['a DHCP range'])
+  const { importer, kept } = await start(t, POOL)
   const lease =
     'lease 10.1.0.11 {\n ends never;\n binding state active;\n hardware ethernet 02:00:00:00:00:01;\n}'
   const before = await importer.entries()

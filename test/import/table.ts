@@ -46,6 +46,7 @@ const emptyState: PlanningState = {
   tags: () => [],
   reservation: () => null,
   isUnheld: () => false,
+  keptInRange: () => ({ staying: [], ending: [] }),
   natInsideOf: () => null,
   vrf: () => null,
   network: () => null,

@@ -29,6 +29,7 @@ import {
 type Keeping = Command<'reservation.add'>
 
 const AIMS = ['anywhere', 'low', 'inner end', 'inner end', 'own end', 'ended', 'range'] as const
+const ORIGINS = [{}, { mentionedAs: 'address' }, { mentionedAs: 'range' }] as const
 type Aim = (typeof AIMS)[number]
 
 export function keep(networkId: number, ip: string, reason: string | null = null): Keeping {
@@ -50,7 +51,8 @@ export function aimedKeeping(command: Keeping, targets: Targets): Keeping {
   // Without a candidate, it is any address of the network, or one just beside it.
   const anywhere = home.first - 1n + (BigInt(pick) % (networkSize(home) + 2n))
   const address = candidates[Number(pick) % candidates.length] ?? anywhere
-  return { ...command, networkId: home.id, ip: formatAddress(home.family, address) }
+  const origin = ORIGINS[Number(pick) % ORIGINS.length]
+  return { ...command, ...origin, networkId: home.id, ip: formatAddress(home.family, address) }
 }
 
 function addressesAt(aim: Aim, home: Network, { allocations, ranges }: Targets): bigint[] {
@@ -96,7 +98,7 @@ export const directedKept: readonly (readonly Command[])[] = [
   // Automatic choices pass over kept addresses, and whoever names one gets it.
   [
     network('10.0.0.0/26'),
-    ...keepAll(1, 1, 3, 9, 20, 21, 22, 23, 24, 25, 33, 41, 45, 45),
+    ...keepAll(1, 1, 3, 9, 20, 21, 22, 23, 24, 25, 33, 41, 42, 45, 45, 46),
     allocate(1),
     allocate(1, { count: 2 }),
     allocate(1, { prefixLength: 30 }),

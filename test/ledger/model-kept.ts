@@ -1,6 +1,12 @@
 // Kept addresses: reservations of nobody's that no automatic choice takes, and that give way to everything else. Part of
 // the slow reference model that the ledger is compared with.
-import type { AddressRange, Network, Reservation } from '../../src/ledger/index.js'
+import {
+  type AddressRange,
+  type KeptWarning,
+  keptAddressesText,
+  type Network,
+  type Reservation,
+} from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { contains, isFree, type ModelSpace, rangeOf, single } from './model-space.js'
 
@@ -22,6 +28,35 @@ export function keptIn(
   return space
     .reserved(network.id)
     .filter(one => isKept(one) && contains(within, single(one.first)))
+}
+
+/** A range frees the parts of a mentioned range, and those of unknown origin that have a neighbour. */
+export function meetRange(
+  claims: ModelClaims,
+  network: Network,
+  covered: readonly Reservation[],
+): void {
+  const all = keptIn(claims.space, network)
+  const hasNeighbour = (one: Reservation): boolean =>
+    all.some(other => other.holder === one.holder && (other.first - one.first) ** 2n === 1n)
+  const ends = (one: Reservation): boolean =>
+    one.mentionedAs === undefined ? hasNeighbour(one) : one.mentionedAs === 'range'
+  warn(
+    claims,
+    'import-reservations-stay',
+    covered.filter(one => !ends(one)),
+  )
+  giveWayWithWarning(claims, covered.filter(ends))
+}
+
+export function giveWayWithWarning(claims: ModelClaims, kept: readonly Reservation[]): void {
+  giveWay(claims, kept)
+  warn(claims, 'import-reservations-ended', kept)
+}
+
+function warn(claims: ModelClaims, code: KeptWarning['code'], kept: readonly Reservation[]): void {
+  const addresses = keptAddressesText(kept.toSorted((a, b) => Number(a.first - b.first)))
+  if (kept.length > 0) claims.warnings.push({ code, addresses, count: kept.length })
 }
 
 /** The network's active reservations that can stand in somebody's way. */

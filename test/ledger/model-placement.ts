@@ -17,7 +17,7 @@ import type { ModelClaims, Place } from './model-claims.js'
 import { carriedOver, detailsAfter, noDetails } from './model-details.js'
 import { aboutRange, coveredBy, isHolder, takenAt } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
-import { giveWay, isKept, isNobodys, keptIn } from './model-kept.js'
+import { giveWayWithWarning, isKept, isNobodys, keptIn } from './model-kept.js'
 import { askedAgain } from './model-names.js'
 import { promisedTo, promising, yielding } from './model-promises.js'
 import { refuse } from './model-refused.js'
@@ -40,7 +40,7 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const [cell] = space.cells(network, single(place.first))
   // Only a single address is converted. A named run just takes the place of those that are kept.
   const converted = (place.kind === 'address' && cell?.reservation) || undefined
-  if (place.kind === 'run') giveWay(claims, keptIn(space, network, place))
+  if (place.kind === 'run') giveWayWithWarning(claims, keptIn(space, network, place))
   // `said`: the optional fields that the command sets, such as the owner or MAC address.
   const { hostname, description, tags, ttlMs, facts: said } = carriedOver(command, converted)
   const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)

@@ -14,7 +14,7 @@ import {
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
 import { endsText, rangeInTheWay, textOf } from './model-holders.js'
-import { giveWay, keptIn } from './model-kept.js'
+import { keptIn, meetRange } from './model-kept.js'
 import { networkAround, rangeOfId, stored } from './model-placement.js'
 import { refuse } from './model-refused.js'
 import { contains, rangeOf, single, touches } from './model-space.js'
@@ -31,7 +31,7 @@ export class ModelRanges {
       networkId === null ? networkAround(claims, command, first) : claims.findHome(networkId)
     const ends = endsIn(network, first, last)
     this.checkPlace(network, ends, null)
-    giveWay(claims, keptIn(claims.space, network, ends))
+    meetRange(claims, network, keptIn(claims.space, network, ends))
     const { name = null, description = null, tags = [] } = details
     const facts = { id: claims.nextAllocationId(), ...ends, name, description, tags }
     return this.put(stored(claims, network), { ...facts, createdMs: claims.now.timeMs })
@@ -47,7 +47,7 @@ export class ModelRanges {
     const gained = keptIn(this.claims.space, network, ends).filter(
       one => !contains(old, single(one.first)),
     )
-    giveWay(this.claims, gained)
+    meetRange(this.claims, network, gained)
     return this.claims.putRange(edited(this.claims.now, old, { ...old, ...ends, name }))
   }
 

@@ -76,7 +76,7 @@ export class ModelReservations {
   }
 
   /** Reserves one address of the network, or keeps it. The tests send no other changes in a command that keeps one. */
-  add({ networkId, ip, keptBy: holder, ...facts }: Of<'reservation.add'>): Result {
+  add({ networkId, ip, keptBy: holder, mentionedAs, ...facts }: Of<'reservation.add'>): Result {
     const network = this.claims.findNetwork(networkId)
     const { value: first, cell } = this.claims.own(network, ip)
     const cidr = { family: network.family, first, prefixLength: addressBits(network.family) }
@@ -90,7 +90,13 @@ export class ModelReservations {
     }
     const uid = `00000000-0000-4000-8000-${this.now.revision.toString(16).padStart(12, '0')}`
     const made = this.reserve(cidr, network, { uid, reason: facts.reason, expiresMs: null })
-    const kept = { ...made, holder, holderId: null, isKept: true }
+    const kept = {
+      ...made,
+      holder,
+      holderId: null,
+      isKept: true,
+      ...(mentionedAs && { mentionedAs }),
+    }
     return { type: 'reservation', reservation: this.claims.putReservation(kept) }
   }
 

@@ -16,7 +16,7 @@ import { hostSettings } from './golden-chapters/host-settings.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
-import { keptAddresses } from './golden-chapters/kept-addresses.js'
+import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
 import { manySites } from './golden-chapters/many-sites.js'
 import { manyZones } from './golden-chapters/many-zones.js'
 import { moves, natUndo } from './golden-chapters/moves.js'
@@ -79,6 +79,7 @@ function record(): readonly ApplyEntry[] {
   optionTexts(script)
   transferable(script)
   keptAddresses(script)
+  mentionOrigins(script)
   copies(script)
   undoDependents(script)
   dnsUpdates(script)

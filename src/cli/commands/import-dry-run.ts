@@ -7,6 +7,7 @@ import { columns, ROWS_PATH, type Row, SHOWN_ROWS_MAX } from './import-rows.js'
 import type { Import } from './import-run.js'
 import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
 import { plainSentence } from './import-wording.js'
+import { withRangesJoined } from './reservation-ranges.js'
 
 const UNDOABLE_STATES: readonly string[] = ['applied', 'stopped', 'undoing', 'undone']
 
@@ -106,7 +107,7 @@ export async function previewFree(client: Client, output: Output, id: string): P
     { ...output, choice: null },
     {
       answer: { dry_run: true, reservations: rows },
-      rows,
+      rows: withRangesJoined(output, rows),
       rowsField: 'reservations',
       columns: keptColumns,
       emptyText: `Import ${id} has no import reservations.`,

@@ -16,6 +16,7 @@ import {
   withExpiryOptions,
   withHostOptions,
 } from './details.js'
+import { cancelSpan, parseSpan, withRangesJoined } from './reservation-ranges.js'
 
 const PATH = '/api/v1/reservations'
 
@@ -69,19 +70,26 @@ function listCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     const rows = await client.fetchAllPages(PATH)
     const columns = columnsOf(await readNetworkColumns({ client, output }, rows))
-    await showList(output, { answer: rows, rows, columns, emptyText: 'No reservations found.' })
+    await showList(output, {
+      answer: rows,
+      rows: withRangesJoined(output, rows),
+      columns,
+      emptyText: 'No reservations found.',
+    })
   })
 }
 
 function cancelCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('cancel'))
-    .description('cancel a reservation')
+    .description('cancel a reservation, or the import reservations in a range such as 10.0.0.2-99')
     .addArgument(
       named('<id-or-ip>', 'reservations', 'such as web-1, reservation-7, 10.0.0.5 or 10.0.0.64/26'),
     )
     .option('--vrf <name>', 'VRF to look up the address in')
   return command.action(async (name: string, scope: Scope) => {
     const { client, output } = contextOf(command, io)
+    const span = parseSpan(name)
+    if (span !== null) return cancelSpan({ client, output }, span, scope.vrf)
     const id = await resolveReservationId(client, name, scope)
     await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
     await show(output, { cancelled: id }, () => `${name} cancelled.`)

@@ -15,6 +15,7 @@ import {
 import { BASIC_CHALLENGE, wwwAuthenticateHeader } from '../access/token-errors.js'
 import type { Call } from '../call.js'
 import { describeRefusal } from '../refusals/describe-refusal.js'
+import { keptFields } from '../refusals/kept-fields.js'
 import { refusalStatus } from '../refusals/refusals.js'
 import { serviceError } from '../refusals/service-refusals.js'
 import { ClientGone } from '../request/body.js'
@@ -192,7 +193,7 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
     refusalStatus(refusal, surface.statusOverrides),
     refusal.code,
     refusal.code === 'not-permitted' ? missingText(call, refusal.permission, message) : message,
-    fields,
+    { ...fields, ...keptFields(refusal, call.view.reads) },
     [...replayHeaders(replayedFrom), ...retry],
     refusal.code === 'invalid' ? why : null,
   ).withWhy(why)

@@ -9,6 +9,7 @@ import type { Answer } from '../route.js'
 import { allocationWarnings } from './allocation-warnings.js'
 import { clusterWarnings } from './cluster-warnings.js'
 import { hostWarnings } from './host-warnings.js'
+import { keptWarnings } from './kept-warnings.js'
 import { moveWarnings } from './move-warnings.js'
 import { nameWarnings } from './name-warnings.js'
 import { planWarnings } from './plan-warnings.js'
@@ -22,6 +23,7 @@ export const WARNINGS_HEADER = 'IPAM-Warnings'
 const sentences: Sentences<Warning> = {
   ...clusterWarnings,
   ...hostWarnings,
+  ...keptWarnings,
   ...moveWarnings,
   ...planWarnings,
   ...promiseWarnings,

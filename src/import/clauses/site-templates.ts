@@ -15,6 +15,8 @@ export const siteTemplates = {
   'row-zone-came-first': 'the zone names addresses there, and came before the network',
   'row-lease-fixed': 'its imported lease ends, as it is a fixed address',
   'row-range-around': 'addresses in it that are in use here, and are not leased: {n}',
+  'row-range-skips-kept': 'it skips addresses that an earlier import reserved: {addresses}',
+  'row-range-ends-kept': 'it frees addresses that an earlier import reserved: {addresses}',
   'row-range-full':
     'all of its addresses are in use here: release them, or undo the import that brought them, and import this file again',
   'row-name-needs-zone':

@@ -190,6 +190,8 @@ export class AddressPlanner {
       return this.#namedRanges.existing(vrf, asRange, network, named)
     const plan = () => this.#namedRanges.plan(row, vrf, asRange, network)
     if (holder?.kind === 'allocation' && isImportedLease(holder.allocation)) return plan()
+    const mayBeRange = !holder && !named && !('known' in network && network.known.pool)
+    if (mayBeRange && this.#namedRanges.coversKept(vrf, asRange)) return plan()
     return item.own || item.type === 'address' ? null : rangeAround(holders, range, plan)
   }
 

@@ -1,9 +1,15 @@
 // Plans named ranges. They occupy nothing, so only networks and other named ranges can be in their way.
 
 import { type Entry, rangeEntry } from '../../export/index.js'
-import { dhcpOf, formatCidr, type Range } from '../../ledger/index.js'
+import {
+  dhcpOf,
+  formatCidr,
+  type KeptInRange,
+  keptAddressesText,
+  type Range,
+} from '../../ledger/index.js'
 import { addressFrom } from '../address-from.js'
-import { clause, uncoded } from '../clauses/clause.js'
+import { type Clause, clause, uncoded } from '../clauses/clause.js'
 import type { NamedRangeItem } from '../rows.js'
 import { inStoredForm } from './dhcp.js'
 import { entryFields } from './entry-fields.js'
@@ -67,6 +73,22 @@ export class NamedRangePlanner {
     const place = { networkId: null, vrf, outside: network === null, first, last }
     const details = { name, description, tags, customFields }
     const command = { type: 'range.create', ...place, details } as const
-    return withRequiredFields(state, addVerdict({ phase: 'address', command }))
+    const notes = keptNotes(state.keptInRange(vrf, from, to.value))
+    return withRequiredFields(state, addVerdict({ phase: 'address', command }, ...notes))
   }
+
+  /** Whether earlier imports have reserved addresses in it. A run would take them all; a named range skips single ones. */
+  coversKept(vrf: string, { first, last }: NamedRangeItem): boolean {
+    const kept = this.networks.state.keptInRange(vrf, addressFrom(first), addressFrom(last).value)
+    return kept.staying.length + kept.ending.length > 0
+  }
+}
+
+function keptNotes({ staying, ending }: KeptInRange): Clause[] {
+  const notes: Clause[] = []
+  if (staying.length > 0)
+    notes.push(clause('row-range-skips-kept', { addresses: keptAddressesText(staying) }))
+  if (ending.length > 0)
+    notes.push(clause('row-range-ends-kept', { addresses: keptAddressesText(ending) }))
+  return notes
 }

@@ -10,6 +10,7 @@ import type {
   Details,
   DnsRecord,
   ImportCommand,
+  KeptInRange,
   NameRows,
   Network,
   NumberClaim,
@@ -128,6 +129,8 @@ export interface PlanningState {
   reservation(vrf: string, cidr: Cidr): Reservation | null
   /** Whether a scan has reserved it, or an import keeps it. */
   isUnheld(vrf: string, address: Address): boolean
+  /** What a new range from `from` to `last` would do to the reservations of earlier imports. */
+  keptInRange(vrf: string, from: Address, last: bigint): KeptInRange
   natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null

@@ -5,6 +5,7 @@ import type { MoveWarning } from '../features/allocations/moving.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { UpdateWarning } from '../features/zones/updates/entities.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
+import type { KeptWarning } from './claims/kept-in-range.js'
 import type { HostWarning } from './dhcp/host-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
 import type { ScopeWarning } from './dhcp/scope.js'
@@ -37,6 +38,7 @@ export type Warning =
   | ClusterWarning
   | PlanWarning
   | HostWarning
+  | KeptWarning
   | PromiseWarning
   | ScopeWarning
   | NameWarning

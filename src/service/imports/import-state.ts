@@ -21,6 +21,8 @@ import {
   isCapWorthTelling,
   isTtlCapped,
   isUnheld,
+  type KeptInRange,
+  MENTION_ORIGIN_VERSION,
   MODEL_VERSION,
   NAME_SOURCE_VERSION,
   type NameRows,
@@ -36,6 +38,7 @@ import {
   type Reservation,
   type Rights,
   rdOf,
+  splitKept,
   type Tag,
   TTL_RIGHTS_VERSION,
   ttlZoneIdFor,
@@ -195,6 +198,15 @@ export class ImportState implements PlanningState {
     const cidr = { family, first, prefixLength: addressBits(family) }
     const found = vrfId === null ? null : this.view.reads.exactReservation(vrfId, cidr)
     return found !== null && isUnheld(found)
+  }
+
+  keptInRange(vrf: string, from: Address, last: bigint): KeptInRange {
+    const { reads } = this.view
+    const network = this.holdingNetwork(vrf, from)
+    const version = reads.cluster()?.commandVersion ?? 1
+    if (network === null || version < MENTION_ORIGIN_VERSION) return { staying: [], ending: [] }
+    const range = { first: from.value, last }
+    return splitKept(networkRange(network), range, within => reads.keptIn(network.id, within))
   }
 
   natInsideOf(allocation: Allocation): NatInside | null {

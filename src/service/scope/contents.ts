@@ -61,6 +61,7 @@ export function scopedContents(sight: Sight): AddressReads {
     ownAddresses: ifShown(sight, whole.ownAddresses.bind(whole), []),
     freeAddresses: ifShown(sight, whole.freeAddresses.bind(whole), []),
     freeRanges: ifShown(sight, whole.freeRanges.bind(whole), []),
+    keptIn: ifShown(sight, whole.keptIn.bind(whole), []),
     occupants: (id, first, last, limit) => plan.occupants(id, { first, last, limit }),
     exactReservation: (vrfId, cidr) => {
       const network = whole.networkAt(vrfId, { family: cidr.family, value: cidr.first })

@@ -140,7 +140,12 @@ const stepGenerators: {
       ...draw.some({ aroundNetworks: true } as const),
     }
   },
-  'address.keep': draw => ({ vrf: draw.vrf(), ip: draw.ipIn(draw.network()), reason: 'a file' }),
+  'address.keep': draw => ({
+    vrf: draw.vrf(),
+    ip: draw.ipIn(draw.network()),
+    reason: 'a file',
+    ...draw.some({ mentionedAs: draw.oneOf('address', 'range') }, 0.7),
+  }),
   'scope.place': draw => {
     const range = draw.existing(draw.ranges().filter(({ family }) => family === 4))
     const network = draw.networks().find(({ id }) => id === range?.networkId) ?? draw.network()

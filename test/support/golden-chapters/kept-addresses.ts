@@ -8,7 +8,7 @@ import { runImport } from './name-sources.js'
 
 const ip = (last: number): string => `198.19.112.${last}`
 
-function keep(last: number): ImportCommand {
+function keep(last: number): Extract<ImportCommand, { type: 'address.keep' }> {
   return { type: 'address.keep', vrf: 'default', ip: ip(last), reason: 'A file mentions it' }
 }
 
@@ -38,4 +38,24 @@ export function keptAddresses(script: GoldenScript): void {
   const facts = { uid: 'kept-again', reason: null, expiresMs: null, keptBy: 'import ce9700000001' }
   script.run({ type: 'reservation.add', networkId, ip: '198.19.113.1', ...facts })
   script.run({ type: 'network.delete', id: networkId, ifRevision: null })
+}
+
+/** From command version 19, a single address survives a new range. */
+export function mentionOrigins(script: GoldenScript): void {
+  const id = script.runAndGetId(network(`${ip(128)}/25`))
+  runImport(script, 'ce9700000003', [
+    { ...keep(130), mentionedAs: 'address' },
+    { ...keep(131), mentionedAs: 'range' },
+    ...[135, 139, 140].map(keep),
+  ])
+  const facts = { uid: 'single', reason: null, expiresMs: null, keptBy: 'import ce9700000003' }
+  script.run({
+    type: 'reservation.add',
+    networkId: id,
+    ip: ip(132),
+    ...facts,
+    mentionedAs: 'address',
+  })
+  script.restart()
+  script.run(range(id, ip(130), ip(139)))
 }

@@ -31,7 +31,7 @@ import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './alloc
 import { noteExpiryChange } from './expiry-shift.js'
 import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
 import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
-import { endKept } from './kept.js'
+import { endKeptWithWarning } from './kept-in-range.js'
 import { checkNoRangeAround } from './marked-runs.js'
 import { storedNode } from './outside.js'
 import {
@@ -156,7 +156,7 @@ export function claimPlace(
   held: Allocation | null,
   facts: ClaimFacts,
 ): Allocation {
-  endKept(context, chosen.kept)
+  if (chosen.kept !== undefined) endKeptWithWarning(context, chosen.kept)
   const allocation =
     held === null
       ? converting(context, chosen.reservation ?? null, () =>

@@ -1,5 +1,6 @@
 // An address that an imported file only mentions is "kept": it has a reservation of nobody's, so that no automatic choice
-// takes it. That reservation gives way to whatever names the address, or needs its place.
+// takes it. That reservation gives way to whatever names the address, or needs its place. For ranges, see
+// kept-in-range.ts.
 
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'

@@ -1,17 +1,15 @@
 // Creates, updates and deletes ranges, and opens runs. No allocation changes by that, except the run that is opened.
-// A range gets the kept addresses that it comes to cover.
 
 import { assert, isFailure } from '../../../lib/index.js'
 import { changeCustomFields } from '../../core/catalogue/custom-values.js'
 import { readTags } from '../../core/catalogue/tags.js'
 import { checkLine, checkRevision, readAddress } from '../../core/checks.js'
 import { endAllocation, liveAllocation } from '../../core/claims/allocations.js'
-import { endKept, keptIn } from '../../core/claims/kept.js'
+import { makeRoomForRange } from '../../core/claims/kept-in-range.js'
 import { checkNoMarkedRunIn } from '../../core/claims/marked-runs.js'
 import { nodeForAddress, storedNode } from '../../core/claims/outside.js'
 import { Range, rangeText } from '../../core/claims/range.js'
 import { checkRangeCount, rangeInTheWay, saveRange } from '../../core/claims/range-places.js'
-import type { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -48,7 +46,7 @@ export function createRange(context: CommandContext, command: Command<'range.cre
   if (refused !== null) return refused
   const details = readDetails(context, null, command.details)
   if (isFailure(details)) return details
-  endKept(context, keptIn(context, node, ends))
+  makeRoomForRange(context, node, ends, null)
   const { rows, timeMs } = context
   const times = { createdMs: timeMs, updatedMs: timeMs }
   const fields = { id: rows.nextId('allocation'), ...ends, ...details, ...times }
@@ -76,8 +74,7 @@ export function updateRange(context: CommandContext, command: Command<'range.upd
   if (isFailure(details)) return details
   const after = { ...old, ...ends, ...details, updatedMs: context.timeMs }
   const isSame = changesNothing(context, old, after)
-  const isGained = ({ first }: Reservation): boolean => first < old.first || first > old.last
-  if (grows) endKept(context, keptIn(context, node, ends).filter(isGained))
+  if (grows) makeRoomForRange(context, node, ends, old)
   const served = servedIn(context, node)
   const range = isSame ? old : saveRange(context, 'range.updated', node, old, after)
   warnOfScopeChange(context, node, served)
