@@ -2,6 +2,7 @@
 import xlsx from 'node-xlsx'
 import { noChoices } from '../../src/import/choices.js'
 import { KEPT_PER_NETWORK_MAX } from '../../src/ledger/core/claims/kept.js'
+import { inDefault, startScoped } from '../http/scoped.js'
 import { t } from '../support/tap.js'
 import { Importer } from './importer.js'
 
@@ -153,6 +154,25 @@ t.test('what cannot be kept is named', async t => {
   t.equal(kept.length, KEPT_PER_NETWORK_MAX)
   t.match(notes.join('\n'), /cannot be kept.*has 3000 reservations.*\n.*stay free.*10.1.11.197/)
   t.equal((await importer.harness.call('DELETE', '/api/v1/networks/net-1')).status, 204)
+})
+
+t.test('a member reserves only where she may, and learns nothing of hidden networks', async t => {
+  const { anna, make, grant } = await startScoped(t, 'manage')
+  grant(inDefault('10.2.0.0/24'), 'view')
+  await make('networks', { cidr: '10.3.0.0/24' })
+  const quota = { user: 'anna', level: 'allocate', addresses_max: 5 }
+  await make('grants', { ...quota, scope: { cidr: '10.3.0.0/24' } })
+  const file = 'IP,Notes\n10.1.2.5,10.1.9.9 10.2.0.9 10.3.0.9 10.4.0.9 172.16.0.9 172.16.0.20-30'
+  const preview = async () => {
+    const { id, notes, summary } = (await anna('POST imports', file)).json
+    return { notes, summary, kept: (await anna(`GET imports/${id}/kept-addresses`)).json }
+  }
+  const before = await preview()
+  t.match(before, { summary: { add: 1, refused: 0 }, kept: { length: 1, 0: { ip: '10.1.9.9' } } })
+  t.match(before.notes.join(), 'mentions them: 10.2.0.9, 10.3.0.9.')
+  await make('networks', { cidr: '172.16.0.0/24' })
+  await make('allocations', { ip: '10.4.0.9' })
+  t.same(await preview(), before)
 })
 
 t.test('a network that stands only in a text is named', async t => {

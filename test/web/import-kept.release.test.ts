@@ -34,3 +34,15 @@ t.test('the console says how many addresses stay kept', { skip: noBrowser }, asy
   await page.goto(`${world.daemon.url}/ui/networks/${network?.id}?view=grid`)
   await page.getByRole('button', { name: '10.2.0.1 import reservation' }).waitFor()
 })
+
+t.test('a mentioned range is one line of the preview', { skip: noBrowser }, async t => {
+  const world = await BrowserFixture.start(t)
+  const page = await world.openAs(t, 'admin', 'import')
+  const buffer = Buffer.from('Subnet,Static,Core A\n10.1.0.0/24,10.1.0.2-150,10.1.0.200\n')
+  await page
+    .getByLabel('File', { exact: true })
+    .setInputFiles({ name: 'plan.csv', mimeType: 'text/csv', buffer })
+  const list = page.getByText('10.1.0.2-10.1.0.150 (149 addresses)')
+  await list.waitFor()
+  t.equal((await list.textContent())?.split('\n').length, 2)
+})

@@ -6,6 +6,7 @@ import {
   formatAddress,
   type HostCidr,
   isDhcpField,
+  networkRange,
   parseAddress,
   rangeContains,
   usableRange,
@@ -21,6 +22,9 @@ import type { AddressPlanner } from './addresses.js'
 import { EndColumns } from './end-columns.js'
 import { nearlyFills } from './ranges.js'
 import type { PlannedRow } from './types.js'
+
+/** Addresses of different networks that are this far apart do not form a range. */
+const UNRELATED_DISTANCE = 65_536n
 
 /** An address to keep, with the cell or line that mentions it. */
 export type KeptAddress = Place &
@@ -169,7 +173,7 @@ export class Mentions {
     const { family } = first
     const last = one.last === undefined ? null : parseAddress(one.last)
     const network = this.addresses.networks.at(vrf, first)?.cidr ?? null
-    if (last?.family === family && last.value > first.value) {
+    if (last?.family === family && isRange({ first: first.value, last: last.value }, network)) {
       const from = { ...one, range: `${one.first}-${one.last}` }
       for (const value of this.#valuesOf(from, { first: first.value, last: last.value }, network)) {
         this.#consider(vrf, { family, value }, from)
@@ -177,7 +181,6 @@ export class Mentions {
       }
     } else {
       this.#consider(vrf, first, one)
-      // Two addresses in descending order are not a range.
       if (last?.family === family) this.#consider(vrf, last, one)
     }
     const isKept = this.#kept.get(`${vrf} ${one.first}`)?.column === one.column
@@ -237,6 +240,13 @@ export class Mentions {
 }
 
 const lineOf = ({ sheet, row }: Place): string => `${row} ${sheet}`
+
+/** A text such as "NAT from 10.1.1.3 to 192.0.2.1" looks like a range, but mentions two single addresses. */
+function isRange(range: AddressRange, network: HostCidr | null): boolean {
+  const distance = range.last - range.first
+  const isInOneNetwork = network !== null && rangeContains(networkRange(network), range)
+  return distance > 0n && (isInOneNetwork || distance < UNRELATED_DISTANCE)
+}
 
 function sourceOf(item: Item): Pick<Candidate, 'isFromZone' | 'isExported'> {
   if ('own' in item) return { isExported: true }
