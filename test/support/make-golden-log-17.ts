@@ -19,7 +19,7 @@ import { invitations } from './golden-chapters/invitations.js'
 import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
 import { manySites } from './golden-chapters/many-sites.js'
 import { manyZones } from './golden-chapters/many-zones.js'
-import { moves, natUndo } from './golden-chapters/moves.js'
+import { moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
 import { promises } from './golden-chapters/promises.js'
@@ -86,6 +86,7 @@ function record(): readonly ApplyEntry[] {
   references(script)
   manyZones(script)
   manySites(script)
+  settingsLeft(script)
   return script.entries
 }
 
