@@ -32,7 +32,6 @@ export {
   splitKept,
 } from './core/claims/kept-in-range.js'
 export * from './core/claims/range.js'
-export type { MentionedAs } from './core/claims/reservation.js'
 export * from './core/claims/reservation.js'
 export { reservationText } from './core/claims/reservation-text.js'
 export * from './core/commands.js'

@@ -177,6 +177,8 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
   const { id, kind, state, steps, made: changeCount, summary } = importJob
   // True while the preview is being recomputed after an option was changed.
   const isPlanning = useIsPlanning()
+  // Each import reservation is a step too. They count as rows only if the import does nothing else.
+  const rowCount = steps - importJob.kept_addresses || steps
   return (
     <>
       {state === 'planned' && steps > 0 && (
@@ -185,7 +187,7 @@ function Actions({ importJob }: { readonly importJob: Import }): ReactNode {
           isWaiting={isPlanning}
           work={() => runImportAction(id, 'apply')}
         >
-          {kind === 'copy' ? t('copy') : t('importN', { n: steps })} <Icon name="to" />
+          {kind === 'copy' ? t('copy') : t('importN', { n: rowCount })} <Icon name="to" />
         </ActionButton>
       )}
       {state === 'planned' && steps === 0 && importJob.configures_dhcp && (
