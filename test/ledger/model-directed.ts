@@ -1,5 +1,6 @@
 // Fixed sequences of commands on which the ledger is compared with its slow reference model.
 import type { Command } from '../../src/ledger/index.js'
+import { setScope } from './dhcp-scopes.js'
 import { directedKept } from './model-kept-requests.js'
 import { cancel, reserve, updateSubnet } from './office.js'
 import { range } from './range-commands.js'
@@ -9,6 +10,7 @@ import {
   allocate,
   block,
   deleteNetwork,
+  moveHost,
   network,
   number,
   numberPool,
@@ -99,9 +101,22 @@ const directedRangeAndVlan: readonly Command[] = [
   merge(1, 2),
 ]
 
+/** Fills a range and the rest of its network, whose lowest addresses another network's scope refers to. */
+const directedReferences: readonly Command[] = [
+  network('10.0.0.0/29'),
+  network('10.0.1.0/30'),
+  range(1, '10.0.0.4', '10.0.0.6'),
+  setScope(2, [], { dnsServers: ['10.0.0.1', '10.0.0.4'] }),
+  allocate(1),
+  allocate(1),
+  moveHost(2, { networkId: 1 }),
+  ...Array.from({ length: 4 }, () => allocate(1, { rangeId: 1 })),
+]
+
 export const directed: readonly (readonly Command[])[] = [
   directedRegions,
   directedShapes,
   directedRangeAndVlan,
+  directedReferences,
   ...directedKept,
 ]

@@ -6,6 +6,7 @@ import {
   dhcpOf,
   formatCidr,
   type Network,
+  parseIpv4,
 } from '../../src/ledger/index.js'
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
@@ -49,7 +50,7 @@ export function served(
     claims.warnings.push({ code: 'leases-left-ranges', cidr: formatCidr(network), count })
   const equipmentIn = (one: Network): string[] =>
     [...new Set([...nodeAddresses, ...(dhcpOf(one)?.dnsServers ?? [])])].filter(ip =>
-      serves(claims, one, claims.own(network, ip).value),
+      serves(claims, one, BigInt(parseIpv4(ip))),
     )
   for (const ip of equipmentIn(network).sort())
     if (!equipmentIn(old).includes(ip))

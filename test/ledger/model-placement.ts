@@ -46,6 +46,8 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const details = said === undefined ? null : detailsAfter(noDetails(now.userId), said)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
+  const isChosen = 'count' in command.place || 'rangeId' in command.place
+  if (isChosen && place.kind === 'address') warnIfReferenced(claims, network, place.first)
   const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
   claims.checkMacNotShared(made, goBack)
   const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
@@ -67,6 +69,14 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   )
     note('an edge allocated')
   return { type: 'allocation', allocation }
+}
+
+function warnIfReferenced(claims: ModelClaims, network: Network, address: bigint): void {
+  const scope = claims.space.referrerOf(network, address)
+  if (scope === undefined) return
+  const ip = formatAddress(network.family, address)
+  const referrer = formatCidr(scope)
+  claims.warnings.push({ code: 'referenced-address-chosen', ip, kind: 'scope', referrer })
 }
 
 /** The most specific network around the address, or else the hidden one, whose id is 0 until it is `stored`. */
@@ -139,10 +149,10 @@ function named(claims: ModelClaims, network: Network, ip: string): Place {
 
 function inRange(claims: ModelClaims, network: Network, id: number): Place {
   const range = rangeOfId(claims, id)
-  const free = claims.space.cells(network, range).find(cell => cell.usable && isFree(cell))
+  const free = claims.space.nextFree(network, range)
   if (free === undefined) return refuse({ code: 'range-full', ...aboutRange(range) })
   note('an address from a range')
-  return one(free.address)
+  return one(free)
 }
 
 /** An explicitly requested run: all of its addresses must be free or kept. */
@@ -168,10 +178,10 @@ function lowestRun(claims: ModelClaims, network: Network, count: number): Place 
   const usable = usableRange(network)
   const size = usable.last - usable.first + 1n
   if (count > size) refuse({ code: 'larger-than-network', wanted: `${count}`, size: `${size}` })
+  if (count === 1) return one(space.nextFree(network) ?? claims.noSpace(network, '1'))
   const first =
     space.lowest(space.offered(network), BigInt(count), 1n) ?? claims.noSpace(network, `${count}`)
-  const kind = count === 1 ? 'address' : 'run'
-  return { first, last: first + BigInt(count) - 1n, kind, prefixLength: null }
+  return { first, last: first + BigInt(count) - 1n, kind: 'run', prefixLength: null }
 }
 
 function block(claims: ModelClaims, network: Network, prefixLength: number): Place {

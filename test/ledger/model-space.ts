@@ -212,13 +212,28 @@ export class ModelSpace {
       .map(cell => cell.address)
   }
 
-  offered(network: Network): bigint[] {
+  /** The addresses that automatic allocation may choose: in the range, or else outside all ranges. */
+  offered(network: Network, range?: AddressRange): bigint[] {
     const scope = dhcpOf(network)
     const passed = scope === null ? [] : [...this.wires.values(), scope.dnsServers].flat()
-    const all = this.cells(network)
-      .filter(cell => cell.usable && isOffered(cell))
+    const all = this.cells(network, range)
+      .filter(cell => cell.usable && (range ? isFree(cell) : isOffered(cell)))
       .map(({ address }) => address)
     return scope === null ? all : all.filter(address => !passed.includes(formatAddress(4, address)))
+  }
+
+  /** The first network whose scope names the address as a DNS server. The model has no other references. */
+  referrerOf({ vrfId, family }: Network, address: bigint): Network | undefined {
+    return this.networks.find(
+      one =>
+        one.vrfId === vrfId && dhcpOf(one)?.dnsServers.includes(formatAddress(family, address)),
+    )
+  }
+
+  /** The lowest offered address. A referenced one is chosen only if there is no other. */
+  nextFree(network: Network, range?: AddressRange): bigint | undefined {
+    const offered = this.offered(network, range)
+    return offered.find(address => !this.referrerOf(network, address)) ?? offered[0]
   }
 
   /** Free addresses that a block may use. In a pool these include the network's first and last address. */
@@ -256,7 +271,7 @@ export class ModelSpace {
         cell => cell.reservation !== null || (cell.claim !== null && isHeld(cell.claim)),
       ),
       available: count(isFree),
-      firstAvailable: this.offered(network)[0] ?? null,
+      firstAvailable: this.nextFree(network) ?? null,
       lastAllocated: highest < 0n ? null : highest,
     }
   }

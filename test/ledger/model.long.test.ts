@@ -217,6 +217,8 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
   send(network('10.0.0.0/28', { holdHours: (steps[0]?.[1] ?? 0) % 2 }))
   for (const at of [1, 4]) send(range(1, `10.0.0.${at}`, `10.0.0.${at + 2}`))
   send(setScope(1, [1, 2]))
+  // The scope of network 2 refers to addresses of network 1.
+  send(network('10.0.1.0/30'))
   for (const [move, a, b] of steps) {
     const [ip, all] = [`10.0.0.${1 + (a % 7)}`, world.rows.allocations()]
     const claim = all.at(-1 - (a % 4))
@@ -260,6 +262,8 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
       moveHost(id, { networkId: 1, ip }),
       moveHost(id, { networkId: 1 }),
       keep(1, ip),
+      setScope(2, [], { dnsServers: [ip, `10.0.0.${8 + (b % 3)}`] }),
+      allocate(1, { rangeId: 1 + (b % 2) }),
       { ...asked, isOwn: true },
       { ...asked, isPxe: true },
       { ...asked, isMoving: true, seconds: 600 * (1 + (b % 12)) },
@@ -269,7 +273,7 @@ function compareLeases(steps: readonly (readonly [number, number, number])[]): v
   }
 }
 
-const leaseSteps = fc.array(fc.tuple(fc.nat(34), fc.nat(83), fc.nat(9)), { minLength: 60 })
+const leaseSteps = fc.array(fc.tuple(fc.nat(36), fc.nat(83), fc.nat(9)), { minLength: 60 })
 
 const properties: Readonly<Record<string, fc.IProperty<unknown>>> = {
   'whatever is asked': fc.property(histories, compare),

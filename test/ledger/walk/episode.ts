@@ -42,6 +42,7 @@ import type { Wish } from './mix.js'
 import { NameJudge } from './name-judge.js'
 import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
+import { ReferenceJudge } from './reference-judge.js'
 import { ScopeJudge } from './scope-judge.js'
 
 /** A request with its place in the log. */
@@ -65,6 +66,7 @@ export class Episode {
   readonly names: NameJudge
   readonly devices: DeviceJudge
   readonly labels: LabelJudge
+  readonly references: ReferenceJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
   readonly #db: Database
@@ -81,6 +83,7 @@ export class Episode {
     this.reads = new SqliteReads(db, { ledger: this.ledger, state: this.#rows.state })
     this.names = new NameJudge(this.reads, this.judge)
     this.labels = new LabelJudge(db, this.reads)
+    this.references = new ReferenceJudge(this.ledger, this.reads)
     this.#holders = new HolderJudge(this.reads)
     this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
   }
@@ -117,6 +120,7 @@ export class Episode {
     if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
     const judgeStep = this.judge.watch(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
+    const judgeChoice = this.references.watch(step)
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
     const judgeImpact = this.impact.watch(step, impact)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
@@ -124,6 +128,7 @@ export class Episode {
     this.#rows.zones.flush()
     judgeStep()
     judgeDiscovered(outcome)
+    judgeChoice(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
     Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
@@ -153,12 +158,11 @@ export class Episode {
     const checks = [checkClaims, checkPools, checkReservations, checkRanges, checkNames, checkDhcp]
     for (const check of checks) check(this.#db, findings)
     requireClean({ findings: findings.list, notes: misplacedNotes(this.#db) })
-    const difference = differenceOf(
-      spaceLines(this.ledger),
-      spaceLines(loadLedger(this.#db, this.#rows)),
-    )
+    const restarted = loadLedger(this.#db, this.#rows)
+    const difference = differenceOf(spaceLines(this.ledger), spaceLines(restarted))
     if (difference !== null) throw new Error(`memory differs from the rows: ${difference}`)
     checkPlan(this.ledger, this.reads)
+    this.references.checkAnswers([this.ledger, restarted])
     checkNetworkIndex(this.ledger)
     checkHoldings(this.ledger, this.reads)
     this.labels.check()

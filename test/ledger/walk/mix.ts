@@ -185,7 +185,7 @@ function callerOf(
   return isRefused && draw.chance(0.8) ? callerOf(draw, command, undefined) : { origin, principal }
 }
 
-function undoOfLastChange(draw: Draw): Command {
+export function undoOfLastChange(draw: Draw): Command {
   return undoOfRecentChange(draw, 1)
 }
 

@@ -28,6 +28,20 @@ export const ALL = 10_000
 
 /** @throws what is wrong */
 export function checkPlan(ledger: Ledger, reads: Reads): void {
+  for (const { network, taken, ranges, free } of networksFromRows(ledger, reads)) {
+    for (const range of ranges) checkRange(ledger, range, free)
+    if (!network.isOutside) checkOffers(ledger, network, [...taken, ...ranges], free)
+  }
+}
+
+type NetworkFromRows = {
+  readonly network: Network
+  readonly ranges: readonly Range[]
+  readonly taken: readonly AddressRange[]
+  readonly free: readonly AddressRange[]
+}
+
+export function* networksFromRows(ledger: Ledger, reads: Reads): Generator<NetworkFromRows> {
   const allRanges = ledger.rows.ranges.all()
   const reservations = reads.activeReservations({ afterId: 0, limit: ALL })
   for (const { id: vrfId } of ledger.vrfs()) {
@@ -47,9 +61,7 @@ export function checkPlan(ledger: Ledger, reads: Reads): void {
         ...(gateway === null ? [] : [{ first: gateway, last: gateway }]),
       ]
       const ranges = allRanges.filter(({ networkId }) => networkId === id)
-      const free = without([usableRange(network)], taken)
-      for (const range of ranges) checkRange(ledger, range, free)
-      if (!isOutside) checkOffers(ledger, network, [...taken, ...ranges], free)
+      yield { network, ranges, taken, free: without([usableRange(network)], taken) }
     }
   }
 }
@@ -75,12 +87,14 @@ function serversOfHosts(ledger: Ledger, { id, vrfId }: Network): string[] {
 }
 
 /** The addresses that the network's scope and its hosts name, and those of the nodes. */
-function equipmentOf(ledger: Ledger, network: Network): AddressRange[] {
+export function equipmentOf(ledger: Ledger, network: Network): AddressRange[] {
   const scope = dhcpOf(ledger.plan.servingNetwork(network.id) ?? {})
   const { commandVersion = 1, members = [] } = ledger.cluster() ?? {}
   if (scope === null || commandVersion < HINT_VERSION) return []
   const named = [
     ...scope.dnsServers,
+    ...scope.ntpServers,
+    ...(scope.boot?.server ? [scope.boot.server] : []),
     ...(scope.router && scope.router !== 'none' ? [scope.router] : []),
     ...scope.routes.map(({ via }) => via),
     ...(scope.rules ?? []).flatMap(({ settings }) =>
@@ -146,7 +160,10 @@ function chosenBy(result: Result): (AddressRange & Pick<Network, 'vrfId' | 'fami
 }
 
 /** `spans` are in address order, and so is the result. */
-function without(spans: readonly AddressRange[], holes: readonly AddressRange[]): AddressRange[] {
+export function without(
+  spans: readonly AddressRange[],
+  holes: readonly AddressRange[],
+): AddressRange[] {
   let rest = [...spans]
   for (const hole of holes)
     rest = rest.flatMap(span => {

@@ -7,6 +7,7 @@ import {
   DHCP_VERSION,
   type Outcome,
   PROMISE_VERSION,
+  REFERENCE_VERSION,
 } from '../../../src/ledger/index.js'
 import { accessTo } from '../../../src/ledger/registry.js'
 import { seededRandom } from '../../support/seeded-random.js'
@@ -19,6 +20,7 @@ import { type Failure, failureLines, kindOf, shrink } from './failure.js'
 import { commandTypes, drawCommand } from './generators.js'
 import { meetingsOf } from './meetings.js'
 import { Mix, type Wish } from './mix.js'
+import { referenceStory } from './reference-stories.js'
 import { Tally } from './tally.js'
 
 export type WalkOptions = {
@@ -44,15 +46,18 @@ const UPGRADE_EVERY_EPISODES = 5
 const DEVICES_RATE = 0.15
 /** One episode in so many is restored from a real backup file. */
 const FILE_EVERY_EPISODES = 20
+/** One episode in so many ends with stories about referenced addresses. */
+const REFERENCES_EVERY_EPISODES = 2
+const REFERENCE_STORIES = 3
 
 export async function walk(options: WalkOptions): Promise<{ tally: Tally; failures: Failure[] }> {
   const { version, isOver, keepsGoing, print } = options
   const tally = new Tally()
   const failures = new Map<string, Failure>()
   for (let { seed } = options; !isOver(tally) && (keepsGoing || failures.size === 0); seed++) {
-    const failure = await runEpisode(seed, version, tally, episode =>
-      checkEnd(episode, seed % FILE_EVERY_EPISODES === 0),
-    )
+    const hasStories = version >= REFERENCE_VERSION && seed % REFERENCES_EVERY_EPISODES === 0
+    const end = (episode: Episode) => checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
+    const failure = await runEpisode(seed, version, tally, end, hasStories ? REFERENCE_STORIES : 0)
     tally.episodes += 1
     if (failure === null || failures.has(kindOf(failure))) continue
     const smallest = await shrink(failure)
@@ -82,6 +87,7 @@ async function runEpisode(
   newest: number,
   tally: Tally,
   end: (episode: Episode, timeMs: number) => Promise<void>,
+  referenceStories = 0,
 ): Promise<Failure | null> {
   const random = seededRandom(seed)
   const episode = await Episode.open()
@@ -103,7 +109,11 @@ async function runEpisode(
     const outcome = episode.take(step)
     outcomes.push(outcome)
     if (isUnlogged) return
-    const events = [...episode.devices.events, ...episode.impact.events]
+    const events = [
+      ...episode.devices.events,
+      ...episode.impact.events,
+      ...episode.references.events,
+    ]
     tally.meet(events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)
     tally.meet(meetingsOf(episode.reads, step, outcome))
@@ -160,6 +170,10 @@ async function runEpisode(
         const draw = newDraw(isCareless)
         take(mix.wishFor(draw, drawCommand(draw, type), 0.85))
       }
+    }
+    for (let left = referenceStories; left > 0; left--) {
+      for (const command of referenceStory(() => newDraw(false))) take(fromCluster(command))
+      episode.checkAddresses()
     }
     await end(episode, timeMs)
     return null
