@@ -81,7 +81,7 @@ t.test("next free passes over a host's router and servers, while it names them",
   ])
     t.ok(site.apply(command).ok)
   t.same([next({ rangeId: 1 }), next({ count: 2 }), next({ count: 1 })], [102, 5, 3])
-  t.equal(next({ count: 1 }, 2), 1, 'but not in a network of no scope')
+  t.equal(next({ count: 1 }, 2), 2, 'in a network of no scope, they are chosen last')
   t.equal(next({ ip: ip(101) }), 101, 'nor when it is asked for')
   site.apply(setHost(2, { dhcpSettings: null }))
   t.equal(next({ rangeId: 1 }), 100)
