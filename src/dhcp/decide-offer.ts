@@ -78,12 +78,6 @@ export function passesOn({ reason }: Verdict): boolean {
   return drop === 'no-address' || drop === 'denied'
 }
 
-/** Whether the step leads to the offer of a referenced address. The other scopes on the wire are asked before that. */
-export function usesLastResort(step: Step): boolean {
-  if (step.type === 'probe') return step.isLastResort
-  return step.type === 'new-offer' && step.verdict.reason === 'referenced'
-}
-
 /** Whether a DNS record or DHCP setting refers to the address, and the client neither asks for it nor had it last. */
 function isLastResort(exchange: Exchange, address: number): boolean {
   return (

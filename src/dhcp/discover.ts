@@ -8,7 +8,6 @@ import {
   NOT_PROBED,
   offerNew,
   passesOn,
-  usesLastResort,
 } from './decide-offer.js'
 import type { Declines } from './declines.js'
 import { isUnsure } from './doubts.js'
@@ -29,40 +28,27 @@ export type Parts = {
   readonly spares: Spares
 }
 
-/**
- * A scope that has only referenced addresses left is asked again after all other scopes.
- * @returns the first offer on the wire, or else why the first scope has none
- */
+/** @returns the first offer on the wire, or else why the first scope has none */
 export async function answerDiscover(
   parts: Parts,
   exchanges: readonly Exchange[],
 ): Promise<Decided> {
   const [first, ...others] = inOrderOfOffer(exchanges) as [Exchange, ...Exchange[]]
-  const scopes = [first, ...others.filter(({ ranges }) => ranges.length > 0)]
-  const turns = scopes.map(scope => ({ scope, mayDefer: scopes.length > 1 }))
-  let refusal: Verdict = { reason: 'no-scope' }
-  for (const [index, { scope, mayDefer }] of turns.entries()) {
-    const exchange = index === 0 ? scope : parts.commands.look(scope)
-    if (exchange === null) continue
-    const verdict = await offerIn(parts, exchange, mayDefer)
-    if (verdict === 'deferred') turns.push({ scope, mayDefer: false })
-    else if (!passesOn(verdict)) return { exchange, verdict }
-    else if (scope === first) refusal = verdict
+  const decided = { exchange: first, verdict: await offerIn(parts, first) }
+  for (const other of passesOn(decided.verdict) ? others : []) {
+    const exchange = other.ranges.length === 0 ? null : parts.commands.look(other)
+    const verdict = exchange && (await offerIn(parts, exchange))
+    if (exchange && verdict && !passesOn(verdict)) return { exchange, verdict }
   }
-  return { exchange: first, verdict: refusal }
+  return decided
 }
 
-async function offerIn(
-  parts: Parts,
-  first: Exchange,
-  mayDefer: boolean,
-): Promise<Verdict | 'deferred'> {
+async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
   const { commands, declines, endings, offers, probes } = parts
   let exchange: Exchange | null = first
   let probed = NOT_PROBED
   for (let round = 0; exchange !== null; round++) {
     const step = decideOffer(parts, exchange, probed)
-    if (mayDefer && usesLastResort(step)) return 'deferred'
     // Also before a probe, so that those who ask meanwhile choose another.
     if ('address' in step) offers.put(exchange, exchange.client.key, step.address, exchange.nowMs)
     if (step.type === 'end-lease') {

@@ -45,11 +45,8 @@ export function explainOffer(
   const tried = inOrderOfOffer(
     exchangesIn(scopes, { request, arrival, wire, nowMs, senders: null }),
   ).map(exchange => ({ exchange, ...suppose(memory, exchange) }))
-  const answers = tried.filter(one => !passesOn(one.verdict))
   const { exchange, verdict, isProbedFirst } =
-    answers.find(one => one.verdict.reason !== 'referenced') ??
-    answers[0] ??
-    (tried[0] as (typeof tried)[number])
+    tried.find(one => !passesOn(one.verdict)) ?? (tried[0] as (typeof tried)[number])
   const { reason, reply, own = null } = verdict
   const address = reply?.yiaddr ?? null
   const range =

@@ -79,7 +79,7 @@ t.test("a rule's later range comes first, but not a range that the client may no
   t.same(await desk.discover(2), { ip: '10.1.0.20', reason: 'referenced' })
 })
 
-t.test('the other scopes of a shared network come first', async t => {
+t.test('references do not send a client to another scope of a shared network', async t => {
   const desk = await start(t)
   desk.addNetwork(2)
   desk.setScope({ rangeIds: [desk.addRange(1, '10.1.0.20', '10.1.0.20')] })
@@ -87,8 +87,8 @@ t.test('the other scopes of a shared network come first', async t => {
   const dnsServers = ['10.1.0.20', '10.2.0.22']
   desk.setScope({ rangeIds, dnsServers, sharesWireWith: ['10.1.0.0/24'] }, 2)
   desk.refer('10.2.0.21')
-  for (const [index, ip] of ['10.2.0.20', '10.1.0.20', '10.2.0.21'].entries()) {
-    t.same(await desk.discover(index + 1), { ip, reason: index === 0 ? 'probed' : 'referenced' })
+  for (const [index, ip] of ['10.1.0.20', '10.2.0.20', '10.2.0.21'].entries()) {
+    t.same(await desk.discover(index + 1), { ip, reason: index === 1 ? 'probed' : 'referenced' })
     await desk.take(ip, index + 1)
   }
   t.equal(await desk.offer(4), undefined, "a scope's own server is never offered")
