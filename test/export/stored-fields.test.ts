@@ -73,7 +73,7 @@ const records: readonly (readonly [keyof typeof ledger, EntryKind, Fates])[] = [
       owner: 'holder holder_id',
       history: 'status ended_ms allocation_id cancel_reason made_network_id is_hidden',
       scans: 'discovered',
-      imports: 'is_kept',
+      imports: 'is_kept mentioned_as',
     },
   ],
   ['ReservationDetails', 'reservation', { host_owner: 'owner', host_description: 'description' }],

@@ -29,7 +29,7 @@ function playAndRecord(steps: Parameters<History['play']>[0]) {
 }
 
 function stateOf(rows: MemoryRows) {
-  const { claims, endedClaims: _, numberClaims, reservations, ...image } = rows.image()
+  const { claims, endedClaims: _, numberClaims, reservations, references, ...image } = rows.image()
   return {
     ...image,
     changes: rows.changes(),
@@ -37,6 +37,7 @@ function stateOf(rows: MemoryRows) {
     claims: [...claims()],
     reservations: rows.reservations(),
     activeReservations: [...reservations()],
+    references: [...references()],
     numbers: rows.numbers(),
     liveNumbers: [...numberClaims()],
   }
