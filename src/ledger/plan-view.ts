@@ -106,21 +106,18 @@ export class PlanView extends NextFreeView {
   }
 
   /** In no fixed order. There are none if the filter names something that does not exist. */
-  networksMatching(
-    filter: NetworkFilter,
-    { inherited = false, isShown = ALL_SHOWN } = {},
-  ): readonly Network[] {
+  networksMatching(filter: NetworkFilter, { inherited = false } = {}): readonly Network[] {
     const own = NetworkSearch.of(this.#context(null), filter)
     if (isFailure(own)) return []
-    const search = (inherited ? own.withInherited(isShown) : null) ?? own
+    const search = (inherited ? own.withInherited(ALL_SHOWN) : null) ?? own
     const nodes = search.candidates(Number.POSITIVE_INFINITY) ?? []
     return nodes.filter(node => search.matches(node)).map(node => node.network)
   }
 
   /** What follows the `=` of the network's tenant, site or role, be it its own or inherited. */
-  labelOf(networkId: number, key: LabelKey, isShown = ALL_SHOWN): string | null {
+  labelOf(networkId: number, key: LabelKey): string | null {
     const node = this.state().space.node(networkId)
-    return node && labelValueOf(node, key, isShown)
+    return node && labelValueOf(node, key)
   }
 
   /** @param text a slug or a name */
@@ -130,14 +127,14 @@ export class PlanView extends NextFreeView {
   }
 
   /** Those of all VRFs that have or inherit the label, in no fixed order. */
-  networksLabelled({ key, value, matches }: WantedLabel, isShown = ALL_SHOWN): readonly Network[] {
+  networksLabelled({ key, value, matches }: WantedLabel): readonly Network[] {
     const { space, vrfs } = this.state()
     const term = labelTerm(key, value)
     const found = new Set<Network>()
     for (const { id } of vrfs.all())
       for (const family of [4, 6] as const)
         for (const node of withHeirs(space.index.with(id, family, term), key))
-          if (matches(labelValueOf(node, key, isShown))) found.add(node.network)
+          if (matches(labelValueOf(node, key))) found.add(node.network)
     return [...found]
   }
 

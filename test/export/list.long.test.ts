@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type { Test } from 'tap'
 import { type Cidr, networkRange, parseCidr } from '../../src/ledger/index.js'
 import { PASSWORD } from '../http/office.js'
-import { type Ask, startScoped } from '../http/scoped.js'
+import { type Ask, inDefault, startScoped } from '../http/scoped.js'
 import { t } from '../support/tap.js'
 
 const LIST = 'export?format=list'
@@ -56,6 +56,65 @@ t.test('what never existed is 404, and what has become empty is sent empty', asy
   t.same(await linesOf(anna, 'tags=voice'), [])
   t.equal((await anna(`GET ${LIST}&tags=mail`)).status, 404, 'a hidden tag stays hidden')
 })
+
+t.test('empty=comment changes only an empty list', async t => {
+  const { admin } = await start(t)
+  t.same(await linesOf(admin, 'network=10.9.0.0/24&empty=comment'), ['# empty list'])
+  t.same(await linesOf(admin, 'family=6&empty=comment'), ['2001:db8::2/128'])
+  t.equal((await admin(`GET ${LIST}&empty=yes`)).status, 400)
+})
+
+t.test(
+  'a list fails once its network outgrows the scope, and other lists keep working',
+  async t => {
+    const { admin, anna, make, grant } = await start(t)
+    const fails = async (query: string) =>
+      t.match(
+        await anna(`GET ${LIST}&${query}`),
+        { status: 403, json: { reason: 'list-incomplete' } },
+        query,
+      )
+    await admin('PATCH networks/net-1', { site: 'rome' })
+    await make('allocations', { ip: '10.2.0.7', tags: ['mail'] })
+    await fails('network=10.2.0.0/24')
+    grant(inDefault('10.2.0.0/24'))
+    t.same(await linesOf(anna, 'site=rome&tags=web'), ['10.2.0.1/32'])
+    await make('networks/net-4/resize', { cidr: '10.2.0.0/23' })
+    for (const query of [
+      'tags=web',
+      'tags=mail',
+      'site=rome',
+      'entries=network',
+      'network=10.2.0.9/32',
+    ])
+      await fails(query)
+    t.notMatch((await anna(`GET ${LIST}`)).text, '/23', 'the hidden network is not named')
+    for (const query of ['site=berlin', 'network=10.1.0.0/16'])
+      t.same(await linesOf(anna, query), ['10.1.2.2/31'], query)
+    t.same(await linesOf(anna, 'family=6'), [])
+    await make('networks', { cidr: '10.2.0.128/28' })
+    await fails('tags=web')
+    t.same(await linesOf(anna, 'network=10.2.0.128/28'), [])
+    grant(inDefault('10.2.0.0/23'))
+    t.same(await linesOf(anna, 'tags=web'), ['10.1.2.2/31', '10.2.0.1/32'])
+
+    grant(inDefault('10.5.0.0/16'))
+    t.same(await linesOf(anna, 'network=10.5.0.0/16'), [], 'a scope that is not in use yet')
+    const closed = await make('networks', { cidr: '10.5.1.0/24' })
+    await admin(`DELETE networks/${closed.id}`)
+    t.same(await linesOf(anna, 'network=10.5.1.0/24&entries=network'), [], 'a deleted network')
+    await make('networks', { cidr: '10.5.2.0/24' })
+    for (const ip of ['10.5.2.1', '10.5.9.1']) await make('allocations', { ip })
+    t.same(await linesOf(anna, 'network=10.5.0.0/16'), ['10.5.2.1/32'], "a parent's own address")
+
+    grant(inDefault('10.6.1.0/24'))
+    const left = await make('networks', { cidr: '10.6.0.0/24' })
+    const right = await make('networks', { cidr: '10.6.1.0/24' })
+    await make(`networks/${left.id}/merge`, { with: [right.id] })
+    await fails('entries=network')
+    t.same(await linesOf(anna, 'network=10.6.1.0/24'), [], 'it has no host to miss')
+  },
+)
 
 t.test('a token is a Basic password for this format only', async t => {
   const { office, make } = await start(t)

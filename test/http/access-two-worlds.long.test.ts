@@ -21,11 +21,30 @@ const secretHost = {
 }
 const secretPlace = { ...secret, site: 'secret-site', role: 'blue-role', location: 'blue-town' }
 
+/**
+ * The site and tenant that the blue networks inherit are all that may be known of their parents. The bare world passes
+ * them on from one plain network, and the crowded world from two others that differ in everything else.
+ */
+const bareParent = ask('POST networks', {
+  cidr: '10.0.0.0/12',
+  site: 'outer-site',
+  tenant: 'outer-corp',
+})
+
 /** What only the crowded world has, besides the red side. It touches the blue side wherever it can. */
 const hidden: readonly Request[] = [
-  ask('POST networks', { cidr: '10.0.0.0/8', ...secretPlace }),
+  ask('POST networks', {
+    cidr: '10.0.0.0/8',
+    ...secretPlace,
+    tags: ['web', 'secret', 'tenant=outer-corp'],
+  }),
   ask('POST allocations', { network_id: 'net-{it}', ip: '10.9.9.9', ...secretHost }),
-  ask('POST networks', { cidr: '10.0.0.0/14', ...secretPlace }),
+  ask('POST networks', {
+    cidr: '10.0.0.0/14',
+    ...secretPlace,
+    tags: ['web', 'only-blue', 'secret'],
+    site: 'outer-site',
+  }),
   // A parent's own addresses are hidden even where they lie in the scope's CIDR.
   ask('POST allocations', { network_id: 'net-{it}', ip: '10.1.99.5', ...secretHost }),
   ask('POST ranges', { first: '10.1.99.10', last: '10.1.99.19', name: 'web-secret' }),
@@ -183,6 +202,16 @@ const reads: readonly string[] = [
   ),
   ...each(['tenant=blue-corp', 'site=secret-site', 'role=blue-role'], 'networks?$'),
   ...each(
+    ['site=outer-site', 'tenant=outer-corp', 'site=secret-site', 'role=blue-role'],
+    'networks?$',
+    'networks?inherited=true&$',
+    'addresses?$',
+    'export?format=list&entries=address,network&$',
+    '/api/ipam/prefixes/?$',
+    '/api/virtualization/virtual-machines/?$',
+  ),
+  ...each(addresses, 'export?format=list&network=$/32'),
+  ...each(
     ['size=3', 'size=3&page=2', 'user_id=1', 'entity_type=user', 'entity_type=network'],
     'changes?$',
   ),
@@ -247,6 +276,9 @@ const writes: readonly Request[] = [
     ask('POST /api/ipam/ip-addresses/', { address: `${ip}/24` }),
     ask('POST /api/ipam/ip-ranges/', { start_address: `${ip}/24`, end_address: `${ip}/24` }),
   ]),
+  ...['outer-site', 'secret-site'].map(site =>
+    ask('POST allocations', { network_filter: { site } }),
+  ),
   ask('POST allocations', { range_id: 'range-{red.range}' }),
   ask('POST allocations', { network_id: 'net-{parent}', holder: 'web/1' }),
   ask('POST allocations', { network_id: 'net-{red.six}', holder: 'web/1' }),
@@ -350,6 +382,7 @@ function difference(bare: string, crowded: string): string {
 async function compare(t: Test, signIn: (world: AccessWorld) => Promise<string>): Promise<void> {
   const bare = await AccessWorld.open(t, ['blue'])
   const crowded = await AccessWorld.open(t, ['blue', 'red'])
+  await bare.make('it', bareParent)
   for (const request of hidden) await crowded.make('it', request)
   const leaseIn = (world: AccessWorld, side: 'blue' | 'red', ip: string) =>
     lease(world.office.harness.gateway, Number(world.lookUp('network', side)), ip, 'web-pc')

@@ -89,14 +89,24 @@ t.test('two named sites with alike slugs stay two', async t => {
 })
 
 t.test('a member finds by the labels of what they see, and nothing else', async t => {
-  const { anna, grant } = await start(t)
-  t.strictSame((await anna('GET networks/net-3')).json.inherited, { site: 'münchen' })
+  const { admin, anna, grant } = await start(t)
+  t.strictSame((await anna('GET networks/net-3')).json.inherited, {
+    tenant: 'acme',
+    site: 'münchen',
+  })
   t.same(await ipsOf(anna, 'site=München'), ['10.1.2.1', '10.1.2.3'])
-  t.same(await ipsOf(anna, 'tenant=acme'), [], 'a hidden network passes nothing on')
-  t.same(await listed(anna, 'networks?tenant=acme&inherited=true', 'id'), [])
+  t.same(await ipsOf(anna, 'tenant=acme'), ['10.1.2.1', '10.1.2.2', '10.1.2.3'])
+  t.same((await anna('GET networks/labels')).json.tenant, [{ slug: 'acme', name: 'Acme' }])
+  t.match((await anna('GET /api/tenancy/tenants/')).json.results, [
+    { slug: 'acme', prefix_count: 0 },
+  ])
+  await admin('PATCH allocations/alloc-1', { hostname: 'guest' })
+  const inventory = await anna('GET /api/virtualization/virtual-machines/?tenant=acme')
+  t.match(inventory.json.results, [{ name: 'guest', tenant: { slug: 'acme' } }])
+  t.same(await listed(anna, 'networks?tenant=acme&inherited=true', 'id'), ['net-2', 'net-3'])
   const ask = (network_filter: object) => anna('POST allocations', { network_filter })
-  t.match(await ask({ tenant: 'acme' }), { json: { reason: 'no-network-matches' } })
-  t.match(await ask({ site: 'München' }), { json: { ip: '10.1.2.4' } })
+  t.match(await ask({ tenant: 'acme' }), { json: { ip: '10.1.2.4' } })
+  t.match(await ask({ site: 'München' }), { json: { ip: '10.1.2.5' } })
   t.same(await ipsOf(anna, 'site=berlin'), ['10.1.2.2'])
   const missing = await Promise.all(['net-4', 'net-9'].map(id => anna(`GET networks/${id}`)))
   for (const { json } of missing) t.match(json, { code: 404, hint: /your grants/ })

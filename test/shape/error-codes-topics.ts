@@ -86,6 +86,8 @@ export const topics: readonly Topic[] = [
       'user-inactive': "The token's user was deactivated.",
       'address-not-allowed':
         "The token is restricted to certain addresses, and the client's address is not among them.",
+      'list-incomplete':
+        'An [address list](../integrate/firewalls.md#scoped-tokens) would lack entries, because their network is outside your scope.',
       'access-token-needed': 'A permanent token cannot do this. Sign in with name and password.',
       'foreign-page':
         'A web page from another origin sent the request. To allow that origin, list it in [`http.cors_origins`](options.md#http).',

@@ -10,6 +10,7 @@ import { crowdedImport } from './golden-chapters/crowded-import.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { growth } from './golden-chapters/growth.js'
+import { hiddenParents } from './golden-chapters/hidden-parents.js'
 import { holders } from './golden-chapters/holders.js'
 import { hostServers } from './golden-chapters/host-servers.js'
 import { hostSettings } from './golden-chapters/host-settings.js'
@@ -48,6 +49,8 @@ function record(): readonly ApplyEntry[] {
   access(script, users)
   promises(script)
   const upgrade = { ...foundingCommand, members: [] }
+  script.run(upgrade, { version: 18 })
+  hiddenParents(script, 18)
   script.run(upgrade, { version: 19 })
   // Chapters of earlier logs, run again under this version's rules.
   ranges(script)
@@ -86,6 +89,7 @@ function record(): readonly ApplyEntry[] {
   references(script)
   manyZones(script)
   manySites(script)
+  hiddenParents(script, 19)
   settingsLeft(script)
   return script.entries
 }

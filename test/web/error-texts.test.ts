@@ -53,7 +53,7 @@ function failureOf(refusal: Refusal): Failure {
 
 /** The console sends no such request. `rate-limited` is worded by its status, with the time to wait. */
 const NOT_MET =
-  /^(no-console|method-not-allowed|unsupported-.+|address-not-allowed|access-token-needed|ip-.+|invalid-ip-format|join-.+|invitation-(unknown|expired|revoked|used)|other-cluster|dns-(update-refused|prerequisite-failed)|person-needed|rate-limited)$/
+  /^(no-console|list-incomplete|method-not-allowed|unsupported-.+|address-not-allowed|access-token-needed|ip-.+|invalid-ip-format|join-.+|invitation-(unknown|expired|revoked|used)|other-cluster|dns-(update-refused|prerequisite-failed)|person-needed|rate-limited)$/
 
 t.test('every code that the console can meet has a text in every language', async t => {
   const codes = [...statusesByCode(textsIn('src/http', '.ts')).keys()]

@@ -130,7 +130,7 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
     await button(page, "Copy the list's URL").click()
     await page.getByText('A firewall authenticates with a token').waitFor()
     const copied = String(await page.evaluate('navigator.clipboard.readText()'))
-    t.equal(copied, `${node.url}/api/v1/export?format=list&site=munich`)
+    t.equal(copied, `${node.url}/api/v1/export?format=list&site=munich&empty=comment`)
   })
 
   await t.test('a grant offers the rest of the site', async t => {

@@ -114,6 +114,9 @@ export const GIVE_BACK_VERSION = 18
 /** From this version, an address by filter may come from a network that only inherits the tenant or site. */
 export const INHERIT_VERSION = 18
 
+/** From this version, a filter also matches a tenant or site that is inherited from a network hidden from the caller. */
+export const HIDDEN_PARENT_VERSION = 19
+
 /** From this version, a gateway may be given as `first` or `last`. */
 export const GATEWAY_END_VERSION = 18
 

@@ -6,22 +6,21 @@ import {
   type Allocation,
   type Family,
   intersectRanges,
-  isImportedScope,
   type Network,
   networkRange,
   type Span,
-  type Vrf,
 } from '../../ledger/index.js'
 import type { ChangePosition, Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { occupantPages } from '../addresses.js'
 import { findCandidates } from '../candidates.js'
 import { WHOLE_REVISION } from '../changes/position.js'
-import { isLease } from '../hosts/host-names.js'
 import { sortInSlices } from '../sort-in-slices.js'
 import { TimeSlicer, visitInSlices } from '../time-slicer.js'
+import { ENTRY_KINDS, type ListSelection, listedKindOf } from './list-entries.js'
 import { ExportNarrowing } from './narrowing.js'
-import { byAddress, contains, type ExportSelection, overlaps } from './selection.js'
+import { type ScopeGap, ScopeGapSearch } from './scope-gaps.js'
+import { byAddress, contains, overlaps } from './selection.js'
 
 /** Before neighbours are joined. All are held in memory. */
 export const ADDRESS_LIST_ENTRIES_MAX = 250_000
@@ -29,23 +28,26 @@ const ATTEMPTS_MAX = 3
 const ROWS_PER_READ = 256
 /** A change of one of these may change the answer for addresses that have no change of their own. */
 const PLAN_ENTITIES: readonly string[] = ['network', 'range', 'vrf', 'tag']
-const ENTRY_KINDS = { address: 'address', run: 'range', block: 'block' } as const
 
 export type AddressList =
   /** `spans` are in address order, IPv4 first, and neither overlap nor touch. */
   | { readonly revision: number; readonly spans: readonly Span[] }
   | { readonly failure: 'too-long' | 'plan-keeps-changing' }
-
-type Selection = ExportSelection & { readonly vrf: Vrf }
+  | ScopeGap
 
 /** @param select called for each attempt @throws the signal's reason */
 export async function readAddressList(
   access: Access,
-  select: () => Selection,
+  select: () => ListSelection,
   signal: AbortSignal,
 ): Promise<AddressList> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-    const reading = new ListReading(access, select())
+    const selection = select()
+    const reading = new ListReading(access, selection)
+    // The reading has begun, so a network that grows after this check causes another attempt.
+    const { sight } = access
+    const gap = sight && (await new ScopeGapSearch(access, sight, selection, signal).find())
+    if (gap !== null) return gap
     await reading.consultIndex(signal)
     if (reading.isOfReplacedState()) continue
     const slicer = new TimeSlicer(access.service.internal.clock, signal)
@@ -77,7 +79,7 @@ class ListReading {
 
   constructor(
     private readonly access: Access,
-    private readonly selection: Selection,
+    private readonly selection: ListSelection,
   ) {
     this.#reads = access.view.reads
     this.#whole = access.service.internal.store.reads
@@ -168,13 +170,10 @@ class ListReading {
     this.revision = this.access.view.appliedIndex()
   }
 
-  /** A lease is whoever plugged in, and so is a run that an import made of a DHCP range. */
   #note(allocation: Allocation): void {
     const { kinds, vrf, filter } = this.selection
-    const isOfKind = allocation.vrfId === vrf.id && kinds.has(ENTRY_KINDS[allocation.kind])
-    const isDynamic =
-      isLease(allocation) || (allocation.kind === 'run' && isImportedScope(allocation))
-    if (!isOfKind || allocation.status !== 'allocated' || isDynamic) return
+    const kind = listedKindOf(allocation)
+    if (kind === null || !kinds.has(kind) || allocation.vrfId !== vrf.id) return
     const span = filter.occupant({ kind: 'allocation', allocation }) ? this.#cut(allocation) : null
     if (span !== null) this.#byAllocation.set(allocation.id, span)
   }

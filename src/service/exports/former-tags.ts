@@ -5,7 +5,7 @@ import { tagValue } from '../../lib/index.js'
 import { type ChangeQuery, lostLabelKey, lostTagKey, type Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 
-const ANY_CHANGE: ChangeQuery = {
+export const ANY_CHANGE: ChangeQuery = {
   userId: null,
   actions: null,
   entities: null,
@@ -43,7 +43,9 @@ export async function hasLabelEverExisted(
 }
 
 function existsNow(reads: Reads, isWanted: (tag: string) => boolean): boolean {
-  for (const tag of reads.tagUses().names()) if (isWanted(tag)) return true
+  const uses = reads.tagUses()
+  // A label that is only inherited has no uses, and a filter by tag would match nothing.
+  for (const tag of uses.names()) if (isWanted(tag) && uses.count(tag) > 0) return true
   return reads
     .catalogue()
     .tags()

@@ -5,7 +5,6 @@ import {
   type AddressUse,
   dhcpOf,
   intersectRanges,
-  type LabelKey,
   type Network,
   networkRange,
   type Occupant,
@@ -83,11 +82,11 @@ export function scopedPlan(sight: Sight): PlanReads {
       const isSeen = sight.showsSpan(vrfId, { family: cidr.family, ...networkRange(cidr) })
       return isSeen ? plan.firstThingIn(vrfId, cidr) : null
     },
-    networksMatching: (filter, options) =>
-      shown(plan.networksMatching(filter, { ...options, isShown })),
-    labelOf: ifShown(sight, (id: number, key: LabelKey) => plan.labelOf(id, key, isShown), null),
+    networksMatching: (filter, options) => shown(plan.networksMatching(filter, options)),
+    // A visible network shows the tenant and site that it inherits, even from a hidden parent.
+    labelOf: ifShown(sight, plan.labelOf.bind(plan), null),
     wantedLabel: (key, text) => plan.wantedLabel(key, text),
-    networksLabelled: label => shown(plan.networksLabelled(label, isShown)),
+    networksLabelled: label => shown(plan.networksLabelled(label)),
     outsideNetworks: vrfId =>
       plan
         .outsideNetworks(vrfId)

@@ -1,8 +1,10 @@
 // Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations; the rest
 // costs a walk through the scope.
 import { numberKinds, type TagUsesView } from '../../ledger/index.js'
+import { valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
+import { inheritedValues } from '../labels.js'
 import { occupantsOutside } from './plan.js'
 import { closed, type Sight } from './sight.js'
 
@@ -23,6 +25,12 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
     const outside = reads.plan.outsideNetworks(vrf.id)
     for (const network of [...sight.networks(vrf.id), ...outside]) {
       add('network', network.tags)
+      // A site or tenant from a hidden parent is listed, but the parent does not count as a use.
+      for (const label of inheritedValues(
+        { tags: network.tags, networkId: network.id },
+        sight.whole,
+      ))
+        valueAt(uses, label.join('='), new Map())
       for (const range of reads.plan.rangesOf(network.id)) add('range', range.tags)
     }
     for (const network of outside) {

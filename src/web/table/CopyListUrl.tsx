@@ -15,7 +15,7 @@ export function CopyListUrl({ view }: { readonly view: View }): ReactNode {
   const copyUrl = async (): Promise<void> => {
     if (!LISTED_STATES.includes(view.state)) return showError(t('listOnlyStatic'))
     const entries = view.state === 'block' ? 'block' : ''
-    const url = exportUrl({ format: 'list', ...filters, entries })
+    const url = exportUrl({ format: 'list', ...filters, entries, empty: 'comment' })
     const isCopied = await copy(url)
     showNotice(isCopied ? t('listUrlCopied', { vrf: view.vrf || 'default' }) : url)
   }

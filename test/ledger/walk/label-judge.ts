@@ -75,8 +75,8 @@ export class LabelJudge {
     const own = tagValue(thing.tags, 'site')
     const inherited = new Map(inheritedValues(thing, reads)).get('site') ?? null
     const network = this.#reads.network(thing.networkId ?? 0)
-    // Only the networks that the caller sees pass their site on.
-    const all = network === null ? [] : [...reads.networksInTreeOrder(network.vrfId)]
+    // A network passes its site on even if the caller cannot see it.
+    const all = network === null ? [] : [...this.#reads.networksInTreeOrder(network.vrfId)]
     const around =
       network !== null && !network.isOutside ? inheritedLabel(network, 'site', all) : null
     deepStrictEqual(own ?? inherited, own ?? around, `the site that an address shows to ${who}`)

@@ -1,6 +1,7 @@
 // GET /api/v1/export?format=list: one CIDR a line, for firewalls. A short list is an outage or a hole, so it is sent
 // whole and with its length, or not at all.
 import { createHash } from 'node:crypto'
+import { type Static, Type } from '@sinclair/typebox'
 import type { EntryKind } from '../../../export/index.js'
 import { blocksOf, type Cidr, formatCidr, type Span } from '../../../ledger/index.js'
 import { assert } from '../../../lib/index.js'
@@ -18,7 +19,7 @@ import { withSignal } from '../../call-signal.js'
 import { asLongList, pathAndParameters } from '../../lists/lists.js'
 import { requestedTags, splitCommaList } from '../../lists/tag-filter.js'
 import { isNotModified } from '../../request/request-headers.js'
-import { type Query, selectionOf } from './export-selection.js'
+import { ExportQuery, type Query, selectionOf } from './export-selection.js'
 import { wantedLabelsOf } from './inherited-labels.js'
 
 const KINDS: readonly EntryKind[] = ['address', 'range', 'block', 'network', 'named-range']
@@ -26,6 +27,20 @@ const KINDS: readonly EntryKind[] = ['address', 'range', 'block', 'network', 'na
 const DEFAULT_ENTRIES = 'address,range'
 const STATES = ['used', 'conflict', 'block']
 const MEDIA_TYPE = 'text/plain; charset=utf-8'
+/** pfSense treats a download of zero bytes as a failure, and keeps its old table. */
+const EMPTY_COMMENT = '# empty list\n'
+
+/** The parameters of every export, and those that only a list reads. */
+export const ListQuery = Type.Object({
+  ...ExportQuery.properties,
+  empty: Type.Optional(
+    Type.String({
+      enum: ['comment'],
+      description:
+        '`comment`: an empty `list` is sent as one comment line, for firewalls that ignore an empty download. Other formats are not affected.',
+    }),
+  ),
+})
 
 export function asksForList(call: Call): boolean {
   const [, parameters] = pathAndParameters(call)
@@ -33,12 +48,17 @@ export function asksForList(call: Call): boolean {
 }
 
 /** @throws ApiError 400, 404, 413, 503 */
-export async function sendList(call: Call, query: Query, cidr: Cidr | null): Promise<null> {
+export async function sendList(
+  call: Call,
+  query: Static<typeof ListQuery>,
+  cidr: Cidr | null,
+): Promise<null> {
   if (query.pool !== undefined)
     throw invalidValueError('pool', query.pool, "a list takes the pool's CIDR as network")
   const neverListed = query.state?.split(',').find(state => !STATES.includes(state))
   if (neverListed !== undefined)
     throw invalidValueError('state', neverListed, `a list has only ${STATES.join(', ')}`)
+  refuseEmptyFilters(call, query)
   const select = () => {
     const format = { kinds: KINDS, isSingleVrf: true } as const
     const selection = selectionOf(call, { entries: DEFAULT_ENTRIES, ...query }, cidr, format)
@@ -47,11 +67,15 @@ export async function sendList(call: Call, query: Query, cidr: Cidr | null): Pro
   }
   await asLongList(call, async () => {
     const list = await withSignal(call, async signal => {
+      const read = await readAddressList(call.access, select, signal)
+      // This comes first, because a tag also looks unknown once all of its hosts are hidden.
+      if ('cidr' in read) throw beyondScope(read.cidr, read.failure === 'outside-scope')
       await requireKnownNames(call, query, signal)
-      return readAddressList(call.access, select, signal)
+      return read
     })
     if ('failure' in list) throw list.failure === 'too-long' ? tooLong() : keepsChanging()
-    const text = await textOf(call, list.spans)
+    const needsComment = list.spans.length === 0 && query.empty === 'comment'
+    const text = needsComment ? EMPTY_COMMENT : await textOf(call, list.spans)
     const etag = createHash('sha256').update(text).digest('base64url')
     const headers = ['ETag', `"${etag}"`]
     call.access.revision = list.revision
@@ -61,16 +85,20 @@ export async function sendList(call: Call, query: Query, cidr: Cidr | null): Pro
   return null
 }
 
-/** A slip of the finger must not give an empty list, nor an unset variable a list of everything. */
-async function requireKnownNames(call: Call, query: Query, signal: AbortSignal): Promise<void> {
-  const { access } = call
+/** An unset variable in a script must not give a list of everything. */
+function refuseEmptyFilters(call: Call, query: Query): void {
   const [, parameters] = pathAndParameters(call)
   // Elsewhere an empty parameter counts as none.
   for (const [name, text] of parameters)
     if (text.trim() === '') throw invalidValueError(name, text, 'a list takes no empty filter')
-  const parts = splitCommaList(query.tags)
-  if (query.tags !== undefined && parts.length === 0)
+  if (query.tags !== undefined && splitCommaList(query.tags).length === 0)
     throw invalidValueError('tags', query.tags, 'it names no tag')
+}
+
+/** A typing error must not give an empty list. */
+async function requireKnownNames(call: Call, query: Query, signal: AbortSignal): Promise<void> {
+  const { access } = call
+  const parts = splitCommaList(query.tags)
   const tags = requestedTags(query.tags)
   // After its parts comes the whole text, which may be one tag with a comma in it.
   const whole = tags[parts.length]
@@ -93,6 +121,14 @@ async function textOf({ access }: Call, spans: readonly Span[]): Promise<string>
 function neverExisted(what: string, name: string): ApiError {
   const message = `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.`
   return new ApiError(404, 'tag-not-found', message)
+}
+
+function beyondScope(cidr: Cidr, isOutside: boolean): ApiError {
+  const cause = isOutside
+    ? 'is outside your scope'
+    : 'belongs to a larger network that is outside your scope'
+  const message = `The list could be incomplete, because ${formatCidr(cidr)} ${cause}. Use a token or grant that covers the whole network.`
+  return new ApiError(403, 'list-incomplete', message)
 }
 
 function tooLong(): ApiError {

@@ -24,7 +24,7 @@ import { cappedFile } from '../../lists/capped-file.js'
 import { streamResponse } from '../../lists/lists.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ExportWarnings, JsonExport } from './export-answers.js'
-import { asksForList, sendList } from './export-list.js'
+import { asksForList, ListQuery, sendList } from './export-list.js'
 import { ExportQuery, type Query, requireCidr, selectionOf } from './export-selection.js'
 
 const XLSX = 'xlsx'
@@ -43,7 +43,7 @@ const exportRoute = defineRoute({
   reads: 'in-handler',
   takesBasic: asksForList,
   tagged: true,
-  query: ExportQuery,
+  query: ListQuery,
   answers: {
     200: {
       description: 'The file.',

@@ -1,6 +1,10 @@
 // The networks that a command offers, by a list or by a filter, in one form.
 import { isFailure, lazy } from '../../../lib/index.js'
-import { INHERIT_VERSION, WIDE_FILTER_VERSION } from '../../records/command-versions.js'
+import {
+  HIDDEN_PARENT_VERSION,
+  INHERIT_VERSION,
+  WIDE_FILTER_VERSION,
+} from '../../records/command-versions.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { Level } from '../access/entities.js'
@@ -42,7 +46,9 @@ export function offerOf(
   })
   const offer = offerBy(search)
   if (!mayInherit || context.version < INHERIT_VERSION) return offer
-  const wider = search.withInherited(network => sees(context, placeOfNetwork(network)))
+  const wider = search.withInherited(
+    network => context.version >= HIDDEN_PARENT_VERSION || sees(context, placeOfNetwork(network)),
+  )
   if (wider === null) return offer
   const rankOf = (node: NetworkNode) => (search.matchesInAnyStatus(node) ? 0 : 1)
   const order: Offer['order'] = (a, b) => rankOf(a) - rankOf(b) || byAddress(a, b)

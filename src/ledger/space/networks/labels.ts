@@ -10,13 +10,17 @@ export function passesToNetworks(key: LabelKey): boolean {
   return key !== 'role'
 }
 
-/** Whether the caller sees a network. A hidden one passes nothing on, or its labels would give it away. */
+/** Before `HIDDEN_PARENT_VERSION`, a command's filter inherits only from the networks that its caller sees. */
 export type IsShown = (network: Network) => boolean
 
 export const ALL_SHOWN: IsShown = () => true
 
 /** What follows the `=` of the network's own tag, or else of the nearest network around it that has one. */
-export function labelValueOf(node: NetworkNode, key: LabelKey, isShown: IsShown): string | null {
+export function labelValueOf(
+  node: NetworkNode,
+  key: LabelKey,
+  isShown: IsShown = ALL_SHOWN,
+): string | null {
   const { network, parent } = node
   const own = tagValue(network.tags, key)
   if (own !== null || parent === null || !passesToNetworks(key)) return own
