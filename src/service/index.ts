@@ -268,7 +268,7 @@ export { mayBeUndone } from './undo/steps.js'
 export { undoRevision } from './undo/undo.js'
 export type { View } from './view.js'
 export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './who-had.js'
-export { newKeySecret, standingOfKey } from './zone-keys.js'
+export { keyWithSecret, newKeySecret, otherZonesOfKey, standingOfKey } from './zone-keys.js'
 export { cidrOfWord, listZones } from './zone-list.js'
 export { type PublishedName, readPublishedNames, readSortedNames } from './zone-names.js'
 export {

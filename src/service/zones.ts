@@ -46,7 +46,7 @@ export function nameOrderKey(name: string): string {
   return labels.replace(/\d+/g, digits => digits.padStart(SORTED_DIGITS_MAX, '0'))
 }
 
-function isSeen({ rights }: Pick<Access, 'rights'>, { id }: Zone): boolean {
+export function isSeen({ rights }: Pick<Access, 'rights'>, { id }: Zone): boolean {
   return rights?.visible?.zoneIds.has(id) ?? true
 }
 

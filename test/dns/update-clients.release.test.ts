@@ -93,7 +93,7 @@ END`)
 )
 
 t.test(
-  'certbot gets a certificate through a follower',
+  'certbot gets one certificate for names in two zones through a follower',
   needs('certbot', 'pebble', 'openssl'),
   async t => {
     const [port, managementPort] = await freePorts(2)
@@ -120,19 +120,23 @@ t.test(
     const url = `https://127.0.0.1:${port}/dir`
     await until('pebble answers', () => bash(`curl -sf --noproxy '*' --cacert ca.pem ${url}`))
 
+    await create(follower.url, 'zones', { name: 'shop.example' })
+    await bash(codeBlocks(MANUAL, 'sh').find(block => block.includes('--existing')) ?? 'false')
     const credentials = (codeBlocks(MANUAL, 'ini')[0] ?? '')
       .replace('10.0.0.11', follower.host)
       .replace('= 53', `= ${follower.port}`)
       .replace('SECRET', secretOf('certs.key'))
     writeFileSync(join(directory, 'ipam.ini'), credentials, { mode: 0o600 })
     const line = codeBlocks(MANUAL, 'sh').find(block => block.startsWith('certbot')) ?? ''
-    const forTests = `-d '*.${ZONE}' --server ${url} -n --agree-tos --register-unsafely-without-email --dns-rfc2136-propagation-seconds 0 --config-dir c --work-dir w --logs-dir l`
+    const forTests = `-d '*.${ZONE}' -d www.shop.example --server ${url} -n --agree-tos --register-unsafely-without-email --dns-rfc2136-propagation-seconds 0 --config-dir c --work-dir w --logs-dir l`
     await bash(
       `REQUESTS_CA_BUNDLE=ca.pem no_proxy='*' ${line.trim().replace(`www.${ZONE}`, `www.eu.${ZONE}`)} ${forTests}`,
     )
     const shown = await bash(`openssl x509 -noout -text -in c/live/www.eu.${ZONE}/cert.pem`)
-    for (const name of [`DNS:www.eu.${ZONE}`, `DNS:*.${ZONE}`]) t.ok(shown.includes(name), name)
+    for (const name of [`DNS:www.eu.${ZONE}`, `DNS:*.${ZONE}`, 'DNS:www.shop.example'])
+      t.ok(shown.includes(name), name)
     t.equal(await texts(follower, '_acme-challenge'), '', 'it has cleaned up')
+    t.same(JSON.parse(await bash('ipam record list shop.example --json')), [], 'in both zones')
   },
 )
 

@@ -68,6 +68,55 @@ t.test("a member's key stops and goes on with her grant", async t => {
   await checkLogged(t, node.daemon, /"cause":"right-lost"/)
   await grant()
   t.equal(await update(), 'NOERROR')
+
+  await t.test('in a second zone', async t => {
+    const other = 'shop.example'
+    const share = `zone key add ${other} CERTS. --names b --types TXT --json`
+    const messageFor = (label: string): Buffer =>
+      signed(updateOf(other, [`add ${label} 5 TXT "b"`]), key)
+    const transferOf = async (zone: string): Promise<string> =>
+      (await transfer(node, sized(signed(transferRequest(zone).subarray(2), key)))).rcode
+    await must(`zone add ${other}`)
+    t.match(await admin(`${share} --existing`), { code: 1, err: /owner who manages this zone/ })
+    const granted = JSON.parse(
+      await must(`grant add zone:${other} --user robot --level manage --json`),
+    )
+    t.match(await narrowed(`${add} --existing`), { code: 1, err: /narrowed token/ })
+    const file = join(temporaryDirectory(t), 'secret')
+    writeFileSync(file, KEY_BODY.secret)
+    t.match(await robot(`${share} --secret-file ${file}`), { code: 1, err: /different secret/ })
+    t.equal(await sendUpdate(node, messageFor('b')), 'REFUSED')
+    const shared = JSON.parse(await must(`${share} --existing`))
+    t.same([shared.owner, shared.secret], ['robot', ''], 'the admin does not learn the secret')
+    t.equal(await sendUpdate(node, messageFor('a')), 'REFUSED', 'names apply to one zone')
+    const message = messageFor('b')
+    t.equal(await sendUpdate(node, message), 'NOERROR')
+    await must(`record delete ${other} b`)
+    t.equal(await sendUpdate(node, message), 'NOERROR')
+    t.same(JSON.parse(await must(`record list ${other} --json`)), [], 'a replay changes nothing')
+
+    t.match(await robot(`zone key delete ${other} certs`), {
+      code: 0,
+      err: /remains valid in corp/,
+    })
+    t.same([await update(), await sendUpdate(node, messageFor('b'))], ['NOERROR', 'REFUSED'])
+    writeFileSync(file, secret)
+    await must('user role robot user')
+    await must(`${share} --transfer --secret-file ${file}`)
+    t.same([await transferOf(ZONE), await transferOf(other)], ['REFUSED', 'NOERROR'])
+    await must('user role robot member')
+
+    await must(`grant delete ${granted.id}`)
+    t.same([await update(), await sendUpdate(node, messageFor('b'))], ['NOERROR', 'REFUSED'])
+    t.match(await must(`zone key list ${ZONE}`), other)
+    const [seen] = JSON.parse((await robot(`zone key list ${ZONE} --json`)).out)
+    t.equal(seen.other_zones, undefined, 'a hidden zone is not listed')
+    t.match(await narrowed(`zone key delete ${ZONE} certs --all-zones`), { code: 1 })
+    t.match(await robot(`zone key delete ${ZONE} certs --all-zones`), { code: 0 })
+    t.same([await update(), await sendUpdate(node, messageFor('b'))], ['NOTAUTH', 'NOTAUTH'])
+    t.match(await robot(`${add} --secret-file ${file}`), { code: 0 })
+  })
+
   await must('user delete robot')
   t.equal(await update(), 'REFUSED')
 

@@ -29,6 +29,7 @@ import { records } from './golden-chapters/records.js'
 import { references } from './golden-chapters/references.js'
 import { regions } from './golden-chapters/regions.js'
 import { rules } from './golden-chapters/rules.js'
+import { sharedKeys } from './golden-chapters/shared-keys.js'
 import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
@@ -86,6 +87,7 @@ function record(): readonly ApplyEntry[] {
   copies(script)
   undoDependents(script)
   dnsUpdates(script)
+  sharedKeys(script)
   references(script)
   manyZones(script)
   manySites(script)

@@ -188,6 +188,8 @@ export const refusalSamples: {
   'zone-has-keys': { code: 'zone-has-keys', name: 'corp.example' },
   'zone-key-not-found': { code: 'zone-key-not-found', name: 'certs' },
   'zone-key-exists': { code: 'zone-key-exists', name: 'certs' },
+  'zone-key-not-owned': { code: 'zone-key-not-owned', name: 'certs' },
+  'zone-key-owner-lacks-right': { code: 'zone-key-owner-lacks-right', name: 'certs' },
   'too-many-zone-keys': { code: 'too-many-zone-keys', max: 1000 },
   'dns-update-refused': {
     code: 'dns-update-refused',

@@ -1,6 +1,6 @@
 // ipam zone key: the keys with which programs such as certbot and nsupdate change a zone's records.
 import { readFileSync } from 'node:fs'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
 import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
@@ -18,9 +18,11 @@ type AddOptions = {
   readonly types: readonly string[]
   readonly transfer?: true
   readonly secretFile?: string
+  readonly existing?: true
 }
+type DeleteOptions = ConfirmOptions & { readonly allZones?: true }
 
-const columns: readonly Column<Api.ZoneKey>[] = [
+const columns: readonly Column<Api.ListedZoneKey>[] = [
   { title: 'NAME', value: key => key.name },
   { title: 'NAMES', value: key => key.names, text: true },
   { title: 'TYPES', value: key => key.types, text: true },
@@ -28,6 +30,11 @@ const columns: readonly Column<Api.ZoneKey>[] = [
   { title: 'OWNER', value: key => key.owner, optional: true },
   { title: 'STOPPED', value: key => key.stopped_reason },
 ]
+const otherZonesColumn: Column<Api.ListedZoneKey> = {
+  title: 'OTHER ZONES',
+  value: key => key.other_zones,
+  text: true,
+}
 
 export function keyCommand(io: ProcessIo): Command {
   const group = new Command('key').description(
@@ -57,7 +64,7 @@ function addCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('add'))
     .description('create a key, and print its secret once, in the format of nsupdate -k')
     .addArgument(zoneArgument())
-    .addArgument(named('<name>', null, 'name of the key; must be unique across all zones'))
+    .addArgument(named('<name>', null, 'name of the key, which identifies it in all zones'))
     .requiredOption(
       '--names <patterns...>',
       "names that the key may update, such as '_acme-challenge.*', '*.apps' or '*'",
@@ -71,6 +78,12 @@ function addCommand(io: ProcessIo): Command {
       '--secret-file <file>',
       'read an existing secret from this file: a BIND key statement, or base64',
     )
+    .addOption(
+      new Option(
+        '--existing',
+        'add a key of another zone to this zone, without changing or printing its secret',
+      ).conflicts('secretFile'),
+    )
   return command.action(async (zone: string, name: string, options: AddOptions) => {
     const { client, output } = contextOf(command, io)
     const body = {
@@ -79,8 +92,15 @@ function addCommand(io: ProcessIo): Command {
       types: options.types.flatMap(text => commaSeparated(text)),
       transfer: options.transfer,
       secret: options.secretFile === undefined ? undefined : readSecret(options.secretFile, name),
+      existing: options.existing,
     }
     const key = await client.call({ method: 'POST', path: PATH, params: { name: zone }, body })
+    if (options.existing)
+      return show(
+        output,
+        key,
+        () => `Key ${key.name} added to ${key.zone}. Its secret is unchanged.`,
+      )
     await show(output, key, statementOf)
     if (isHumanReadable(output))
       io.stderr(`Key ${key.name} added. Its secret is not shown again.\n`)
@@ -119,29 +139,41 @@ function listCommand(io: ProcessIo): Command {
   return command.action(async (name: string) => {
     const { client, output } = contextOf(command, io)
     const rows = await client.call({ method: 'GET', path: PATH, params: { name } })
-    await showList(output, { answer: rows, rows, columns, emptyText: 'No keys found.' })
+    const shown = rows.some(key => key.other_zones) ? [...columns, otherZonesColumn] : columns
+    await showList(output, { answer: rows, rows, columns: shown, emptyText: 'No keys found.' })
   })
 }
 
 function deleteCommand(io: ProcessIo): Command {
   const command = withConfirmOptions(withClientOptions(new Command('delete')))
-    .description('delete a key without deleting the records that it created')
+    .description('delete a key from a zone without deleting the records that it created')
     .addArgument(zoneArgument())
     .argument('<name>', "the key's name")
-  return command.action(async (name: string, key: string, options: ConfirmOptions) => {
+    .option('--all-zones', 'also delete it from its other zones, for example after a leak')
+  return command.action(async (name: string, key: string, options: DeleteOptions) => {
     const { client, output } = contextOf(command, io)
+    const keys = await client.call({ method: 'GET', path: PATH, params: { name } })
+    const deleted = keys.find(one => one.name === key.toLowerCase().replace(/\.$/, ''))
+    const others = deleted?.other_zones?.join(', ')
     const preview = async () => {
-      const keys = await client.call({ method: 'GET', path: PATH, params: { name } })
-      const deleted = keys.find(one => one.name === key.toLowerCase().replace(/\.$/, ''))
+      const fate = options.allZones ? 'also be deleted from' : 'remain valid in'
       if (deleted === undefined)
         throw new CommandError(`${name} has no key ${key}`, exitCodes.refused)
       return {
         answer: { deleted },
-        lines: [`This would delete key ${key}, and its updates would be refused.`],
+        lines: [
+          `This would delete key ${key}, and its updates would be refused.`,
+          ...(others ? [`It would ${fate} ${others}.`] : []),
+        ],
       }
     }
     if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path: `${PATH}/{key}`, params: { name, key } })
+    const query = { all_zones: options.allZones }
+    await client.call({ method: 'DELETE', path: `${PATH}/{key}`, params: { name, key }, query })
     await show(output, { deleted: key }, () => `Key ${key} deleted.`)
+    if (others && !options.allZones)
+      io.stderr(
+        `Key ${key} remains valid in ${others}. To revoke it, delete it there with --all-zones.\n`,
+      )
   })
 }

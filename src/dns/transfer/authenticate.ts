@@ -63,9 +63,12 @@ export function authenticate(
   if (signature === 'damaged' || hasImpossibleMac(signature))
     return { asker, fault: 'FORMERR', signature: null, error: null }
   const nowMs = Date.now()
-  const updateKey = zones.keyNamed(nameOfWire(signature.keyName))
+  const zone = zones.longestFor(name)
+  const keys = zones.keysNamed(nameOfWire(signature.keyName))
+  // If the key does not serve this zone, any of its rows has the secret with which to sign the refusal.
+  const updateKey = keys.find(({ zoneId }) => zoneId === zone?.id) ?? keys[0] ?? null
   const verdictOf = (key: TsigKey | null) => ({ key, error: tsigErrorOf(signature, key, nowMs) })
-  const forTransfers = verdictOf(keyOf(service, zones.longestFor(name)))
+  const forTransfers = verdictOf(keyOf(service, zone))
   const forUpdates = verdictOf(updateKey && openUpdateKey(service, updateKey))
   const { key, error } =
     rankOf(forUpdates.error) > rankOf(forTransfers.error) ? forUpdates : forTransfers

@@ -11,7 +11,7 @@ import type { Rcode } from '../wire.js'
 type Explanation = readonly [rcode: Rcode, cure: string]
 
 const NEW_OWNER =
-  'Delete the key, and let somebody who manages the zone make it again; --secret-file keeps its secret.'
+  'Delete the key with --all-zones, and let somebody who manages the zone make it again; --secret-file keeps its secret.'
 
 const ofLedger = {
   'user-deleted': ['REFUSED', `The key's owner was deleted. ${NEW_OWNER}`],
@@ -27,7 +27,7 @@ const ofLedger = {
   ],
   'outside-zone': [
     'NOTZONE',
-    "The name lies outside the key's zone, or in a zone below it. Use a key of that zone.",
+    "The name lies outside the update's zone, or in a zone below it. Send the update for the zone that contains the name.",
   ],
   'name-not-allowed': [
     'REFUSED',
@@ -95,7 +95,10 @@ export const causes = {
     'NOTAUTH',
     'No zone here has exactly this name. Give the client the name that ipam zone list shows.',
   ],
-  'other-zone': ['REFUSED', 'The key belongs to another zone. Make one for this zone.'],
+  'other-zone': [
+    'REFUSED',
+    'The key does not serve this zone. Add it with ipam zone key add --existing.',
+  ],
   malformed: [
     'FORMERR',
     'The message cannot be read. Correct the record, or report it to the makers of the client.',

@@ -61,7 +61,7 @@ export class Updates {
     count(rcode)
     if (rejection === null) return rcode
     const { asker, signature } = signed
-    if (!this.#lineCounts.take(`${rejection.cause} ${asker.updateKey?.id}`, performance.now()))
+    if (!this.#lineCounts.take(`${rejection.cause} ${asker.updateKey?.name}`, performance.now()))
       return rcode
     const key = signature && nameOfWire(signature.keyName)
     const about = { zone: head.name, key, client: asker.address, rcode, ...rejection, cure }
@@ -131,8 +131,8 @@ export class Updates {
 
   #whyUnknown(signature: NonNullable<Authenticated['signature']>, reads: Reads): Cause {
     if (!hasKnownAlgorithm(signature)) return 'unknown-algorithm'
-    const key = reads.zones().keyNamed(nameOfWire(signature.keyName))
-    const isSealed = key !== null && openUpdateKey(this.dependencies.service, key) === null
+    const keys = reads.zones().keysNamed(nameOfWire(signature.keyName))
+    const isSealed = keys.some(key => openUpdateKey(this.dependencies.service, key) === null)
     return isSealed ? 'sealed-key' : 'unknown-key'
   }
 }

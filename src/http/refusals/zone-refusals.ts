@@ -30,8 +30,21 @@ export const zoneRefusals = {
   },
   'zone-key-exists': {
     status: 409,
-    english: ({ name }) => `A key of this or another zone is named ${name}; choose another name.`,
+    english: ({ name }) =>
+      `A key of this or another zone is named ${name}; choose another name. Its owner or an admin can add a key of another zone to this one, but not with a different secret.`,
     chinese: '更新密钥已存在',
+  },
+  'zone-key-not-owned': {
+    status: 403,
+    english: ({ name }) =>
+      `The key ${name} does not exist or is not yours; this needs its owner or an admin, with a token that is not narrowed.`,
+    chinese: '更新密钥不存在或不属于您',
+  },
+  'zone-key-owner-lacks-right': {
+    status: 409,
+    english: ({ name }) =>
+      `The key ${name} needs an active owner who manages this zone and, for transfers, may read the whole plan.`,
+    chinese: '更新密钥的所有者权限不足',
   },
   'too-many-zone-keys': {
     status: 409,

@@ -135,6 +135,9 @@ export const MANY_ZONES_VERSION = 19
 /** From this version, a zone has keys, with which programs update its records (RFC 2136). */
 export const DNS_UPDATE_VERSION = 18
 
+/** From this version, one update key can serve several zones. */
+export const SHARED_KEY_VERSION = 19
+
 /** From this version, a filter with too many candidates to sort is searched in address order instead of refused. */
 export const WIDE_FILTER_VERSION = 19
 

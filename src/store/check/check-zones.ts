@@ -42,8 +42,8 @@ export const zoneConsistencyRules: readonly ColumnRule[] = [
   {
     ...keys,
     violation:
-      'zone_id NOT IN (SELECT id FROM zones) OR id NOT IN (SELECT min(id) FROM zone_keys GROUP BY name)',
-    message: 'has no zone, or the name of another key',
+      'zone_id NOT IN (SELECT id FROM zones) OR id NOT IN (SELECT min(id) FROM zone_keys GROUP BY name, zone_id)',
+    message: 'has no zone, or the name of another key of its zone',
   },
   {
     ...zones,

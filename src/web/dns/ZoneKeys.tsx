@@ -1,5 +1,5 @@
 // A zone's keys for DNS updates: their list, and the panels that make and delete one.
-import { Button } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
@@ -22,7 +22,7 @@ const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: k
 type ListProps = {
   readonly zone: Zone
   /** Undefined for a user who may only read. */
-  readonly open: ((key: Api.ZoneKey | 'new') => void) | undefined
+  readonly open: ((key: Api.ListedZoneKey | 'new') => void) | undefined
 }
 
 export function ZoneKeys({ zone, open }: ListProps): ReactNode {
@@ -51,7 +51,7 @@ export function ZoneKeys({ zone, open }: ListProps): ReactNode {
   )
 }
 
-const columnsOf = (open: ListProps['open']): Column<Api.ZoneKey>[] => [
+const columnsOf = (open: ListProps['open']): Column<Api.ListedZoneKey>[] => [
   {
     title: t('name'),
     cell: key =>
@@ -69,6 +69,7 @@ const columnsOf = (open: ListProps['open']): Column<Api.ZoneKey>[] => [
     cell: ({ types, transfer }) =>
       [...types, ...(transfer ? [t('dnsKeyTransfers')] : [])].join(', '),
   },
+  { title: t('dnsKeyOtherZones'), cell: key => key.other_zones?.join(', ') },
   {
     title: t('owner'),
     cell: ({ owner, stopped_reason: reason }) => (
@@ -88,6 +89,7 @@ type PanelProps = { readonly zone: Zone; readonly onClose: () => void }
 
 export function NewKeyPanel({ zone, onClose }: PanelProps): ReactNode {
   const [made, setMade] = useState<Api.MadeZoneKey>()
+  const [isExisting, setExisting] = useState(false)
   const create = async (readField: FieldReader): Promise<void> => {
     const listIn = (name: string): string[] => readField(name).match(/[^,，\s]+/g) ?? []
     const body = {
@@ -95,9 +97,11 @@ export function NewKeyPanel({ zone, onClose }: PanelProps): ReactNode {
       names: listIn('names'),
       types: listIn('types'),
       transfer: readField('transfer') !== '',
-      secret: readField('secret') || undefined,
+      ...(isExisting ? { existing: true } : { secret: readField('secret') || undefined }),
     }
-    setMade(await call({ method: 'POST', path: PATH, params: { name: zone.name }, body }))
+    const key = await call({ method: 'POST', path: PATH, params: { name: zone.name }, body })
+    if (isExisting) onClose()
+    else setMade(key)
     await refresh()
   }
   if (made !== undefined) {
@@ -119,6 +123,11 @@ export function NewKeyPanel({ zone, onClose }: PanelProps): ReactNode {
     <Panel title={t('dnsNewKey')} onClose={onClose}>
       <Form button={t('create')} onCancel={onClose} send={create}>
         <Field name="name" label={t('name')} placeholder="certs" autoFocus required />
+        <Checkbox
+          checked={isExisting}
+          label={t('dnsKeyExisting')}
+          onChange={event => setExisting(event.currentTarget.checked)}
+        />
         <Field
           name="names"
           label={t('dnsKeyNames')}
@@ -134,12 +143,14 @@ export function NewKeyPanel({ zone, onClose }: PanelProps): ReactNode {
           required
         />
         <CheckboxField name="transfer" label={t('dnsKeyMayTransfer')} />
-        <Field
-          name="secret"
-          label={t('dnsKeyOwnSecret')}
-          type="password"
-          autoComplete="new-password"
-        />
+        {!isExisting && (
+          <Field
+            name="secret"
+            label={t('dnsKeyOwnSecret')}
+            type="password"
+            autoComplete="new-password"
+          />
+        )}
       </Form>
     </Panel>
   )
@@ -147,11 +158,17 @@ export function NewKeyPanel({ zone, onClose }: PanelProps): ReactNode {
 
 export function KeyPanel({
   zone,
-  name,
+  zoneKey: { name, other_zones: others },
   onClose,
-}: PanelProps & { readonly name: string }): ReactNode {
-  const remove = async (): Promise<void> => {
-    await call({ method: 'DELETE', path: `${PATH}/{key}`, params: { name: zone.name, key: name } })
+}: PanelProps & { readonly zoneKey: Api.ListedZoneKey }): ReactNode {
+  const remove = async (readField: FieldReader): Promise<void> => {
+    const query = readField('all_zones') === '' ? {} : { all_zones: true }
+    await call({
+      method: 'DELETE',
+      path: `${PATH}/{key}`,
+      params: { name: zone.name, key: name },
+      query,
+    })
     showNotice(t('itemDeleted', { name }))
     await refresh()
     onClose()
@@ -161,9 +178,13 @@ export function KeyPanel({
       <ConfirmByName
         name={name}
         button={t('dnsDeleteKey')}
-        consequence={t('goesWithKey')}
+        consequence={
+          others ? t('goesWithSharedKey', { zones: others.join(', ') }) : t('goesWithKey')
+        }
         send={remove}
-      />
+      >
+        <CheckboxField name="all_zones" label={t('dnsKeyDeleteEverywhere')} />
+      </ConfirmByName>
     </Panel>
   )
 }

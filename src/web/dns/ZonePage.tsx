@@ -40,7 +40,7 @@ type Props = { readonly zone: Zone; readonly listening: readonly string[] }
 
 export function ZonePage({ zone, listening }: Props): ReactNode {
   const [mayEdit, mayManage] = [useHasPermission('update'), useMay('manage', { zone: zone.name })]
-  const [task, setTask] = useState<'edit' | 'record' | 'key' | DnsRecord | Api.ZoneKey>()
+  const [task, setTask] = useState<'edit' | 'record' | 'key' | DnsRecord | Api.ListedZoneKey>()
   const edited = typeof task === 'object' && 'data' in task ? task : undefined
   const openKey = typeof task === 'object' && 'types' in task ? task : undefined
   const endMarker = useRef<HTMLDivElement>(null)
@@ -69,7 +69,7 @@ export function ZonePage({ zone, listening }: Props): ReactNode {
         (task === 'edit' && mayEdit && <EditZone zone={zone} onClose={close} />) ||
         (task === 'key' && mayManage && <NewKeyPanel zone={zone} onClose={close} />) ||
         (openKey && mayManage && (
-          <KeyPanel key={openKey.id} zone={zone} name={openKey.name} onClose={close} />
+          <KeyPanel key={openKey.id} zone={zone} zoneKey={openKey} onClose={close} />
         )) ||
         ((task === 'record' || edited) && mayManage && (
           <RecordPanel

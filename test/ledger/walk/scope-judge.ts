@@ -109,6 +109,8 @@ export class ScopeJudge {
 
   #judge({ id, terms, narrowing }: Caller, change: Change): void {
     const { action, entity, entityId, before, after } = change
+    // An owner may revoke a key even in a zone that they no longer manage.
+    if (action === 'zone-key.deleted' && before?.user_id === id && narrowing === null) return
     const hasNoCreator = /^(range|record|zone-key)$/.test(entity)
     const level = LEVELS.indexOf(entity === 'network' || hasNoCreator ? 'manage' : 'allocate')
     const creator =

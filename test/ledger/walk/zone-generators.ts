@@ -55,17 +55,31 @@ export const zoneGenerators = {
     mayTransfer: draw.chance(0.2),
     secret: 'sealed.1.a.b',
   }),
-  'zone-key.delete': draw => {
+  'zone-key.share': draw => {
     const key = draw.existing(draw.reads.zones().keys())
     return {
-      zone: draw.reads.zones().byId(key?.zoneId ?? 0)?.name ?? zone(draw),
+      zone: zone(draw),
       name: key?.name ?? 'none',
+      names: [draw.oneOf('*', 'web*')],
+      types: draw.oneOf(['ANY'], ['TXT']),
+      mayTransfer: draw.chance(0.2),
+      matchedId: draw.rarely(0, draw.oneOf(null, key?.id ?? null)),
     }
   },
+  'zone-key.delete': keyTarget,
+  'zone-key.revoke': keyTarget,
   'record.apply': dnsUpdate,
 } satisfies Partial<Generators>
 
 const hasNewRecords = (draw: Draw) => (draw.reads.cluster()?.commandVersion ?? 1) >= RECORD_VERSION
+
+function keyTarget(draw: Draw): Omit<Command<'zone-key.delete'>, 'type'> {
+  const key = draw.existing(draw.reads.zones().keys())
+  return {
+    zone: draw.reads.zones().byId(key?.zoneId ?? 0)?.name ?? zone(draw),
+    name: key?.name ?? 'none',
+  }
+}
 
 function recordTarget(draw: Draw) {
   const id = draw.id(draw.reads.rows.dnsRecords.all())

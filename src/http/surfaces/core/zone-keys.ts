@@ -1,7 +1,20 @@
 // /api/v1/zones/{name}/keys: the keys with which programs send DNS updates (RFC 2136).
-import { Type } from '@sinclair/typebox'
-import { type ZoneKey as KeyRow, losses } from '../../../ledger/index.js'
-import { expectResult, newKeySecret, requireZone, standingOfKey } from '../../../service/index.js'
+import { type Static, Type } from '@sinclair/typebox'
+import {
+  type Command,
+  type ZoneKey as KeyRow,
+  losses,
+  SHARED_KEY_VERSION,
+} from '../../../ledger/index.js'
+import {
+  expectResult,
+  keyWithSecret,
+  newKeySecret,
+  otherZonesOfKey,
+  Refused,
+  requireZone,
+  standingOfKey,
+} from '../../../service/index.js'
 import { ApiError } from '../../answer/api-error.js'
 import { idSchema, listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { noStoreHeaders } from '../../answer/send.js'
@@ -18,7 +31,7 @@ const strings = listOf(Type.String())
 
 const NewZoneKey = Type.Object(
   {
-    name: word('Unique among the keys of all zones.'),
+    name: word('Identifies the key in all zones.'),
     names: words(
       'The names that it may change, relative to the zone. `@` is the zone itself. A label `*` stands for one or more labels, and at the end also for none.',
     ),
@@ -32,6 +45,12 @@ const NewZoneKey = Type.Object(
       ...secret,
       description: 'One that clients have already. Default: a new one.',
     }),
+    existing: Type.Optional(
+      Type.Boolean({
+        description:
+          'Add the key of this name from another zone. Its secret is neither changed nor shown.',
+      }),
+    ),
   },
   { title: 'NewZoneKey', ...noExtraFields },
 )
@@ -65,8 +84,22 @@ const ZoneKey = view<Omit<KeyRow, 'secret'>, Call>('ZoneKey', {
 })
 
 const MadeZoneKey = Type.Object(
-  { ...ZoneKey.schema.properties, secret: Type.String({ description: 'In base64.' }) },
+  {
+    ...ZoneKey.schema.properties,
+    secret: Type.String({ description: 'In base64. Empty with `existing`.' }),
+  },
   { title: 'MadeZoneKey', ...noExtraFields },
+)
+
+const ListedZoneKey = Type.Object(
+  {
+    ...ZoneKey.schema.properties,
+    other_zones: Type.Optional({
+      ...strings,
+      description: 'The other zones of this key that you may see. Absent if there are none.',
+    }),
+  },
+  { title: 'ListedZoneKey', ...noExtraFields },
 )
 
 const createZoneKey = defineRoute({
@@ -76,18 +109,18 @@ const createZoneKey = defineRoute({
   id: 'createZoneKey',
   summary: 'Make a key for DNS updates',
   description:
-    'Only this response shows its secret. The key is yours, and works only while you may manage the zone.',
+    'Only this response shows its secret. The key is yours, and works only while you may manage the zone. The owner of a key of another zone, or an admin, adds it to this zone by giving its name and either `existing` or its secret.',
   permission: 'update',
   body: NewZoneKey,
   example: { name: 'certs', names: ['_acme-challenge.*'], types: ['TXT'] },
   answers: { 201: { description: 'The new key, with its secret.', schema: MadeZoneKey } },
   handle: async (call, { body }) => {
-    const { name, names, types, transfer: mayTransfer = false } = body
-    const sealed = call.app.service.secrets.seal(body.secret ?? newKeySecret(call.access), 'tsig')
-    const terms = { zone: call.param('name'), name, names, types, mayTransfer, secret: sealed }
-    const { result, headers } = await submit(call, { type: 'zone-key.create', ...terms }, body)
+    const { result, headers } = await submit(call, await createOrShare(call, body), body)
     const { key } = expectResult(result, 'zone-key')
-    const shown = { ...ZoneKey.toObject(key, call), secret: storedSecretOf(call, key) }
+    const shown = {
+      ...ZoneKey.toObject(key, call),
+      secret: body.existing ? '' : storedSecretOf(call, key),
+    }
     return { status: 201, body: JSON.stringify(shown), headers: [...headers, ...noStoreHeaders] }
   },
 })
@@ -100,14 +133,18 @@ const listZoneKeys = defineRoute({
   summary: "List a zone's keys for DNS updates",
   permission: 'read',
   reads: true,
-  answers: { 200: { description: 'Without their secrets.', schema: listOf(ZoneKey.schema) } },
+  answers: { 200: { description: 'Without their secrets.', schema: listOf(ListedZoneKey) } },
   handle: call => {
     const { id } = requireZone(call.access, call.param('name'))
     const keys = call.view.reads
       .zones()
       .keys()
       .filter(({ zoneId }) => zoneId === id)
-    return { status: 200, body: JSON.stringify(keys.map(key => ZoneKey.toObject(key, call))) }
+    const listed = keys.map(key => {
+      const others = otherZonesOfKey(call.access, key)
+      return { ...ZoneKey.toObject(key, call), ...(others.length > 0 && { other_zones: others }) }
+    })
+    return { status: 200, body: JSON.stringify(listed) }
   },
 })
 
@@ -117,15 +154,49 @@ const deleteZoneKey = defineRoute({
   paths: [`${PATH}/:key`],
   id: 'deleteZoneKey',
   summary: 'Delete a key for DNS updates',
-  description: 'The records that it made stay.',
+  description:
+    'The records that it made stay. Without `all_zones`, the key remains valid in its other zones.',
+  query: Type.Object({
+    all_zones: Type.Optional(
+      Type.Boolean({
+        description:
+          "Delete the key from all of its zones. Allowed for the key's owner, managers and admins.",
+      }),
+    ),
+  }),
   permission: 'update',
   answers: { 204: { description: 'Deleted.' } },
-  handle: async call => {
+  handle: async (call, { query }) => {
+    const isEverywhere = query.all_zones === true && (await canShareKeys(call))
+    const type = isEverywhere ? 'zone-key.revoke' : 'zone-key.delete'
     const target = { zone: call.param('name'), name: call.param('key') }
-    const { headers } = await submit(call, { type: 'zone-key.delete', ...target }, null)
+    const { headers } = await submit(call, { type, ...target }, null)
     return { status: 204, body: null, headers }
   },
 })
+
+/** It waits for the latest state, because the cluster may just have been upgraded, or the key just created. */
+async function canShareKeys(call: Call): Promise<boolean> {
+  await call.awaitLinearizableRead()
+  return (call.view.reads.cluster()?.commandVersion ?? 1) >= SHARED_KEY_VERSION
+}
+
+/** A request that repeats a key's name and secret adds the zone to that key. */
+async function createOrShare(call: Call, body: Static<typeof NewZoneKey>): Promise<Command> {
+  const { name, names, types, transfer: mayTransfer = false } = body
+  const terms = { zone: call.param('name'), name, names, types, mayTransfer }
+  if (body.existing) {
+    if (body.secret === undefined) return { type: 'zone-key.share', ...terms, matchedId: null }
+    const reason = 'cannot be combined with a secret, because the key keeps its own'
+    throw new Refused({ code: 'invalid', field: 'existing', value: 'true', reason })
+  }
+  if (body.secret !== undefined && (await canShareKeys(call))) {
+    const matched = keyWithSecret(call.access, name, body.secret)
+    if (matched !== null) return { type: 'zone-key.share', ...terms, matchedId: matched.id }
+  }
+  const sealed = call.app.service.secrets.seal(body.secret ?? newKeySecret(call.access), 'tsig')
+  return { type: 'zone-key.create', ...terms, secret: sealed }
+}
 
 function standingOf(key: Omit<KeyRow, 'secret'>, { access, app }: Call) {
   return standingOfKey(access, key, app.options.auth === 'open')
@@ -133,8 +204,11 @@ function standingOf(key: Omit<KeyRow, 'secret'>, { access, app }: Call) {
 
 /** A retry gets the secret of the first try. @throws ApiError 409 */
 function storedSecretOf({ app, view }: Call, { id, name }: Pick<KeyRow, 'id' | 'name'>): string {
-  const stored = view.reads.zones().keyNamed(name)
-  const opened = stored?.id === id ? app.service.secrets.open(stored.secret, 'tsig') : null
+  const stored = view.reads
+    .zones()
+    .keysNamed(name)
+    .find(key => key.id === id)
+  const opened = stored ? app.service.secrets.open(stored.secret, 'tsig') : null
   if (opened !== null) return opened
   throw new ApiError(
     409,

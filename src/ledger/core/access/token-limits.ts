@@ -38,7 +38,10 @@ export function refuseByToken(
   command: Command,
 ): IdentityRefusal | null {
   if (principal.kind === 'access') return null
-  const makesCredential = command.type === 'api-token.create' || command.type === 'zone-key.create'
+  const makesCredential =
+    command.type === 'api-token.create' ||
+    command.type === 'zone-key.create' ||
+    command.type === 'zone-key.share'
   if (principal.kind === 'workload')
     return makesCredential ? { code: 'token-limited', kind: 'workload' } : null
   const isAboutUser =

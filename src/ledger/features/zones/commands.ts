@@ -5,6 +5,7 @@ import {
   DNS_UPDATE_VERSION,
   PROMISE_VERSION,
   RECORD_VERSION,
+  SHARED_KEY_VERSION,
 } from '../../records/command-versions.js'
 import { count, flag, maybe, number, oneOf, optional, text, texts } from '../../records/field.js'
 import { changes, listOf } from '../../records/record.js'
@@ -28,6 +29,7 @@ const set = changes({
   nsTtl: since(RECORD_VERSION, maybe(number)),
 })
 const target = { name: text, ifRevision: maybe(number) }
+const keyTerms = { zone: text, name: text, names: texts, types: texts, mayTransfer: flag }
 
 export const zoneCommands = {
   /** What is not set gets its default. */
@@ -65,13 +67,19 @@ export const zoneCommands = {
   'record.delete': command(244, 11, 'update', { zone: text, id: count }).asStep(11),
   /** `names` are patterns, and `types` may have ANY. `secret` is sealed. */
   'zone-key.create': command(292, DNS_UPDATE_VERSION, 'update', {
-    zone: text,
-    name: text,
-    names: texts,
-    types: texts,
-    mayTransfer: flag,
+    ...keyTerms,
     secret: text,
   }),
+  /**
+   * Adds an existing key to another zone. The ledger cannot decrypt secrets, so if the caller gave one, the node has
+   * compared it, and `matchedId` is the row that has the same secret.
+   */
+  'zone-key.share': command(295, SHARED_KEY_VERSION, 'update', {
+    ...keyTerms,
+    matchedId: maybe(count),
+  }),
+  /** Deletes a key of this zone from all of its zones. */
+  'zone-key.revoke': command(296, SHARED_KEY_VERSION, 'update', { zone: text, name: text }),
   'zone-key.delete': command(293, DNS_UPDATE_VERSION, 'update', { zone: text, name: text }),
   /** A DNS update, which a node has found to be signed with the key of that name and id. */
   'record.apply': command(294, DNS_UPDATE_VERSION, 'cluster', {

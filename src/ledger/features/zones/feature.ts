@@ -5,7 +5,7 @@ import { zoneCommands } from './commands.js'
 import { createRecord, deleteRecord, updateRecord } from './dns-records.js'
 import { ofZone } from './grants.js'
 import { applyUpdate } from './updates/apply-update.js'
-import { createZoneKey, deleteZoneKey } from './updates/zone-keys.js'
+import { createZoneKey, deleteZoneKey, revokeZoneKey, shareZoneKey } from './updates/zone-keys.js'
 import { createZone, deleteZone, updateZone } from './zones.js'
 
 export const zones: Feature<typeof zoneCommands> = {
@@ -18,6 +18,8 @@ export const zones: Feature<typeof zoneCommands> = {
     'record.update': [updateRecord, 'manage', ofZone],
     'record.delete': [deleteRecord, 'manage', ofZone],
     'zone-key.create': [createZoneKey, 'manage', ofZone],
+    'zone-key.share': [shareZoneKey, 'manage', ofZone],
+    'zone-key.revoke': [revokeZoneKey, 'manage', ofZone],
     'zone-key.delete': [deleteZoneKey, 'manage', ofZone],
     'record.apply': [applyUpdate],
   },

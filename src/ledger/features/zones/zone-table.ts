@@ -26,7 +26,7 @@ export class ZoneTable {
   readonly #byName = new Map<string, Zone>()
   readonly #namesById = new Map<number, string>()
   /** Their commands are no steps, so nothing has to take them back. */
-  readonly #keysByName = new Map<string, ZoneKey>()
+  readonly #keysByName = new Map<string, readonly ZoneKey[]>()
   /** Built on demand and cleared on every change. */
   #list: readonly Zone[] | null = null
   // These three indexes are built when they are first needed, and kept up to date from then on.
@@ -161,19 +161,26 @@ export class ZoneTable {
 
   /** The keys for updates, of all zones, in id order. */
   keys(): ZoneKey[] {
-    return [...this.#keysByName.values()].sort((a, b) => a.id - b.id)
+    return [...this.#keysByName.values()].flat().sort((a, b) => a.id - b.id)
   }
 
-  keyNamed(name: string): ZoneKey | null {
-    return this.#keysByName.get(name) ?? null
+  /** The rows of one key, one for each of its zones, in id order. */
+  keysNamed(name: string): readonly ZoneKey[] {
+    return this.#keysByName.get(name) ?? []
   }
 
   putKey(key: ZoneKey): void {
-    this.#keysByName.set(key.name, key)
+    const others = this.keysNamed(key.name).filter(({ id }) => id !== key.id)
+    this.#keysByName.set(
+      key.name,
+      [...others, key].sort((a, b) => a.id - b.id),
+    )
   }
 
-  deleteKey({ name }: ZoneKey): void {
-    this.#keysByName.delete(name)
+  deleteKey(key: ZoneKey): void {
+    const others = this.keysNamed(key.name).filter(({ id }) => id !== key.id)
+    if (others.length === 0) this.#keysByName.delete(key.name)
+    else this.#keysByName.set(key.name, others)
   }
 
   put(zone: Zone): void {

@@ -26,9 +26,9 @@ export function actorOfKey({ name }: Pick<ZoneKey, 'name'>): string {
 
 export function applyUpdate(context: CommandContext, update: Update): Decision {
   const { zones } = context.state
-  const key = zones.keyNamed(update.key)
   // A key of the same name that was made since has another secret.
-  const zone = key?.id === update.keyId ? zones.byId(key.zoneId) : null
+  const key = zones.keysNamed(update.key).find(({ id }) => id === update.keyId) ?? null
+  const zone = key && zones.byId(key.zoneId)
   if (key === null || zone === null) return refuse({ code: 'zone-key-not-found', name: update.key })
   const drafts = new Drafts(context, zone)
   // Rights come first, as in BIND, so that a refusal does not depend on what the zone has.

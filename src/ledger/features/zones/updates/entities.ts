@@ -4,6 +4,7 @@ import { count, flag, maybe, oneOf, secret, text, texts, time } from '../../../r
 import { prerequisiteKinds, updateKinds } from '../../../records/names.js'
 import { type RecordOf, record } from '../../../records/record.js'
 
+/** A key counts once for each of its zones. */
 export const ZONE_KEYS_MAX = 1000
 /** Of a key's patterns, and of its types. */
 export const KEY_LIST_MAX = 32
@@ -12,9 +13,10 @@ export const UPDATE_ITEMS_MAX = 400
 /** Among a key's types, it stands for all. */
 export const ANY_TYPE = 'ANY'
 
+/** What a key may do in one zone. A key that serves several zones has a row for each. */
 export const ZoneKey = record({
   id: count,
-  /** Unique in the cluster, as a signature has nothing else to name its key. */
+  /** A signature identifies its key only by name, so all rows of one name have the same secret and owner. */
   name: text,
   zoneId: count,
   /** Patterns, relative to the zone: see `name-patterns.ts`. */
@@ -53,6 +55,8 @@ export type UpdateObstacle =
 export type UpdateRefusal =
   | { readonly code: 'zone-key-not-found'; readonly name: string }
   | { readonly code: 'zone-key-exists'; readonly name: string }
+  | { readonly code: 'zone-key-not-owned'; readonly name: string }
+  | { readonly code: 'zone-key-owner-lacks-right'; readonly name: string }
   | { readonly code: 'too-many-zone-keys'; readonly max: number }
   /** `name` is the zone's. */
   | { readonly code: 'zone-has-keys'; readonly name: string }

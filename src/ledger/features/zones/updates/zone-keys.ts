@@ -1,7 +1,8 @@
-// Makes and deletes the keys for updates, and says whether one may still be used.
+// Creates, shares and deletes the keys for updates, and says whether one may still be used.
 import { because, isFailure } from '../../../../lib/index.js'
 import type { IdentityView } from '../../../core/access/identities.js'
 import { type Loss, lossOf } from '../../../core/access/standing.js'
+import { isSignedInAdmin } from '../../../core/access/token-limits.js'
 import { checkBytes } from '../../../core/checks.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import type { Command } from '../../../core/commands.js'
@@ -24,20 +25,18 @@ import { seenZone } from '../zones.js'
 import { ANY_TYPE, KEY_LIST_MAX, ZONE_KEYS_MAX, ZoneKey } from './entities.js'
 import { readNamePattern } from './name-patterns.js'
 
+type KeyTerms = Pick<ZoneKey, 'name' | 'zoneId' | 'names' | 'types' | 'mayTransfer'>
+
 export function createZoneKey(
   context: CommandContext,
   command: Command<'zone-key.create'>,
 ): Decision {
-  const { state, rows, timeMs: createdMs, revision } = context
   const zone = seenZone(context, command.zone)
   if (isFailure(zone)) return zone
-  const name = dnsNameOf(command.name)
-  if (name === null) return invalid('name', command.name, NAME_RULE)
-  const names = readList('names', command.names, text => readPattern(zone, text))
-  if (isFailure(names)) return names
-  const types = readList('types', command.types, text => readType(zone, text))
-  if (isFailure(types)) return types
-  const { mayTransfer, secret } = command
+  const terms = readTerms(zone, command)
+  if (isFailure(terms)) return terms
+  const { name, mayTransfer } = terms
+  const { secret } = command
   const tooLong = checkBytes('secret', secret, sealedLength(TSIG_SECRET_BYTES_MAX))
   if (tooLong !== null) return tooLong
   if (mayTransfer && context.rights?.permits('read') === false)
@@ -46,20 +45,94 @@ export function createZoneKey(
       true,
       'needs the right to read the whole plan, as a transfer has every host',
     )
-  if (state.zones.keyNamed(name) !== null) return refuse({ code: 'zone-key-exists', name })
+  if (context.state.zones.keysNamed(name).length > 0)
+    return refuse({ code: 'zone-key-exists', name })
+  return addRow(context, zone, terms, { secret, userId: ownerIdOf(context, zone) })
+}
+
+/** The new row copies the secret and the owner, so adding a zone can change neither. */
+export function shareZoneKey(
+  context: CommandContext,
+  command: Command<'zone-key.share'>,
+): Decision {
+  const { identities, principal, timeMs } = context
+  const zone = seenZone(context, command.zone)
+  if (isFailure(zone)) return zone
+  const terms = readTerms(zone, command)
+  if (isFailure(terms)) return terms
+  const { name, zoneId, mayTransfer } = terms
+  const { matchedId } = command
+  const keys = context.state.zones.keysNamed(name)
+  const source = keys.find(({ id }) => matchedId === null || id === matchedId)
+  const isOpen = principal === null || principal.permission === 'open'
+  const mayShare = (key: ZoneKey): boolean =>
+    isOwner(context, key) ||
+    isSignedInAdmin(identities, principal) ||
+    (key.userId === null && isOpen)
+  // Other users get the same refusal for the right secret as for a wrong one, so they cannot test guesses here.
+  if (source === undefined || !mayShare(source))
+    return refuse({ code: matchedId === null ? 'zone-key-not-owned' : 'zone-key-exists', name })
+  if (keys.some(key => key.zoneId === zoneId)) return refuse({ code: 'zone-key-exists', name })
+  const use = mayTransfer ? 'transfer' : 'update'
+  const loss = lossOfKey(identities, { userId: source.userId, zoneId }, { timeMs, isOpen }, use)
+  if (loss !== null) return refuse({ code: 'zone-key-owner-lacks-right', name })
+  return addRow(context, zone, terms, source)
+}
+
+export function deleteZoneKey(
+  context: CommandContext,
+  command: Command<'zone-key.delete'>,
+): Decision {
+  const key = seenKey(context, command)
+  if (isFailure(key)) return key
+  deleteRow(context, key)
+  return done()
+}
+
+/**
+ * The owner also revokes the key in zones that they no longer manage, because a later grant would otherwise revive a
+ * leaked secret. Other members are refused whatever zones the key has, which reveals no hidden zone.
+ */
+export function revokeZoneKey(
+  context: CommandContext,
+  command: Command<'zone-key.revoke'>,
+): Decision {
+  const { rights, state } = context
+  const key = seenKey(context, command)
+  if (isFailure(key)) return key
+  const mayRevoke = rights === null || (rights.narrowing === null && isOwner(context, key))
+  if (!mayRevoke) return refuse({ code: 'zone-key-not-owned', name: key.name })
+  for (const row of state.zones.keysNamed(key.name)) deleteRow(context, row)
+  return done()
+}
+
+function isOwner({ origin }: CommandContext, { userId }: ZoneKey): boolean {
+  return userId !== null && userId === origin.userId
+}
+
+function readTerms(
+  zone: Zone,
+  command: Command<'zone-key.create' | 'zone-key.share'>,
+): KeyTerms | Refused {
+  const name = dnsNameOf(command.name)
+  if (name === null) return invalid('name', command.name, NAME_RULE)
+  const names = readList('names', command.names, text => readPattern(zone, text))
+  if (isFailure(names)) return names
+  const types = readList('types', command.types, text => readType(zone, text))
+  if (isFailure(types)) return types
+  return { name, zoneId: zone.id, names, types, mayTransfer: command.mayTransfer }
+}
+
+function addRow(
+  context: CommandContext,
+  zone: Zone,
+  terms: KeyTerms,
+  { secret, userId }: Pick<ZoneKey, 'secret' | 'userId'>,
+): Decision {
+  const { state, rows, timeMs: createdMs, revision } = context
   if (state.zones.keys().length >= ZONE_KEYS_MAX)
     return refuse({ code: 'too-many-zone-keys', max: ZONE_KEYS_MAX })
-  const key = {
-    id: rows.nextId('zone-key'),
-    name,
-    zoneId: zone.id,
-    names,
-    types,
-    mayTransfer,
-    userId: ownerIdOf(context, zone),
-    createdMs,
-    revision,
-  }
+  const key = { id: rows.nextId('zone-key'), ...terms, userId, createdMs, revision }
   const stored = { ...key, secret }
   saveZoneKey(context, stored)
   context.record('zone-key.created', 'zone-key', key.id, null, imageOf(ZoneKey, stored))
@@ -67,19 +140,21 @@ export function createZoneKey(
   return answer({ type: 'zone-key', key })
 }
 
-export function deleteZoneKey(
+function seenKey(
   context: CommandContext,
-  command: Command<'zone-key.delete'>,
-): Decision {
-  const { zones } = context.state
+  command: Command<'zone-key.delete' | 'zone-key.revoke'>,
+): ZoneKey | Refused {
   const zone = seenZone(context, command.zone)
   if (isFailure(zone)) return zone
-  const key = zones.keyNamed(dnsNameOf(command.name) ?? '')
-  if (key?.zoneId !== zone.id) return refuse({ code: 'zone-key-not-found', name: command.name })
+  const keys = context.state.zones.keysNamed(dnsNameOf(command.name) ?? '')
+  const key = keys.find(({ zoneId }) => zoneId === zone.id)
+  return key ?? refuse({ code: 'zone-key-not-found', name: command.name })
+}
+
+function deleteRow(context: CommandContext, key: ZoneKey): void {
   context.rows.zoneKeys.delete(key.id)
-  zones.deleteKey(key)
+  context.state.zones.deleteKey(key)
   context.record('zone-key.deleted', 'zone-key', key.id, imageOf(ZoneKey, key), null)
-  return done()
 }
 
 export function saveZoneKey({ rows, state }: CommandContext, key: ZoneKey): void {
