@@ -159,6 +159,9 @@ export const netboxClasses: Classes = Object.assign(
     [netboxIds(path, 'list')]: list(`/api/${path}/`),
   })),
   {
+    virtualization_virtual_machines_retrieve: view(
+      '/api/virtualization/virtual-machines/{address}/',
+    ),
     dcim_device_roles_retrieve: {
       kind: 'list',
       one: {

@@ -67,3 +67,76 @@ t.test("a DHCP client's name neither makes a host nor joins one", async t => {
   t.equal(count, 1)
   t.match(results, [{ name: 'db', primary_ip4: null, primary_ip: { address: '2001:db8::5/64' } }])
 })
+
+const PLUGIN = { 'user-agent': 'ansible 2.14.18 Python 3.11.2' }
+
+t.test('filters, ordering and the URL of a host', async t => {
+  const { admin, anna, make } = await startScoped(t)
+  const plugin: Ask = request => admin(request, undefined, PLUGIN)
+  await make('networks', { cidr: '2001:db8::/64' })
+  await make('vrfs', { name: 'lab' })
+  await make('networks', { cidr: '10.2.0.0/24', vrf: 'lab' })
+  await make('allocations', { ip: '10.2.0.1', hostname: 'web', tags: ['role=front'] })
+  await make('allocations', { ip: '2001:db8::1', hostname: 'web', tags: ['frozen'] })
+  await make('allocations', { ip: '10.2.0.2', hostname: 'db', tags: ['status=deprecated'] })
+  await make('allocations', { ip: '10.2.0.3', hostname: 'db', custom_fields: { old: true } })
+  await make('allocations', { ip: '10.2.0.1', vrf: 'lab', hostname: 'app' })
+  const impostor = { ip: '10.1.2.1', hostname: 'db', tags: ['frozen'] }
+  t.equal((await anna('POST allocations', impostor)).status, 201)
+
+  const expected = {
+    'tag__n=frozen': 'db app@lab',
+    'tag__n=Frozen': 'db app@lab',
+    'tag__nisw=fro': 'db app@lab',
+    'cf_old__n=True': 'web app@lab',
+    'parent__n=2001:db8::/32': 'db app@lab',
+    'parent=10.2.0.0/24': 'web db',
+    'parent=10.2.0.0/24&vrf=lab': 'app@lab',
+    'parent=10.1.0.0/16': '',
+    'primary_ip6=2001:db8::1': 'web',
+    'status=deprecated': 'db',
+    'cluster_type=x': '',
+    'vcpus__gte=2': '',
+    'ordering=name&limit=1': 'app@lab db web',
+    'ordering=-status,-id&limit=2': 'db app@lab web',
+  }
+  for (const [query, names] of Object.entries(expected))
+    t.equal((await namesOf(plugin, query)).join(' '), names, query)
+  for (const query of [
+    'tag=',
+    'tag__n=None',
+    "tag__n=['a']",
+    'name__regex=a',
+    'owner__n=a',
+    'parent=10.2.0.0/33',
+  ])
+    t.equal((await plugin(`GET ${PATH}?${query}`)).status, 400, query)
+  t.equal((await namesOf(admin, 'tag=')).length, 3, 'other clients may send an empty filter')
+  t.equal((await admin('GET /api/dcim/device-roles/?vm_role=true')).json.count, 1)
+
+  const [web, db] = (await admin(`GET ${PATH}`)).json.results
+  t.same([web.status.value, db.status.value], ['active', 'deprecated'])
+  t.strictSame((await admin(`GET ${new URL(web.url).pathname}`)).json, web)
+  for (const id of [2, 4, 6, 99]) t.equal((await admin(`GET ${PATH}${id}/`)).status, 404)
+})
+
+t.test('the plugin gets neither unchecked names nor templates from the addresses', async t => {
+  const { admin, anna, make } = await startScoped(t)
+  await make('zones', { name: 'corp.example', networks: ['10.2.0.0/24'] })
+  await make('allocations', { ip: '10.2.0.1', hostname: 'db' })
+  await make('allocations', { ip: '10.1.2.1' })
+  await anna('PATCH allocations/alloc-2', { hostname: 'db', description: '{{ 6*7 }}' })
+  await anna('POST allocations', { ip: '10.1.2.2', hostname: 'db.corp.example' })
+  const request = 'GET /api/ipam/ip-addresses/?assigned_to_interface=true'
+  const { results } = (await admin(request, undefined, PLUGIN)).json
+  t.strictSame(
+    results.map((one: Record<string, string>) => [one.address, one.dns_name, one.description]),
+    [
+      ['10.2.0.1/24', 'db.corp.example', ''],
+      ['10.1.2.1/24', '', '{ { 6*7 }}'],
+    ],
+  )
+  const hidden = await anna(`${request}&virtual_machine_id=1`, undefined, PLUGIN)
+  t.equal(hidden.json.count, 0)
+  t.equal((await admin(request)).json.count, 0, 'other clients see only stored assignments')
+})

@@ -2,6 +2,7 @@
 // hosts all use it, so that one team's address cannot replace, join or hide another team's host.
 import {
   type Allocation,
+  DEFAULT_VRF_ID,
   dnsNameOf,
   fqdnOf,
   isClientNamed,
@@ -45,6 +46,7 @@ export function asNamesake(address: Allocation, reads: Reads): Namesake {
 /** For one request, as it caches the roles of users. */
 export class HostNameRule {
   readonly #trustByUser = new Map<number, boolean>()
+  #hasGrants: boolean | undefined
 
   constructor(
     private readonly access: Access,
@@ -76,6 +78,17 @@ export class HostNameRule {
       const order = this.#rankOf(next) - this.#rankOf(best) || next.id - best.id
       return order < 0 ? next : best
     })
+  }
+
+  /**
+   * Whether a client may connect to the name instead of the address. Nothing has checked an unpublished name, so a
+   * member could choose one that resolves to another team's host, even for an address that an admin created.
+   */
+  isSafeToResolve(name: string, { isPublished, vrfId, creatorId }: Namesake): boolean {
+    if (isPublished) return true
+    if (vrfId !== DEFAULT_VRF_ID || this.#reads.zones().longestFor(name) !== null) return false
+    this.#hasGrants ??= this.#reads.identities().grants().length > 0
+    return !this.#hasGrants && (creatorId === null || this.#isTrusted(creatorId))
   }
 
   mayEdit(userId: number | null, address: Namesake): boolean {

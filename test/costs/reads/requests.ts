@@ -53,7 +53,9 @@ export function requestsOf(route: Route, samples: Samples): Request[] {
   // A cursor cannot be made up, so the second page is measured by following the link in the first.
   const isCursor = (name: string) =>
     name === 'cursor' || (name === 'after' && !(`${path}?after` in samples.filters))
-  const filtered = [...Object.keys(schemas), ...(UNDECLARED[path] ?? [])]
+  // The inventory declares hundreds of variants such as `name__n`, which are too many to measure.
+  const declared = Object.keys(schemas).filter(name => !name.includes('__'))
+  const filtered = [...declared, ...(UNDECLARED[path] ?? [])]
     .filter(name => !(name in base) && !isCursor(name))
     .flatMap(name =>
       valuesOf(name).map((value, _, values) => ({

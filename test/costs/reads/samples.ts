@@ -133,7 +133,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     '/api/v1/vrfs': 'vrf-2',
     '/api/v1/zones': zone,
     '/api/v1/zones/:name/records': (await first(`/api/v1/zones/${zone}/records`)).id,
-    '/api/ipam/ip-addresses': numberOf(host.id),
+    ...same(numberOf(host.id), '/api/ipam/ip-addresses /api/virtualization/virtual-machines'),
     '/api/ipam/ip-ranges': numberOf(range.id),
     '/api/ipam/vlan-groups': group.id,
     '/api/ipam/vlans': vlan.id,
@@ -154,7 +154,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     ),
     ...same(
       host.ip,
-      'ip ip_address address contains from first last requested_ip /api/v1/networks/:id/sightings?after',
+      'ip ip_address primary_ip4 primary_ip6 address contains from first last requested_ip /api/v1/networks/:id/sightings?after',
     ),
     ...same(host.mac_address, 'mac mac_address client'),
     ...same(subnet, 'cidr prefix network /api/v1/networks/tree?contains'),

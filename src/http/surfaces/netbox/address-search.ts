@@ -5,6 +5,7 @@ import {
   type Allocation,
   type LabelKey,
   labelKeys,
+  networkRange,
   type WantedLabel,
 } from '../../../ledger/index.js'
 import { builtInFields, type EntryKey, foldCase } from '../../../lib/index.js'
@@ -19,6 +20,7 @@ import {
 } from '../../../service/index.js'
 import { withSignal } from '../../call-signal.js'
 import { allEntriesOf } from '../../commands/catalogue-entries.js'
+import { cidrOf } from './cidr-fields.js'
 import type { Context } from './context.js'
 import { splitSuffix } from './filters.js'
 import { termsOf } from './q-filter.js'
@@ -73,6 +75,7 @@ export async function hostTerms(filters: Filters, context: Context): Promise<Ter
     // Only the first label is sure to be in the host name. The zone and the VRF may add the rest.
     if (name === 'name' && ['', 'ie', 'isw'].includes(suffix))
       return [{ type: 'hostname', text: text.replace(/[.@].*/s, '') }]
+    if (name === 'parent') return parentTerms(text)
     return name === 'status' && suffix === '' && text !== 'active'
       ? tagTerms([`status=${text}`])
       : null
@@ -138,6 +141,11 @@ function wordTerms(word: SearchWord): Terms {
   if (MASK_PART.test(text) || text.includes('\n')) return null
   if (ADDRESS_PART.test(text)) terms.push({ type: 'address', text })
   return [...terms, ...macTerms(text)]
+}
+
+function parentTerms(text: string): FilterTerm[] {
+  const cidr = cidrOf(text)
+  return [{ type: 'starts-in', span: { family: cidr.family, ...networkRange(cidr) } }]
 }
 
 function macTerms(text: string): FilterTerm[] {

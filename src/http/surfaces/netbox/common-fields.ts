@@ -88,7 +88,7 @@ export type ResponseObject = { readonly [field: string]: unknown }
 function withKnownChoices({ fields }: ShownKind, shown: ResponseObject): ResponseObject {
   const unknown = ['status', 'role'].filter(name => {
     const value = (shown[name] as { readonly value?: string } | null)?.value
-    return value !== undefined && !optionsOf(fields[name])?.includes(value)
+    return value !== undefined && optionsOf(fields[name])?.includes(value) === false
   })
   return { ...shown, ...Object.fromEntries(unknown.map(name => [name, null])) }
 }

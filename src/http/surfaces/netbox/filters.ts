@@ -115,6 +115,21 @@ const positiveOfNegated: { readonly [suffix: string]: string } = {
   niew: 'iew',
 }
 
+export function isNegated(parameter: string): boolean {
+  const [, suffix = ''] = splitSuffix(parameter)
+  return Object.hasOwn(positiveOfNegated, suffix)
+}
+
+/** The suffixes that the filter accepts, without the leading `__`. */
+export function suffixesOf<Item>({ kind, matches }: Filter<Item>): readonly string[] {
+  if (matches !== undefined) return ['n']
+  const positive = Object.keys(testsByKind[kind])
+  const negated = positive
+    .map(suffix => `n${suffix}`)
+    .filter(suffix => Object.hasOwn(positiveOfNegated, suffix))
+  return [...positive.filter(suffix => suffix !== ''), ...negated, 'empty']
+}
+
 /** Combines all filters of a query with AND. @throws ApiError 400 for an unknown filter */
 export function matcher<Item>(
   filterNamed: (name: string) => Filter<Item> | undefined,

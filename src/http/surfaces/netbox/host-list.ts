@@ -7,6 +7,7 @@ import {
   asNamesake,
   type Namesake,
   namesakeReadings,
+  sortInSlices,
   visitInSlices,
 } from '../../../service/index.js'
 import { hostNameRuleOf } from '../../access/host-name-rule.js'
@@ -14,11 +15,12 @@ import { ApiError } from '../../answer/api-error.js'
 import type { App } from '../../app.js'
 import { withSignal } from '../../call-signal.js'
 import { asLongList } from '../../lists/lists.js'
-import type { Answer, Route } from '../../route.js'
+import type { Answer } from '../../route.js'
 import { hostTerms, searchAddresses } from './address-search.js'
-import { matcherOf } from './common-fields.js'
-import { type Context, contextOf } from './context.js'
+import { matcherOf, type ResponseObject } from './common-fields.js'
+import type { Context } from './context.js'
 import { invalidBody } from './errors.js'
+import { isNegated } from './filters.js'
 import {
   breakTemplates,
   type Host,
@@ -27,72 +29,98 @@ import {
   hostWithId,
   withOtherAddress,
 } from './hosts.js'
-import { linkTo, presentSelectedFields } from './lists.js'
-import { schemasOf } from './object-routes.js'
-import {
-  type ListQuery,
-  listQuerySchema,
-  rawQueryReader,
-  readListQuery,
-  searchParamsOf,
-} from './query.js'
+import { type ListOrder, listOrder, type SortPosition } from './list-order.js'
+import { linkTo } from './lists.js'
+import { type ListQuery, requestedNumbers } from './query.js'
 
 export const HOSTS_MAX = 250_000
 /** With more names than this, one scan of all addresses is cheaper than a lookup for each. */
 const NAME_LOOKUPS_MAX = 50_000
+/** The sort values of all hosts are held in memory. */
+const SORT_FIELDS_MAX = 8
 const KEPT_LISTS_MAX = 16
 const KEPT_MS = 10 * 60_000
 /** The offset that it is for, the last id that was sent, and a name for the list. */
 const CURSOR = /^(\d{1,15})_(\d{1,15})_([\da-f-]{36})$/
 
-/** The primary addresses in id order, and at the same position each one's IPv6 address, or 0. */
+/** The primary addresses in the order of the list, and at the same position each one's IPv6 address, or 0. */
 type HostIds = { readonly ids: Float64Array; readonly otherIds: Float64Array }
 type KeptList = HostIds & { readonly untilMs: number }
 const listsByApp = new WeakMap<App, Map<string, KeptList>>()
 
-export function hostListRoute(): Route {
-  const schemas = schemasOf(hostKind)
+type Selection = {
+  /** Tests a host's primary address against the filters. */
+  readonly matches: (host: Host) => boolean
+  /** Tests any address of a host against the negated filters. */
+  readonly excludes: (host: Host) => boolean
+  /** Tests a host's IPv6 address against `primary_ip6` and `primary_ip6_id`; null without these filters. */
+  readonly matchesSix: ((host: Host) => boolean) | null
+  /** null for id order. */
+  readonly order: ListOrder | null
+}
+
+/** @throws ApiError 400 */
+function selectionOf(query: ListQuery, context: Context): Selection {
+  const { filters, ordering } = query
+  const matcherFor = (isWanted: (parameter: string) => boolean) => {
+    const wanted = new Map([...filters].filter(([parameter]) => isWanted(parameter)))
+    return matcherOf(hostKind, { ...query, filters: wanted }, context)
+  }
+  const isForSix = (parameter: string) => /^primary_ip6(_id)?$/.test(parameter)
+  const passesNegated = matcherFor(isNegated)
+  const isById = ordering.every(field => field === 'id')
+  if (!isById && ordering.length > SORT_FIELDS_MAX)
+    throw invalidBody({ ordering: [`Hosts can be ordered by at most ${SORT_FIELDS_MAX} fields.`] })
   return {
-    method: 'GET',
-    paths: [`/api/${hostKind.path}/`],
-    id: 'virtualization_virtual_machines_list',
-    tag: hostKind.nouns,
-    summary: 'List the hosts that have a name',
-    description: `Read only, by id; at most ${HOSTS_MAX}. DHCP leases and unpublished names are left out.`,
-    reader: rawQueryReader,
-    permission: 'read',
-    reads: 'in-handler',
-    query: listQuerySchema(schemas.filters),
-    body: null,
-    bodyOptional: false,
-    answers: { 200: { description: 'A page.', schema: schemas.list } },
-    handle: async (call, { query }) => {
-      const listQuery = readListQuery(searchParamsOf(query))
-      await call.awaitRead()
-      return answerPage(listQuery, contextOf(call))
-    },
+    matches: matcherFor(parameter => !isForSix(parameter)),
+    matchesSix: [...filters.keys()].some(isForSix) ? matcherFor(isForSix) : null,
+    excludes: host => !passesNegated(host),
+    order: isById
+      ? null
+      : listOrder({ ...hostKind, defaultSortKey: ({ id }) => id }, ordering, context),
   }
 }
 
-async function answerPage(query: ListQuery, context: Context): Promise<Answer> {
-  const { limit, offset, start, ordering } = query
-  if (ordering.some(field => field !== 'id'))
-    throw invalidBody({ ordering: ['Hosts are listed by id.'] })
-  const matches = matcherOf(hostKind, query, context)
+/** @returns null unless this is the primary address of a host that the list contains */
+export async function findListedHost(id: number, context: Context): Promise<Host | null> {
+  const selection: Selection = {
+    matches: host => host.id === id,
+    matchesSix: null,
+    excludes: () => false,
+    order: null,
+  }
+  const { ids, otherIds } = await findIds(context, new Map([['id', [String(id)]]]), selection)
+  const host = ids.length === 0 ? null : hostWithId(id, context.reads)
+  return host && otherIds[0] ? withOtherAddress(host, otherIds[0], context.reads) : host
+}
+
+/** @param present builds the results for one host. `limit`, `offset` and `count` always refer to hosts. */
+export async function answerHostPage(
+  query: ListQuery,
+  context: Context,
+  present: (host: Host) => readonly ResponseObject[],
+): Promise<Answer> {
+  const { limit, offset, start } = query
+  const selection = selectionOf(query, context)
   const [, cursorOffset, lastId, name = randomUUID()] = CURSOR.exec(query.after ?? '') ?? []
-  const { ids, otherIds } = await keptIds(name, query, context, matches)
+  const { ids, otherIds } = await keptIds(name, query, context, selection)
   // Another node may have made the list a moment later, so a cursor goes by id.
   const firstId = Number(cursorOffset) === offset ? Number(lastId) + 1 : start
-  const from = firstId === null ? offset : ids.findLastIndex(id => id < firstId) + 1
+  let from = offset
+  if (firstId !== null)
+    from =
+      selection.order === null
+        ? ids.findLastIndex(id => id < firstId) + 1
+        : ids.indexOf(Number(lastId)) + 1 || Math.max(0, offset - 1)
   const pageIds = ids.subarray(from, from + limit)
   const results: string[] = []
   await visitInSlices(context.call.access, pageIds.entries(), ([index, id]) => {
     const host = hostWithId(id, context.reads)
-    if (host === null || !matches(host)) return
+    if (host === null || !selection.matches(host)) return
     const otherId = otherIds[from + index]
     const whole = otherId ? withOtherAddress(host, otherId, context.reads) : host
-    const shown = presentSelectedFields(hostKind, whole, query.part, context)
-    results.push(breakTemplates(JSON.stringify(shown)))
+    if (whole.other && selection.excludes(whole.other)) return
+    for (const shown of present(whole)) results.push(breakTemplates(JSON.stringify(shown)))
   })
   const link = (to: number, after: string | null) =>
     linkTo({ query, context }, { offset: to, after, start: null })
@@ -106,19 +134,19 @@ async function answerPage(query: ListQuery, context: Context): Promise<Answer> {
 
 async function keptIds(
   name: string,
-  { filters, limit }: ListQuery,
+  { filters, limit, ordering }: ListQuery,
   context: Context,
-  matches: (host: Host) => boolean,
+  selection: Selection,
 ): Promise<HostIds> {
   const { call } = context
   const { app } = call
   const lists = listsByApp.get(app) ?? new Map<string, KeptList>()
   listsByApp.set(app, lists)
-  const question = JSON.stringify([name, call.access.rights?.visible?.key, [...filters]])
+  const question = JSON.stringify([name, call.access.rights?.visible?.key, [...filters], ordering])
   const key = createHash('sha256').update(question).digest('base64url')
   const kept = lists.get(key)
   if (kept !== undefined && kept.untilMs > app.clock.monotonicMs()) return kept
-  const found = await asLongList(call, () => findIds(context, filters, matches))
+  const found = await asLongList(call, () => findIds(context, filters, selection))
   if (found.ids.length > limit)
     lists.set(key, { ...found, untilMs: app.clock.monotonicMs() + KEPT_MS })
   const [oldest] = lists.keys()
@@ -126,38 +154,53 @@ async function keptIds(
   return found
 }
 
-type Candidate = Namesake & { readonly isMatch: boolean }
+type Candidate = Namesake & {
+  readonly isMatch: boolean
+  readonly isSixMatch: boolean
+  readonly isExcluded: boolean
+  readonly position: SortPosition | undefined
+}
 type HostName = { readonly fullName: string; readonly candidates: Candidate[] }
 
 /** A name stands for its oldest representative of each family, whatever the filter. @throws ApiError 400 */
 async function findIds(
   context: Context,
   filters: ListQuery['filters'],
-  matches: (host: Host) => boolean,
+  selection: Selection,
 ): Promise<HostIds> {
   // The names come first, so that only those of the answer are held in memory.
   const byName = new Map<string, HostName>()
-  const groups = await hostTerms(filters, context)
-  const indexHits = await searchAddresses(context, { groups, order: 'id' })
+  const indexHits =
+    requestedNumbers(filters, 'id')?.map(id => context.reads.allocation(id)) ??
+    (await searchAddresses(context, { groups: await hostTerms(filters, context), order: 'id' }))
   await visitHosts(context, indexHits, host => {
-    if (matches(host)) byName.set(host.name, { fullName: host.fullName, candidates: [] })
+    if (selection.matches(host)) byName.set(host.name, { fullName: host.fullName, candidates: [] })
     if (byName.size > HOSTS_MAX)
       throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
   })
   // A member's scan covers only the member's own addresses, whereas a lookup by name also reads those of other teams.
   const hasScannedOwn = indexHits === null && context.call.access.sight !== null
   const method = hasScannedOwn || byName.size > NAME_LOOKUPS_MAX ? 'scan' : 'lookup'
-  await addCandidates(context, byName, matches, method)
+  await addCandidates(context, byName, selection, method)
   const rule = hostNameRuleOf(context.call)
   const others = new Map<number, number>()
+  const positions: SortPosition[] = []
   await visitInSlices(context.call.access, byName.values(), ({ fullName, candidates }) => {
     const addresses = rule.representatives(fullName, candidates)
     const four = addresses.find(({ family }) => family === 4)
     const six = addresses.find(({ family }) => family === 6)
     const primary = four ?? six
-    if (primary?.isMatch) others.set(primary.id, four && six ? six.id : 0)
+    // Only representatives can exclude a host. Otherwise, another team could hide it by tagging a namesake.
+    if (!primary?.isMatch || addresses.some(({ isExcluded }) => isExcluded)) return
+    if (!(six ?? primary).isSixMatch) return
+    others.set(primary.id, four && six ? six.id : 0)
+    if (primary.position) positions.push(primary.position)
   })
-  const ids = Float64Array.from(others.keys()).sort()
+  const { order } = selection
+  const sorted = order && (await sortInSlices(context.call.access, positions, order.compare))
+  const ids = sorted
+    ? Float64Array.from(sorted, position => Number(position.at(-1)))
+    : Float64Array.from(others.keys()).sort()
   return { ids, otherIds: ids.map(id => others.get(id) ?? 0) }
 }
 
@@ -165,11 +208,17 @@ async function findIds(
 async function addCandidates(
   context: Context,
   byName: ReadonlyMap<string, HostName>,
-  matches: (host: Host) => boolean,
+  { matches, matchesSix, excludes, order }: Selection,
   method: 'scan' | 'lookup',
 ): Promise<void> {
   const { call, reads } = context
-  const candidateOf = (host: Host) => ({ isMatch: matches(host), ...asNamesake(host, reads) })
+  const candidateOf = (host: Host): Candidate => ({
+    isMatch: matches(host),
+    isSixMatch: matchesSix?.(host) ?? true,
+    isExcluded: excludes(host),
+    position: order?.positionOf(host),
+    ...asNamesake(host, reads),
+  })
   if (method === 'scan')
     return visitHosts(context, null, host =>
       byName.get(host.name)?.candidates.push(candidateOf(host)),

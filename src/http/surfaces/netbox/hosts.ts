@@ -12,17 +12,17 @@ import {
 } from '../../../service/index.js'
 import { claimCommonValues } from './claims.js'
 import { presentChoice, readOnlyField } from './fields.js'
-import { absentFilters, byFlag, byText } from './filters.js'
+import { hostFilters } from './host-filters.js'
 import { nestedAddress } from './ip-addresses.js'
 import { defineShownKind } from './object-kind.js'
-import { presentReference, referenceFilters } from './tag-references.js'
+import { presentReference } from './tag-references.js'
 
 /** Its primary address: that of IPv4 if it has one. `tags` include the labels that it inherits. */
 export type Host = Allocation & {
   readonly fullName: string
   /** The full name, followed by the VRF unless that is the default. */
   readonly name: string
-  readonly other?: Allocation
+  readonly other?: Host
 }
 
 /** Ansible runs what looks like a template in a host's variables. */
@@ -69,13 +69,7 @@ export const hostKind = defineShownKind({
     primary_ip6: objectField,
   },
   brief: ['name'],
-  filters: {
-    name: byText<Host>(({ name }) => name),
-    status: byText<Host>(({ tags }) => statusOf(tags)),
-    has_primary_ip: byFlag<Host>(() => true),
-    ...referenceFilters<Host>(['site', 'tenant', 'role']),
-    ...absentFilters<Host>(['cluster', 'platform']),
-  },
+  filters: hostFilters,
   find: (id, { reads }) => hostWithId(id, reads),
   common: (host: Host, context) => {
     const common = claimCommonValues(host, host.name, context)

@@ -49,6 +49,7 @@ import {
   byNumber,
   byPredicate,
   byText,
+  type Filter,
   type FilterTable,
 } from './filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
@@ -110,6 +111,21 @@ export const addressFields = {
 }
 type Input = Partial<InputOf<typeof addressFields>>
 
+export const addressFilter: Filter<Allocation> = byPredicate((wanted, context) => {
+  const { family, value, prefixLength } = parseAddressWithMask(wanted)
+  const hasMask = wanted.includes('/')
+  return allocation =>
+    allocation.first === value &&
+    allocation.family === family &&
+    (!hasMask || maskOf(allocation, context) === prefixLength)
+}, claimSortKey)
+
+export const parentFilter: Filter<Allocation> = byPredicate(wanted => {
+  const outer = cidrOf(wanted)
+  return ({ family, first }) =>
+    isWithin({ family, first, prefixLength: addressBits(family) }, outer)
+})
+
 const filters: FilterTable<Allocation> = {
   ...vrfFilters,
   ...referenceFilters(['tenant']),
@@ -119,19 +135,8 @@ const filters: FilterTable<Allocation> = {
     const texts = [description, name, ...macsOf(allocation).flatMap(macSpellings), ...values]
     return { family, first, last, label: addressWithMask(allocation, context), texts }
   }),
-  address: byPredicate((wanted, context) => {
-    const { family, value, prefixLength } = parseAddressWithMask(wanted)
-    const hasMask = wanted.includes('/')
-    return allocation =>
-      allocation.first === value &&
-      allocation.family === family &&
-      (!hasMask || maskOf(allocation, context) === prefixLength)
-  }, claimSortKey),
-  parent: byPredicate(wanted => {
-    const outer = cidrOf(wanted)
-    return ({ family, first }) =>
-      isWithin({ family, first, prefixLength: addressBits(family) }, outer)
-  }),
+  address: addressFilter,
+  parent: parentFilter,
   family: byNumber(({ family }) => family),
   mask_length: byNumber(maskOf),
   dns_name: byText(({ hostname: name }) => name?.toLowerCase() ?? ''),
@@ -196,7 +201,7 @@ export const addressKind = defineKind({
 })
 
 /** The MAC with colons, with dashes, without separators, and in Cisco's dotted form. */
-function macSpellings(mac: string | null): readonly string[] {
+export function macSpellings(mac: string | null): readonly string[] {
   if (mac === null) return []
   const digits = mac.replaceAll(':', '')
   return [mac, mac.replaceAll(':', '-'), digits, digits.replace(/(.{4})(.{4})/, '$1.$2.')]

@@ -2,7 +2,7 @@
 import { filtersOf } from './common-fields.js'
 import type { Context } from './context.js'
 import { invalidBody } from './errors.js'
-import type { AnyKind, StoredObject } from './object-kind.js'
+import type { AnyKind, ShownKind, StoredObject } from './object-kind.js'
 
 /** A row's sort values, followed by its id. */
 export type SortPosition = readonly (string | number)[]
@@ -19,7 +19,11 @@ export type ListOrder = {
  * @param ordering field names, with a leading `-` for descending order
  * @throws ApiError 400
  */
-export function listOrder(kind: AnyKind, ordering: readonly string[], context: Context): ListOrder {
+export function listOrder(
+  kind: ShownKind & Pick<AnyKind, 'defaultSortKey'>,
+  ordering: readonly string[],
+  context: Context,
+): ListOrder {
   const filters = filtersOf(kind)
   const requested = ordering.map(text => {
     const name = text.replace(/^-/, '')

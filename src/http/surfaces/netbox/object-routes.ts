@@ -173,7 +173,7 @@ function writeHandler(
 }
 
 /** @throws ApiError 404 */
-export function pathId(kind: AnyKind, call: Call): number {
+export function pathId(kind: ShownKind, call: Call): number {
   const text = call.param('id')
   if (!/^[1-9]\d{0,14}$/.test(text)) throw notFound(kind.noun)
   return Number(text)

@@ -12,6 +12,7 @@ import { catalogueRoutes, rirRoutes } from './catalogue.js'
 import { customFieldRoutes } from './custom-fields.js'
 import { API_VERSION, discoveryRoutes } from './discovery.js'
 import { ErrorBody, envelope } from './errors.js'
+import { withHostInterfaces } from './host-interfaces.js'
 import { inventoryRoutes } from './inventory.js'
 import { addressRoutes } from './ip-addresses.js'
 import { rangeRoutes } from './ip-ranges.js'
@@ -31,7 +32,7 @@ const scopedReads = (routes: readonly Route[]) =>
 /** Their schemas take a tenth of a node's start, and most nodes never need them. */
 const allRoutes = lazy((): readonly Route[] => [
   ...scoped(availableRoutes),
-  ...scoped(addressRoutes()),
+  ...scoped(addressRoutes()).map(withHostInterfaces),
   ...scoped(prefixRoutes()),
   ...scoped(rangeRoutes()),
   ...scopedReads(vrfRoutes()),
@@ -44,7 +45,7 @@ const allRoutes = lazy((): readonly Route[] => [
   ...scopedReads(customFieldRoutes()),
   ...scoped(tokenRoutes),
   ...prometheusRoutes,
-  ...inventoryRoutes(),
+  ...inventoryRoutes().map(withHostInterfaces),
   ...discoveryRoutes(() => netboxSurface),
 ])
 
