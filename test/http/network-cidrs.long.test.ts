@@ -46,6 +46,36 @@ t.test('a CIDR of several VRFs needs `vrf`, unless the caller sees only one', as
   t.equal((await anna('GET networks/10.2.0.0/24')).status, 404)
 })
 
+t.test('a PATCH may repeat the body that created the resource, but cannot move it', async t => {
+  const { admin, make } = await startScoped(t)
+  const cidr = '10.1.2.0/24'
+  await make('vrfs', { name: 'lab' })
+  await make('networks', { cidr, vrf: 'lab' })
+  const other = '10.2.0.0/24'
+  const cases: [path: string, body: object, move: object][] = [
+    ['allocations', { network_id: cidr }, { network_id: other }],
+    ['allocations', { network_id: cidr, vrf: 'lab' }, { vrf: 'default' }],
+    ['allocations', { network_ids: [cidr, 'net-3'] }, { network_ids: [other, 'net-3'] }],
+    ['allocations', { network_id: cidr, prefix_length: 30 }, { prefix_length: 29 }],
+    ['ranges', { network_id: cidr, first: '10.1.2.20', last: '10.1.2.29' }, { network_id: other }],
+    ['reservations', { vrf: 'lab', cidr: '10.1.2.30' }, { cidr: '10.1.2.31' }],
+    ['reservations', { vrf: 'lab', cidr: '172.20.0.0/22' }, { vrf: 'default' }],
+    ['networks', { parent: cidr, prefix_length: 28 }, { parent: other }],
+    ['networks', { parent: cidr, prefix_length: 28 }, { prefix_length: 27 }],
+    ['networks', { parents: [cidr], prefix_length: 28 }, { parents: ['net-3', null] }],
+    ['networks', { parent: 'net-5', prefix_length: 28 }, { parent: 'net-3' }],
+    ['networks', { cidr: '2001:DB8:0::/64' }, { cidr: '2001:db8::/63' }],
+  ]
+  for (const [path, body, move] of cases) {
+    const label = JSON.stringify(body)
+    const { id } = await make(label.includes(cidr) ? `${path}?vrf=lab` : path, body)
+    const edited = await admin(`PATCH ${path}/${id}`, { ...body, description: 'new' })
+    t.match(edited, { status: 200, json: { description: 'new' } }, label)
+    const moved = await admin(`PATCH ${path}/${id}`, { ...body, ...move })
+    t.match(moved, { status: 400, text: new RegExp(`${Object.keys(move)}.*cannot be changed`) })
+  }
+})
+
 t.test('a retry is replayed, though the CIDR names no network or another by then', async t => {
   const { admin, make } = await startScoped(t)
   const remove = () => admin('DELETE networks/10.2.0.0/24', undefined, { 'idempotency-key': 'k' })

@@ -5,12 +5,15 @@ import { becauseIt } from '../../lib/index.js'
 import { ApiError, invalidValueError } from '../answer/api-error.js'
 import type { Call } from '../call.js'
 import { answerOf, type Route } from '../route.js'
+import { type PlacementFields, placementFieldsOf, repeatedPlacement } from './placement-fields.js'
 
 type Json = { readonly [field: string]: unknown }
 
 /** A resource as GET returns it: its schema, and how to read it. */
 export type Shown = {
   readonly schema: TSchema
+  /** The fields of the creating request that an update may repeat. */
+  readonly placement?: PlacementFields
   /**
    * @param body the request body; `read` need only fetch enough of a long list to compare it with the one in the body
    */
@@ -23,6 +26,7 @@ export function resourceFromGetRoute(getRoute: Route | undefined): Shown | null 
   if (getRoute === undefined || schema?.properties === undefined) return null
   return {
     schema,
+    placement: placementFieldsOf(getRoute),
     read: async call => {
       const answer = await answerOf(getRoute, call, { query: {}, body: undefined })
       return answer?.body ? JSON.parse(answer.body) : {}
@@ -44,19 +48,21 @@ export async function dropUnchangedReadOnlyFields(
   call: Call,
   body: Json,
   invalidFields: readonly string[],
-  { schema, read }: Shown,
+  { schema, placement, read }: Shown,
   requestSchema: TSchema,
 ): Promise<{ readonly remaining: Json; readonly changed: Json } | null> {
   // What is sent back may be the answer to a write.
   const isShown = (field: string) => field === 'warnings' || Object.hasOwn(schema.properties, field)
-  const fields = invalidFields.filter(isShown)
+  const fields = invalidFields.filter(field => isShown(field) || placement?.has(field))
   if (fields.length === 0) return null
   const current = (await read(call, body)) as Json
+  const repeated = repeatedPlacement(call, placement, body, current)
   // A `readOnly` field is worked out from other things, so it changes without its resource.
   const differing = fields.filter(
     field =>
       field !== 'warnings' &&
-      !schema.properties[field].readOnly &&
+      !repeated.includes(field) &&
+      !schema.properties[field]?.readOnly &&
       !isUnchanged(field, body, current),
   )
   const readOnly = differing.filter(field => !Object.hasOwn(requestSchema.properties ?? {}, field))
