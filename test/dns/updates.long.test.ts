@@ -93,17 +93,20 @@ t.test("an update never frees an address or takes a host's name", async t => {
     [['add web.eu 5 AAAA 2001:db8::1'], 'REFUSED'],
     [['add web.eu 5 CNAME other.test.'], 'REFUSED'],
     [['add eu 5 NS other.test.'], 'REFUSED'],
-    [['delete web.eu A 10.0.0.5'], 'REFUSED'],
-    [['delete web.eu A'], 'REFUSED'],
-    [['delete web.eu'], 'REFUSED'],
+    [['delete web.eu A 10.0.0.5'], 'NOERROR'],
+    [['delete web.eu A'], 'NOERROR'],
+    [['delete web.eu'], 'NOERROR'],
+    [['delete web.eu A', 'add web.eu 5 A 10.0.0.6'], 'REFUSED'],
+    [['yes web.eu A 10.0.0.5'], 'NOERROR'],
   ] as const)
     t.equal(await update(...lines), rcode, lines.join('; '))
   t.equal(await serial(), before)
   t.equal(await ptr.send(`add 5.0.0 5 PTR web.eu.${ZONE}.`), 'NOERROR')
+  t.equal(await ptr.send('delete 5.0.0'), 'NOERROR')
+  t.equal(await ptr.send(`yes 5.0.0 PTR web.eu.${ZONE}.`), 'NOERROR')
   for (const line of [
     'add 5.0.0 5 PTR x.test.',
     'add 5.0.0 5 CNAME x.test.',
-    'delete 5.0.0',
     'add 0.0 5 NS x.test.',
   ])
     t.equal(await ptr.send(line), 'REFUSED', line)

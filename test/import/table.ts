@@ -20,6 +20,7 @@ const emptyState: PlanningState = {
   hasEditVersion: true,
   hasHostVersion: true,
   hasRecordVersion: true,
+  hasTxtAsterisks: true,
   zonesMax: Number.POSITIVE_INFINITY,
   hasNameSources: true,
   hasGiveBack: true,

@@ -86,7 +86,7 @@ function record(): readonly ApplyEntry[] {
   mentionOrigins(script)
   copies(script)
   undoDependents(script)
-  dnsUpdates(script)
+  dnsUpdates(script, 19)
   sharedKeys(script)
   references(script)
   manyZones(script)

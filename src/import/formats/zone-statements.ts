@@ -95,8 +95,8 @@ class StatementReader {
   read({ hasOwner, ...line }: Line): Statement {
     const { words } = line
     if (!hasOwner && words[0]?.startsWith('$')) return this.#directive(line)
-    // Route 53 writes a wildcard's star in octal.
-    const written = hasOwner ? (words.shift() as string).replace(/^\\052\./, '*.') : null
+    // Route 53 writes an asterisk in octal.
+    const written = hasOwner ? (words.shift() as string).replaceAll('\\052', '*') : null
     let [ttlText, otherClass]: (string | undefined)[] = []
     for (; words.length > 0; words.shift()) {
       const word = words[0] as string

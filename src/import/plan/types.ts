@@ -90,6 +90,8 @@ export interface PlanningState {
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
+  /** Whether the name of a TXT record may contain literal asterisks. */
+  readonly hasTxtAsterisks: boolean
   readonly zonesMax: number
   /** Whether a host can remember which file gave it its name. */
   readonly hasNameSources: boolean

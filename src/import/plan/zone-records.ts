@@ -114,6 +114,8 @@ export class RecordPlanner {
     }
     const record = readRecord(planned, zone, command)
     if (isFailure(record)) return refusedFor(record.refusal)
+    const hasLiteralAsterisk = record.name.replace(/^\*\./, '').includes('*')
+    if (hasLiteralAsterisk && !state.hasTxtAsterisks) return refused(NEEDS_UPGRADE)
     // In an export, `data` is what the strings say together. An edit of one alone leaves open which is meant.
     if (item.own && strings !== undefined && data !== '' && data !== record.data)
       return refused(uncoded('its data and its strings differ; empty one of them'))

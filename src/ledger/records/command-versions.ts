@@ -138,6 +138,12 @@ export const DNS_UPDATE_VERSION = 18
 /** From this version, one update key can serve several zones. */
 export const SHARED_KEY_VERSION = 19
 
+/** From this version, the name of a TXT record may contain literal asterisks, as in `a-*.apps`. */
+export const TXT_ASTERISK_VERSION = 19
+
+/** From this version, a DNS update that deletes a host's own record succeeds and leaves the host unchanged. */
+export const HOST_RECORD_DELETION_VERSION = 19
+
 /** From this version, a filter with too many candidates to sort is searched in address order instead of refused. */
 export const WIDE_FILTER_VERSION = 19
 

@@ -41,6 +41,7 @@ import {
   splitKept,
   type Tag,
   TTL_RIGHTS_VERSION,
+  TXT_ASTERISK_VERSION,
   ttlZoneIdFor,
   type Vlan,
   type Vrf,
@@ -67,6 +68,7 @@ export class ImportState implements PlanningState {
   readonly hasEditVersion: boolean
   readonly hasHostVersion: boolean
   readonly hasRecordVersion: boolean
+  readonly hasTxtAsterisks: boolean
   readonly zonesMax: number
   readonly hasNameSources: boolean
   readonly hasDomainTexts: boolean
@@ -86,6 +88,7 @@ export class ImportState implements PlanningState {
     this.hasEditVersion = version >= IMPORT_EDIT_VERSION
     this.hasHostVersion = version >= HOST_VERSION
     this.hasRecordVersion = version >= RECORD_VERSION
+    this.hasTxtAsterisks = version >= TXT_ASTERISK_VERSION
     this.zonesMax = zonesMaxOf(version)
     this.hasNameSources = version >= NAME_SOURCE_VERSION
     this.hasGiveBack = version >= GIVE_BACK_VERSION

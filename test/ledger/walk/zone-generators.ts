@@ -135,6 +135,7 @@ function recordTerms(draw: Draw): Omit<Command<'record.create'>, 'type' | 'zone'
   const newer = draw.oneOf(
     { recordType: 'NS', data: draw.oneOf('web', 'web.lab.corp.example', target) },
     { recordType: 'PTR', data: target, name: draw.oneOf('1', '2', '1.0.1', '0/25') },
+    { recordType: 'TXT', data: 'owner', name: draw.oneOf('a-*', 'owner.*.web') },
     { recordType: 'CAA', data: '0 issue "ca.example"' },
     { recordType: 'TXT', strings: draw.oneOf('o ne', '"one"', '""') },
     { recordType: draw.rarely('SOA', 'TYPE65280'), data: '\\# 2 beef' },

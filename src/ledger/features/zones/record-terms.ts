@@ -15,6 +15,7 @@ import {
   COMMAND_VERSION,
   RECORD_VERSION,
   TRANSFERABLE_VERSION,
+  TXT_ASTERISK_VERSION,
 } from '../../records/command-versions.js'
 import { numberOfType } from '../../records/record-types.js'
 import { layoutOf } from './data/layouts.js'
@@ -43,7 +44,7 @@ export function readRecord(
 ): RecordTerms | Refused {
   const { recordType: type, ttl } = given
   const isOld = version < RECORD_VERSION
-  const name = readName(zones, zone, given.name, isOld ? dnsNameOf : ownerNameOf)
+  const name = readName(zones, zone, given.name, nameReaderOf(type, version))
   if (isFailure(name)) return name
   const badType = whyNotTaken(zone, type, isOld)
   if (badType !== null) return invalid('type', type, badType)
@@ -64,6 +65,20 @@ export function readRecord(
 export function withTtl<Terms extends RecordTerms>(terms: Terms, ttl: number | undefined): Terms {
   const { ttl: _, ...others } = terms
   return (ttl === undefined ? others : { ...others, ttl }) as Terms
+}
+
+function nameReaderOf(type: string, version: number): typeof dnsNameOf {
+  if (version < RECORD_VERSION) return dnsNameOf
+  return type === 'TXT' && version >= TXT_ASTERISK_VERSION ? txtNameOf : ownerNameOf
+}
+
+/**
+ * Also accepts literal asterisks, because external-dns records the owner of `*.apps` under a name such as `a-*.apps`.
+ * For other types, such a name is probably a mistyped wildcard, and BIND would not load an address record that has it.
+ */
+function txtNameOf(text: string): string | null {
+  const name = ownerNameOf(text.replaceAll('*', '_'))
+  return name === null ? null : text.slice(0, name.length).toLowerCase()
 }
 
 function readName(

@@ -133,6 +133,7 @@ t.test('a record is stored with its full name and canonical data', async t => {
     [record('www.Corp.example', 'CNAME', '@'), `www.${CORP}`, CORP],
     [record(`cdn.${CORP}.`, 'CNAME', 'Edge.example.net.'), `cdn.${CORP}`, 'edge.example.net'],
     [record('_sip._udp', 'SRV', '0 5 5060 .'), `_sip._udp.${CORP}`, '0 5 5060 .'],
+    [record('A-*.Apps', 'TXT', 'x'), `a-*.apps.${CORP}`, 'x'],
     [record('@', 'TXT', 'Grüße "x"'), CORP, 'Grüße "x"'],
   ] as const)
     t.hasStrict(world.result(command), { record: { name, data } })
@@ -146,9 +147,11 @@ t.test('a record that DNS could not serve is refused', async t => {
     record('db', 'A', '10.0.0.1'),
   )
   const cases: [Command, object][] = [
-    ...['', 'a.*', 'a b', 'x.example.', 'lab', '*.lab', 'a.'.repeat(125).concat('a')].map(
+    ...['', 'a-*.lab', 'a b', 'x.example.', 'lab', '*.lab', 'a.'.repeat(125).concat('a')].map(
       (name): [Command, object] => [record(name, 'TXT', 'x'), { field: 'name' }],
     ),
+    [record('a.*', 'A', '10.0.0.1'), { field: 'name' }],
+    [record('a-*', 'CNAME', 'web'), { field: 'name' }],
     [record('@', 'CNAME', 'web'), { field: 'name' }],
     [record('1', 'A', '10.0.0.1', '10.0.0.0/8'), { field: 'type' }],
     ...[

@@ -1,10 +1,12 @@
 // Works one change of an update into the draft of its name (RFC 2136, section 3.4.2). As the RFC wants, a duplicate, a
-// missing record and a clash with a CNAME are ignored. What would change a host's answer is refused.
+// missing record and a clash with a CNAME are ignored. So is the deletion of a host's record. An addition that would
+// change a host's answer is refused.
 import { isFailure } from '../../../../lib/index.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import type { Refused } from '../../../core/decision.js'
 import { isClientNamed } from '../../../core/dhcp/leases.js'
 import { type HostsAt, hostsBelow } from '../../../core/names/hosts-at.js'
+import { HOST_RECORD_DELETION_VERSION } from '../../../records/command-versions.js'
 import { type RecordData, recordText } from '../data/record-data.js'
 import { readRecord } from '../record-terms.js'
 import { ANY_TYPE, type RecordChange, type ZoneKey } from './entities.js'
@@ -37,7 +39,10 @@ export function draftChange(
       : isOfType(other.type)
   // The RFC ignores the deletion of these as a whole.
   if (kind === 'delete' && draft.topRecords.some(isMeant)) return refuseUpdate('zone-top', change)
-  const refused = HOST_TYPES.some(isOfType) ? checkHosts(draft, change, isMeant) : null
+  // Adding a host's own record succeeds without storing anything, so a client must also be able to delete it again.
+  const sparesHosts = context.version >= HOST_RECORD_DELETION_VERSION
+  const isAffected = (host: HostRecord) => isMeant(host) && (!sparesHosts || yieldsToUpdates(host))
+  const refused = HOST_TYPES.some(isOfType) ? checkHosts(draft, change, isAffected) : null
   if (refused !== null) return refused
   if (record !== null) draft.delete(record)
   if (kind === 'delete') return null
@@ -72,6 +77,10 @@ function draftAddition(
 }
 
 /** A DHCP client only borrows its name, so it yields. Its PTR does not, as that would take the name from another zone. */
+function yieldsToUpdates({ type, host }: HostRecord): boolean {
+  return type !== 'PTR' && isClientNamed(host)
+}
+
 function checkHosts(
   draft: NameDraft,
   change: RecordChange,
@@ -79,8 +88,7 @@ function checkHosts(
 ): Refused | null {
   if (!draft.hosts.isComplete) return refuseUpdate('crowded', change)
   const met = draft.answeringHosts.filter(isMet)
-  if (met.some(({ type, host }) => type === 'PTR' || !isClientNamed(host)))
-    return refuseUpdate('host-has-name', change)
+  if (!met.every(yieldsToUpdates)) return refuseUpdate('host-has-name', change)
   if (met.length > 0) draft.displaceClients()
   return null
 }
