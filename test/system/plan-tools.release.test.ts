@@ -1,7 +1,7 @@
 // The manual's examples for OpenTofu, Ansible and Prometheus, run by those programs against a real node.
-import { execFile, execFileSync, spawn } from 'node:child_process'
-import { cpSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { execFile, spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { needs } from '../dns/dig.js'
 import { freePorts } from '../support/processes.js'
@@ -9,6 +9,7 @@ import { t } from '../support/tap.js'
 import { temporaryDirectory } from './cluster-of-three.js'
 import { codeBlocks } from './doc-code-blocks.js'
 import { startSignedInNode } from './signed-in-node.js'
+import { copyProvider } from './tofu-providers.js'
 import { until } from './until.js'
 
 const { url, run, token } = await startSignedInNode(t)
@@ -21,16 +22,6 @@ async function output(line: string[], cwd: string, variables: object): Promise<s
   return stdout + stderr
 }
 
-/** Puts conda-forge's provider where OpenTofu finds it under its makers' name, so that nothing is downloaded. */
-function copyProvider(directory: string): string {
-  const prefix = dirname(dirname(execFileSync('which', ['tofu'], { encoding: 'utf8' })))
-  const mirror = join(directory, 'providers')
-  const installed = join(prefix, 'plugins/registry.terraform.io/hashicorp/restapi')
-  const options = { recursive: true, dereference: true }
-  cpSync(installed, join(mirror, 'registry.opentofu.org/mastercard/restapi'), options)
-  return mirror
-}
-
 t.test('OpenTofu makes, changes, repairs and destroys a network', needs('tofu'), async t => {
   const directory = temporaryDirectory(t)
   const [example = ''] = codeBlocks('docs/integrate/terraform.md', 'hcl')
@@ -41,7 +32,7 @@ t.test('OpenTofu makes, changes, repairs and destroys a network', needs('tofu'),
     const rows: { hostname: string }[] = JSON.parse(await run('list --json'))
     return Object.assign({}, ...rows.map(row => ({ [row.hostname]: row })))
   }
-  await tofu('init', `-plugin-dir=${copyProvider(directory)}`)
+  await tofu('init', `-plugin-dir=${copyProvider(directory, 'mastercard/restapi')}`)
   t.match(await tofu('apply', '-auto-approve'), '3 added, 0 changed, 0 destroyed')
   const { ip } = (await hosts())['web-1'] ?? {}
   t.match(await tofu('output'), `"web-1" = "${ip}"`)
