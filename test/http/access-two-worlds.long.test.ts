@@ -31,6 +31,15 @@ const bareParent = ask('POST networks', {
   tenant: 'outer-corp',
 })
 
+/**
+ * A referenced address is chosen last for every caller, so that much is known about a hidden reference. The bare world
+ * therefore refers to the same address, but from another network and in another role.
+ */
+const bareReference: readonly Request[] = [
+  ask('POST networks', { cidr: '10.5.0.0/24' }),
+  ask('PUT networks/net-{it}/dhcp', { ranges: [], ntp_servers: ['10.1.1.6'] }),
+]
+
 /** What only the crowded world has, besides the red side. It touches the blue side wherever it can. */
 const hidden: readonly Request[] = [
   ask('POST networks', {
@@ -382,7 +391,7 @@ function difference(bare: string, crowded: string): string {
 async function compare(t: Test, signIn: (world: AccessWorld) => Promise<string>): Promise<void> {
   const bare = await AccessWorld.open(t, ['blue'])
   const crowded = await AccessWorld.open(t, ['blue', 'red'])
-  await bare.make('it', bareParent)
+  for (const request of [bareParent, ...bareReference]) await bare.make('it', request)
   for (const request of hidden) await crowded.make('it', request)
   const leaseIn = (world: AccessWorld, side: 'blue' | 'red', ip: string) =>
     lease(world.office.harness.gateway, Number(world.lookUp('network', side)), ip, 'web-pc')
