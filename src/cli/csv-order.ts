@@ -1,7 +1,19 @@
-// The order of CSV columns: by first appearance, except that what 1.3.0 added to a kind of row follows the older columns
-// of all rows. Else a newer field in the first row would move an older one that only the second row has.
+// The order of CSV columns. Scripts read columns by position, so the columns that 1.4.0 would print for the same rows
+// come first, in its order. All other fields follow, wherever they are in the server's response.
+import { ROW_KINDS } from './csv-row-kinds.js'
 
 type Row = { readonly [field: string]: unknown }
+
+const namesIn = (list = ''): string[] => list.match(/\S+/g) ?? []
+
+/** The most specific kind comes first, because a range, for example, has all the fields of a VRF. */
+const KINDS = Object.values(ROW_KINDS)
+  .map(({ always, sometimes, added }) => ({
+    always: namesIn(always),
+    released: new Set([...namesIn(always), ...namesIn(sometimes), 'warnings']),
+    added: namesIn(added),
+  }))
+  .sort((one, other) => other.always.length - one.always.length)
 
 const LATER_IN_ALLOCATION = ['moved_from', 'moved_to', 'other_macs', 'has_dhcp_settings']
 
@@ -18,7 +30,7 @@ function laterFieldsOf(row: Row): readonly string[] {
   return isZone ? ['ns_ttl', 'left_out_records'] : []
 }
 
-/** What 1.4.0 added. It follows all other columns, the figures too. */
+/** What 1.4.0 added. It follows all older columns, including the figures. */
 function newestFieldsOf(row: Row): string[] {
   const labels = 'allocated_cidr' in row ? ['tenant', 'site', 'role'] : []
   return [...labels, 'inherited'].filter(field => field in row)
@@ -34,6 +46,28 @@ function olderFieldsOf(row: Row): string[] {
 
 /** @param rows the answers, with a further field for each figure such as `fullness_used` */
 export function headerOf(answers: readonly Row[], rows: readonly Row[]): string[] {
+  const released = releasedHeaderOf(answers.map(asReleased), rows.map(asReleased))
+  const present = new Set(rows.flatMap(Object.keys))
+  const added = rows.flatMap(row => kindOf(row)?.added ?? [])
+  return [...new Set([...released, ...added.filter(field => present.has(field)), ...present])]
+}
+
+function kindOf(row: Row): (typeof KINDS)[number] | undefined {
+  return KINDS.find(({ always }) => always.every(field => field in row))
+}
+
+/** Removes the fields that 1.4.0 did not have. Rows that the CLI builds itself have no kind, and stay complete. */
+function asReleased(row: Row): Row {
+  const released = kindOf(row)?.released
+  if (released === undefined || Object.keys(row).every(field => released.has(field))) return row
+  return Object.fromEntries(Object.entries(row).filter(([field]) => released.has(field)))
+}
+
+/**
+ * The order of 1.4.0, which must not change: by first appearance, except that the fields added in 1.3.0 and then those
+ * added in 1.4.0 follow the older columns of all rows.
+ */
+function releasedHeaderOf(answers: readonly Row[], rows: readonly Row[]): string[] {
   const all = [...new Set([...answers.flatMap(olderFieldsOf), ...answers.flatMap(Object.keys)])]
   const figures = [...new Set(rows.flatMap(Object.keys))].filter(field => !all.includes(field))
   const newest = [...new Set(answers.flatMap(newestFieldsOf))]
