@@ -32,5 +32,7 @@ export type Format = {
   readonly isSingleVrf?: true
   /** Its reader is a DHCP server that needs free ranges or the network's settings; see `ExportSelection`. */
   readonly handsOutAddresses?: true
+  /** An IPv6 address without a MAC gets those of its host's IPv4 address. */
+  readonly usesHostMacs?: true
   open(context: ExportContext): Writer
 }

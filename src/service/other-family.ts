@@ -28,8 +28,18 @@ export function otherAddressOf(
 ): Allocation | null {
   const name = fullNameOf(host, reads)
   if (name === null) return null
-  const addresses = [host, ...namesakesOf(host, name, reads, budget)]
-  if (budget.rows < 0) return null
+  const others = [...namesakesOf(host, name, reads, budget)]
+  return budget.rows < 0 ? null : otherAddressAmong(others, { host, name }, reads, rule)
+}
+
+/** @param others all other addresses with the host's full name in its VRF */
+export function otherAddressAmong(
+  others: readonly Allocation[],
+  { host, name }: { readonly host: Allocation; readonly name: string },
+  reads: Reads,
+  rule: HostNameRule,
+): Allocation | null {
+  const addresses = [host, ...others]
   const namesakes = addresses.map(address => ({ ...asNamesake(address, reads), address }))
   const [first, other, third] = rule.representatives(name, namesakes)
   if (first?.id !== host.id || other === undefined || third !== undefined) return null

@@ -112,6 +112,36 @@ t.test('exports for DHCP servers', async t => {
   })
 })
 
+t.test("kea6 uses the MAC of a dual-stack host's IPv4 address", async t => {
+  const mac = (host: number): string => `02:00:00:00:00:0${host}`
+  const addresses = [
+    { address: '10.0.0.2', hostname: 'dual', mac: mac(2), other_macs: [mac(9)] },
+    { address: '2001:db8::2', hostname: 'dual' },
+    { address: '10.0.0.3', hostname: 'two-owners', mac: mac(3), owner: 'ann' },
+    { address: '2001:db8::3', hostname: 'two-owners', owner: 'bob' },
+    { address: '10.0.0.4', hostname: 'mac-in-use', mac: mac(4) },
+    { address: '2001:db8::4', hostname: 'mac-in-use' },
+    { address: '2001:db8::5', mac: mac(4) },
+    { address: '10.0.0.6', hostname: 'ambiguous', mac: mac(6) },
+    { address: '10.0.0.7', hostname: 'ambiguous', mac: mac(7) },
+    { address: '2001:db8::6', hostname: 'ambiguous' },
+  ]
+  const { text, file } = await setUp(t, [
+    { entry: 'network', network: '10.0.0.0/24' },
+    { entry: 'network', network: '2001:db8::/64' },
+    ...addresses.map(address => ({ entry: 'address', ...address })),
+  ])
+  for (const query of ['format=kea6', 'format=kea6&network=2001:db8::/64'])
+    t.same(JSON.parse(await text(query)).Dhcp6.subnet6[0].reservations, [
+      { 'hw-address': mac(2), 'ip-addresses': ['2001:db8::2'], hostname: 'dual' },
+      { 'hw-address': mac(9), 'ip-addresses': ['2001:db8::2'], hostname: 'dual' },
+      { 'hw-address': mac(4), 'ip-addresses': ['2001:db8::5'] },
+    ])
+  await t.test('Kea accepts the file', skipUnlessInstalled('kea-dhcp6'), async t => {
+    assertAccepts(t, 'kea-dhcp6', ['-t', await file('kea6.json', 'format=kea6')])
+  })
+})
+
 t.test("a host's own settings and further MACs are carried, or warned of", async t => {
   const [A, B, C] = ['0a', '0b', '0c'].map(last => `02:00:00:00:00:${last}`)
   const settings = {

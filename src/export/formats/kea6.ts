@@ -1,4 +1,4 @@
-// A kea-dhcp6 configuration: the IPv6 addresses that have a MAC, as reservations in their subnets.
+// A kea-dhcp6 configuration: the IPv6 addresses whose host has a MAC, as reservations in their subnets.
 import { createHash } from 'node:crypto'
 import { addressesText, type Entry } from '../entry.js'
 import type { Format, Writer } from '../format.js'
@@ -12,6 +12,7 @@ export const kea6: Format = {
   extension: 'json',
   kinds: ['range', 'address'],
   isSingleVrf: true,
+  usesHostMacs: true,
   open: ({ warnings }) => new Kea6Writer(warnings),
 }
 

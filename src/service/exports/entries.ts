@@ -36,6 +36,7 @@ import type { Access } from '../access.js'
 import { occupantPages } from '../addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
+import { HostMacs } from './host-macs.js'
 import { ExportNarrowing } from './narrowing.js'
 import { natInsideOf } from './nat.js'
 import { contains, type ExportSelection, overlaps } from './selection.js'
@@ -112,7 +113,8 @@ function* networks(
   selection: ExportSelection,
   narrowing: ExportNarrowing,
 ): Generator<Entry | null, void, void> {
-  const { kinds, cidr, pool, filter } = selection
+  const { kinds, cidr, pool, filter, hostMacRule } = selection
+  const hostMacs = hostMacRule && new HostMacs(reads, hostMacRule)
   for (const network of narrowing.networks(vrf)) {
     yield null
     if (cidr !== null && !overlaps(cidr, network)) continue
@@ -127,9 +129,11 @@ function* networks(
       ? networkEntry(vrf.name, network, null, reads.plan)
       : null
     const carried = own && { gateway: own.gateway, dhcp_settings: own.dhcp_settings }
-    const readers = narrowing.mayHaveAddresses(network) ? [namedRanges, allocations] : [namedRanges]
+    const readers: (typeof allocations)[] = narrowing.mayHaveAddresses(network)
+      ? [namedRanges, allocations]
+      : [namedRanges]
     for (const contents of readers)
-      for (const entry of contents(reads, vrf, network, within, selection))
+      for (const entry of contents(reads, vrf, network, within, selection, hostMacs))
         yield entry === null || carried === null ? entry : { ...entry, ...carried }
   }
 }
@@ -188,6 +192,7 @@ function* allocations(
   network: Network,
   range: AddressRange,
   { kinds, filter, servedZone }: ExportSelection,
+  hostMacs: HostMacs | undefined,
 ): Generator<Entry | null, void, void> {
   if (!allocationKinds.some(kind => kinds.has(kind))) return
   const networkCidr = cidrTextOf(network)
@@ -202,7 +207,9 @@ function* allocations(
       const isCapped = isTtlCapped(allocation, reads.zones())
       const entry = claimEntry(vrf.name, networkCidr, allocation, inside, isCapped)
       if (!kinds.has(entry.entry)) continue
-      if (servedZone === null) yield entry
+      // Looking up a common host name reads many rows, so the scan may pause after each one.
+      if (hostMacs !== undefined) yield* [hostMacs.addTo(entry, allocation), null]
+      else if (servedZone === null) yield entry
       else yield* publishedEntries(reads, servedZone, allocation)
     }
   }

@@ -10,6 +10,7 @@ import {
 } from '../../ledger/index.js'
 import type { Occupant } from '../../store/index.js'
 import type { TermGroups } from '../candidates.js'
+import type { HostNameRule } from '../hosts/host-names.js'
 
 export type ExportFilter = {
   /** What every matching allocation meets. A label is always a group of its own. */
@@ -41,6 +42,8 @@ export type ExportSelection = {
    * free or leased, and a network's contents carry its gateway and DHCP settings.
    */
   readonly handsOutAddresses: boolean
+  /** For a DHCPv6 server: an IPv6 address without a MAC gets those of its host, which this rule identifies. */
+  readonly hostMacRule?: HostNameRule
 }
 
 export type Start = Pick<Cidr, 'family' | 'first'>

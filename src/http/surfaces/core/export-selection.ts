@@ -4,6 +4,7 @@ import { type EntryKind, entryKinds, type Format } from '../../../export/index.j
 import { type Cidr, DEFAULT_VRF_NAME, type Family, parseCidr } from '../../../ledger/index.js'
 import { exportFormats, isFailure } from '../../../lib/index.js'
 import { type ExportSelection, zoneNetworksSeenBy, zonesSeenBy } from '../../../service/index.js'
+import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { poolName } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -56,7 +57,7 @@ export const ExportQuery = Type.Object({
 })
 export type Query = (typeof ExportQuery)['static']
 
-type FormatSupport = Pick<Format, 'kinds' | 'isSingleVrf' | 'handsOutAddresses'>
+type FormatSupport = Pick<Format, 'kinds' | 'isSingleVrf' | 'handsOutAddresses' | 'usesHostMacs'>
 
 /** @throws ApiError 400, 404 */
 export function selectionOf(
@@ -89,6 +90,7 @@ export function selectionOf(
     })),
     servedZone: null,
     handsOutAddresses: format.handsOutAddresses === true,
+    ...(format.usesHostMacs && { hostMacRule: hostNameRuleOf(call) }),
   }
 }
 
