@@ -121,6 +121,40 @@ t.test('device lists are empty, and Prometheus discovery lists active host names
   t.equal(found.json.length, 1)
 })
 
+t.test('Prometheus discovery shows and filters by the inherited site and tenant', async t => {
+  const netbox = await startNetBox(t)
+  for (const slug of ['acme', 'bank']) await netbox.create('tenancy/tenants/', { name: slug, slug })
+  await netbox.create('dcim/sites/', { name: 'Berlin', slug: 'berlin' })
+  const scope = { scope_type: 'dcim.site', scope_id: { slug: 'berlin' } }
+  await netbox.create('ipam/prefixes/', {
+    prefix: '10.20.0.0/16',
+    tenant: { slug: 'acme' },
+    ...scope,
+  })
+  await netbox.create('ipam/prefixes/', { prefix: '10.20.1.0/24' })
+  for (const address of [
+    { address: '10.20.1.7/24', dns_name: 'web' },
+    { address: '10.20.1.8/24', dns_name: 'db', tenant: { slug: 'bank' } },
+    { address: '10.30.0.9/24', dns_name: 'far' },
+  ])
+    await netbox.create('ipam/ip-addresses/', address)
+  for (const [query, expected] of Object.entries({
+    'site=berlin': ['web acme', 'db bank'],
+    'site=paris': [],
+    'site__n=berlin': ['far none'],
+    'tenant=acme': ['web acme'],
+    'tenant=bank&site=berlin': ['db bank'],
+    'site=berlin&dns_name=db': ['db bank'],
+  })) {
+    const path = `plugins/prometheus-sd/ip-addresses/?${query}`
+    const found: { targets: string[]; labels: Record<string, string> }[] = (
+      await netbox.callNetBoxApi('GET', path)
+    ).json
+    const shown = found.map(one => `${one.targets} ${one.labels.__meta_netbox_tenant ?? 'none'}`)
+    t.same(shown, expected, query)
+  }
+})
+
 t.test('a token gets the requested restrictions, or is refused', async t => {
   const { harness } = (await startNetBox(t)).office
   const user = { username: 'manager', password: PASSWORD }

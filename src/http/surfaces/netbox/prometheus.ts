@@ -16,16 +16,26 @@ import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { ApiError } from '../../answer/api-error.js'
 import { entryNamed } from '../../commands/catalogue-entries.js'
 import type { Route } from '../../route.js'
+import { candidateAddresses } from './address-pages.js'
+import { addressTerms, requestedLabels, searchAddresses } from './address-search.js'
 import { matcherOf } from './common-fields.js'
 import { type Context, contextOf } from './context.js'
 import { addressStatusOf } from './dhcp-leases.js'
 import { addressKind } from './ip-addresses.js'
-import { listQuerySchema, rawQueryReader, readListQuery, searchParamsOf } from './query.js'
-import { presentReference, slugsOf } from './tag-references.js'
+import type { ShownKind, StoredObject } from './object-kind.js'
+import {
+  type ListQuery,
+  listQuerySchema,
+  rawQueryReader,
+  readListQuery,
+  searchParamsOf,
+} from './query.js'
+import { presentReference, referenceFilters, slugsOf } from './tag-references.js'
 
 /** Caps the response, which is not paged. */
 const TARGETS_MAX = 50_000
 const LABEL_PREFIX = '__meta_netbox_'
+const INHERITED_FILTER = /^(site|tenant)(_id)?$/
 
 const targetSchema = Type.Object({
   targets: Type.Array(Type.String()),
@@ -52,11 +62,10 @@ export const prometheusRoutes: readonly Route[] = [
       const listQuery = readListQuery(searchParamsOf(query))
       await call.awaitRead()
       const context = contextOf(call)
-      const matches = matcherOf(addressKind, listQuery, context)
+      const matches = matcherOf(targetKindOf(context), listQuery, context)
       const listed: Allocation[] = []
-      await visitInSlices(call.access, await addressKind.all(context, listQuery.filters), item => {
-        const allocation = item as unknown as Allocation
-        if (item === null || allocation.hostname === null || !matches(item)) return
+      await visitInSlices(call.access, await candidateTargets(context, listQuery), allocation => {
+        if (allocation === null || allocation.hostname === null || !matches(allocation)) return
         if (listed.length === TARGETS_MAX)
           throw new ApiError(
             400,
@@ -82,6 +91,31 @@ export const prometheusRoutes: readonly Route[] = [
     },
   },
 ]
+
+/** The filters of addresses, except that `site` and `tenant` match the values in the target's labels. */
+function targetKindOf({ reads }: Context): ShownKind {
+  const inherited = referenceFilters<StoredObject>(['site', 'tenant'], address =>
+    withInheritedTags(address as Allocation, reads),
+  )
+  return { ...addressKind, filters: { ...addressKind.filters, ...inherited } }
+}
+
+/** The addresses that may match the filters. A null item only lets the caller pause. */
+async function candidateTargets(
+  context: Context,
+  { filters }: ListQuery,
+): Promise<Iterable<Allocation | null>> {
+  const inherited = new Map([...filters].filter(([name]) => INHERITED_FILTER.test(name)))
+  const others = new Map([...filters].filter(([name]) => !inherited.has(name)))
+  const labels = await requestedLabels(inherited, context)
+  if (labels.length === 0) return candidateAddresses(context, others)
+  const groups = [
+    ...labels.map(group => group.map(label => ({ type: 'label', label }) as const)),
+    ...(await addressTerms(others, context)),
+  ]
+  const indexHits = await searchAddresses(context, { groups, order: 'address' })
+  return indexHits ?? candidateAddresses(context, others)
+}
 
 /** The ids of the listed addresses whose name belongs to another host. All VRFs count, as no label tells them apart. */
 async function findImpostors(
@@ -127,8 +161,8 @@ function* addressesWithKeys(
 
 function targetOf(allocation: Allocation, context: Context) {
   const { id, family, first, hostname, tags, description, details } = allocation
-  const tenant = presentReference('tenant', tags, context)
   const labelTags = withInheritedTags(allocation, context.reads)
+  const tenant = presentReference('tenant', labelTags, context)
   const site = presentReference('site', labelTags, context)
   const role = presentReference('role', labelTags, context)
   const slugs = slugsOf(tags, context)
