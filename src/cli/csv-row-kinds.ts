@@ -183,5 +183,6 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   ZoneKey: {
     always: 'id name zone algorithm names types transfer owner stopped_reason created_at',
     sometimes: 'secret',
+    added: 'other_zones',
   },
 }

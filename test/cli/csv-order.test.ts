@@ -40,7 +40,7 @@ t.test('a new figure follows the released columns too', async t => {
 t.test('every field of the API has a place among the columns', async t => {
   const types = readFileSync(join(projectRoot(), 'src', 'client', 'types', 'schemas.ts'), 'utf8')
   for (const [name, kind] of Object.entries(ROW_KINDS)) {
-    const fields = [...fieldsOf(name, types), ...fieldsOf(`Made${name}`, types)]
+    const fields = ['', 'Made', 'Listed'].flatMap(prefix => fieldsOf(prefix + name, types))
     const listed = [...Object.values(kind).flatMap(namesIn), 'warnings']
     const unlisted = fields.filter(field => !listed.includes(field))
     const missing = namesIn(kind.always).filter(field => !fields.includes(field))
