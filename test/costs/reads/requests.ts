@@ -53,8 +53,9 @@ export function requestsOf(route: Route, samples: Samples): Request[] {
   // A cursor cannot be made up, so the second page is measured by following the link in the first.
   const isCursor = (name: string) =>
     name === 'cursor' || (name === 'after' && !(`${path}?after` in samples.filters))
+  const isRefused = (name: string) => schemas[name]?.description?.startsWith('Not supported:')
   // The inventory declares hundreds of variants such as `name__n`, which are too many to measure.
-  const declared = Object.keys(schemas).filter(name => !name.includes('__'))
+  const declared = Object.keys(schemas).filter(name => !name.includes('__') && !isRefused(name))
   const filtered = [...declared, ...(UNDECLARED[path] ?? [])]
     .filter(name => !(name in base) && !isCursor(name))
     .flatMap(name =>
