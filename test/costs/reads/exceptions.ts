@@ -81,7 +81,7 @@ const summaries: readonly Exception[] = [
     caller: 'admin',
     requests: {
       '/api/virtualization/virtual-machines/':
-        '* -tag -tag_id -name -site -site_id -tenant -tenant_id -role_id -next-page',
+        '* -id -parent -tag -tag_id -name -site -site_id -tenant -tenant_id -role_id -next-page',
     },
   },
 ]
