@@ -5,11 +5,12 @@ import { stringify } from 'lossless-json'
 import { readSteps } from '../cli/recorded-outputs-file.js'
 import type { CommandLine, Format } from './command-line.js'
 import type { Site } from './site.js'
+import { SPARSE_LINES } from './sparse-rows.js'
 
 /** They would make a real node dial other machines. */
 const CHANGES_MEMBERS = /^cluster (add|replace|remove|keep|transfer) /
 const SHEET = 'network,ip,hostname\n10.50.0.0/24,10.50.0.5,old-1\nfd00:50::/64,fd00:50::5,old-2\n'
-const LISTS = /^(\w+ )?(list|show|stats|leases|hosts)\b/
+const LISTS = /^(\w+ ){0,2}(list|show|stats|leases|hosts)\b/
 
 /** What a real node can be told of the recording's events. Without the others, both builds refuse some lines. */
 const events: { readonly [event: string]: (site: Site) => Promise<unknown> } = {
@@ -68,5 +69,6 @@ export async function runListingLines(commandLine: CommandLine): Promise<void> {
     .map(({ line }) => line.slice(2))
     .filter(line => LISTS.test(line))
   const sorted = ['ip', '-ip', 'hostname', '-hostname'].map(key => `list --all --sort ${key}`)
-  for (const line of new Set([...recorded, ...sorted])) await commandLine.ask(line, 'csv')
+  for (const line of new Set([...recorded, ...sorted, ...SPARSE_LINES]))
+    await commandLine.ask(line, 'csv')
 }

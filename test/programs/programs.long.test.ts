@@ -4,6 +4,7 @@ import { ipamProgram } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 import { judge } from './judge.js'
+import { missingSparseColumns } from './sparse-rows.js'
 
 const old = process.env.IPAM_LAST_RELEASE_PROGRAM ?? process.env.IPAM_OLDER_PROGRAM ?? ''
 const skip = old === '' && 'IPAM_OLDER_PROGRAM names no older program'
@@ -23,6 +24,7 @@ t.test('what the older build gave to programs is still there', { skip, timeout: 
   )
   t.same(breaks.slice(0, BREAKS_SHOWN), [], 'each difference is in test/programs/corrections.ts')
   t.same(stale, [], 'each listed correction occurs')
+  t.same(missingSparseColumns(judged), [], 'the lists have the columns that only some rows have')
   for (const [kind, min] of Object.entries(SUCCESSES_MIN)) {
     const { length } = [...judged].filter(([step, one]) => step.startsWith(kind) && isSuccess(one))
     t.ok(length >= min, `${length} steps "${kind}…" succeed`)
