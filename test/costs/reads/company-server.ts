@@ -54,6 +54,15 @@ export class CompanyServer {
     return JSON.parse(text)
   }
 
+  /** This server has no leader that would advance the import. */
+  async applyImport(uid: string): Promise<void> {
+    await this.ask('POST', `/api/v1/imports/${uid}/apply`, {})
+    const { gateway } = this.harness
+    const read = () => gateway.store.reads.imports.import(uid)
+    for (let now = read(); now?.state === 'applying'; now = read())
+      gateway.apply({ type: 'import.advance', uid, part: now.part, step: now.step })
+  }
+
   /** Edits a host at another site, which empties any cache that only helps while nobody writes. */
   async writeElsewhere(): Promise<void> {
     const description = `Edit ${this.#writes++ % 2}`

@@ -38,6 +38,12 @@ const bounded: readonly Exception[] = [
 /** The response is small, but says something about the whole plan. */
 const summaries: readonly Exception[] = [
   {
+    reason: 'The undo is rehearsed on a copy of the state, which a node does in a worker thread.',
+    allows: 'rows',
+    caller: 'admin',
+    requests: { '/api/v1/imports/:id/rows': 'would_stay' },
+  },
+  {
     reason: 'The hash covers the whole state.',
     allows: 'rows',
     caller: 'admin',

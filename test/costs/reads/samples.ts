@@ -54,6 +54,7 @@ async function addOtherObjects(server: CompanyServer): Promise<Values> {
   await add('/api/v1/reservations', { cidr: `${four(0)}.64/30`, reason: 'Spare', ttl_hours: 5 })
   await add('/api/v1/webhooks', { url: WEBHOOK_URL })
   await add('/api/v1/imports', `Subnet,Description\n${four(41)}.0/24,Imported\n`)
+  await server.applyImport(String(ids['/api/v1/imports']))
   await add(
     '/api/v1/ip-pools',
     { name: 'links', pool_type: 'ipv4', cidr: `${four(40)}.0/24` },
