@@ -18,6 +18,8 @@ export function plainRefusal(error: RefusedError): RefusedError {
 }
 
 function sentenceOf(cause: unknown, body: Fields): string | null {
+  if (cause === 'zone-key-exists')
+    return `${body.error} With --existing, its owner or an admin can add a key of another zone to this one, but not with a different secret.`
   if (cause === 'range-full' && body.import_reservations)
     return String(body.step_error ?? body.error)
   const { network, wanted, free } = body

@@ -30,8 +30,7 @@ export const zoneRefusals = {
   },
   'zone-key-exists': {
     status: 409,
-    english: ({ name }) =>
-      `A key of this or another zone is named ${name}; choose another name. Its owner or an admin can add a key of another zone to this one, but not with a different secret.`,
+    english: ({ name }) => `A key of this or another zone is named ${name}; choose another name.`,
     chinese: '更新密钥已存在',
   },
   'zone-key-not-owned': {
