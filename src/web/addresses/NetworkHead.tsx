@@ -41,6 +41,7 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
     vlan,
     vlanName,
     labels,
+    labelNames,
     inherited,
     gateway,
     place: networkLocation,
@@ -76,7 +77,9 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         <Fact name={t('place')}>{networkLocation}</Fact>
         {(['tenant', 'site', 'role'] as const).map(key => (
           <Fact key={key} name={t(key)}>
-            {labels[key] ? <LabelText own={labels[key]} inherited={inherited[key]} /> : null}
+            {labels[key] ? (
+              <LabelText name={labelNames[key]} isInherited={key in inherited} />
+            ) : null}
           </Fact>
         ))}
         <Fact name={t('networkStatus')}>

@@ -10,6 +10,7 @@ import { createNetwork, creationOf } from './actions'
 import { Effects } from './Effects'
 import { changesBetween, readForm, textsOf } from './form-values'
 import { firstBlockAddress, type Gap, isBlockOf, lengthChoices } from './gaps'
+import { LabelSuggestions } from './LabelSuggestions'
 import { adoptsAddresses, useDryRun } from './useDryRun'
 import { VlanOffer, VlanSuggestions } from './VlanOffer'
 
@@ -21,8 +22,10 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
   // Until one is typed, the address follows the size.
   const [typedAddress, setTypedAddress] = useState<string>()
   const [typedVlan, setTypedVlan] = useState('')
+  const [typedSite, setTypedSite] = useState('')
   const form = useRef<HTMLFormElement>(null)
   const vlansId = useId()
+  const sitesId = useId()
   const dryRun = useDryRun()
   const address = typedAddress ?? firstBlockAddress(gap, prefixLength)
   const {
@@ -95,7 +98,14 @@ export function CreateInGapForm({ gap, onClose }: Props): ReactNode {
         onChange={event => setTypedVlan(event.currentTarget.value.trim())}
       />
       <TextInput {...input('gateway', 'gateway')} />
-      <VlanSuggestions id={vlansId} typed={typedVlan} site={gap.parent.labels.site} />
+      <TextInput
+        {...input('site', 'site')}
+        placeholder={[t('site'), gap.parent.labelNames.site].filter(Boolean).join(': ')}
+        list={sitesId}
+        onChange={event => setTypedSite(event.currentTarget.value.trim())}
+      />
+      <LabelSuggestions id={sitesId} label="site" />
+      <VlanSuggestions id={vlansId} typed={typedVlan} site={typedSite || gap.parent.labels.site} />
       <CustomFields of="subnet" values={undefined} onlyRequired />
       <VlanOffer typed={typedVlan} stored="" />
       {dryRun.effects && <Effects effects={dryRun.effects} />}

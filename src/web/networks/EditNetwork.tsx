@@ -11,7 +11,7 @@ import { changedValues, previousValues } from '../parts/customValues'
 import { FieldErrorContext, fieldErrorOf } from '../parts/field-error'
 import { changeNetwork } from './actions'
 import { DeleteForm } from './DeleteForm'
-import { changesBetween, readForm, textsOf, vlanOf } from './form-values'
+import { changesBetween, readForm, replaceLabels, textsOf, vlanOf } from './form-values'
 import { NetworkFields } from './NetworkFields'
 import { ReshapeForm } from './ReshapeForm'
 import type { Network } from './tree'
@@ -55,7 +55,12 @@ function Forms({ network, onClose }: Props): ReactNode {
     <>
       <div hidden={task !== 'edit'}>
         {details && (
-          <EditForm network={details} onClose={onClose} onDelete={() => setTask('delete')} />
+          <EditForm
+            network={details}
+            inTree={network}
+            onClose={onClose}
+            onDelete={() => setTask('delete')}
+          />
         )}
       </div>
       <details
@@ -71,17 +76,21 @@ function Forms({ network, onClose }: Props): ReactNode {
 
 type EditProps = {
   readonly network: Api.Network
+  readonly inTree: Network
   readonly onClose: () => void
   readonly onDelete: () => void
 }
 
-function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
+function EditForm({ network, inTree, onClose, onDelete }: EditProps): ReactNode {
   const form = useRef<HTMLFormElement>(null)
   // Compare with the values from when the form opened, so saving does not revert other users' changes.
   const [before] = useState(network)
+  const [{ labels, labelNames }] = useState(inTree)
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const old = textsOf(before)
-    const { texts: typed, vlans } = await readForm(data, () => before.inherited?.site)
+    const { texts, vlans } = await readForm(data, () => before.inherited?.site)
+    // The form shows names, but only a slug is sure to mean the same label again.
+    const typed = replaceLabels(texts, labelNames, labels)
     const values = form.current ? changedValues(form.current) : {}
     const hasValues = Object.keys(values).length > 0
     const known = [...vlans, ...vlanOf(before)]
@@ -102,7 +111,7 @@ function EditForm({ network, onClose, onDelete }: EditProps): ReactNode {
       <FieldErrorContext value={fieldError}>
         <NetworkFields
           inheritedSite={before.inherited?.site}
-          texts={textsOf(before)}
+          texts={replaceLabels(textsOf(before), labels, labelNames)}
           customValues={before.custom_fields}
           hasFocus
         />

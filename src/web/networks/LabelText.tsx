@@ -1,18 +1,17 @@
 import type { ReactNode } from 'react'
-import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 
 type Props = {
-  readonly own: string | undefined
-  readonly inherited: Api.InheritedLabels['site']
+  readonly name: string | undefined
+  readonly isInherited: boolean
 }
 
 /** A tenant, site or role. One that is inherited is quieter, and says so. */
-export function LabelText({ own, inherited }: Props): ReactNode {
-  if (inherited === undefined) return own
+export function LabelText({ name, isInherited }: Props): ReactNode {
+  if (!isInherited) return name
   return (
     <span className="quiet" title={t('labelInherited')}>
-      {inherited}
+      {name}
     </span>
   )
 }

@@ -5,9 +5,9 @@ import type { CustomValues } from '../api/types'
 import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { CheckboxField, Field, openIfWrong, SelectField } from '../parts/Form'
-import { useKnownLabels } from './choices'
 import type { Texts } from './form-values'
-import { statuses, statusText } from './labels'
+import { LabelSuggestions } from './LabelSuggestions'
+import { namedLabelKeys, statuses, statusText } from './labels'
 import { VlanOffer, VlanSuggestions } from './VlanOffer'
 
 const rareFields = [
@@ -33,15 +33,13 @@ export function NetworkFields({
   hasFocus = false,
 }: Props): ReactNode {
   const id = useId()
-  const { tenant = [], site = [], role = [] } = useKnownLabels() ?? {}
   const [typedSite, setTypedSite] = useState(texts.site)
   const [typedVlan, setTypedVlan] = useState(texts.vlan_id)
-  const suggestions = { tenant, site, role }
   const statusChoices = [...new Set([...statuses, texts.status || 'active'])]
   const input = (name: keyof Texts) => ({
     name,
     defaultValue: texts[name],
-    list: name in suggestions ? `${id}${name}` : undefined,
+    list: namedLabelKeys.some(key => key === name) ? `${id}${name}` : undefined,
   })
   return (
     <>
@@ -92,12 +90,8 @@ export function NetworkFields({
         </div>
       </details>
       <VlanSuggestions id={`${id}vlans`} typed={typedVlan} site={typedSite || inheritedSite} />
-      {Object.entries(suggestions).map(([field, options]) => (
-        <datalist key={field} id={`${id}${field}`}>
-          {options.map(({ slug, name }) => (
-            <option key={`${slug} ${name}`} value={slug} label={name} />
-          ))}
-        </datalist>
+      {namedLabelKeys.map(key => (
+        <LabelSuggestions key={key} id={`${id}${key}`} label={key} />
       ))}
     </>
   )

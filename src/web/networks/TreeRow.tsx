@@ -186,7 +186,9 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
     case 'tenant':
     case 'site':
     case 'role':
-      return <LabelText own={network.labels[column]} inherited={network.inherited[column]} />
+      return (
+        <LabelText name={network.labelNames[column]} isInherited={column in network.inherited} />
+      )
     case 'status':
       return statusText(network.labels.status)
     case 'tags':

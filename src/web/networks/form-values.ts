@@ -8,7 +8,7 @@ import { t } from '../look/i18n'
 import { normalizeForSearch } from '../look/normalize'
 import { searchTextOf } from '../parts/search-text'
 import type { Vlan } from './choices'
-import { labelKeys, plainTags } from './labels'
+import { type Labels, labelKeys, namedLabelKeys, plainTags } from './labels'
 
 export type Texts = ReturnType<typeof textsOf>
 type Name = keyof Texts
@@ -37,6 +37,12 @@ export function textsOf(network: Partial<Api.Network> = {}) {
     // What a ticked checkbox sends.
     all_usable: network.all_usable ? 'on' : '',
   }
+}
+
+/** Replaces each tenant, site and role that equals the one in `from`, such as a slug with its name. */
+export function replaceLabels(texts: Texts, from: Labels, to: Labels): Texts {
+  const keys = namedLabelKeys.filter(key => texts[key] === from[key])
+  return { ...texts, ...Object.fromEntries(keys.map(key => [key, to[key]])) }
 }
 
 const names = Object.keys(textsOf()) as Name[]

@@ -1,7 +1,9 @@
 // A network's tenant, site, role and status.
 import { t } from '../look/i18n'
 
-export const labelKeys = ['tenant', 'site', 'role', 'status'] as const
+/** The labels that have a name as well as a slug. */
+export const namedLabelKeys = ['tenant', 'site', 'role'] as const
+export const labelKeys = [...namedLabelKeys, 'status'] as const
 /** Slugs. A network without a status is active. */
 export type Labels = { readonly [Key in (typeof labelKeys)[number]]: string | undefined }
 

@@ -5,7 +5,7 @@ import { childCountOf, type Network, type NetworkTreeData, type TreeNode } from 
 export const CHOICES_MAX = 50
 
 export function nameWithSite(network: Network | undefined): string {
-  return [network?.name, network?.labels.site].filter(Boolean).join(' · ')
+  return [network?.name, network?.labelNames.site].filter(Boolean).join(' · ')
 }
 
 /** @param cidr stands alone while the tree is loading */

@@ -16,8 +16,10 @@ export type Network = Block & {
   readonly vlanName: string | null
   /** Its own, or else those that it inherits. */
   readonly labels: Labels
+  /** The same labels as people typed them. An older node sends only the slugs. */
+  readonly labelNames: Labels
   readonly inherited: Api.InheritedLabels
-  /** The network's location. */
+  /** The network's location, unless it only repeats the name of its site. */
   readonly place: string | null
   readonly tags: readonly string[]
   /** Hours that a released address is held before someone else can get it. */
@@ -75,10 +77,21 @@ export function readNetwork(row: NetworkInTree): Network {
     role: row.role,
     status: row.status,
   }
+  const labelNames = row.label_names ? Object.assign({}, labels, row.label_names) : labels
   const vlanName = row.vlan?.name ?? null
+  const repeatsSite = place === labelNames.site
   const vlanWords = vlan === null ? '' : `vlan ${vlan} ${vlanName ?? ''}`
   const slugs = Object.entries(labels).map(([key, slug]) => slug && `${key}=${slug}`)
-  const words = [cidr, name, vrf, place, vlanWords, ...tags, ...slugs]
+  const words = [
+    cidr,
+    name,
+    vrf,
+    place,
+    vlanWords,
+    ...tags,
+    ...slugs,
+    ...Object.values(row.label_names ?? {}),
+  ]
   // No spread: it is a hundred times slower in V8, and there are thousands of networks.
   return {
     version,
@@ -93,8 +106,9 @@ export function readNetwork(row: NetworkInTree): Network {
     vlan,
     vlanName,
     labels,
+    labelNames,
     inherited,
-    place,
+    place: repeatsSite ? null : place,
     tags,
     hold: row.hold_hours ?? 0,
     used,

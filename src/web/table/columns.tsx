@@ -1,9 +1,11 @@
 // The columns of the table, named as the API names the fields.
+
 import { Fragment, type ReactNode } from 'react'
 import { stateNames } from '../addresses/States'
 import type { Api } from '../api/types'
 import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
 import { Link } from '../look/Link'
+import { useKnownLabels } from '../networks/choices'
 import { parseAddress } from '../networks/cidr'
 import { LabelText } from '../networks/LabelText'
 import { useNetwork } from '../networks/tree-query'
@@ -57,6 +59,19 @@ function networkCell({ network }: Row): ReactNode {
   return network ? <span className="mono">{network}</span> : text(t('tableOutside'))
 }
 
+type LabelProps = { readonly row: Row; readonly label: keyof Api.LabelNames }
+
+function LabelCell({ row, label }: LabelProps): ReactNode {
+  const inherited = row.inherited?.[label]
+  const slug = inherited ?? row[label]
+  const known = useKnownLabels()?.[label].find(each => each.slug === slug)
+  return (
+    <span className="cut">
+      <LabelText name={known?.name ?? slug} isInherited={inherited !== undefined} />
+    </span>
+  )
+}
+
 function VerdictCell({ row }: { readonly row: Row }): ReactNode {
   const network = useNetwork(row.network_id)
   return <VerdictAt network={network} address={parseAddress(row.ip)?.value ?? 0n} />
@@ -96,11 +111,7 @@ export function allColumns(
     column('vrf', 'vrf', TEXT_WIDTH, row => text(row.vrf)),
     column('network', 'network', widthFor(networks, 12), networkCell),
     ...(['site', 'tenant', 'role'] as const).map(key =>
-      column(key, key, TEXT_WIDTH, row => (
-        <span className="cut">
-          <LabelText own={row[key]} inherited={row.inherited?.[key]} />
-        </span>
-      )),
+      column(key, key, TEXT_WIDTH, row => <LabelCell row={row} label={key} />),
     ),
     column('mac_address', 'mac', widthFor(['00:00:00:00:00:00'], 12), row => (
       <span className="mono">{row.mac_address}</span>

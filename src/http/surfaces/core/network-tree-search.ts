@@ -13,6 +13,7 @@ import {
 import { foldCase } from '../../../lib/index.js'
 import { type Reads, visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
+import { entryNamed } from '../../commands/catalogue-entries.js'
 import { labelOf } from './network-labels.js'
 import {
   isLeaf,
@@ -141,13 +142,16 @@ function textMatcher(reads: Reads, text: string): (network: Network) => boolean 
       network.family === address.family &&
       network.first <= address.value &&
       address.value <= lastAddress(network)
-  const slugs = new Map<string, string>()
+  const textsByTag = new Map<string, string>()
   const labelText = ({ id }: Network, key: (typeof labelKeys)[number]): string => {
     const value = reads.plan.labelOf(id, key)
     if (value === null) return ''
     const tag = `${key}=${value}`
-    if (!slugs.has(tag)) slugs.set(tag, foldCase(`${key}=${labelOf([tag], key, reads)}`))
-    return slugs.get(tag) ?? ''
+    if (!textsByTag.has(tag)) {
+      const { slug, name } = entryNamed(tag, { reads })
+      textsByTag.set(tag, foldCase(`${key}=${slug} ${name}`))
+    }
+    return textsByTag.get(tag) ?? ''
   }
   const vrfNames = new Map(reads.vrfs().map(({ id, name }) => [id, foldCase(name)]))
   const hasWord = (network: Network, word: string): boolean => {

@@ -1,7 +1,7 @@
 // GET /api/v1/networks/tree: all networks or a part of the tree, with their utilization, for the console.
 
 import { type Static, Type } from '@sinclair/typebox'
-import { formatCidr, type Network, type Vrf } from '../../../ledger/index.js'
+import { formatCidr, labelKeys, type Network, type Vrf } from '../../../ledger/index.js'
 import {
   type NetworkCounts,
   networksOf,
@@ -9,10 +9,11 @@ import {
   visitInSlices,
 } from '../../../service/index.js'
 import { largeCount } from '../../answer/large-counts.js'
-import { listOf, stringOrNull } from '../../answer/schema-parts.js'
+import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
+import { entryNamed } from '../../commands/catalogue-entries.js'
 import { formatId } from '../../request/ids.js'
 import { type Answer, defineRoute } from '../../route.js'
 import { vrfsNamed } from './lookups.js'
@@ -42,6 +43,27 @@ type TreeContext = {
   /** Only for a part of the tree. */
   readonly children?: readonly Network[]
   readonly hasOutline?: boolean
+}
+
+const labelName = Type.Optional(Type.String())
+const LabelNames = Type.Object(
+  { tenant: labelName, site: labelName, role: labelName },
+  {
+    title: 'LabelNames',
+    description:
+      'Only in a part of the tree: the names of its own and inherited labels, where they differ from the slugs.',
+    ...noExtraFields,
+  },
+)
+
+function labelNamesOf({ id }: Network, reads: Reads): Static<typeof LabelNames> | undefined {
+  const names = labelKeys.flatMap(key => {
+    const value = reads.plan.labelOf(id, key)
+    if (value === null) return []
+    const { name, slug } = entryNamed(`${key}=${value}`, { reads })
+    return name === slug ? [] : [[key, name]]
+  })
+  return names.length === 0 ? undefined : Object.fromEntries(names)
 }
 
 /** Each field is a pair: its schema, and a function that computes its value. */
@@ -115,6 +137,10 @@ const NetworkInTree = view<Network, TreeContext>('NetworkInTree', {
   child_cidrs: [
     Type.Optional(Type.Array(networkCidr, { description: 'See the parameter `outline`.' })),
     (_, { children, hasOutline }) => (hasOutline ? children?.map(formatCidr) : undefined),
+  ],
+  label_names: [
+    Type.Optional(LabelNames),
+    (network, { reads, children }) => children && labelNamesOf(network, reads),
   ],
 })
 
