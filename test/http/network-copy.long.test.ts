@@ -112,9 +112,9 @@ t.test('the preview counts and names what stays behind', async t => {
   ])
   t.strictSame(planned.notes, [
     'Kept in DHCP settings, as they lie outside: 10.1.20.53.',
-    'These texts still name the old site: 10.3.10.0/24 (domain).',
-    'Not shifted, though these bytes may hold an address of the source: 10.3.10.0/24 (option 43).',
-    'An address in a text is shifted too: 10.3.10.0/24 (boot_ipxe).',
+    'These texts still name the old site: 10.4.10.0/24 (domain).',
+    'Not shifted, though these bytes may hold an address of the source: 10.4.10.0/24 (option 43).',
+    'An address in a text is shifted too: 10.4.10.0/24 (boot_ipxe).',
     'The copies share no wire with these, which lie outside: 10.2.0.0/24.',
     'These zones have the source, but no zone publishes the copy: corp.example.',
     'Hosts and names of gateways, which are not copied: 1.',
@@ -169,6 +169,30 @@ t.test('a target that is taken after the preview is not filled', async t => {
   t.match(await make('GET networks?cidr=10.4.10.0/24'), [{ vlan_id: 10 }])
 })
 
+t.test('a copy gets the name of its site, and keeps labels that it would lose', async t => {
+  const { node, make } = await startBerlin(t)
+  await make('PATCH networks/net-2', { description: 'Berlin', location: 'Berlin HQ', tenant: 'acme' })
+  const copy = async (from: string, to: string, site?: string): Promise<Json> => {
+    const { id, notes } = await make(COPY, { pairs: [{ from, to }], site })
+    await make(`POST imports/${id}/apply`)
+    finishImports(node)
+    return { ...(await make(`GET networks?cidr=${to}`))[0], notes: notes.join(' ') }
+  }
+  t.match(await copy('10.3.0.0/16', '10.4.0.0/16', 'Munich'), {
+    description: 'Munich',
+    location: 'Berlin HQ',
+    notes: 'old site: 10.4.0.0/16 (location).',
+  })
+  const office = '10.3.10.0/24'
+  t.match(await copy(office, '10.5.0.0/24'), { site: 'berlin', tenant: 'acme' })
+  t.match(await copy(office, '10.6.0.0/24', 'bonn'), { site: 'bonn', tenant: 'acme' })
+  t.strictSame((await copy(office, '10.3.11.0/24')).tags, [])
+  t.match(await copy(office, '10.4.11.0/24'), {
+    inherited: { site: 'munich', tenant: 'acme' },
+    notes: 'parent network: 10.4.11.0/24 (site=Munich).',
+  })
+})
+
 t.test('an undo leaves a scope that has been enabled', async t => {
   const { node, make, office } = await startBerlin(t)
   await make(`PUT networks/${office.id}/dhcp`, {})
@@ -215,7 +239,10 @@ t.test(
       status: 403,
       json: { error: /without a site/ },
     })
-    t.match(await anna(COPY, pair('10.1.2.0/24', '10.9.0.0/24')), { status: 403 })
+    t.match(await anna(COPY, pair('10.1.2.0/24', '10.9.0.0/24')), {
+      status: 403,
+      json: { reason: 'not-permitted', error: /manage on the target 10\.9\.0\.0\/24/ },
+    })
     t.match(await anna(COPY, pair('10.1.2.0/24', '10.2.0.0/24')), { status: 403 })
     t.match(await anna(COPY, pair('10.0.0.0/8', '11.0.0.0/8')), {
       json: { error: /not found/ },

@@ -192,7 +192,7 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
   return new ApiError(
     refusalStatus(refusal, surface.statusOverrides),
     refusal.code,
-    refusal.code === 'not-permitted' ? missingText(call, refusal.permission, message) : message,
+    refusal.code === 'not-permitted' ? missingText(call, refusal, message) : message,
     { ...fields, ...keptFields(refusal, call.view.reads) },
     [...replayHeaders(replayedFrom), ...retry],
     refusal.code === 'invalid' ? why : null,
@@ -200,10 +200,16 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
 }
 
 /** It is not the role that a confined caller lacks. */
-function missingText({ access }: Call, permission: string, ofRole: string): string {
+function missingText(
+  { access }: Call,
+  { permission, target }: Extract<Refusal, { code: 'not-permitted' }>,
+  ofRole: string,
+): string {
   const { rights } = access
   if (!rights?.isConfined) return ofRole
   const limit = rights.narrowing === null ? 'your grants' : 'the scopes of this token'
+  if (target !== undefined)
+    return `This needs the level manage on the target ${target}, which ${limit} do not give.`
   if (access.isScoped && ['allocate', 'release', 'update'].includes(permission))
     return `This needs the level allocate or manage, which ${limit} give nowhere.`
   return `This needs the permission ipam:${permission} on everything, but you are confined to ${limit}.`

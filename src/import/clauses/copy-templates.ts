@@ -19,6 +19,8 @@ export const copyTemplates = {
   'row-copy-texts': 'An address in a text is shifted too: {list}.',
   'row-copy-bytes': 'Not shifted, though these bytes may hold an address of the source: {list}.',
   'row-copy-old-site': 'These texts still name the old site: {list}.',
+  'row-copy-other-labels':
+    'These copies inherit a different site or tenant from their parent network: {list}.',
   'row-copy-wires': 'The copies share no wire with these, which lie outside: {list}.',
   'row-copy-zones': 'These zones have the source, but no zone publishes the copy: {list}.',
   'row-network-stays': 'it belongs to a network that stays',

@@ -2,8 +2,8 @@
 import { type Entry, type Shift, shiftSettings } from '../../export/index.js'
 import { type CustomFields, isDhcpField, labelForm, withoutDhcpFields } from '../../ledger/index.js'
 import { IMPORTED_TAG } from '../../lib/index.js'
+import type { SiteNames } from './labels.js'
 import type { CopyNotes } from './notes.js'
-import type { SiteNames } from './vlans.js'
 
 const ADDRESS_FIELDS = ['network', 'address', 'last_address', 'gateway'] as const
 const TEXT_FIELDS = [
@@ -20,6 +20,12 @@ const NO_HOST = /^(?:0|255)\./
 export function placeOf({ network, address, last_address: last }: Entry): string {
   if (address === undefined) return String(network)
   return last === undefined ? String(address) : `${address}-${last}`
+}
+
+/** Notes about texts name the copy, because that is where the user has to correct them. */
+function copiedPlaceOf(copy: Entry): string {
+  if (copy.entry === 'number') return `${copy.pool}/${copy.number}`
+  return copy.network === undefined ? String(copy.pool) : placeOf(copy)
 }
 
 export class EntryCopier {
@@ -53,55 +59,61 @@ export class EntryCopier {
     if (hasRunName || mac !== undefined) this.notes.list('row-copy-devices', source)
     for (const field of ADDRESS_FIELDS)
       if (entry[field] !== undefined) copy[field] = this.shift.text(String(entry[field]))
+    const place = copiedPlaceOf(copy)
     for (const field of TEXT_FIELDS)
-      if (entry[field] !== undefined) copy[field] = this.#text(source, field, String(entry[field]))
-    copy.tags = tagsOf(entry).map(tag => this.#tag(source, tag))
-    copy.custom_fields = this.#fields(entry, source)
+      if (entry[field] !== undefined) copy[field] = this.#name(place, field, String(entry[field]))
+    copy.tags = tagsOf(entry).map(tag => this.#tag(place, tag))
+    copy.custom_fields = this.#fields(entry, place)
     return copy
   }
 
-  settings(settings: CustomFields, source: string): CustomFields {
+  settings(settings: CustomFields, place: string): CustomFields {
     const { notes } = this
     const shifted = shiftSettings(settings, this.shift, {
       outside(address) {
         if (!NO_HOST.test(address)) notes.list('row-copy-outside', address)
       },
-      text: (setting, before, after) => this.#noteText(`${source} (${setting})`, before, after),
-      unshifted: setting => notes.list('row-copy-bytes', `${source} (${setting})`),
-      wire: place => notes.list('row-copy-wires', place),
+      text: (setting, before, after) => this.#noteText(`${place} (${setting})`, before, after),
+      unshifted: setting => notes.list('row-copy-bytes', `${place} (${setting})`),
+      wire: other => notes.list('row-copy-wires', other),
     })
     return { ...shifted, dhcp_scope_enabled: false }
   }
 
   /** A network's may hold the settings that wait for a take-over. */
-  #fields(entry: Entry, source: string): CustomFields {
+  #fields(entry: Entry, place: string): CustomFields {
     const all = (entry.custom_fields ?? {}) as CustomFields
     const isNetwork = entry.entry === 'network'
     const own = Object.entries(isNetwork ? withoutDhcpFields(all) : all).map(([name, value]) => [
       name,
-      typeof value === 'string' ? this.#text(source, name, value) : value,
+      typeof value === 'string' ? this.#text(place, name, value) : value,
     ])
     const waiting = Object.entries(all).filter(([name]) => isNetwork && isDhcpField(name))
-    const settings = waiting.length > 0 && this.settings(Object.fromEntries(waiting), source)
+    const settings = waiting.length > 0 && this.settings(Object.fromEntries(waiting), place)
     return { ...Object.fromEntries(own), ...settings }
   }
 
-  #tag(source: string, tag: string): string {
+  #tag(place: string, tag: string): string {
     if (this.names !== null && tag.startsWith('site=')) return `site=${this.names.site}`
-    return this.#text(source, 'tags', tag)
+    return this.#text(place, 'tags', tag)
   }
 
-  #text(source: string, field: string, text: string): string {
+  /** A text that is only the old site's name becomes the new site's name. */
+  #name(place: string, field: string, text: string): string {
+    const { names } = this
+    return names?.oldForms.includes(labelForm(text)) ? names.title : this.#text(place, field, text)
+  }
+
+  #text(place: string, field: string, text: string): string {
     const shifted = this.shift.text(text)
-    this.#noteText(`${source} (${field})`, text, shifted)
+    this.#noteText(`${place} (${field})`, text, shifted)
     return shifted
   }
 
   #noteText(where: string, before: string, after: string): void {
     if (before !== after) this.notes.list('row-copy-texts', where)
-    const { site, oldSites = [] } = this.names ?? {}
     const words = `-${labelForm(before)}-`
-    if (oldSites.some(old => old !== site && words.includes(`-${labelForm(old)}-`)))
+    if (this.names?.oldForms.some(old => words.includes(`-${old}-`)))
       this.notes.list('row-copy-old-site', where)
   }
 }

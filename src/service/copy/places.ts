@@ -73,11 +73,16 @@ export function resolvePairs(
 
 /** @throws Refused */
 export function requireEmptyTarget({ view, rights }: Access, vrf: Vrf, target: Cidr): void {
+  const cidr = formatCidr(target)
   if (rights?.allows('manage', placeOfNetwork({ ...target, vrfId: vrf.id })) === false)
-    throw new Refused({ code: 'not-permitted', permission: 'update', userId: rights.userId })
+    throw new Refused({
+      code: 'not-permitted',
+      permission: 'update',
+      userId: rights.userId,
+      target: cidr,
+    })
   const taken = view.reads.plan.firstThingIn(vrf.id, target)
-  if (taken !== null)
-    throw new Refused({ code: 'target-not-empty', cidr: formatCidr(target), taken })
+  if (taken !== null) throw new Refused({ code: 'target-not-empty', cidr, taken })
 }
 
 function nextFreeBlock(

@@ -17,9 +17,10 @@ import { contains } from '../exports/selection.js'
 import { visitInSlices } from '../time-slicer.js'
 import { zonesSeenBy } from '../zones.js'
 import { EntryCopier, placeOf, tagsOf } from './entry-copier.js'
+import { addedTagsOf, type SiteNames, siteNamesOf } from './labels.js'
 import type { CopyNotes } from './notes.js'
 import { type CopyPair, cidrOf } from './places.js'
-import { nameAtSite, type SiteNames, SiteVlans, type SourcedEntry } from './vlans.js'
+import { nameAtSite, SiteVlans, type SourcedEntry } from './vlans.js'
 
 export type CopyTerms = {
   readonly vrf: Vrf
@@ -66,10 +67,8 @@ export class SourceReader {
     private readonly notes: CopyNotes,
   ) {
     const { pairs, site } = terms
-    const { plan } = access.view.reads
-    const oldSites = pairs.flatMap(({ from }) => plan.labelOf(from.id, 'site') ?? [])
     this.#shift = new Shift(pairs)
-    this.#names = site === null ? null : { site, oldSites }
+    this.#names = site === null ? null : siteNamesOf(access.view.reads, pairs, site)
     this.#copier = new EntryCopier(this.#shift, this.#names, notes)
   }
 
@@ -120,14 +119,15 @@ export class SourceReader {
     const needsGrants = this.access.rights?.permits('update') === false
     if (copy.entry === 'reservation' && needsGrants) return { ...copy, owner: undefined }
     if (copy.entry !== 'network') return copy
+    const pair = this.terms.pairs.find(({ from }) => formatCidr(from) === source)
+    const added = pair ? addedTagsOf(this.access.view.reads, pair, this.terms.site, this.notes) : []
+    const tags = [...new Set([...tagsOf(copy), ...added])]
     if (vlans === null) {
       if (copy.vlan !== undefined) this.notes.list('row-copy-no-vlans', source)
-      return { ...copy, vlan: undefined, vlan_pool: undefined }
+      return { ...copy, tags, vlan: undefined, vlan_pool: undefined }
     }
-    const isOutermost = this.terms.pairs.some(({ from }) => formatCidr(from) === source)
-    const tags = new Set([...tagsOf(copy), ...(isOutermost ? [`site=${this.terms.site}`] : [])])
     const pool = copy.vlan_pool && vlans.newNames.get(String(copy.vlan_pool))
-    return { ...copy, tags: [...tags], vlan_pool: pool }
+    return { ...copy, tags, vlan_pool: pool }
   }
 
   #newPoolName({ pool, network }: Entry): string {
@@ -150,12 +150,13 @@ export class SourceReader {
     const source = String(network)
     const { exact } = reads.surroundings(vrf.id, cidrOf('network', source), 0)
     const ranges = dhcpOf(exact ?? {})?.rangeIds.flatMap(id => reads.plan.range(id) ?? []) ?? []
+    const cidr = this.#shift.text(source)
     return {
       type: 'scope.place',
       vrf: vrf.name,
-      cidr: this.#shift.text(source),
+      cidr,
       ranges: ranges.map(range => this.#shift.text(spanText(range))),
-      settings: this.#copier.settings(settings as CustomFields, source),
+      settings: this.#copier.settings(settings as CustomFields, cidr),
     }
   }
 }

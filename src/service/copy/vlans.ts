@@ -4,12 +4,8 @@ import type { Cidr, NumberClaim, NumberPool } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import { contains } from '../exports/selection.js'
+import type { SiteNames } from './labels.js'
 
-export type SiteNames = {
-  readonly site: string
-  /** Those of the sources. */
-  readonly oldSites: readonly string[]
-}
 /** `source` is how the preview names the original. */
 export type SourcedEntry = { readonly entry: Entry; readonly source: string }
 

@@ -22,7 +22,13 @@ export type IdentityRefusal =
   | { readonly code: 'token-limited'; readonly kind: 'narrowed' | 'workload' }
   /** The user is deleted or inactive, or the token is revoked or expired. */
   | { readonly code: 'not-signed-in' }
-  | { readonly code: 'not-permitted'; readonly permission: Need; readonly userId: number }
+  | {
+      readonly code: 'not-permitted'
+      readonly permission: Need
+      readonly userId: number
+      /** The CIDR of a copy's target, if that is what the user may not manage. */
+      readonly target?: string
+    }
 
 /**
  * `lockedUntilMs` is null unless the account is locked. `failures` counts recent failed logins for this user name
