@@ -31,6 +31,8 @@ export const reshapeWarnings: Sentences<ReshapeWarning> = {
     `The DHCP clients of ${cidr} learn the new mask ${mask} at their next renewal. Give it to the router and other fixed hosts before you widen the range.`,
   'broadcast-option-stays': ({ cidr }) =>
     `The DHCP scope of ${cidr} sets option 28, the broadcast address, which does not follow the new mask. Change or remove it.`,
+  'inner-networks-lose-site': warning =>
+    `The networks inside ${warning.cidr} stay, but ${listed(warning, 'network')} will lose the inherited site ${warning.site}.`,
   'gateway-goes-to-parent': ({ cidr, ip }) =>
     `${ip} becomes the gateway of ${cidr}, so that it is not handed out.`,
 }

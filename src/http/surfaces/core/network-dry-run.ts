@@ -16,6 +16,7 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { formatId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
+import { lostSiteWarnings } from './lost-site.js'
 import { impactFields } from './network-impact.js'
 import { dryRunField } from './schemas.js'
 import { networkCidr, networkVrf, vrfNameOf } from './views.js'
@@ -67,6 +68,8 @@ export async function answerDryRun(
   const submitted: Command = steps.length > 1 ? { type: 'transaction', steps } : command
   requireVersion(reads, commandVersionOf(submitted))
   const effects = await call.access.preview(command)
+  if (command.type === 'network.delete')
+    call.access.warn(effects.deleted.flatMap(network => lostSiteWarnings(call.view.reads, network)))
   // A snapshot may have replaced the state meanwhile.
   return { status: 200, body: DryRun.toJson(effects, call.view.reads) }
 }

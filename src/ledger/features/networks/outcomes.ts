@@ -50,4 +50,12 @@ export type ReshapeWarning =
   | { readonly code: 'names-vanish'; readonly count: number; readonly name: string }
   | { readonly code: 'clients-learn-mask'; readonly cidr: string; readonly mask: string }
   | { readonly code: 'broadcast-option-stays'; readonly cidr: string }
+  /** Only dry runs give this warning. */
+  | {
+      readonly code: 'inner-networks-lose-site'
+      readonly cidr: string
+      readonly site: string
+      readonly count: number
+      readonly names: string
+    }
   | { readonly code: 'gateway-goes-to-parent'; readonly cidr: string; readonly ip: string }
