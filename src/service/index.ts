@@ -194,6 +194,7 @@ export {
   areOneDevice,
   newNameBudget,
   otherAddressOf,
+  otherFamilyNamesakesOf,
   otherFamilyNetworksOf,
 } from './other-family.js'
 export { isOwnOf, requireManage } from './own-things.js'

@@ -28,7 +28,9 @@ export function otherAddressOf(
 ): Allocation | null {
   const name = fullNameOf(host, reads)
   if (name === null) return null
-  const others = [...namesakesOf(host, name, reads, budget)]
+  const others = [...candidatesFor(host, name, reads, budget)].filter(
+    other => fullNameOf(other, reads) === name,
+  )
   return budget.rows < 0 ? null : otherAddressAmong(others, { host, name }, reads, rule)
 }
 
@@ -46,8 +48,28 @@ export function otherAddressAmong(
   return other.family !== host.family && areOneDevice(host, other.address) ? other.address : null
 }
 
-/** The other addresses with its full name in its VRF, until the budget is spent. */
-function* namesakesOf(
+/**
+ * The addresses of the other family that have the host's name, even if they do not count as the same host: their
+ * owner or MAC may differ, or a zone may complete only one of the two names.
+ */
+export function otherFamilyNamesakesOf(
+  host: Allocation,
+  reads: Reads,
+  budget: NameBudget,
+): Allocation[] {
+  const name = fullNameOf(host, reads)
+  if (name === null) return []
+  return [...candidatesFor(host, name, reads, budget)].filter(other => {
+    const otherName = other.family === host.family ? null : fullNameOf(other, reads)
+    if (otherName === null) return false
+    return (
+      otherName === name || otherName === name.split('.')[0] || name === otherName.split('.')[0]
+    )
+  })
+}
+
+/** The other addresses in its VRF that were given the name or its first label, until the budget is spent. */
+function* candidatesFor(
   host: Allocation,
   name: string,
   reads: Reads,
@@ -56,8 +78,7 @@ function* namesakesOf(
   for (const key of keysOf(name))
     for (const namesake of reads.names.claimsNamed(key)) {
       if (--budget.rows < 0) return
-      const isOther = namesake.id !== host.id && namesake.vrfId === host.vrfId
-      if (isOther && fullNameOf(namesake, reads) === name) yield namesake
+      if (namesake.id !== host.id && namesake.vrfId === host.vrfId) yield namesake
     }
 }
 

@@ -40,6 +40,25 @@ t.test('details, holder, expiry, name and NAT go along, and an undo brings them 
   )
 })
 
+t.test("a site that repeats the old network's follows the move, and any other warns", async t => {
+  const { admin, make } = await startScoped(t)
+  await admin('PATCH networks/net-2', { site: 'leeds' })
+  await admin('PATCH networks/net-4', { site: 'york' })
+  for (const [site, target, expected, warnings] of [
+    ['Leeds', 'net-4', 'york', []],
+    ['york', 'net-4', 'york', []],
+    ['hull', 'net-4', 'hull', ['host-keeps-site']],
+    ['hull', 'net-3', 'hull', []],
+    ['leeds', 'net-1', 'leeds', ['host-keeps-site']],
+  ] as const) {
+    const old = await make('allocations', { network_id: 'net-3', tags: ['till', `site=${site}`] })
+    const moved = await admin(`POST allocations/${old.id}/move`, { network_id: target })
+    t.same([moved.json.tags, codes(moved)], [['till', `site=${expected}`], warnings])
+    await make(`changes/${moved.json.revision}/undo`, {})
+    t.has((await admin(`GET allocations/${old.id}`)).json, { status: 'allocated', tags: old.tags })
+  }
+})
+
 t.test('a refused move changes nothing, and says why', async t => {
   const { admin, make } = await startScoped(t)
   await make('allocations', { ip: '10.1.2.5', holder: 'vm/1' })

@@ -81,6 +81,21 @@ t.test('a write that takes one address warns of the other', async t => {
   t.match(JSON.parse(headers.get('ipam-warnings') ?? ''), stays)
 })
 
+t.test('a move also warns of a visible namesake that is not the same host', async t => {
+  const { six, add, admin, anna } = await start(t)
+  const warningsOf = async (id: string, network_id: string, ask = admin) =>
+    (await ask(`POST allocations/${id}/move`, { network_id })).json.warnings
+  for (const hostname of ['a', 'b', 'c', 'd']) await add(six, { hostname, assigned_to: 'ann' })
+  const stays = [{ code: 'other-family-stays' }]
+  t.match(
+    await warningsOf(await add('net-3', { hostname: 'a', assigned_to: 'bob' }), 'net-3'),
+    stays,
+  )
+  t.match(await warningsOf(await add('net-1', { hostname: 'b' }), 'net-1'), stays, 'in no zone')
+  t.notOk(await warningsOf(await add('net-4', { hostname: 'c' }), 'net-4'), 'in another zone')
+  t.notOk(await warningsOf(await add('net-3', { hostname: 'd' }), 'net-3', anna), 'hidden')
+})
+
 t.test("a network's counterparts are on its VLAN, or outermost in its site", async t => {
   const { admin, make } = await startScoped(t)
   const add = async (cidr: string, fields = {}) => (await make('networks', { cidr, ...fields })).id

@@ -1,12 +1,13 @@
 // A host gets another address. Part of the slow reference model that the ledger is compared with.
 import { type Allocation, type Command, dhcpOf, formatAddress } from '../../src/ledger/index.js'
+import { tagValue } from '../../src/lib/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { textOf } from './model-holders.js'
 import { checkNamesApart } from './model-names.js'
 import { allocated, networkFor } from './model-placement.js'
 import { refuse } from './model-refused.js'
-import { isLive } from './model-space.js'
+import { isInside, isLive } from './model-space.js'
 import { allocate, release } from './world.js'
 
 /** As a user would do it: allocate for the same MAC, release the old address, and copy the rest. */
@@ -40,6 +41,7 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   const ofArrival = claims.warnings.splice(earlierCount)
   const what = settingAt(claims, old)
   if (what !== null) claims.warnings.push({ code: 'setting-stays-behind', ip: textOf(old), what })
+  const tags = tagsAfterMove(claims, old, made)
   const details = old.details ?? noDetails(null)
   claims.put({ ...old, details: { ...details, movedTo: pointerTo(made) } })
   claims.release(release(old.id))
@@ -49,7 +51,7 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
   const { id, vrfId, first, last, allocatedMs, revision } = made
   return claims.put({
     ...old,
-    ...{ id, networkId: network.id, vrfId, first, last, allocatedMs, revision },
+    ...{ id, networkId: network.id, vrfId, first, last, allocatedMs, revision, tags },
     details: {
       ...kept,
       ...(promises && { promises, promisesAtMs }),
@@ -57,6 +59,27 @@ export function moved(claims: ModelClaims, command: Command<'allocation.move'>):
       movedFrom: pointerTo(old),
     },
   })
+}
+
+function tagsAfterMove(claims: ModelClaims, old: Allocation, made: Allocation): readonly string[] {
+  const site = tagValue(old.tags, 'site')
+  if (site === null || old.networkId === made.networkId) return old.tags
+  const isOwn = (other: string | null) => other?.toLowerCase() === site.toLowerCase()
+  const newSite = siteAround(claims, made)
+  if (isOwn(newSite)) return old.tags
+  if (newSite !== null && isOwn(siteAround(claims, old)))
+    return old.tags.map(tag => (tag.startsWith('site=') ? `site=${newSite}` : tag))
+  claims.warnings.push({ code: 'host-keeps-site', ip: textOf(made), site })
+  return old.tags
+}
+
+function siteAround({ space }: ModelClaims, { networkId }: Allocation): string | null {
+  const home = space.network(networkId)
+  const sites = space.networks
+    .filter(outer => home && (outer === home || isInside(home, outer)))
+    .sort((a, b) => b.prefixLength - a.prefixLength)
+    .flatMap(({ tags }) => tagValue(tags, 'site') ?? [])
+  return sites[0] ?? null
 }
 
 function settingAt({ space }: ModelClaims, old: Allocation) {

@@ -20,7 +20,7 @@ import { invitations } from './golden-chapters/invitations.js'
 import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
 import { manySites } from './golden-chapters/many-sites.js'
 import { manyZones } from './golden-chapters/many-zones.js'
-import { moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
+import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
 import { promises } from './golden-chapters/promises.js'
@@ -52,6 +52,7 @@ function record(): readonly ApplyEntry[] {
   const upgrade = { ...foundingCommand, members: [] }
   script.run(upgrade, { version: 18 })
   hiddenParents(script, 18)
+  movedSites(script, 18)
   script.run(upgrade, { version: 19 })
   // Chapters of earlier logs, run again under this version's rules.
   ranges(script)
@@ -70,6 +71,7 @@ function record(): readonly ApplyEntry[] {
   switchedOff(script)
   growth(script, users)
   moves(script, 19)
+  movedSites(script, 19)
   hostSettings(script)
   troubles(script)
   rules(script)

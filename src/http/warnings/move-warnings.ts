@@ -13,6 +13,8 @@ const roles: { readonly [Role in ServerRole]: string } = {
 export const moveWarnings: Sentences<MoveWarning> = {
   'name-stays-behind': ({ ip, name }) =>
     `${name} does not follow the host, as ${ip} is in another DNS zone, or in none.`,
+  'host-keeps-site': ({ ip, site }) =>
+    `${ip} keeps its own site, ${site}, although its new network is not in that site. It stays on that site's firewall lists until you change the host's site.`,
   'client-leaves-scope': ({ ip, mac }) =>
     `${ip} is not in the DHCP scope that serves ${mac}. The device loses its old address at its next renewal, so connect it to the new network.`,
   'setting-stays-behind': ({ ip, what, scope, rule, host }) => {

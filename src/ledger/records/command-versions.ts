@@ -117,6 +117,9 @@ export const INHERIT_VERSION = 18
 /** From this version, a filter also matches a tenant or site that is inherited from a network hidden from the caller. */
 export const HIDDEN_PARENT_VERSION = 19
 
+/** From this version, a moved host takes the site of its new network, or the move warns that it keeps its own. */
+export const MOVED_SITE_VERSION = 19
+
 /** From this version, a gateway may be given as `first` or `last`. */
 export const GATEWAY_END_VERSION = 18
 

@@ -45,3 +45,13 @@ export function natUndo(script: GoldenScript): void {
   script.expectRefusal('allocation-ended', relink)
   script.run({ type: 'transaction', steps: [release(fromId), restore(id), relink] })
 }
+
+/** Since command version 19, the first move changes the host's site, and the others warn that it stays. */
+export function movedSites(script: GoldenScript, version: number): void {
+  const add = (index: number, tags: readonly string[]): number =>
+    script.runAndGetId(network(`2001:db8:5e${version}:${index}::/64`, { tags }))
+  const leeds = add(1, ['site=leeds'])
+  let id = script.runAndGetId({ ...allocate(leeds), tags: ['site=Leeds', 'till'] })
+  for (const networkId of [add(2, ['site=york']), add(3, []), leeds])
+    id = script.runAndGetId(moveHost(id, { networkId }))
+}

@@ -5,7 +5,12 @@ import {
   WARNINGS_MAX,
   type Warning,
 } from '../../../ledger/index.js'
-import { newNameBudget, otherAddressOf, otherFamilyNetworksOf } from '../../../service/index.js'
+import {
+  newNameBudget,
+  otherAddressOf,
+  otherFamilyNamesakesOf,
+  otherFamilyNetworksOf,
+} from '../../../service/index.js'
 import { hostNameRuleOf } from '../../access/host-name-rule.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
@@ -74,6 +79,9 @@ export async function submitForHosts(
 
 function otherFamilyWarnings(call: Call, steps: readonly TransactionStep[]): Warning[] {
   const ids = new Set(steps.flatMap(addressIdOf))
+  const movedIds = new Set(
+    steps.filter(step => step.type === 'allocation.move').flatMap(addressIdOf),
+  )
   const { view } = call
   const rule = hostNameRuleOf(call)
   const budget = newNameBudget()
@@ -81,8 +89,13 @@ function otherFamilyWarnings(call: Call, steps: readonly TransactionStep[]): War
   for (const id of ids) {
     if (warnings.length === WARNINGS_MAX || budget.rows <= 0) break
     const host = view.reads.allocation(id)
-    const other = host && otherAddressOf(host, view.reads, rule, budget)
-    if (other === null || ids.has(other.id)) continue
+    if (host === null) continue
+    // After a move, the name would point to two places, whether or not its addresses count as one host.
+    const others = movedIds.has(id)
+      ? otherFamilyNamesakesOf(host, view.reads, budget)
+      : [otherAddressOf(host, view.reads, rule, budget)]
+    const other = others.find(one => one !== null && !ids.has(one.id))
+    if (!other) continue
     const ip = formatAddress(other.family, other.first)
     warnings.push({ code: 'other-family-stays', name: other.hostname ?? '', ip })
   }

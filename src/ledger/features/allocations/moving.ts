@@ -1,7 +1,8 @@
 // Gives a host another address: its allocation is released, and a new one gets all that it had. So an allocation never
 // changes its address, and holds, DNS, webhooks and undo see a release and an allocation like any other.
 
-import { isFailure } from '../../../lib/index.js'
+import { isFailure, tagValue } from '../../../lib/index.js'
+import { wantedLabel } from '../../core/choice/wanted-label.js'
 import { claimPlace } from '../../core/claims/allocation-creation.js'
 import { leftDetails, movedDetails, withNaming } from '../../core/claims/allocation-details.js'
 import { liveAllocation, releaseClaim, replaceAllocation } from '../../core/claims/allocations.js'
@@ -29,8 +30,9 @@ import {
   type SettingWarning,
   warnOfReferencesLeft,
 } from '../../core/references/reference-warnings.js'
-import { REFERENCE_VERSION } from '../../records/command-versions.js'
+import { MOVED_SITE_VERSION, REFERENCE_VERSION } from '../../records/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { labelValueOf } from '../../space/networks/labels.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
 import type { CreateAllocationCommand } from './commands.js'
 
@@ -46,6 +48,7 @@ export type MoveRefusal = {
 export type MoveWarning =
   | { readonly code: 'name-stays-behind'; readonly ip: string; readonly name: string }
   | { readonly code: 'client-leaves-scope'; readonly ip: string; readonly mac: string }
+  | { readonly code: 'host-keeps-site'; readonly ip: string; readonly site: string }
   | SettingWarning
 
 /** Succeeds without a change if it has the named address already. */
@@ -75,10 +78,14 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   if (isFailure(publication)) return publication
 
   warnOfMove(context, old, planned)
+  const tags = decideTags(context, old, node, claimText(planned))
   const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs
   const next = { ...planned, id: context.rows.lastId('allocation') + 1 }
   releaseClaim(context, old, leftDetails(old, next))
-  const facts = withNaming({ ...old, details: movedDetails(old), ttlMs, former: old }, publication)
+  const facts = withNaming(
+    { ...old, tags, details: movedDetails(old), ttlMs, former: old },
+    publication,
+  )
   const allocation = claimPlace(context, node, chosen, held, facts)
   // The host's own settings may name its old address, and they did not count while it was released.
   warnOfReferencesLeft(context, old, one => one.kind === 'host' && one.host.id === allocation.id)
@@ -158,6 +165,29 @@ function pointNatAt(context: CommandContext, outsideId: number, inside: Allocati
     revision: context.revision,
   }
   replaceAllocation(context, 'allocation.updated', before, after)
+}
+
+/**
+ * A site label that only repeats the old network's site becomes the new network's site. Any other label was chosen
+ * on purpose, or has no replacement, so it stays and causes a warning.
+ */
+function decideTags(
+  context: CommandContext,
+  old: Allocation,
+  target: NetworkNode,
+  ip: string,
+): readonly string[] {
+  const site = tagValue(old.tags, 'site')
+  const home = context.state.space.node(old.networkId)
+  if (context.version < MOVED_SITE_VERSION || site === null || home === target) return old.tags
+  const { matches } = wantedLabel(context, 'site', site, () => true)
+  const newSite = labelValueOf(target, 'site')
+  if (matches(newSite)) return old.tags
+  const repeatsOldSite = home !== null && matches(labelValueOf(home, 'site'))
+  if (repeatsOldSite && newSite !== null)
+    return [...new Set(old.tags.map(tag => (tag === `site=${site}` ? `site=${newSite}` : tag)))]
+  context.warn({ code: 'host-keeps-site', ip, site })
+  return old.tags
 }
 
 function warnOfMove(context: CommandContext, old: Allocation, planned: Allocation): void {
