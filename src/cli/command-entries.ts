@@ -79,6 +79,11 @@ export const networkCommands: readonly CommandEntry[] = [
     load: async io => (await import('./commands/range.js')).rangeCommand(io),
   },
   {
+    name: 'site',
+    description: 'manage sites: the networks, VLANs and addresses of one location',
+    load: async io => (await import('./commands/site.js')).siteCommand(io),
+  },
+  {
     name: 'vrf',
     description: 'manage VRFs (separate address spaces)',
     load: async io => (await import('./commands/vrf.js')).vrfCommand(io),

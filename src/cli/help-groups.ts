@@ -2,7 +2,7 @@
 
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Addresses:': ['allocate', 'list', 'edit', 'move', 'renew', 'release', 'holder'],
-  'Planning:': ['network', 'vrf', 'range', 'reservation', 'vlan', 'pool', 'number', 'rtrd'],
+  'Planning:': ['network', 'site', 'vrf', 'range', 'reservation', 'vlan', 'pool', 'number', 'rtrd'],
   'Search and history:': ['search', 'who', 'history', 'undo', 'watch'],
   'DNS, DHCP and scans:': ['zone', 'record', 'dhcp', 'scan', 'seen'],
   'Import, export and integrations:': ['import', 'export', 'webhook', 'docker-plugin'],

@@ -9,6 +9,7 @@ export const nameKinds = [
   'reservations',
   'ranges',
   'webhooks',
+  'sites',
   'vrfs',
   'zones',
   'pool',

@@ -259,6 +259,13 @@ export {
   usesStoredPassword,
 } from './sign-in.js'
 export { poolsOfSite } from './site-pools.js'
+export {
+  readSiteOverview,
+  type SiteNetwork,
+  type SiteOverview,
+  SiteTotals,
+  type SiteVlan,
+} from './sites/overview.js'
 export { sortInSlices } from './sort-in-slices.js'
 export { dependsOnProvider } from './stored-password.js'
 export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'

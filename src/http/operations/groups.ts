@@ -10,6 +10,7 @@ export const groups: readonly string[] = [
   'Search',
   'Holders',
   'Ranges',
+  'Sites',
   'VRFs',
   'VLANs',
   'DNS',

@@ -39,6 +39,7 @@ import { ErrorBody } from './schemas.js'
 import { searchRoutes } from './search.js'
 import { sessionRoutes } from './session.js'
 import { sightingRoutes } from './sightings.js'
+import { siteRoutes } from './sites.js'
 import { systemRoutes } from './system.js'
 import { teamRoutes } from './teams.js'
 import { tokenRoutes } from './tokens.js'
@@ -71,6 +72,7 @@ export const coreSurface: Surface = {
     ...reservationRoutes,
     ...networkRoutes,
     copyNetworks,
+    ...siteRoutes,
     ...networkReshapeRoutes,
     ...rangeRoutes,
     ...numberRoutes,
