@@ -46,7 +46,8 @@ function readRangeLine(line: TableRow, rows: RowEmitter, isAmongNetworks: boolea
   }
   if (network !== null && listsNetworks(line))
     addNetwork(line, { kind: 'network', cidr: network }, rows)
-  else if (network !== null) rows.network(row, { vrf, cidr: network, location: line.location })
+  else if (network !== null)
+    rows.network(row, { vrf, cidr: network, location: line.location, ...line.labels })
   const isDhcp = /dhcp/i.test(line.columns.titleOf('first'))
   const common = {
     vrf,

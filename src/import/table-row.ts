@@ -129,9 +129,8 @@ export class TableRow {
     return readVlan(this.text('vlan'))
   }
 
-  /** As in an import from a running NetBox, the site stands in for a missing location. */
   get location(): string | null {
-    return this.textOrNull('location') ?? this.textOrNull('site')
+    return this.textOrNull('location')
   }
 
   /** A tag with the same key counts more. */

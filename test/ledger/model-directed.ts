@@ -113,10 +113,20 @@ const directedReferences: readonly Command[] = [
   ...Array.from({ length: 4 }, () => allocate(1, { rangeId: 1 })),
 ]
 
+/** A host's site follows its first move, and stays on the other two. */
+const directedSites: readonly Command[] = [
+  network('10.0.0.0/29', { tags: ['site=A'] }),
+  network('10.0.0.8/29', { tags: ['site=b'] }),
+  network('10.0.0.16/29'),
+  { ...allocate(1), tags: ['site=a', 'red'] },
+  ...[2, 3, 1].map((networkId, index) => moveHost(index + 1, { networkId })),
+]
+
 export const directed: readonly (readonly Command[])[] = [
   directedRegions,
   directedShapes,
   directedRangeAndVlan,
   directedReferences,
+  directedSites,
   ...directedKept,
 ]

@@ -47,6 +47,8 @@ export class ImpliedNetworks {
   leftOutCount = 0
   /** Whether any row names a gateway or a VLAN. */
   hasFacts = false
+  /** Whether any row names a site. */
+  hasSites = false
 
   constructor(
     readonly networks: NetworkPlanner,
@@ -104,6 +106,7 @@ export class ImpliedNetworks {
       this.hasFacts ||= Boolean(
         item.gateway ?? item.vlanId ?? ('isGateway' in item && item.isGateway),
       )
+      this.hasSites ||= 'labels' in item && item.labels?.site !== undefined
       if (item.type === 'address' && item.knownOnly) continue
       const { cidr, isGuess } = networkFor(item, address)
       const key = `${vrf} ${cidr.family} ${cidr.first}/${cidr.prefixLength} ${isGuess}`

@@ -21,12 +21,14 @@ export class Labels {
   tagged<Kind extends Item>(item: Kind, place: Place): Kind {
     const one: Item = item
     if (!('labels' in one) || one.labels === undefined) return item
-    const tags = Object.entries(one.labels).map(
-      ([key, name]) => this.#find(key, name) ?? this.#add(key, name, place),
-    )
+    const tags = Object.entries(one.labels).map(([key, name]) => this.tagOf(key, name, place))
     if (one.type !== 'reservation') return { ...item, tags: [...(one.tags ?? []), ...tags] }
     const { details } = one
     return details ? { ...item, details: { ...details, tags: [...details.tags, ...tags] } } : item
+  }
+
+  tagOf(key: string, name: string, place: Place): string {
+    return this.#find(key, name) ?? this.#add(key, name, place)
   }
 
   isSameSite(one: string | null, other: string | null): boolean {

@@ -142,7 +142,7 @@ export class NetworkFacts {
 }
 
 /** A host that merely lies in a /8 says nothing about the /8. */
-function isAbout({ prefixLength }: PlacedItem, network: Cidr): boolean {
+export function isAbout({ prefixLength }: PlacedItem, network: Cidr): boolean {
   return prefixLength === network.prefixLength || !isContainerSized(network)
 }
 

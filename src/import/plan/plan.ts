@@ -30,6 +30,7 @@ import { Merger } from './merger.js'
 import { NatPlanner } from './nat.js'
 import { NetworkFacts } from './network-facts.js'
 import { NetworkRows } from './network-rows.js'
+import { planNetworkSites } from './network-sites.js'
 import { cidrFrom, NetworkPlanner } from './networks.js'
 import { NumberPlan } from './numbers.js'
 import { PlannedZones } from './planned-zones.js'
@@ -262,6 +263,8 @@ class Planner {
   /** Plans what the rows of hosts say about networks. */
   *planImplied(): Generator<null> {
     yield* this.implied.plan(this.rows)
+    if (this.implied.hasSites)
+      yield* planNetworkSites(this.rows, this.#networks, this.vrfs, this.#labels)
     if (this.implied.hasFacts) yield* this.#facts.plan(this.rows)
     for (const [at, item] of this.#facts.updates) {
       const known = this.state.network(item.vrf, item.cidr)
