@@ -1,6 +1,7 @@
 // --both: a command takes a host's IPv4 and IPv6 address together. Without the flag, a terminal asks.
 import type { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../client/index.js'
+import { confinementNote } from './confinement.js'
 import { canAsk, saysYes } from './confirm.js'
 import type { ProcessIo } from './context.js'
 import { readAllocation, readOtherAddress, TwoAddressesError } from './host-names.js'
@@ -38,7 +39,7 @@ export async function takeOneOrBoth(
   const { client, io } = asking
   if (options.both) {
     const addresses = await addressesOfHost(client, resolve)
-    warnIfAlone(io, addresses)
+    await warnIfAlone(asking, addresses)
     return { addresses }
   }
   let id: string
@@ -77,10 +78,14 @@ export async function addressesOfHost(
 }
 
 /** Somebody who asks for both must not believe that there were two. */
-export function warnIfAlone({ stderr }: ProcessIo, addresses: readonly Api.Allocation[]): void {
+export async function warnIfAlone(
+  { client, io }: Asking,
+  addresses: readonly Api.Allocation[],
+): Promise<void> {
   const [host, other] = addresses
-  if (host !== undefined && other === undefined)
-    stderr(`warning: the host at ${host.ip} has no address of the other family\n`)
+  if (host === undefined || other !== undefined) return
+  const limit = (await confinementNote(client)) === '' ? '' : ' that you may see'
+  io.stderr(`warning: the host at ${host.ip} has no address of the other family${limit}\n`)
 }
 
 export function alsoHas({ hostname, ip }: Api.Allocation): string {

@@ -39,8 +39,8 @@ export const networkCommands: readonly CommandEntry[] = [
   },
   {
     name: 'release',
-    description: 'release an allocation, by its id, address, host name or holder',
-    load: async io => (await import('./commands/allocation.js')).releaseCommand(io),
+    description: 'release allocations, by id, address, host name or holder',
+    load: async io => (await import('./commands/release.js')).releaseCommand(io),
   },
   {
     name: 'list',

@@ -78,7 +78,29 @@ export async function findHost(
   const mayBeOneHost = others.length === 1 && host.id.startsWith('alloc-')
   if (mayBeOneHost && (await readOtherAddress(client, host.id))?.id === second.id)
     throw new TwoAddressesError(message, [host.id, second.id])
-  throw new RefusedError(409, message)
+  const looksDualStack =
+    mayBeOneHost &&
+    second.id.startsWith('alloc-') &&
+    host.vrf === second.vrf &&
+    familyOf(host.ip) !== familyOf(second.ip)
+  const difference = looksDualStack
+    ? differenceOf(await readAllocation(client, host.id), await readAllocation(client, second.id))
+    : null
+  const reason = difference ? `\nThey are not one dual-stack host, because ${difference}.` : ''
+  throw new RefusedError(409, message + reason)
+}
+
+/** What keeps two addresses with one short name from being one host; null if their fields do not show it. */
+function differenceOf(one: Api.Allocation, other: Api.Allocation): string | null {
+  const fullNameOf = (row: Api.Allocation): string => normalized(row.fqdn ?? row.hostname ?? '')
+  for (const [what, first, second] of [
+    ['full names', fullNameOf(one), fullNameOf(other)],
+    ['owners', one.assigned_to, other.assigned_to],
+    ['MAC addresses', one.mac_address, other.mac_address],
+  ])
+    if (first && second && first !== second)
+      return `their ${what} differ: ${formatCell(first)} and ${formatCell(second)}`
+  return null
 }
 
 /** The same host's address of the other family. An older server knows of none. @throws RefusedError */

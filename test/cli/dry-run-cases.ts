@@ -36,6 +36,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'dhcp set': ['net-1 --range 10.1.0.200-220', '--all --lease-time 2h'],
   downgrade: ['--data-dir DIR/held --to 1.2.0'],
   vacuum: ['--data-dir DIR/held'],
+  release: ['10.1.0.5', '10.1.0.5 db-1'],
   'grant delete': ['grant-1'],
   import: ['--undo IMPORT', '--free IMPORT'],
   'network add': [

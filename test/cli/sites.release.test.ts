@@ -146,6 +146,36 @@ t.test('who, edit and release take the host', async t => {
   await run(t, [['edit gw-1 --both -d router', 'has no address of the other family']])
 })
 
+t.test('several hosts are released in one change, after a preview', async t => {
+  await run(t, [
+    ['allocate --ip 10.1.0.50 -H till'],
+    ['release till nobody', 'host name nobody', 1],
+    ['release till web-1', '--both takes both', 1],
+    ['release till web-1 --revision 1', 'only one host', 2],
+    ['release --holder vm --dry-run', 'cannot be used', 2],
+    [`release${' till'.repeat(401)}`, 'at most 400', 2],
+    ['release till --dry-run', /10.1.0.50 \(till\)\nNothing was changed/],
+  ])
+  const line = 'release till web-1 10.1.0.50 --both'
+  const count = async () => [...(await addressesOf('till')), ...(await addressesOf('web-1'))].length
+  t.match(await answered(line, 'Go on?', 'no'), /would release.*till.*::1 \(web-1/s)
+  t.equal(await count(), 3)
+  for (const release of [() => answered(line, 'Go on?', 'yes'), () => run(t, [[line]])]) {
+    await release()
+    t.equal(await count(), 0)
+    await undoLast(t)
+    t.equal(await count(), 3)
+  }
+})
+
+t.test('a refusal says why two addresses are not one host', async t => {
+  await run(t, [
+    ['network add fd00:7::/64'],
+    ['allocate -n fd00:7::/64 -H till'],
+    ['release till --both', /full names differ: till\.\S+ and till\./, 1],
+  ])
+})
+
 t.test('a grant offers the rest of the site, and a refusal mentions grants', async t => {
   const grant = (user: string) => `grant add 10.1.0.0/16 --user ${user} --level manage`
   const tokens: string[] = []
@@ -166,6 +196,8 @@ t.test('a grant offers the rest of the site, and a refusal mentions grants', asy
     ['network add 10.1.7.0/24 --vlan berlin/10', note, 1],
     ['allocate -n 2001:db8:1:10::/64', note, 1],
     ['allocate -n 2001:db8:7::/64', note, 1],
+    ['move web-1 10.1.0.60 --both', 'other family that you may see'],
+    ['edit gw-1 --both -d gateway', 'other family that you may see'],
   ]
   await run(t, steps, ann)
   await run(

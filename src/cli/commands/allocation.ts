@@ -1,28 +1,17 @@
-// ipam release and list, and how commands describe an allocation.
+// ipam list, and how commands describe an allocation.
 
 import { Command, Option } from 'commander'
 import { type Api, type ApiRequest, type Client, UnreachableError } from '../../client/index.js'
 import { nullIfUnsupported } from '../api.js'
-import { type BothOptions, takeOneOrBoth, withBothOption } from '../both-families.js'
-import {
-  type Context,
-  contextOf,
-  type ProcessIo,
-  withClientOptions,
-  withListOptions,
-} from '../context.js'
+import { contextOf, type ProcessIo, withListOptions } from '../context.js'
 import { UsageError } from '../errors.js'
-import { isHostName, readAllocation } from '../host-names.js'
 import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../label-options.js'
-import { named } from '../named-argument.js'
-import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../names.js'
+import { readNetwork, resolveNetworkId } from '../names.js'
 import { type NetworkColumns, readNetworkColumns, readNetworks } from '../network-columns.js'
-import { type Column, formatCell, show, showList } from '../output.js'
-import { nonEmpty, wholeNumber } from '../parse.js'
-import { applyNamedSteps } from '../refused-step.js'
+import { type Column, showList } from '../output.js'
+import { nonEmpty } from '../parse.js'
 import { localTime } from '../times.js'
 import type { ExpiryOptions } from './details.js'
-import { type HolderOptions, letGo } from './holder.js'
 
 const PATH = '/api/v1/allocations'
 
@@ -79,79 +68,6 @@ export async function warnOfDuplicateMac(
     params: { id },
   })
   if (others.length > 0) stderr(`warning: ${mac} is also the MAC of ${others.join(', ')}\n`)
-}
-
-export function releaseCommand(io: ProcessIo): Command {
-  const command = withClientOptions(new Command('release'))
-    .addArgument(
-      named('[id-or-ip]', 'allocations', 'such as web-1, alloc-7, 10.0.0.5 or 10.0.0.8/30'),
-    )
-    .option('-n, --network <id>', 'network to look up the address in: its id or its CIDR')
-    .option('--vrf <name>', 'VRF to look up the address in')
-    .option('--revision <n>', 'only if the allocation is still at this revision', wholeNumber)
-    .addOption(
-      new Option('--holder <name>', "release this holder's allocations").conflicts('revision'),
-    )
-    .option('--pool <name>', 'with --holder: only in this pool')
-    .addOption(
-      new Option(
-        '--force',
-        'do not hold the address for its DHCP client; use only if that client is gone',
-      ).conflicts('holder'),
-    )
-  withBothOption(command, 'apply to both addresses of a dual-stack host')
-  type Options = Scope &
-    HolderOptions &
-    BothOptions & { revision?: number; pool?: string; force?: true }
-  return command.action(async (name: string | undefined, options: Options) => {
-    const { client, output } = contextOf(command, io)
-    const { holder, pool, revision, force } = options
-    if (options.both && (holder ?? revision) !== undefined)
-      throw new UsageError('--both cannot be used with --holder or --revision')
-    if (holder !== undefined) return letGo({ client, output }, { ...options, holder, ip: name })
-    if (name === undefined)
-      throw new UsageError("missing required argument 'id-or-ip'\n(--holder will do too)")
-    if (pool !== undefined) throw new UsageError('--pool needs --holder')
-    const choice = revision === undefined ? options : { both: false }
-    const taken = await takeOneOrBoth({ client, output, io }, choice, 'Release', () =>
-      resolveAllocationId(client, name, options),
-    )
-    if ('addresses' in taken) return releaseTogether({ client, output }, taken.addresses, force)
-    const { id } = taken
-    const subject = await subjectOf(client, { name, id })
-    await client.call({
-      method: 'POST',
-      path: `${PATH}/{id}/release`,
-      params: { id },
-      ifMatch: revision?.toString(),
-      ...(force && { body: { force } }),
-    })
-    await show(output, { released: id }, () => `${subject} released.`)
-  })
-}
-
-async function releaseTogether(
-  { client, output }: Pick<Context, 'client' | 'output'>,
-  addresses: readonly Api.Allocation[],
-  force: true | undefined,
-): Promise<void> {
-  await applyNamedSteps(
-    client,
-    addresses.map(({ id, ip, revision }) => [ip, { release: { id, revision, force } }]),
-  )
-  const lineOf = (row: Api.Allocation): string =>
-    `${addressesOf(row)}${row.hostname ? ` (${formatCell(row.hostname)})` : ''} released.`
-  const answer = addresses.map(({ id }) => ({ released: id }))
-  await show(output, answer, () => addresses.map(lineOf).join('\n'))
-}
-
-/** Whoever gave a host name is told which address it stood for. */
-async function subjectOf(
-  client: Client,
-  { name, id }: { readonly name: string; readonly id: string },
-): Promise<string> {
-  if (name === id || !isHostName(name)) return name
-  return `${addressesOf(await readAllocation(client, id))} (${name})`
 }
 
 type ListOptions = LabelFilter & {

@@ -102,7 +102,7 @@ async function planMoves(
   [target, otherTarget]: readonly [Target, Target?],
   options: Options,
 ): Promise<Move[]> {
-  const { client, io } = asking
+  const { client } = asking
   const { vrf } = options
   const takesBoth = otherTarget !== undefined || options.both
   const counterpartFor = counterpartFinder(client, target)
@@ -117,7 +117,7 @@ async function planMoves(
     }
     const resolve = () => resolveAllocationId(client, name, { vrf }, 'changed')
     const addresses = await addressesOfHost(client, resolve)
-    warnIfAlone(io, addresses)
+    await warnIfAlone(asking, addresses)
     for (const host of addresses) {
       const isOfTarget = familyOf(host.ip) === target.family
       const to = isOfTarget ? target : (otherTarget ?? requireTarget(await counterpartFor(host)))

@@ -40,7 +40,9 @@ export async function changeMany(
   ids: readonly string[],
   { set, addTags, removeTags }: BulkEdit,
 ): Promise<void> {
-  const rows = await readAll(kind, ids)
+  const rows = await readAll<Row>(ids, id =>
+    call({ method: 'GET', path: endpointOf(kind, id).path, params: { id } }),
+  )
   const edits = rows
     .map(row => ({ row, set: changesOf(row, { set, addTags, removeTags }) }))
     .filter(change => Object.keys(change.set).length > 0)
@@ -73,6 +75,17 @@ function changesOf(row: Row, { set, addTags, removeTags }: BulkEdit): Values {
   return { ...Object.fromEntries(changed), ...(haveTagsChanged && { tags }) }
 }
 
+/** The other addresses of the selected dual-stack hosts, except those that are selected too. */
+export async function readOtherAddresses(
+  ids: readonly string[],
+  signal: AbortSignal,
+): Promise<Api.Allocation[]> {
+  const path = '/api/v1/allocations/{id}/other-family'
+  const others = await readAll(ids, id => call({ method: 'GET', path, params: { id } }, { signal }))
+  const selected = new Set(ids)
+  return others.flat().filter(({ id }) => !selected.has(id))
+}
+
 export async function releaseMany(ids: readonly string[]): Promise<void> {
   const steps = ids.map(id => ({ release: { id } }))
   await runInTransactions(steps, ({ length: n }) =>
@@ -103,13 +116,16 @@ async function runInTransactions(
 }
 
 /** Returns the rows in the order of `ids`. */
-async function readAll(kind: Kind, ids: readonly string[]): Promise<readonly Row[]> {
-  const rows: Row[] = []
+async function readAll<Answer>(
+  ids: readonly string[],
+  read: (id: string) => Promise<Answer>,
+): Promise<readonly Answer[]> {
+  const rows: Answer[] = []
   let next = 0
   const worker = async (): Promise<void> => {
     for (let index = next++; index < ids.length; index = next++) {
       const id = ids[index] as string
-      rows[index] = await call({ method: 'GET', path: endpointOf(kind, id).path, params: { id } })
+      rows[index] = await read(id)
     }
   }
   await Promise.all(Array.from({ length: CONCURRENCY }, worker))

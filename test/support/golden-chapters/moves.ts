@@ -48,7 +48,7 @@ export function natUndo(script: GoldenScript): void {
 
 /** Since command version 19, the first move changes the host's site, and the others warn that it stays. */
 export function movedSites(script: GoldenScript, version: number): void {
-  const add = (index: number, tags: readonly string[]): number =>
+  const add = (index: number, tags: string[]): number =>
     script.runAndGetId(network(`2001:db8:5e${version}:${index}::/64`, { tags }))
   const leeds = add(1, ['site=leeds'])
   let id = script.runAndGetId({ ...allocate(leeds), tags: ['site=Leeds', 'till'] })
