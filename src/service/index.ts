@@ -121,7 +121,7 @@ export {
 } from './dhcp-serving.js'
 export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-list.js'
 export { scanExportEntries } from './exports/entries.js'
-export { hasLabelEverExisted, hasTagEverExisted } from './exports/former-tags.js'
+export { labelHistoryOf, type NameHistory, tagHistoryOf } from './exports/former-tags.js'
 export { networksOverlapping } from './exports/narrowing.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
 export { factNames } from './fact-names.js'
@@ -266,6 +266,9 @@ export {
   SiteTotals,
   type SiteVlan,
 } from './sites/overview.js'
+export { type PlannedRename, planSiteRename } from './sites/rename.js'
+export { planSiteRenameUndo, siteRenameAt } from './sites/rename-history.js'
+export { type RenameSummary, readRenameSummary, summaryOfPlan } from './sites/rename-summary.js'
 export { sortInSlices } from './sort-in-slices.js'
 export { dependsOnProvider } from './stored-password.js'
 export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'

@@ -9,6 +9,7 @@ import type { MemberRefusal } from './members/checks.js'
 import type { JoinRefusal } from './members/joining.js'
 import type { SightingRefusal } from './sightings/actions.js'
 import type { SignInRefusal } from './sign-in.js'
+import type { SiteRefusal } from './sites/rename.js'
 import type { UndoRefusal } from './undo/undo.js'
 
 /** The ledger refused a command, or would refuse this caller. */
@@ -31,6 +32,7 @@ export type ServiceRefusal =
   | MemberRefusal
   | SightingRefusal
   | SignInRefusal
+  | SiteRefusal
   | WatchRefusal
   | WorkloadRefusal
 

@@ -120,6 +120,13 @@ const native: Classes = {
   listNetworks: list('networks'),
   networkTree: list('networks/tree'),
   listOutsideNetworks: list('networks/outside'),
+  listSites: list('sites'),
+  readSite: view('sites/{side}-site'),
+  renameSite: manage(
+    'POST sites/{side}-old-{n}/rename',
+    { name: '{side}-new-{n}' },
+    ask('POST networks', { cidr: '10.{k}.{n}.0/25', site: '{side}-old-{n}' }),
+  ),
   listNetworkLabels: list('networks/labels'),
   networkForecast: view('networks/forecast?ids=net-{network}'),
   readNetwork: view('networks/net-{network}'),

@@ -121,6 +121,12 @@ export const topics: readonly Topic[] = [
     words: {
       'subnet-exists':
         'Here, a subnet is a network with the additional fields of the `/api` endpoints.',
+      'site-exists': 'A site cannot be renamed to the name of another site.',
+      'site-too-large':
+        'Too many objects have the label to [rename the site](../use/sites.md#rename-a-site) in one change.',
+      'site-defined-twice':
+        'Several spellings of the site have a tag definition. Delete all but one.',
+      'site-changing': 'Objects kept joining the site while it was being renamed. Try again.',
       'network-ambiguous': 'Several VRFs have a network with this CIDR. Add `?vrf=NAME`.',
     },
   },

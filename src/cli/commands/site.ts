@@ -2,6 +2,7 @@
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
+import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { named } from '../named-argument.js'
@@ -40,7 +41,7 @@ const vlanColumns: readonly Column<Api.SiteVlan>[] = [
 
 export function siteCommand(io: ProcessIo): Command {
   const group = new Command('site')
-  for (const make of [listCommand, showCommand]) group.addCommand(make(io))
+  for (const make of [listCommand, showCommand, renameCommand]) group.addCommand(make(io))
   return group
 }
 
@@ -68,6 +69,50 @@ function showCommand(io: ProcessIo): Command {
     const text = await siteText(site, output)
     await show(output, site, () => text)
   })
+}
+
+function renameCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(withClientOptions(new Command('rename')))
+    .description('rename a site on everything that has its label')
+    .addArgument(named('<site>', 'sites', 'name or slug of the site').argParser(nonEmpty))
+    .addArgument(named('<new-name>', null, 'new name of the site'))
+  return command.action(async (old: string, name: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const send = (query: { dry_run?: true }) =>
+      client
+        .call({
+          method: 'POST',
+          path: `${PATH}/{name}/rename`,
+          params: { name: old },
+          query,
+          body: { name },
+        })
+        .catch(explainOldServer)
+    const preview = async () => {
+      const answer = await send({ dry_run: true })
+      return { answer, lines: [`This would rename ${renameText(answer)}.`, ...answer.notes] }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await show(output, await send({}), done =>
+      [`Renamed ${renameText(done)}.`, ...done.notes, `To undo: ipam undo ${done.revision}`]
+        .map(formatCell)
+        .join('\n'),
+    )
+  })
+}
+
+function renameText({ from, to, changed }: Api.SiteRenamed): string {
+  const counts = Object.entries({
+    network: changed.networks,
+    allocation: changed.allocations,
+    range: changed.ranges,
+    reservation: changed.reservations,
+    number: changed.numbers,
+    'number pool': changed.number_pools,
+    VRF: changed.vrfs,
+    'tag definition': changed.tags,
+  }).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)))
+  return `site ${from.name} to ${to.name} (${counts.join(', ')})`
 }
 
 async function siteText(site: Api.Site, output: Output): Promise<string> {

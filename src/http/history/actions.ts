@@ -252,6 +252,11 @@ export const actionNames: { readonly [Action in ChangeAction]: ActionNames } = {
   'tag.created': { office: 'CREATE' },
   'tag.updated': { office: 'UPDATE' },
   'tag.deleted': { office: 'DELETE' },
+  'site.renamed': {
+    office: 'UPDATE',
+    event: 'site_renamed',
+    details: (image, { before }) => `Renamed site ${before?.name} to ${image.name}`,
+  },
   'custom-field.created': { office: 'CREATE' },
   'custom-field.updated': { office: 'UPDATE' },
   'custom-field.deleted': { office: 'DELETE' },

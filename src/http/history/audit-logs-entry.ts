@@ -65,7 +65,7 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
     Type.Boolean({
       description: 'Whether POST /api/v1/changes/{revision}/undo may revert it.',
     }),
-    mayBeUndone,
+    change => change.action === 'site.renamed' || mayBeUndone(change),
   ],
 })
 

@@ -2,7 +2,7 @@
 import { asReason, roughDuration } from '../../lib/index.js'
 import type { ServiceRefusal } from '../../service/index.js'
 import { tokenError } from '../access/token-errors.js'
-import { ApiError, invalidValueError } from '../answer/api-error.js'
+import { ApiError, invalidValueError, quoted } from '../answer/api-error.js'
 
 export type ServiceErrors<Refusal extends ServiceRefusal = ServiceRefusal> = {
   readonly [Code in Refusal['code']]: (refusal: Extract<Refusal, { code: Code }>) => ApiError
@@ -90,6 +90,24 @@ const serviceErrors: ServiceErrors = {
     ),
   'change-not-found': ({ revision }) =>
     new ApiError(404, 'change-not-found', `No change was found at ${revision}.`),
+  'site-exists': ({ name }) =>
+    new ApiError(409, 'site-exists', `A site named ${quoted(name)} already exists.`, { name }),
+  'site-too-large': ({ max }) =>
+    new ApiError(
+      409,
+      'site-too-large',
+      `More than ${max} objects have this site's label, which is too many for one change. Remove the label from addresses and subnets that inherit it anyway, then try again.`,
+      { max },
+    ),
+  'site-defined-twice': ({ tags }) =>
+    new ApiError(
+      409,
+      'site-defined-twice',
+      `The site has several tag definitions (${tags}). Delete all but one, then try again.`,
+      { tags },
+    ),
+  'site-changing': () =>
+    new ApiError(409, 'site-changing', 'The site kept changing, so it was not renamed. Try again.'),
   'partly-pruned': ({ revision, oldestRevision }) =>
     new ApiError(
       410,

@@ -248,6 +248,8 @@ export type ChangeAction =
   | 'tag.created'
   | 'tag.updated'
   | 'tag.deleted'
+  /** A site has no row, so this is an event of the cluster. It follows the changes of the relabelled objects. */
+  | 'site.renamed'
   | 'custom-field.created'
   | 'custom-field.updated'
   | 'custom-field.deleted'

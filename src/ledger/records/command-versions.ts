@@ -159,5 +159,8 @@ export const UNDO_DEPENDENTS_VERSION = 19
 /** From this version, a node can report more than 256 DHCP relays. */
 export const MANY_RELAYS_VERSION = 19
 
+/** From this version, a site can be renamed. */
+export const SITE_RENAME_VERSION = 19
+
 /** From this version, previews and applied imports are counted separately, so that a preview evicts no undo. */
 export const PREVIEW_LIMIT_VERSION = 19

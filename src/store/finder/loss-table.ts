@@ -34,7 +34,8 @@ export const lostTagKey = (tag: string): string => `\n${tag.normalize('NFC')}`
 export const lostLabelKey = (key: LabelKey, form: string): string => `\n=${key}=${form}`
 
 /** What changes its place may leave a member's part of the plan, which for them is a loss too. */
-function lostTagKeysOf({ entity, before, after }: Change): string[] {
+function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
+  if (action === 'site.renamed') return [lostLabelKey('site', labelForm(String(before?.site)))]
   if (entity !== 'allocation' && entity !== 'network' && entity !== 'range') return []
   const had = tagsIn(before)
   if (had.length === 0) return []

@@ -12,6 +12,8 @@ export const CONSOLE_PAGES = [
   'networks/net-22',
   'networks/net-1',
   'addresses',
+  'sites',
+  'sites/site000',
   'vlans',
   'overview',
   'pools',

@@ -94,6 +94,7 @@ const ADMIN_PAGES = [
   '/ipam/statistics/dashboard',
 ]
 const NEW_PAGES = [
+  'sites/site000',
   'vlans?limit=100',
   'vlans?site=site000',
   'networks?q=site000&limit=20',
@@ -121,6 +122,7 @@ const SHARED_LISTS = [
   'export?format=list&entries=network&role=voice',
   'allocations?role=servers',
 ]
+const NEW_LISTS = ['sites']
 const ADMIN_LISTS = [
   'grants',
   'teams',
@@ -142,6 +144,10 @@ function reads(user: User, paths: readonly string[]): Operation[] {
   }))
 }
 
+function asNew(operation: Operation): Operation {
+  return { ...operation, isNew: true }
+}
+
 function allocation(filter: object): Operation {
   const name = `admin allocates in ${JSON.stringify(filter)}`
   return { name, user: 'admin', path: '/api/v1/allocations', body: { network_filter: filter } }
@@ -150,10 +156,10 @@ function allocation(filter: object): Operation {
 export const PAGES: readonly Operation[] = [
   ...reads('admin', [...SHARED_PAGES, ...ADMIN_PAGES]),
   ...reads('local', [...SHARED_PAGES, ...SHARED_LISTS]),
-  ...[...reads('admin', NEW_PAGES), ...reads('local', NEW_PAGES)].map(read => ({
-    ...read,
-    isNew: true,
-  })),
+  ...[...reads('admin', NEW_PAGES), ...reads('local', [...NEW_PAGES, ...NEW_LISTS])].map(asNew),
   ...NETWORK_FILTERS.map(allocation),
 ]
-export const LISTS: readonly Operation[] = reads('admin', [...SHARED_LISTS, ...ADMIN_LISTS])
+export const LISTS: readonly Operation[] = [
+  ...reads('admin', [...SHARED_LISTS, ...ADMIN_LISTS]),
+  ...reads('admin', NEW_LISTS).map(asNew),
+]

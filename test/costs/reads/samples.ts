@@ -125,7 +125,7 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     ...others,
     ...same(host.ip, '/api/ips /api/v1/addresses'),
     ...same(numberOf(network), '/api/subnets /api/ipam/prefixes'),
-    ...same(name, '/api/v1/teams /api/v1/number-pools'),
+    ...same(name, '/api/v1/teams /api/v1/sites /api/v1/number-pools'),
     '/api/v1/networks': network,
     '/api/v1/allocations': host.id,
     '/api/v1/ranges': range.id,

@@ -6,6 +6,7 @@ import {
   tagOperations,
   webhookEvents,
 } from '../../../src/ledger/index.js'
+import { candidatesFor } from '../../../src/service/sites/carriers.js'
 import { HOUR_MS } from '../world.js'
 import { details, tooManyIds } from './attributes.js'
 import { secret } from './cluster-generators.js'
@@ -18,6 +19,15 @@ export const officeGenerators = {
     set: { ...draw.some(tagFields(draw)), ...details(draw) },
   }),
   'tag.delete': draw => draw.target(draw.reads.rows.tags.all()),
+  'site.rename': draw => {
+    const from = draw.oneOf('a', 'b')
+    const to = draw.oneOf('a', 'b', `c${draw.integer(1, 99)}`)
+    // Now and then an object is missed, so that the others must be rolled back.
+    const relabels = [...candidatesFor(draw.reads, [`site=${from}`])]
+      .filter(({ value }) => value === from && draw.chance(0.95))
+      .map(({ kind, id }) => ({ kind, value: to, ids: [id] }))
+    return { from: [from], to, title: null, relabels }
+  },
   'custom-field.create': draw => ({
     entityType: draw.oneOf('ip', 'subnet'),
     ...definition(draw),

@@ -109,10 +109,13 @@ export class ScopeJudge {
 
   #judge({ id, terms, narrowing }: Caller, change: Change): void {
     const { action, entity, entityId, before, after } = change
+    // The event only summarizes the changes before it, each of which is judged.
+    if (action === 'site.renamed') return
     // An owner may revoke a key even in a zone that they no longer manage.
     if (action === 'zone-key.deleted' && before?.user_id === id && narrowing === null) return
     const hasNoCreator = /^(range|record|zone-key)$/.test(entity)
-    const level = LEVELS.indexOf(entity === 'network' || hasNoCreator ? 'manage' : 'allocate')
+    const needsManage = entity === 'network' || entity === 'number-pool' || hasNoCreator
+    const level = LEVELS.indexOf(needsManage ? 'manage' : 'allocate')
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
     // A split's parts are their source's. What was discovered or kept is anybody's.
@@ -134,8 +137,10 @@ export class ScopeJudge {
     this.wasByGrants = true
   }
 
-  #spotOf({ action, entity, entityId }: Change, image: Image): Spot {
+  #spotOf({ action, entity, entityId, revision }: Change, image: Image): Spot {
     if (entity === 'network') return spotOfNetwork(image)
+    const isRenamed = () => this.rows.changesOf(revision).at(-1)?.action === 'site.renamed'
+    if (entity === 'number-pool' && isRenamed()) return { pool: entityId }
     if (entity === 'number') return { pool: Number(image.pool_id) }
     if (entity === 'record' || entity === 'zone-key') return { zone: Number(image.zone_id) }
     if (!/^(allocation|range|reservation)$/.test(entity))

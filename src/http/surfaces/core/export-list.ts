@@ -7,9 +7,10 @@ import { blocksOf, type Cidr, formatCidr, type Span } from '../../../ledger/inde
 import { assert } from '../../../lib/index.js'
 import {
   ADDRESS_LIST_ENTRIES_MAX,
-  hasLabelEverExisted,
-  hasTagEverExisted,
+  labelHistoryOf,
+  type NameHistory,
   readAddressList,
+  tagHistoryOf,
   visitInSlices,
 } from '../../../service/index.js'
 import { ApiError, invalidValueError, quoted } from '../../answer/api-error.js'
@@ -102,12 +103,11 @@ async function requireKnownNames(call: Call, query: Query, signal: AbortSignal):
   const tags = requestedTags(query.tags)
   // After its parts comes the whole text, which may be one tag with a comma in it.
   const whole = tags[parts.length]
-  const isOneTag = whole !== undefined && (await hasTagEverExisted(access, whole, signal))
-  for (const tag of isOneTag ? [] : tags.slice(0, parts.length))
-    if (!(await hasTagEverExisted(access, tag, signal))) throw neverExisted('tag', tag)
+  const isOneTag = whole !== undefined && (await tagHistoryOf(access, whole, signal)) !== 'unknown'
+  for (const tag of isOneTag ? [whole] : tags.slice(0, parts.length))
+    requireKnown(await tagHistoryOf(access, tag, signal), 'tag', tag)
   for (const label of wantedLabelsOf(query, call.view.reads))
-    if (!(await hasLabelEverExisted(access, label, signal)))
-      throw neverExisted(label.key, label.value)
+    requireKnown(await labelHistoryOf(access, label, signal), label.key, label.value)
 }
 
 async function textOf({ access }: Call, spans: readonly Span[]): Promise<string> {
@@ -118,9 +118,13 @@ async function textOf({ access }: Call, spans: readonly Span[]): Promise<string>
   return text
 }
 
-function neverExisted(what: string, name: string): ApiError {
-  const message = `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.`
-  return new ApiError(404, 'tag-not-found', message)
+function requireKnown(history: NameHistory, what: string, name: string): void {
+  if (history === 'known') return
+  const message =
+    history === 'renamed'
+      ? `The ${what} ${quoted(name)} was renamed. Use the new name in this URL.`
+      : `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.`
+  throw new ApiError(404, 'tag-not-found', message)
 }
 
 function beyondScope(cidr: Cidr, isOutside: boolean): ApiError {

@@ -22,7 +22,7 @@ import { ErrorBody, vrfName } from './schemas.js'
 
 const PAIRS_MAX = 32
 /** It also names a pool and a layer-2 domain. */
-const SITE_CHARACTERS_MAX = 64
+export const SITE_CHARACTERS_MAX = 64
 
 const cidr = (description: string) => Type.String({ minLength: 1, maxLength: 64, description })
 

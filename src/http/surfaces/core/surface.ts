@@ -39,6 +39,7 @@ import { ErrorBody } from './schemas.js'
 import { searchRoutes } from './search.js'
 import { sessionRoutes } from './session.js'
 import { sightingRoutes } from './sightings.js'
+import { renameSite } from './site-rename.js'
 import { siteRoutes } from './sites.js'
 import { systemRoutes } from './system.js'
 import { teamRoutes } from './teams.js'
@@ -73,6 +74,7 @@ export const coreSurface: Surface = {
     ...networkRoutes,
     copyNetworks,
     ...siteRoutes,
+    renameSite,
     ...networkReshapeRoutes,
     ...rangeRoutes,
     ...numberRoutes,

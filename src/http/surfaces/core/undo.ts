@@ -8,6 +8,7 @@ import { noExtraFields } from '../../answer/schema-parts.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
 import { ErrorBody } from './schemas.js'
+import { undoSiteRename } from './site-rename.js'
 import { TransactionResult } from './transaction-schemas.js'
 import { presentResult } from './transactions.js'
 
@@ -35,6 +36,8 @@ const undo = defineRoute({
   },
   handle: async (call, { body }) => {
     const revision = revisionOf(call.param('revision'))
+    const renamedBack = await undoSiteRename(call, revision, body)
+    if (renamedBack !== null) return renamedBack
     const { result, headers } = await undoRevision(call.access, revision, command =>
       submit(call, command, body),
     )

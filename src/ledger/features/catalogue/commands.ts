@@ -9,15 +9,43 @@ import { definedEntities, valueLimits } from '../../core/catalogue/entities.js'
 import type { Command } from '../../core/commands.js'
 import { secretField } from '../../core/sealed.js'
 import { type AnyCommandOf, byValue, command } from '../../records/command.js'
-import { MODEL_VERSION } from '../../records/command-versions.js'
-import { count, flag, maybe, number, oneOf, optional, text, texts } from '../../records/field.js'
+import { MODEL_VERSION, SITE_RENAME_VERSION } from '../../records/command-versions.js'
+import {
+  count,
+  flag,
+  maybe,
+  number,
+  numbers,
+  oneOf,
+  optional,
+  text,
+  texts,
+} from '../../records/field.js'
+import { NameCodes, type NameOf } from '../../records/name-codes.js'
 import { fieldEntities, fieldTypes } from '../../records/names.js'
-import { changes } from '../../records/record.js'
+import { changes, listOf, record } from '../../records/record.js'
 
 export const TAGS_MAX = 10_000
 /** For all entity types together. */
 export const CUSTOM_FIELDS_MAX = 500
 export const FIELD_OPTIONS_MAX = 100
+/** All changes of a rename must fit into one log entry; see `TRANSACTION_ROWS_MAX`. */
+export const SITE_RENAME_OBJECTS_MAX = 3900
+
+const carrierKinds = new NameCodes('kind of labelled object', [
+  'network',
+  'allocation',
+  'range',
+  'reservation',
+  'number',
+  'number-pool',
+  'vrf',
+  'tag',
+])
+export type CarrierKind = NameOf<typeof carrierKinds>
+
+/** Objects that get the same site label. Only an undo uses several values, or null to remove a pool's label. */
+const Relabel = record({ kind: oneOf(carrierKinds), value: maybe(text), ids: numbers })
 
 /** With `ifRevision` set, the command is refused unless the item still has that revision. */
 const target = { id: count, ifRevision: maybe(number) }
@@ -43,6 +71,14 @@ export const catalogueCommands = {
     }),
   }).asStep(9),
   'tag.delete': command(62, 4, 'update', target).asStep(9),
+  'site.rename': command(320, SITE_RENAME_VERSION, 'update', {
+    /** All spellings of the label's old value. If the tag has a definition, its spelling is the first. */
+    from: texts,
+    to: text,
+    /** The display name for the tag's definition. */
+    title: maybe(text),
+    relabels: listOf(Relabel),
+  }),
   'custom-field.create': command(63, 4, 'update', {
     entityType: byValue(entityVersion, oneOf(definedEntities)),
     fieldName: text,

@@ -4,6 +4,7 @@ import type { Feature } from '../../core/feature.js'
 import { catalogueCommands } from './commands.js'
 import { createCustomField, deleteCustomField, updateCustomField } from './custom-fields.js'
 import { updateSettings } from './settings.js'
+import { ofSiteRename, renameSite } from './site-rename.js'
 import { createTag, deleteTag, updateTag } from './tag-catalogue.js'
 
 export const catalogue: Feature<typeof catalogueCommands> = {
@@ -12,6 +13,7 @@ export const catalogue: Feature<typeof catalogueCommands> = {
     'tag.create': [createTag],
     'tag.update': [updateTag],
     'tag.delete': [deleteTag],
+    'site.rename': [renameSite, 'manage', ofSiteRename],
     'custom-field.create': [createCustomField],
     'custom-field.update': [updateCustomField],
     'custom-field.delete': [deleteCustomField],
