@@ -4,7 +4,7 @@ export const SHEET =
   'Subnet,IP Address,Hostname,Notes\n10.7.1.0/24,10.7.1.1,db-1,Console at 10.7.1.2\n'
 
 export const SETUP: readonly string[] = [
-  'network add 10.1.0.0/24',
+  'network add 10.1.0.0/24 --site jena',
   'network add 10.2.0.0/16',
   'network add 10.2.0.0/24',
   'network add 10.2.1.0/24',
@@ -58,6 +58,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'rtrd delete': ['targets'],
   scan: ['127.0.0.1/32'],
   'seen forget': ['net-1'],
+  'site rename': ['jena gera'],
   'team delete': ['servers'],
   undo: ['REVISION'],
   'user delete': ['robot'],

@@ -38,6 +38,7 @@ const laterRoutes = [
   'updateDhcpHost',
   'deleteDhcpHost',
   'copyNetworks',
+  'renameSite',
   'createZoneKey',
   'deleteZoneKey',
 ]
@@ -77,6 +78,8 @@ async function askLaterRoutes(world: World): Promise<void> {
   await world.ask(`DELETE ${host}`)
   const pairs = [{ from: '198.19.0.0/24', to: '198.19.1.0/24' }]
   await world.ask('POST /api/v1/networks/copy', { pairs })
+  await make(`PATCH /api/v1/networks/${place.network_id}`, { site: 'jena' })
+  await world.ask('POST /api/v1/sites/jena/rename', { name: 'Gera' })
   const keys = '/api/v1/zones/keys.example/keys'
   await make('POST /api/v1/zones', { name: 'keys.example' })
   await world.ask(`POST ${keys}`, { name: 'certs', names: ['*'], types: ['TXT'] })
@@ -196,6 +199,7 @@ async function askReads(world: World, madeIds: Ids): Promise<void> {
     '/ipam/hosts/by-ip': '10.5.23.1',
     '/ipam/statistics/forecast': 'region',
     '/ipam/statistics/forecast/:resource_type': String(region),
+    '/api/v1/sites': 'berlin',
     '/docs': 'initializer.js',
   }
   const queries: Ids = {
