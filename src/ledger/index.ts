@@ -125,6 +125,10 @@ export {
   msUntilInvitationsEnd,
 } from './features/cluster/invitations.js'
 export { knownAddressOf, unknownAddressOf } from './features/cluster/unknown-address.js'
+export type { DeletionCommand } from './features/deletion/commands.js'
+export { isRestorableDeletion } from './features/deletion/deleted.js'
+export type { DeletionPreview } from './features/deletion/deletion-plan.js'
+export { isPoolOfSite } from './features/deletion/site-vlans.js'
 export * from './features/dhcp/commands.js'
 export { RELAYS_MAX, relaysMaxAt, SELECTIONS_MAX } from './features/dhcp/dhcp-wires.js'
 export * from './features/dhcp/fill.js'

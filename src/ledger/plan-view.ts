@@ -28,6 +28,8 @@ import type { Allocation, Network, NumberClaim, NumberPool } from './core/entiti
 import type { Change } from './core/history/change.js'
 import { type HostsAt, hostsAt } from './core/names/hosts-at.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
+import type { DeletionCommand } from './features/deletion/commands.js'
+import { type DeletionPreview, previewDeletion } from './features/deletion/deletion-plan.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import { firstThingIn } from './features/imports/import-copy.js'
 import type { NetworkEffects } from './features/networks/network-effects.js'
@@ -278,6 +280,15 @@ export class PlanView extends NextFreeView {
     if (isFailure(prepared)) return { refusal: prepared.refusal }
     const effects = { ...prepared.effects(), ...(prepared.impact && { impact: prepared.impact() }) }
     return context.warnings === null ? effects : { ...effects, warnings: context.warnings }
+  }
+
+  /** What the command would delete now, or why it would be refused. Writes nothing. */
+  previewDeletion(
+    command: DeletionCommand,
+    principal: Principal | null,
+    nowMs: number,
+  ): DeletionPreview | Refused {
+    return previewDeletion(this.#context(principal, 0, nowMs), command)
   }
 
   /** Whether `preview` would keep other requests waiting. */

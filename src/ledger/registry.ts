@@ -11,6 +11,7 @@ import { allocations } from './features/allocations/feature.js'
 import { catalogue } from './features/catalogue/feature.js'
 import { clock } from './features/clock/feature.js'
 import { cluster } from './features/cluster/feature.js'
+import { deletion } from './features/deletion/feature.js'
 import { dhcp } from './features/dhcp/feature.js'
 import { failures } from './features/failures/feature.js'
 import { holders } from './features/holders/feature.js'
@@ -55,6 +56,7 @@ const features = [
   holders,
   zones,
   dhcp,
+  deletion,
   sightings,
   regions,
   personal,

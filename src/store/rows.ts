@@ -186,6 +186,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#numbers.claimWithId(id)
   }
 
+  releasedNumberClaim(id: number): NumberClaim | null {
+    return this.#numbers.releasedWithId(id)
+  }
+
   insertNumberClaim(claim: NumberClaim): void {
     this.#numbers.insert(claim)
   }

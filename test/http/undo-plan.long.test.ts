@@ -166,7 +166,7 @@ const refused: readonly (readonly [upTo: readonly Command[], since: readonly Com
     [[split], [editPart], /changed-since/],
     [[createVrf, move], [allocate('10.0.0.5', 'lab')], /changed-since/],
     [[network('10.0.1.0/24'), merge], [], /10.0.1.0\/24 was merged into 10.0.0.0\/23/],
-    [[{ type: 'network.delete', ...first }], [], /10.0.0.0\/24 was deleted/],
+    [[{ type: 'network.delete', ...first }], [allocate('10.0.0.5')], /were taken.*10.0.0.5/],
   ]
 
 t.test('an undo that cannot be done says why, and changes nothing', async t => {

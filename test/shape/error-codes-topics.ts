@@ -3,6 +3,7 @@
 
 import { allocationRefusals } from '../../src/http/refusals/allocation-refusals.js'
 import { catalogueRefusals } from '../../src/http/refusals/catalogue-refusals.js'
+import { deletionRefusals } from '../../src/http/refusals/deletion-refusals.js'
 import { dhcpRefusals } from '../../src/http/refusals/dhcp-refusals.js'
 import { grantRefusals } from '../../src/http/refusals/grant-refusals.js'
 import { holderRefusals } from '../../src/http/refusals/holder-refusals.js'
@@ -168,6 +169,7 @@ export const topics: readonly Topic[] = [
         'The address to release is part of a range or block. Release the whole allocation or reservation that the error names.',
     },
   },
+  { title: 'Deleting sites and networks', refusals: deletionRefusals },
   { title: 'Ranges', refusals: rangeRefusals },
   { title: 'Reservations', refusals: reservationRefusals },
   { title: 'Pools', refusals: poolRefusals },

@@ -197,6 +197,11 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return claim?.status === 'allocated' ? claim : null
   }
 
+  releasedNumberClaim(id: number): NumberClaim | null {
+    const claim = this.tables.numberClaims.get(id)
+    return claim?.status === 'released' ? claim : null
+  }
+
   insertNumberClaim(claim: NumberClaim): void {
     if (this.tables.numberClaims.has(claim.id)) {
       throw new Error(`number claim ${claim.id} is inserted twice`)

@@ -5,6 +5,7 @@ import type { Refusal } from '../../ledger/index.js'
 import type { ErrorFields } from '../answer/api-error.js'
 import { allocationRefusals } from './allocation-refusals.js'
 import { catalogueRefusals } from './catalogue-refusals.js'
+import { deletionRefusals } from './deletion-refusals.js'
 import { dhcpRefusals } from './dhcp-refusals.js'
 import { grantRefusals } from './grant-refusals.js'
 import { holderRefusals } from './holder-refusals.js'
@@ -78,6 +79,7 @@ export const refusals: RefusalTable = {
   ...rangeRefusals,
   ...holderRefusals,
   ...zoneRefusals,
+  ...deletionRefusals,
   ...dhcpRefusals,
   ...allocationRefusals,
   ...reservationRefusals,

@@ -4,6 +4,7 @@
 import type { MoveRefusal } from '../features/allocations/moving.js'
 import type { CatalogueRefusal } from '../features/catalogue/outcomes.js'
 import type { InvitationRefusal } from '../features/cluster/invitations.js'
+import type { DeletionRefusal } from '../features/deletion/commands.js'
 import type { DhcpRefusal } from '../features/dhcp/commands.js'
 import type { IdentityRefusal, IdentityResult } from '../features/identity/outcomes.js'
 import type { ImportRefusal } from '../features/imports/outcomes.js'
@@ -38,6 +39,7 @@ export type Refusal =
   | RegionRefusal
   | PersonalRefusal
   | ImportRefusal
+  | DeletionRefusal
   | MoveRefusal
   | ReshapeRefusal
   | RangeRefusal

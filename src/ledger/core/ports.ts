@@ -171,6 +171,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   numberClaim(poolId: number, value: number): NumberClaim | null
   /** The live claim of that id, even of a deleted pool. */
   numberClaimWithId(id: number): NumberClaim | null
+  /** The released claim of that id; null once it is pruned. */
+  releasedNumberClaim(id: number): NumberClaim | null
   insertNumberClaim(claim: NumberClaim): void
   /** Replaces the row of that id. A released claim is kept, but no longer counts as live. */
   updateNumberClaim(claim: NumberClaim): void

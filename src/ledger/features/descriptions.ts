@@ -5,6 +5,7 @@ import type { allocationCommands } from './allocations/commands.js'
 import type { catalogueCommands } from './catalogue/commands.js'
 import type { clockCommands } from './clock/commands.js'
 import type { memberCommands } from './cluster/commands.js'
+import type { deletionCommands } from './deletion/commands.js'
 import type { dhcpCommands } from './dhcp/commands.js'
 import type { failureCommands } from './failures/commands.js'
 import type { holderCommands } from './holders/commands.js'
@@ -31,6 +32,7 @@ export type Descriptions = typeof alertCommands &
   typeof catalogueCommands &
   typeof clockCommands &
   typeof memberCommands &
+  typeof deletionCommands &
   typeof dhcpCommands &
   typeof failureCommands &
   typeof holderCommands &

@@ -156,6 +156,9 @@ export const REFERENCE_VERSION = 19
 /** From this version, a network that the undo of an import cannot delete keeps its parent, VLAN, ranges and DHCP scope. */
 export const UNDO_DEPENDENTS_VERSION = 19
 
+/** From this version, a site or a network can be deleted with its contents, and deleting a network can be undone. */
+export const DELETION_VERSION = 19
+
 /** From this version, a node can report more than 256 DHCP relays. */
 export const MANY_RELAYS_VERSION = 19
 

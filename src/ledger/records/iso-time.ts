@@ -34,6 +34,18 @@ export function isoTimeOrNull(timeMs: number | null): string | null {
   return timeMs === null ? null : isoTime(timeMs)
 }
 
+/** The inverse of `isoTime`, for text that it produced. */
+export function parseIsoTime(text: string): number {
+  const digits = (from: number, to: number): number => Number(text.slice(from, to))
+  const month = digits(5, 7)
+  const year = digits(0, 4) - (month <= 2 ? 1 : 0)
+  const leapDays = Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400)
+  const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + digits(8, 10) - 1
+  const day = 365 * year + leapDays + dayOfYear - DAYS_BEFORE_1970
+  const seconds = (digits(11, 13) * 60 + digits(14, 16)) * 60 + digits(17, 19)
+  return day * DAY_MS + seconds * 1000 + digits(20, 23)
+}
+
 function isoDay(daySince1970: number): string {
   const day = daySince1970 + DAYS_BEFORE_1970
   // An era is 400 years, after which the calendar repeats.

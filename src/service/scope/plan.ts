@@ -125,6 +125,7 @@ export function scopedPlan(sight: Sight): PlanReads {
     isKnownMac: closed(sight),
     hostsAt: closed(sight),
     takenOver: closed(sight),
+    previewDeletion: closed(sight),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(sight),
     preview: closed(sight),

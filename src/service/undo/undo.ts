@@ -1,14 +1,17 @@
 // Undoes everything that one request did, all or nothing, by one transaction planned from its history.
+// The ledger restores deleted networks by itself.
 
 import {
   type Change,
+  type Command,
+  DELETION_VERSION,
   imageOf,
+  isRestorableDeletion,
   isSignedInAdmin,
   NAT_UNDO_VERSION,
   PROMISE_VERSION,
   permissionOfStep,
   Reservation,
-  type TransactionCommand,
   type TransactionStep,
   TTL_RIGHTS_VERSION,
 } from '../../ledger/index.js'
@@ -48,18 +51,24 @@ export type UndoRefusal =
   | { readonly code: 'not-undoable'; readonly why: Why }
 
 /**
- * @param submit submits the transaction with the request's idempotency key, and throws Refused if it is refused
+ * @param submit submits the command with the request's idempotency key, and throws Refused if it is refused
  * @throws ServiceRefused, Refused, GatewayError
  */
 export async function undoRevision<Answer>(
   access: Access,
   revision: number,
-  submit: (command: TransactionCommand) => Promise<Answer>,
+  submit: (command: Command<'transaction' | 'deletion.undo'>) => Promise<Answer>,
 ): Promise<Answer> {
   await access.read()
   // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
   const { store } = access.service.internal
   const { rest: changes, steps: natSteps } = changesOf(access, store, revision)
+  const checksRole = !access.isOpen && !access.rights?.isConfined
+  const canRestore = (store.reads.cluster()?.commandVersion ?? 1) >= DELETION_VERSION
+  if (canRestore && isRestorableDeletion(changes)) {
+    if (checksRole) await access.require('update')
+    return submit({ type: 'deletion.undo', revision })
+  }
   const steps = [...stepsFor(access, store, changes), ...natSteps]
   // Also where anybody may undo, only an admin changes grants.
   const principal = access.caller && { ...access.caller.principal, permission: 'read' as const }
@@ -69,7 +78,7 @@ export async function undoRevision<Answer>(
   )
     throw new Refused({ code: 'carry-not-permitted', what: 'grants' })
   // Refuses early what the ledger would refuse. Only the ledger knows what a grant allows.
-  if (!access.isOpen && !access.rights?.isConfined)
+  if (checksRole)
     for (const permission of new Set(steps.map(permissionOfStep))) await access.require(permission)
   try {
     return await submit({ type: 'transaction', steps })

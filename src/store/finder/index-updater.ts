@@ -72,6 +72,7 @@ export class IndexUpdater {
   readonly #vacuum: IndexVacuum
   readonly #deletedNetworks: {
     readonly add: (id: number) => void
+    readonly remove: (id: number) => void
     readonly list: () => readonly number[]
   }
   #progress: Progress | null
@@ -89,9 +90,11 @@ export class IndexUpdater {
     this.#progressRow = new ProgressRow(db)
     this.#progress = this.#progressRow.read()
     const add = db.prepare<[number]>('INSERT OR IGNORE INTO gone VALUES (?)')
+    const remove = db.prepare<[number]>('DELETE FROM gone WHERE network_id = ?')
     const list = db.prepare<[], number>('SELECT network_id FROM gone').pluck()
     this.#deletedNetworks = {
       add: id => add.run(id),
+      remove: id => remove.run(id),
       list: () => list.all() as unknown as number[],
     }
   }
@@ -241,7 +244,16 @@ export class IndexUpdater {
     return { ...progress, historyPosition }
   }
 
-  #refresh({ allocations, reservations, networks, deleted, regionKeys }: TouchedEntities): void {
+  #refresh({ allocations, reservations, networks, existence, regionKeys }: TouchedEntities): void {
+    for (const [id, exists] of existence) {
+      if (!exists) {
+        this.#deletedNetworks.add(id)
+        continue
+      }
+      // An undo creates a deleted network again, and its holds return without a change of their own.
+      this.#deletedNetworks.remove(id)
+      for (const holdId of this.#rows.holdIds(id)) allocations.add(holdId)
+    }
     const reserved = [...reservations].map(id => this.#rows.reservation(id))
     this.#replace(
       KIND_RESERVATION,
@@ -253,7 +265,6 @@ export class IndexUpdater {
     this.#replace(KIND_ALLOCATION, [...allocations], claims)
     const gateways = this.#gatewaysOf([...networks].map(id => this.#rows.network(id)))
     this.#addresses.replace(KIND_GATEWAY, [...networks], gateways)
-    for (const id of deleted) this.#deletedNetworks.add(id)
     // Several networks may have had the same CIDR in turn. Set its bit if any of them is a region now.
     const regions = new Map([...regionKeys.values()].map(key => [key, false]))
     const currentNetworks = [...regionKeys.keys()].map(id => this.#rows.network(id))
@@ -332,7 +343,8 @@ class TouchedEntities {
   readonly allocations = new Set<number>()
   readonly reservations = new Set<number>()
   readonly networks = new Set<number>()
-  readonly deleted = new Set<number>()
+  /** For each network that was created or deleted: whether it exists afterwards. */
+  readonly existence = new Map<number, boolean>()
   /** `RegionBits` keys by network id, for networks whose CIDR could be a region. */
   readonly regionKeys = new Map<number, number>()
 
@@ -347,7 +359,8 @@ class TouchedEntities {
       if (key !== null) this.regionKeys.set(entityId, key)
     }
     if (entity === 'reservation') this.reservations.add(entityId)
-    if (action === 'network.deleted') this.deleted.add(entityId)
+    if (action === 'network.created') this.existence.set(entityId, true)
+    if (action === 'network.deleted') this.existence.set(entityId, false)
     if (entity !== 'allocation') return
     this.allocations.add(entityId)
     // An allocation that ended or moved may have covered its old network's gateway.

@@ -29,6 +29,7 @@ export class OccupantRows {
   readonly #claim: Statement<[number], string>
   readonly #claims: Statement<Page, string>
   readonly #claimsWithIds: Statement<[string], string>
+  readonly #holdIds: Statement<[number], number>
   readonly #network: PreparedSelect<[number], Network>
   readonly #networks: PreparedSelect<Page, Network>
   readonly #coveringClaimCount: Statement<[number, Uint8Array, Uint8Array], number>
@@ -48,6 +49,9 @@ export class OccupantRows {
     this.#claims = prepare(`${claims} AND id > ? ORDER BY id LIMIT ?`)
     this.#claimsWithIds = prepare(
       `${claims} AND id IN (SELECT value FROM json_each(?)) ORDER BY id`,
+    )
+    this.#holdIds = prepare(
+      'SELECT id FROM claims INDEXED BY claims_by_address WHERE network_id = ? AND held_until_ms IS NOT NULL',
     )
     this.#network = networks.select(`${inDefault} AND id = ?`)
     this.#networks = networks.select(`${inDefault} AND id > ? ORDER BY id LIMIT ?`)
@@ -93,6 +97,10 @@ export class OccupantRows {
     const reservation = this.#reservations.reservation(id)
     if (reservation?.status !== 'active') return null
     return reservationOccupant(reservation)
+  }
+
+  holdIds(networkId: number): number[] {
+    return this.#holdIds.all(networkId)
   }
 
   /** Active reservations only. */

@@ -40,6 +40,8 @@ export type NumberRaw = [
   ...details: DetailsRaw,
 ]
 
+type PastNumberRaw = [releasedMs: number, ...NumberRaw]
+
 /** Decodes a row of `number_claims`. */
 export function numberClaimFromRaw(raw: NumberRaw): NumberClaim {
   const [
@@ -79,6 +81,8 @@ export class NumberRows {
   readonly #insertPast: Statement
   readonly #updateLive: Statement
   readonly #deleteLive: Statement<[number]>
+  readonly #deletePast: Statement<[number]>
+  readonly #selectPast: Statement<[number], PastNumberRaw>
   readonly #selectLive: Statement<[number, number], NumberRaw>
   readonly #selectById: Statement<[number], NumberRaw>
   readonly #selectLiveInPool: Statement<[number, number], NumberRaw>
@@ -97,6 +101,12 @@ export class NumberRows {
         .join(', ')} WHERE id = ?`,
     )
     this.#deleteLive = db.prepare('DELETE FROM number_claims WHERE id = ?')
+    this.#deletePast = db.prepare('DELETE FROM past_numbers WHERE id = ?')
+    this.#selectPast = db
+      .prepare<[number], PastNumberRaw>(
+        `SELECT released_ms, ${NUMBER_COLUMNS} FROM past_numbers WHERE id = ?`,
+      )
+      .raw() as Statement<[number], PastNumberRaw>
     const select = <P extends unknown[]>(clauses: string) =>
       db
         .prepare<P, NumberRaw>(`SELECT ${NUMBER_COLUMNS} FROM number_claims ${clauses}`)
@@ -118,6 +128,13 @@ export class NumberRows {
     return raw === undefined ? null : numberClaimFromRaw(raw)
   }
 
+  releasedWithId(id: number): NumberClaim | null {
+    const row = this.#selectPast.get(id)
+    if (row === undefined) return null
+    const [releasedMs, ...raw] = row
+    return { ...numberClaimFromRaw(raw), status: 'released', releasedMs }
+  }
+
   claims(poolId: number, limit: number): NumberClaim[] {
     return this.#selectLiveInPool.all(poolId, limit).map(numberClaimFromRaw)
   }
@@ -128,12 +145,17 @@ export class NumberRows {
     else this.#insertPast.run(...numberToRaw(claim), releasedMs)
   }
 
-  /** @throws if no live row has this id; released numbers are immutable */
+  /** @throws if no row has this id, or if a released number would change without becoming live again */
   update(claim: NumberClaim): void {
     const { id, releasedMs } = claim
     const [, ...values] = numberToRaw(claim)
     const changed =
       releasedMs === null ? this.#updateLive.run(...values, id) : this.#deleteLive.run(id)
+    const isRestored = changed.changes === 0 && releasedMs === null
+    if (isRestored && this.#deletePast.run(id).changes === 1) {
+      this.insert(claim)
+      return
+    }
     assert(changed.changes === 1, `number ${id} has no live row to replace`)
     if (releasedMs !== null) this.#insertPast.run(id, ...values, releasedMs)
   }

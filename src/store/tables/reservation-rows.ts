@@ -98,6 +98,7 @@ export class SqliteReservationRows implements ReservationRows {
   readonly #updateActive: Statement
   readonly #updatePast: Statement
   readonly #deleteActive: Statement<[number]>
+  readonly #deletePast: Statement<[number]>
   readonly #active: Statement<[number], ActiveReservationRow>
   readonly #past: Statement<[number], PastReservationRow>
   readonly #inNetwork: Statement<[number, ...RangeBytes, number], ActiveReservationRow>
@@ -131,6 +132,7 @@ export class SqliteReservationRows implements ReservationRows {
     this.#updateActive = update('reservations', RESERVATION_COLUMNS)
     this.#updatePast = update('past_reservations', PAST_RESERVATION_COLUMNS)
     this.#deleteActive = db.prepare('DELETE FROM reservations WHERE id = ?')
+    this.#deletePast = db.prepare('DELETE FROM past_reservations WHERE id = ?')
     this.#active = select(RESERVATION_COLUMNS, 'reservations WHERE id = ?')
     this.#past = select(PAST_RESERVATION_COLUMNS, 'past_reservations WHERE id = ?')
     this.#inNetwork = select(
@@ -173,7 +175,7 @@ export class SqliteReservationRows implements ReservationRows {
     else this.#insertPast.run(...activeToRaw(reservation), ...end)
   }
 
-  /** @throws if no row has this id, or if an ended reservation would become active again */
+  /** @throws if no row has this id */
   updateReservation(reservation: Reservation): void {
     const [id, ...values] = activeToRaw(reservation)
     const end = endToRaw(reservation)
@@ -186,6 +188,11 @@ export class SqliteReservationRows implements ReservationRows {
       end === null
         ? this.#updateActive.run(...values, id)
         : this.#updatePast.run(...values, ...end, id)
+    const isRestored = changes === 0 && end === null
+    if (isRestored && this.#deletePast.run(id).changes === 1) {
+      this.insertReservation(reservation)
+      return
+    }
     assert(changes === 1, `reservation ${id} has no row to replace`)
   }
 

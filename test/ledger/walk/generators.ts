@@ -10,6 +10,7 @@ import { commandTable } from '../../../src/ledger/registry.js'
 import { accessGenerators } from './access-generators.js'
 import { addressGenerators } from './address-generators.js'
 import { clusterGenerators } from './cluster-generators.js'
+import { deletionGenerators } from './deletion-generators.js'
 import { dhcpGenerators } from './dhcp-generators.js'
 import type { Draw, Generators } from './draw.js'
 import { holderGenerators } from './holder-generators.js'
@@ -25,6 +26,7 @@ const generators: Generators = {
   ...rangeGenerators,
   ...holderGenerators,
   ...zoneGenerators,
+  ...deletionGenerators,
   ...dhcpGenerators,
   ...sightingGenerators,
   ...numberGenerators,

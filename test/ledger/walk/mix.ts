@@ -40,6 +40,7 @@ const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number]
   ['sightings.record', /^(sightings|undo|reservation\.(cancel|drop|convert))/, 0.3],
   ['pool.create', /^(pool|block|sweep)/, 0.3],
   ['region.create', /^(region|host|comment|country|tags|job)/, 0.15],
+  ['deletion.undo', /^(site\.delete|network\.delete)/, 0.3],
   ['import.create', /^import/, 0.2],
   ['number-pool.create', /^(number|transaction|undo)/, 0],
   ['number.allocate', /^(number|subnet\.update)/, 0.25],

@@ -36,7 +36,7 @@ export function previewOf(
 }
 
 function hasPreview(command: Command): command is NetworkCommand {
-  return command.type.startsWith('network.') && command.type !== 'network.update'
+  return /^network\.(create|resize|split|merge|move|delete)$/.test(command.type)
 }
 
 /** @throws what is wrong */

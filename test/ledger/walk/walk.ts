@@ -4,6 +4,7 @@ import {
   ACCESS_VERSION,
   type Command,
   commandVersionOf,
+  DELETION_VERSION,
   DHCP_VERSION,
   type Outcome,
   PROMISE_VERSION,
@@ -13,6 +14,7 @@ import { accessTo } from '../../../src/ledger/registry.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { expire, GENESIS, HOUR_MS, release, START_MS } from '../world.js'
 import { administration, confinedCaller } from './confined.js'
+import { deleteAndUndo } from './deletion-stories.js'
 import { Draw } from './draw.js'
 import { checkEnd } from './end-checks.js'
 import { Episode, type Step } from './episode.js'
@@ -173,6 +175,13 @@ async function runEpisode(
     }
     for (let left = referenceStories; left > 0; left--) {
       for (const command of referenceStory(() => newDraw(false))) take(fromCluster(command))
+      episode.checkAddresses()
+    }
+    if (newest >= DELETION_VERSION) {
+      deleteAndUndo(newDraw(false), command => {
+        take(fromCluster(command))
+        return outcomes.at(-1)
+      })
       episode.checkAddresses()
     }
     await end(episode, timeMs)

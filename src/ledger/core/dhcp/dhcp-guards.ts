@@ -246,7 +246,13 @@ export function checkDhcpOff({ network }: NetworkNode): Refused | null {
 
 /** For a network that leaves its VRF or is deleted: a new one in its place would know nothing of the clients. */
 export function checkNoClients(context: CommandContext, node: NetworkNode): Refused | null {
-  if (node.network.dhcp !== undefined) return checkDhcpOff(node)
+  return checkDhcpOff(node) ?? checkNoLeasesOrPromises(context, node)
+}
+
+export function checkNoLeasesOrPromises(
+  context: CommandContext,
+  node: NetworkNode,
+): Refused | null {
   const lease = context.rows.dhcp.firstLease(node.network.id)
   const [claim, untilMs] = lease ? [lease, claimExpiryMs(lease) ?? 0] : firstPromised(context, node)
   if (claim === null) return null

@@ -3,7 +3,8 @@
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import { type DhcpScope, dhcpOf } from '../../core/dhcp/scope.js'
-import { sharedWiresWith, WIRE_SCOPES_MAX } from '../../core/dhcp/shared-wires.js'
+import { sharedWiresOf, sharedWiresWith, WIRE_SCOPES_MAX } from '../../core/dhcp/shared-wires.js'
+import type { Network } from '../../core/entities.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 
@@ -30,10 +31,21 @@ export function checkWire(
   // A new scope may be in a place that others name.
   if (added.length === 0 && old !== null) return null
   const count = sharedWiresWith(space, node, places).of(node.network.id)?.networks.length ?? 1
+  return checkScopeCount(count, added.join(', ') || formatCidr(node.network))
+}
+
+/** For a network that was just restored with its scope. */
+export function checkRestoredWire({ space }: CommandContext, network: Network): Refused | null {
+  if (network.dhcp === undefined) return null
+  const count = sharedWiresOf(space).of(network.id)?.networks.length ?? 1
+  return checkScopeCount(count, formatCidr(network))
+}
+
+function checkScopeCount(count: number, places: string): Refused | null {
   if (count <= WIRE_SCOPES_MAX) return null
   return invalid(
     'shares_wire_with',
-    added.join(', ') || formatCidr(node.network),
+    places,
     `would put more than ${WIRE_SCOPES_MAX} scopes on one wire`,
   )
 }

@@ -184,8 +184,15 @@ export function networkInUse(
   })
 }
 
-/** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */
-export function dropNetwork(context: CommandContext, node: NetworkNode): void {
+/**
+ * Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first.
+ * With `recordsCreator`, a further change adds the creator to the network's image, so that an undo can restore it.
+ */
+export function dropNetwork(
+  context: CommandContext,
+  node: NetworkNode,
+  { recordsCreator = false } = {},
+): void {
   const { network } = node
   const { id } = network
   endKept(context, keptIn(context, node, node.range))
@@ -209,7 +216,10 @@ export function dropNetwork(context: CommandContext, node: NetworkNode): void {
       imageOf(Network, finalState),
     )
   }
-  context.record('network.deleted', 'network', id, imageOf(Network, finalState), null)
+  const image = imageOf(Network, finalState)
+  const lastImage = recordsCreator ? { ...image, creator_id: network.creatorId } : image
+  if (recordsCreator) context.record('network.updated', 'network', id, image, lastImage)
+  context.record('network.deleted', 'network', id, lastImage, null)
 }
 
 /** Whether the network is inside a live or held block of its parent. */

@@ -209,7 +209,7 @@ function checkPoolable({ network, liveBlocks, ranges, range: all }: NetworkNode)
   return refuse({ code: 'too-many-rows', rows: liveBlocks, rowsMax: COMMAND_ROWS_MAX })
 }
 
-function checkNameFree(context: CommandContext, name: string): Refused | null {
+export function checkNameFree(context: CommandContext, name: string): Refused | null {
   const existing = context.space.pool(name)?.network.pool ?? null
   if (existing === null) return null
   return refuse({ code: 'pool-exists', kind: 'ip', pool: name, id: existing.id })

@@ -105,7 +105,7 @@ export class AddressSpace {
   }
 
   /**
-   * Adds a new network without a pool. It must not contain its parent's gateway.
+   * Adds a network, which must not contain its parent's gateway. If it is a pool, call `initStrategy` afterwards.
    * @param moved claims and reservations it takes over from its parent or from outside any network, in address order
    *   with a reserved CIDR before the addresses in it
    * @param enclosure `live` if it is inside a live block, so its addresses are already taken in the parent

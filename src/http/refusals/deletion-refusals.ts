@@ -1,0 +1,46 @@
+// Status and messages for each refusal (rejected command) about deleting a site or network, and about undoing that.
+import type { Refusals } from './refusal-table.js'
+
+export const deletionRefusals = {
+  'site-not-found': {
+    status: 404,
+    english: ({ name }) => `No network belongs to the site ${name}.`,
+    chinese: '站点不存在',
+  },
+  'site-in-use': {
+    status: 409,
+    english: ({ name, allocations, reservations }) =>
+      `The site ${name} has addresses in use (${allocations} allocated, ${reservations} reserved); release them, or delete the site with its contents.`,
+    chinese: '该站点仍有地址在使用',
+  },
+  'host-of-other-site': {
+    status: 409,
+    english: ({ ip, site }) =>
+      `${ip} lies in this site's networks, but is labelled with the site ${site}; move it, release it or remove its label first.`,
+    chinese: '该站点的网段中有属于其他站点的主机',
+  },
+  'deletion-too-large': {
+    status: 409,
+    english: ({ what, max }) =>
+      `${what} has more than ${max} objects, too many to delete and restore in one change; first delete some of its networks with their contents, or release addresses.`,
+    chinese: '对象过多，无法一次删除，请先删除部分网段或释放地址',
+  },
+  'deletion-changed': {
+    status: 409,
+    english: ({ what }) =>
+      `The contents of ${what} have changed since the preview, so nothing was deleted; preview the deletion again.`,
+    chinese: '预览之后内容已变化，未删除任何内容',
+  },
+  'taken-since-deletion': {
+    status: 409,
+    english: ({ cidr, taken }) =>
+      `Nothing was restored, because addresses of ${cidr} were taken after its deletion and are in use or on hold: ${taken}.`,
+    chinese: '删除之后部分地址已被占用，未恢复任何内容',
+  },
+  'changed-since-deletion': {
+    status: 409,
+    english: ({ what }) =>
+      `Nothing was restored, because ${what} has already been restored or has changed since the deletion.`,
+    chinese: '部分对象已恢复或已变化，未恢复任何内容',
+  },
+} satisfies Refusals

@@ -1,0 +1,179 @@
+// Reads what one log entry deleted, from the history and from the rows of the ended objects.
+import { isFailure, valueAt } from '../../../lib/index.js'
+import { placeOfNetwork } from '../../core/access/places.js'
+import { sees } from '../../core/access/touch.js'
+import { CLAIMS_RELEASED_PER_DELETE_MAX } from '../../core/claims/deletions.js'
+import { type Range, rangeText } from '../../core/claims/range.js'
+import type { Reservation } from '../../core/claims/reservation.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { invalid, type Refused, refuse } from '../../core/decision.js'
+import type { Allocation, Network, NumberPool } from '../../core/entities.js'
+import type { Change } from '../../core/history/change.js'
+import { READS_MAX, readsSpent, spendReads } from '../../core/read-budget.js'
+import type { Image } from '../../records/image.js'
+import { isoTimeOrNull } from '../../records/iso-time.js'
+import { formatCidr } from '../../space/address/cidr-text.js'
+import { networkRange } from '../../space/address/range.js'
+import type { Vlan } from '../networks/vlan-links.js'
+import { type Contents, DELETED_WITH_NETWORK } from './contents.js'
+import { networkFromImage, rangeFromImage, vlanPoolFromImage } from './from-images.js'
+import { inTreeOrder } from './selection.js'
+
+/** Allocations, reservations and VLANs are given as their rows are now, that is, ended. */
+export type Deleted = Pick<Change, 'revision' | 'timeMs'> & {
+  /** In tree order. */
+  readonly networks: readonly Contents[]
+  readonly vlans: readonly Vlan[]
+  readonly vlanPools: readonly NumberPool[]
+  /** The allocations that had no details before they got a release reason. */
+  readonly idsWithoutDetails: ReadonlySet<number>
+}
+
+type Removal = Change & { readonly before: Image }
+
+/** Whether these are all the changes of a log entry that did nothing but delete networks, their contents and VLANs. */
+export function isRestorableDeletion(changes: readonly Change[]): boolean {
+  const deletions = changes.filter(({ action }) => action === 'network.deleted')
+  const ids = new Set(deletions.map(({ entityId }) => entityId))
+  // Deleting a pool leaves the blocks beyond this limit to later log entries.
+  const blocks = changes.filter(
+    ({ after }) => after?.allocated_cidr && after.release_reason !== DELETED_WITH_NETWORK,
+  )
+  const isComplete = changes[0]?.n === 0 && blocks.length < CLAIMS_RELEASED_PER_DELETE_MAX
+  return isComplete && ids.size > 0 && changes.every(change => isRemoval(change, ids))
+}
+
+export function readDeleted(context: CommandContext, revision: number): Deleted | Refused {
+  const isPast = Number.isInteger(revision) && revision > 0 && revision < context.revision
+  const changes = (isPast ? context.rows.changesOf(revision) : []) as readonly Removal[]
+  const unknown = invalid('revision', revision, 'is not a deletion of networks that can be undone')
+  if (!isRestorableDeletion(changes)) return unknown
+  const withAction = (wanted: Change['action']): Removal[] =>
+    changes.filter(({ action }) => action === wanted)
+  const byNetwork = new Map<unknown, Removal[]>()
+  for (const change of changes) {
+    const id = change.entity === 'network' ? change.entityId : change.before.network_id
+    if (id !== undefined) valueAt(byNetwork, id, []).push(change)
+  }
+  const found = [...byNetwork.values()].map(own => ({ own, network: networkOf(context, own) }))
+  const numbers = withAction('number.released')
+  const isSeen =
+    found.every(({ network }) => sees(context, placeOfNetwork(network))) &&
+    numbers.every(({ before }) => sees(context, { poolId: Number(before.pool_id) }))
+  if (!isSeen) return unknown
+  const networks: Contents[] = []
+  for (const { network, own } of found.sort(inTreeOrder)) {
+    const contents = readContents(context, network, own)
+    if (isFailure(contents)) return contents
+    networks.push(contents)
+  }
+  const vlanPools = withAction('number-pool.deleted').map(({ before }) =>
+    vlanPoolFromImage(before, context.revision),
+  )
+  const vlans = readVlans(context, numbers, vlanPools)
+  if (isFailure(vlans)) return vlans
+  const plain = withAction('allocation.released').filter(({ before }) => !('mac_address' in before))
+  const idsWithoutDetails = new Set(plain.map(({ entityId }) => entityId))
+  const timeMs = changes[0]?.timeMs ?? 0
+  return { revision, timeMs, networks, vlans, vlanPools, idsWithoutDetails }
+}
+
+export function changedSince(what: string): Refused {
+  return refuse({ code: 'changed-since-deletion', what })
+}
+
+function isRemoval({ action, entityId, before }: Change, networkIds: ReadonlySet<number>): boolean {
+  switch (action) {
+    case 'network.updated':
+    case 'pool.deleted':
+    case 'network.deleted':
+      return networkIds.has(entityId) && before?.region_name === undefined
+    case 'allocation.released':
+    case 'reservation.cancelled':
+    case 'range.deleted':
+      return networkIds.has(Number(before?.network_id)) && before?.dhcp === undefined
+    case 'number-pool.deleted':
+      return before?.kind === 'vlan'
+    default:
+      return action === 'number.released'
+  }
+}
+
+/** Unless the history names its creator, the network belongs to the user who deleted it. */
+function networkOf({ revision }: CommandContext, changes: readonly Removal[]): Network {
+  const own = changes.filter(({ entity }) => entity === 'network')
+  const { before, origin } = own[0] as Removal
+  const creatorId = own.at(-1)?.before.creator_id as number | undefined
+  return networkFromImage(before, revision, creatorId ?? origin.userId ?? null)
+}
+
+function readContents(
+  context: CommandContext,
+  network: Network,
+  changes: readonly Removal[],
+): Contents | Refused {
+  const { rows, space, state } = context
+  if (space.node(network.id) !== null || state.deletions.ofNetwork(network.id) !== null)
+    return changedSince(formatCidr(network))
+  if (context.vrfs.get(network.vrfId) === null)
+    return refuse({ code: 'vrf-not-found', vrf: `vrf-${network.vrfId}` })
+  const allocations: Allocation[] = []
+  const reservations: Reservation[] = []
+  const ranges: Range[] = []
+  for (const { entity, entityId: id, before, after } of changes) {
+    if (entity === 'allocation') {
+      const row = rows.allocation(id)
+      const isSameRelease =
+        row?.networkId === network.id && isoTimeOrNull(row.releasedMs) === after?.released_at
+      if (!isSameRelease || space.ranges.get(id) !== null) return changedSince(String(before.ip))
+      allocations.push(row)
+    } else if (entity === 'reservation') {
+      const row = rows.reservation(id)
+      const isSameEnd =
+        row?.networkId === network.id && isoTimeOrNull(row.endedMs) === after?.ended_at
+      if (!isSameEnd) return changedSince(String(before.ip))
+      reservations.push(row)
+    } else if (entity === 'range') {
+      const range = rangeFromImage(before, context.revision)
+      // A range that was opened from a run shares its id with that run, which may have been restored.
+      const run = rows.allocation(id)
+      const isRunBack = run !== null && (run.status === 'allocated' || run.heldUntilMs !== null)
+      if (isRunBack || space.ranges.get(id) !== null) return changedSince(rangeText(range))
+      ranges.push(range)
+    }
+  }
+  const holds = readHolds(context, network, allocations)
+  return isFailure(holds) ? holds : { network, allocations, holds, reservations, ranges }
+}
+
+/** The rows of holds outlive their network, and count again as soon as a network has that id. */
+function readHolds(
+  context: CommandContext,
+  network: Network,
+  restored: readonly Allocation[],
+): readonly Allocation[] | Refused {
+  const { first, last } = networkRange({ ...network, first: 0n, prefixLength: 0 })
+  const claims = context.rows.claimsIn(network.id, first, last, READS_MAX + 1)
+  spendReads(context, 'contents', claims.length)
+  const rows = readsSpent(context, 'contents')
+  if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
+  const restoredIds = new Set(restored.map(({ id }) => id))
+  return claims.filter(({ id }) => !restoredIds.has(id))
+}
+
+function readVlans(
+  { rows, numbers }: CommandContext,
+  changes: readonly Removal[],
+  deletedPools: readonly NumberPool[],
+): readonly Vlan[] | Refused {
+  const vlans: Vlan[] = []
+  for (const { entityId, revision, before } of changes) {
+    const poolId = Number(before.pool_id)
+    const pool = numbers.pool(poolId) ?? deletedPools.find(({ id }) => id === poolId)
+    const claim = rows.releasedNumberClaim(entityId)
+    if (pool === undefined || claim?.revision !== revision)
+      return changedSince(`${before.pool_name}/${before.value}`)
+    vlans.push({ claim, pool })
+  }
+  return vlans
+}

@@ -1,0 +1,47 @@
+// Deletes a site, or a network with its contents, in one log entry.
+import { assert, isFailure } from '../../../lib/index.js'
+import { releasedDetails } from '../../core/claims/allocation-details.js'
+import { endClaim } from '../../core/claims/allocations.js'
+import { Range } from '../../core/claims/range.js'
+import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
+import type { CommandContext } from '../../core/command-context.js'
+import { type Decision, done } from '../../core/decision.js'
+import { imageOf } from '../../records/record.js'
+import { dropNetwork } from '../networks/networks.js'
+import { endNumberClaim } from '../numbers/number-claims.js'
+import { deleteNumberPool } from '../numbers/number-pools.js'
+import type { DeletionCommand } from './commands.js'
+import { DELETED_WITH_NETWORK } from './contents.js'
+import { creatorMatters, type PlannedNetwork, planDeletion } from './deletion-plan.js'
+
+export function deleteWithContents(context: CommandContext, command: DeletionCommand): Decision {
+  const plan = planDeletion(context, command)
+  if (isFailure(plan)) return plan
+  for (const { claim, pool } of plan.vlans.own) endNumberClaim(context, claim, pool, context.timeMs)
+  for (const { name } of plan.vlans.pools) {
+    const step = { type: 'number-pool.delete', name, ifRevision: null } as const
+    const decision = deleteNumberPool(context, step)
+    assert(decision.ok, 'an empty VLAN pool can be deleted')
+  }
+  // The console recognizes a deletion by its newest change, which must therefore be that of a network.
+  for (const planned of plan.networks.toReversed()) {
+    endContents(context, planned)
+    dropNetwork(context, planned.node, { recordsCreator: creatorMatters(context, planned.network) })
+  }
+  return done()
+}
+
+/** The rows of holds stay as they are until the holds end, so an undo finds them again. */
+function endContents(context: CommandContext, planned: PlannedNetwork): void {
+  for (const before of planned.allocations) {
+    const details = releasedDetails(before.details, DELETED_WITH_NETWORK)
+    endClaim(context, before, { ...before, details, status: 'released', heldUntilMs: null })
+  }
+  for (const reservation of planned.reservations)
+    endReservationAsCancelled(context, reservation, DELETED_WITH_NETWORK)
+  for (const range of planned.ranges) {
+    context.rows.ranges.delete(range.id)
+    context.space.ranges.delete(range.id)
+    context.record('range.deleted', 'range', range.id, imageOf(Range, range), null)
+  }
+}

@@ -1,0 +1,201 @@
+// Undoes the deletion of networks, all or nothing. Every object gets its id, details and timestamps back.
+import { isFailure } from '../../../lib/index.js'
+import type { Guarded, Touch } from '../../core/access/touch.js'
+import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
+import { replaceAllocation } from '../../core/claims/allocations.js'
+import { holdersOf } from '../../core/claims/holder.js'
+import { checkNoClash, heldNumber } from '../../core/claims/holders.js'
+import { saveRange } from '../../core/claims/range-places.js'
+import type { Reservation } from '../../core/claims/reservation.js'
+import { replaceReservation } from '../../core/claims/reservation-life.js'
+import type { CommandContext } from '../../core/command-context.js'
+import type { Command } from '../../core/commands.js'
+import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
+import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
+import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
+import { type Allocation, Network, type NumberClaim, NumberPool } from '../../core/entities.js'
+import { numberImage } from '../../core/history/images.js'
+import { publishName } from '../../core/names/answer-warnings.js'
+import { decidePublication } from '../../core/names/published-names.js'
+import { TRANSACTION_ROWS_MAX } from '../../records/limits.js'
+import { imageOf } from '../../records/record.js'
+import { networkRange, rangeSize } from '../../space/address/range.js'
+import type { NetworkNode } from '../../space/networks/network-node.js'
+import { formatNumber } from '../../space/numbers/number-format.js'
+import { checkRestoredWire } from '../dhcp/scope-links.js'
+import { adopt } from '../networks/adoption.js'
+import type { Vlan } from '../networks/vlan-links.js'
+import { numberTaken } from '../numbers/number-taken.js'
+import { checkNameFree } from '../pools/pools.js'
+import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
+import { changedSince, type Deleted, readDeleted } from './deleted.js'
+import { planReturn } from './restore-checks.js'
+
+/** Answers like a transaction, with one result for each network. */
+export function undoDeletion(
+  context: CommandContext,
+  { revision }: Command<'deletion.undo'>,
+): Decision {
+  const deleted = readDeleted(context, revision)
+  if (isFailure(deleted)) return deleted
+  let refused = checkManages(context, () => [
+    ...deleted.networks.map(ofContents),
+    ...deleted.vlans.map(ofVlan),
+  ])
+  if (refused !== null) return refused
+  context.atomically(() => {
+    refused = restoreAll(context, deleted)
+    return refused === null
+  })
+  const results = deleted.networks.map(({ network }) => ({ type: 'network', network }) as const)
+  return refused ?? answer({ type: 'transaction', results })
+}
+
+/** Inner networks come first, so that each network's free space is built once, around its children. */
+function restoreAll(context: CommandContext, deleted: Deleted): Refused | null {
+  const { networks, vlans, vlanPools } = deleted
+  return (
+    untilRefused(context, vlanPools, pool => restoreVlanPool(context, pool)) ??
+    untilRefused(context, vlans, vlan => restoreVlan(context, vlan)) ??
+    untilRefused(context, networks.toReversed(), one => restoreNetwork(context, one, deleted)) ??
+    checkRestoredTree(context, deleted)
+  )
+}
+
+function untilRefused<Item>(
+  context: CommandContext,
+  items: Iterable<Item>,
+  apply: (item: Item) => Refused | null,
+): Refused | null {
+  for (const item of items) {
+    const refused = apply(item)
+    if (refused !== null) return refused
+    const rows = context.changesMade
+    if (rows > TRANSACTION_ROWS_MAX)
+      return refuse({ code: 'too-many-rows', rows, rowsMax: TRANSACTION_ROWS_MAX })
+  }
+  return null
+}
+
+function restoreVlanPool(context: CommandContext, pool: NumberPool): Refused | null {
+  const { rows, numbers, rights } = context
+  if (rights !== null)
+    return refuse({ code: 'not-permitted', permission: 'update', userId: rights.userId })
+  const namesake = numbers.poolNamed(pool.name)
+  if (namesake !== null)
+    return refuse({ code: 'pool-exists', kind: 'number', pool: pool.name, id: namesake.id })
+  // The numbers of a large deleted pool are released in the background.
+  if (rows.numberClaims(pool.id, 1).length > 0) return changedSince(pool.name)
+  rows.numberPools.save(pool)
+  numbers.addPool(pool)
+  context.record('number-pool.created', 'number-pool', pool.id, null, imageOf(NumberPool, pool))
+  return null
+}
+
+function restoreVlan(context: CommandContext, { claim, pool }: Vlan): Refused | null {
+  const { rows, numbers, revision } = context
+  const holderPoolId = numbers.holder(pool, claim.value, context.version)
+  const text = formatNumber(pool, claim.value)
+  if (holderPoolId !== null)
+    return numberTaken(context, pool, { number: claim.value, holderPoolId, text }, null)
+  for (const name of holdersOf(claim)) {
+    const other = heldNumber(context, pool.id, name)
+    if (other !== null)
+      return refuse({ code: 'holder-taken', name, value: formatNumber(pool, other.value) })
+  }
+  const live: NumberClaim = { ...claim, status: 'allocated', releasedMs: null, revision }
+  rows.updateNumberClaim(live)
+  numbers.claim(pool, claim.value)
+  const images = [numberImage(claim, pool), numberImage(live, pool)] as const
+  context.record('number.allocated', 'number', claim.id, ...images)
+  return null
+}
+
+function restoreNetwork(
+  context: CommandContext,
+  contents: Contents,
+  deleted: Deleted,
+): Refused | null {
+  const { network, allocations, holds, reservations } = contents
+  const { id, pool } = network
+  const adoption =
+    checkManages(context, guarded => [ofQuota(guarded, contents)]) ??
+    (pool && checkNameFree(context, pool.name)) ??
+    planReturn(context, contents, deleted)
+  if (isFailure(adoption)) return adoption
+  context.rows.networks.save(network)
+  const withoutPool = imageOf(Network, { ...network, pool: null })
+  context.record('network.created', 'network', id, null, withoutPool)
+  if (pool !== null)
+    context.record('pool.created', 'network', id, withoutPool, imageOf(Network, network))
+  const live = allocations.map((one): Allocation => ({ ...one, status: 'allocated' }))
+  const stretches = [...live, ...holds].map(claim => ({ ...claim, count: 1 }))
+  adopt(context, network, adoption, { stretches, reservations, ranges: [] })
+  const node = context.space.node(id) as NetworkNode
+  if (pool !== null) context.space.initStrategy(node, [])
+  // The holds count against their creators' limits again, although their rows do not change.
+  context.state.holdings.networkDeleted(network)
+  for (const range of contents.ranges) saveRange(context, 'range.created', node, null, range)
+  for (const reservation of reservations) restoreReservation(context, reservation)
+  return untilRefused(context, allocations, one => restoreHost(context, node, one, deleted))
+}
+
+/** The caller's own addresses count against `addresses_max` again. Others get back only what they had. */
+function ofQuota({ rights: { userId } }: Guarded, contents: Contents): Touch {
+  const { allocations, holds, reservations } = contents
+  const own = [
+    ...[...allocations, ...holds].filter(({ creatorId }) => creatorId === userId),
+    ...reservations.filter(({ holderId }) => holderId === userId).map(networkRange),
+  ]
+  return { ...ofContents(contents), adds: () => own.reduce((sum, one) => sum + rangeSize(one), 0n) }
+}
+
+/** A reservation whose expiry time has passed meanwhile is expired by the next `expire` command. */
+function restoreReservation(context: CommandContext, ended: Reservation): void {
+  replaceReservation(context, 'reservation.created', ended, {
+    ...ended,
+    status: 'active',
+    endedMs: null,
+    cancelReason: null,
+    isHidden: false,
+    revision: context.revision,
+  })
+}
+
+/** The network's free space must already have the addresses marked as taken. */
+function restoreHost(
+  context: CommandContext,
+  node: NetworkNode,
+  ended: Allocation,
+  { idsWithoutDetails }: Deleted,
+): Refused | null {
+  const live: Allocation = {
+    ...ended,
+    details: idsWithoutDetails.has(ended.id) ? null : restoredDetails(ended.details),
+    status: 'allocated',
+    releasedMs: null,
+    heldUntilMs: null,
+    revision: context.revision,
+  }
+  const publication = checkNoLostLease(context, node, live) ?? decidePublication(context, live)
+  if (isFailure(publication)) return publication
+  const restored = withNaming(live, publication)
+  publishName(context, replaceAllocation(context, 'allocation.restored', ended, restored))
+  return null
+}
+
+/** These checks depend on the final nesting of the networks, and on which DHCP scope serves each. */
+function checkRestoredTree(context: CommandContext, { networks }: Deleted): Refused | null {
+  const nodeOf = ({ network }: Contents): NetworkNode =>
+    context.space.node(network.id) as NetworkNode
+  const parents = new Set(networks.map(nodeOf).flatMap(node => [node, node.parent ?? node]))
+  const checkHolders = ({ children }: NetworkNode): Refused | null =>
+    checkNoClash(children.map(({ network }) => network))
+  const checkDhcp = (contents: Contents): Refused | null =>
+    checkManages(context, guarded => ofSharedLink(guarded, contents.network)) ??
+    checkRestoredWire(context, contents.network) ??
+    untilRefused(context, contents.allocations, host =>
+      checkArrivingHost(context, nodeOf(contents), host, host),
+    )
+  return untilRefused(context, parents, checkHolders) ?? untilRefused(context, networks, checkDhcp)
+}
