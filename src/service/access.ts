@@ -6,6 +6,8 @@ import { GatewayError, type ReadContext } from '../gateway/index.js'
 import {
   type Command,
   DERIVED_PERMISSION_VERSION,
+  type DeletionCommand,
+  type DeletionPreview,
   type IdempotencyKey,
   type NetworkCommand,
   type NetworkEffects,
@@ -176,6 +178,15 @@ export class Access {
     if ('refusal' in effects) throw new Refused(this.refusalAsSeen(effects.refusal))
     this.warn(effects.warnings)
     return effects
+  }
+
+  /** What the command would delete. Call `read` first. @throws Refused as the command would be */
+  previewDeletion(command: DeletionCommand): DeletionPreview {
+    const principal = this.#principal(this.#namedPermission())
+    const { plan } = this.service.internal.store.reads
+    const preview = plan.previewDeletion(command, principal, this.service.nowMs())
+    if ('refusal' in preview) throw new Refused(this.refusalAsSeen(preview.refusal))
+    return preview
   }
 
   /** Adds to what the answer tells the actor. A warning names only what its command touches, so none is hidden. */

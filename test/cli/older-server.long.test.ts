@@ -7,8 +7,8 @@ import { ipam } from '../support/command-line.js'
 import { t } from '../support/tap.js'
 
 t.test('the message names the flag that the server is too old for', async t => {
-  const server = createServer(({ method }, response) => {
-    const field = method === 'DELETE' ? 'to_parent' : 'carry'
+  const server = createServer(({ url = '' }, response) => {
+    const field = /to_parent|with_contents/.exec(url)?.[0] ?? 'carry'
     response.writeHead(400, { 'content-type': 'application/json', connection: 'close' })
     response.end(JSON.stringify({ error: 'Unknown.', reason: 'invalid', field, known: [] }))
   })
@@ -16,7 +16,11 @@ t.test('the message names the flag that the server is too old for', async t => {
   t.teardown(() => server.close())
   const { port } = server.address() as AddressInfo
   const environment = { IPAM_SERVER: `http://127.0.0.1:${port}`, HOME: t.testdir() }
-  for (const line of ['resize net-1 10.0.0.0/23 --carry', 'delete net-1 --to-parent'])
+  for (const line of [
+    'resize net-1 10.0.0.0/23 --carry',
+    'delete net-1 --to-parent',
+    'delete net-1 --with-contents',
+  ])
     for (const mode of ['--yes', '--dry-run']) {
       const words = line.split(' ')
       const expected = { code: 1, err: `too old for ${words.at(-1)}` }

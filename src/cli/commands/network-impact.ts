@@ -69,7 +69,7 @@ function accessLines(start: string, { count, first }: Access): string[] {
   return lines
 }
 
-function listed<Item>(
+export function listed<Item>(
   { count, first }: Some<Item>,
   noun: string,
   nameOf: (item: Item) => string,

@@ -1,5 +1,5 @@
 // ipam network resize, split, merge, move, delete: each shows its dry run and asks first.
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import type { Api, ApiRequest, Client } from '../../client/index.js'
 import { isUnknownParameter } from '../api.js'
 import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../confirm.js'
@@ -8,6 +8,7 @@ import { CommandError, exitCodes } from '../errors.js'
 import { readNetwork, resolveNetworkId } from '../names.js'
 import { show } from '../output.js'
 import { wholeNumber } from '../parse.js'
+import { confirmAndDelete, explainDeletionRefusal } from './deletion.js'
 import { withNetworkArgument } from './network-argument.js'
 import { askWhatFollows, withCarryOption } from './network-carry.js'
 import type { CarryKind } from './network-impact.js'
@@ -171,16 +172,31 @@ function moveCommand(io: ProcessIo): Command {
 }
 
 function deleteCommand(io: ProcessIo): Command {
-  const command = newCommand('delete', 'delete a network that has no active allocations').option(
-    '--to-parent',
-    "transfer the network's allocations, reservations and ranges to its parent network",
-  )
-  return command.action(async (name: string, { toParent }: { toParent?: true }) => {
+  const command = newCommand('delete', 'delete an empty network, or a network with its contents')
+    .option(
+      '--to-parent',
+      "transfer the network's allocations, reservations and ranges to its parent network",
+    )
+    .addOption(
+      new Option(
+        '--with-contents',
+        'also delete its subnets, allocations, reservations, ranges and DHCP scopes; can be undone',
+      ).conflicts('toParent'),
+    )
+  type DeleteOptions = Options & { readonly toParent?: true; readonly withContents?: true }
+  return command.action(async (name: string, options: DeleteOptions) => {
     const { client, output, params, isAgreed } = await begin(command, io, name)
-    const query = toParent ? { to_parent: true } : {}
+    const query = options.toParent ? { to_parent: true } : {}
     const request = { method: 'DELETE', path: '/api/v1/networks/{id}', params, query } as const
-    if (!(await isAgreed(() => client.dryRun(request)))) return
-    await client.call(request).catch(explainRefusal)
+    if (options.withContents)
+      return confirmAndDelete(io, { client, output }, options, {
+        title: `Network ${name}`,
+        deleted: params.id,
+        request: { ...request, query: { with_contents: true } },
+      })
+    const advise = (error: unknown): never => explainDeletionRefusal(error, output)
+    if (!(await isAgreed(() => client.dryRun(request).catch(advise)))) return
+    await client.call(request).catch(advise).catch(explainRefusal)
     await show(output, { deleted: params.id }, () => `Network ${name} deleted.`)
   })
 }

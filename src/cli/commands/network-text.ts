@@ -2,6 +2,7 @@
 import type { Api } from '../../client/index.js'
 import { counted, type Preview } from '../confirm.js'
 import { formatFields } from '../output.js'
+import { deletedContentsLines } from './deletion-text.js'
 import { impactLines } from './network-impact.js'
 
 /** Rounded, but never to 0% or 100% unless that is exact. */
@@ -59,8 +60,9 @@ export function previewOf(dryRun: Api.DryRun, before: Api.Network | null): Previ
       list => `  hand    ${list} to the network that stays`,
     ),
     ...impactLines(dryRun),
-    ...(dryRun.deleted.length === 0 ? [] : ['It cannot be undone.']),
   ]
+  if (dryRun.contents) lines.push(...deletedContentsLines(dryRun.contents))
+  else if (dryRun.deleted.length > 0) lines.push('It cannot be undone.')
   const isHarmless = before === null && allocations + reservations + ranges === 0
   return { answer: dryRun, lines, isHarmless }
 }

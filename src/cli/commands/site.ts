@@ -9,6 +9,7 @@ import { named } from '../named-argument.js'
 import { type Column, formatCell, formatFields, type Output, show, showList } from '../output.js'
 import { nonEmpty } from '../parse.js'
 import { table } from '../table.js'
+import { deleteSiteCommand } from './deletion.js'
 
 const PATH = '/api/v1/sites'
 
@@ -41,7 +42,8 @@ const vlanColumns: readonly Column<Api.SiteVlan>[] = [
 
 export function siteCommand(io: ProcessIo): Command {
   const group = new Command('site')
-  for (const make of [listCommand, showCommand, renameCommand]) group.addCommand(make(io))
+  for (const make of [listCommand, showCommand, renameCommand, deleteSiteCommand])
+    group.addCommand(make(io))
   return group
 }
 

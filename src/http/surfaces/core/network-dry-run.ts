@@ -4,34 +4,25 @@ import { Type } from '@sinclair/typebox'
 import {
   type Command,
   commandVersionOf,
-  formatCidr,
-  type Network,
+  type DeletionPreview,
   type NetworkCommand,
   type NetworkEffects,
   type TransactionStep,
 } from '../../../ledger/index.js'
 import { type Reads, requireVersion } from '../../../service/index.js'
-import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
+import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { formatId } from '../../request/ids.js'
 import type { Answer } from '../../route.js'
+import { DeletedContents } from './deleted-contents.js'
 import { lostSiteWarnings } from './lost-site.js'
 import { impactFields } from './network-impact.js'
+import { PlannedNetwork } from './planned-network.js'
 import { dryRunField } from './schemas.js'
-import { networkCidr, networkVrf, vrfNameOf } from './views.js'
 
 export const dryRunQuery = Type.Object(dryRunField)
 
-const PlannedNetwork = view<Network, Reads>('PlannedNetwork', {
-  id: [
-    Type.String({ nullable: true, description: 'null if it would be created.' }),
-    ({ id }) => (id === 0 ? null : formatId.network(id)),
-  ],
-  cidr: [networkCidr, formatCidr],
-  vrf: [networkVrf, vrfNameOf],
-  description: [stringOrNull, ({ description }) => description],
-})
+type Effects = NetworkEffects & { readonly contents?: DeletionPreview }
 
 const networks = (list: 'created' | 'changed' | 'deleted') =>
   [
@@ -41,7 +32,7 @@ const networks = (list: 'created' | 'changed' | 'deleted') =>
   ] as const
 const count = Type.Integer()
 
-export const DryRun = view<NetworkEffects, Reads>('DryRun', {
+export const DryRun = view<Effects, Reads>('DryRun', {
   dry_run: [Type.Boolean(), () => true],
   created: networks('created'),
   changed: networks('changed'),
@@ -54,6 +45,10 @@ export const DryRun = view<NetworkEffects, Reads>('DryRun', {
     ({ adopted }) => adopted,
   ],
   ...impactFields,
+  contents: [
+    Type.Optional(DeletedContents.schema),
+    ({ contents }, reads) => contents && DeletedContents.toObject(contents, reads),
+  ],
 })
 
 export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.schema }

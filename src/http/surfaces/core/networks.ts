@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
 import { COMMAND_ROWS_MAX, type Network } from '../../../ledger/index.js'
 import { gatewayHostOf, Refused } from '../../../service/index.js'
+import { invalidValueError } from '../../answer/api-error.js'
 import { listOf } from '../../answer/schema-parts.js'
 import type { Call } from '../../call.js'
 import { REPEATED } from '../../commands/holder-fields.js'
@@ -16,6 +17,7 @@ import {
   revisionsOf,
 } from '../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../route.js'
+import { answerDeletion, contentsParameters, deletionOrDryRun } from './deletion.js'
 import { listFreeBlocks } from './free-space.js'
 import { inheritedOf } from './inherited-labels.js'
 import { findNetwork, findRealNetwork, networkJson, vrfsNamed } from './lookups.js'
@@ -142,7 +144,9 @@ const deleteNetwork = defineRoute({
   paths: ['/api/v1/networks/:id'],
   id: 'deleteNetwork',
   tag,
-  summary: 'Delete a network that is empty, or give what it has to its parent',
+  summary: 'Delete a network',
+  description:
+    'It must be empty, unless `to_parent` transfers its contents or `with_contents` deletes them.',
   permission: 'update',
   scoped: true,
   conditional: true,
@@ -153,14 +157,30 @@ const deleteNetwork = defineRoute({
         description: 'Its addresses, reservations, ranges and gateway go to the network around it.',
       }),
     ),
+    ...contentsParameters,
   }),
   answers: {
-    200: dryRunAnswerNote,
+    200: {
+      description: 'It is deleted with its contents. With dry_run, what would happen.',
+      schema: deletionOrDryRun,
+    },
     204: { description: 'It is deleted; networks inside it stay.' },
   },
   handle: async (call, { query }) => {
     const id = requireId('Network', call.param('id'))
     const target = { id, ifRevision: await ifMatchNetwork(call) }
+    const { if_contents: ifContents = null } = query
+    if (query.with_contents) {
+      if (query.to_parent)
+        throw invalidValueError('to_parent', 'true', 'cannot be combined with with_contents')
+      return answerDeletion(call, query, () => ({
+        type: 'network.delete-with-contents',
+        ...target,
+        ifContents,
+      }))
+    }
+    if (ifContents !== null)
+      throw invalidValueError('if_contents', ifContents, 'needs with_contents')
     const handOver = query.to_parent && { toParent: true }
     const command = { type: 'network.delete', ...target, ...handOver } as const
     if (query.dry_run) return answerDryRun(call, command)

@@ -14,6 +14,7 @@ import { changeableRoutes } from './changeable.js'
 import { clockRoutes } from './clock.js'
 import { clusterRoutes } from './cluster.js'
 import { customFieldRoutes } from './custom-fields.js'
+import { deleteSite } from './deletion.js'
 import { dhcpRoutes } from './dhcp.js'
 import { dhcpHostRoutes } from './dhcp-hosts.js'
 import { dhcpResumeRoutes } from './dhcp-resume.js'
@@ -75,6 +76,7 @@ export const coreSurface: Surface = {
     copyNetworks,
     ...siteRoutes,
     renameSite,
+    deleteSite,
     ...networkReshapeRoutes,
     ...rangeRoutes,
     ...numberRoutes,

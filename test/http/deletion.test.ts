@@ -1,0 +1,54 @@
+// Deleting sites and networks over HTTP: previews, retries, and what a member may see and do.
+import { t } from '../support/tap.js'
+import { listed, startScoped } from './scoped.js'
+
+t.test('deletion', async t => {
+  const { admin, anna, make } = await startScoped(t, 'manage')
+  await admin('PATCH networks/net-2', { site: 'Bad Ems' })
+  await admin('PATCH networks/net-4', { site: 'ulm' })
+  await make('networks', { cidr: '10.1.8.0/22', site: 'bonn' })
+  await make('networks', { cidr: '10.1.9.0/24' })
+  await make('allocations', { ip: '10.1.2.5' })
+
+  await t.test('a plain dry run names the networks that would lose their site', async t => {
+    const warnings = async () => (await admin('DELETE networks/net-2?dry_run=true')).json.warnings
+    t.has(await warnings(), [{ details: { site: 'Bad Ems', count: 1, names: '10.1.2.0/24' } }])
+    await admin('PATCH networks/net-1', { site: 'Bad Ems' })
+    t.equal(await warnings(), undefined)
+    await admin('PATCH networks/net-1', { site: null })
+  })
+
+  await t.test('a request and its dry run are refused alike', async t => {
+    for (const [path, reason] of Object.entries({
+      'sites/bad-ems?': 'site-in-use',
+      'sites/ulm?': 'site-not-found',
+      'networks/net-3?with_contents=false': 'network-in-use',
+      'networks/net-4?with_contents=true': 'network-not-found',
+      'networks/net-3?with_contents=true&to_parent=true': 'invalid',
+      'networks/net-2?if_contents=1': 'invalid',
+      'networks/net-3?with_contents=true&if_contents=1': 'deletion-changed',
+    }))
+      for (const query of ['', '&dry_run=true'])
+        t.equal((await anna(`DELETE ${path}${query}`)).json.reason, reason, path + query)
+  })
+
+  await t.test('a retry gets the revision to undo', async t => {
+    const request = 'DELETE sites/bad-ems?with_contents=true'
+    const { json: preview } = await anna(`${request}&dry_run=true`)
+    t.has(preview, {
+      deleted: [{ id: 'net-2' }, { id: 'net-3' }],
+      contents: { counts: { networks: 2, allocations: 1 }, remaining_networks: [{ id: 'net-5' }] },
+    })
+    const send = () =>
+      anna(`${request}&if_contents=${preview.contents.digest}`, undefined, {
+        'Idempotency-Key': 'a',
+      })
+    const { json } = await send()
+    t.same(await listed(anna, 'networks', 'id'), ['net-5', 'net-6'])
+    await make('vrfs', { name: 'lab' })
+    t.strictSame((await send()).json, json)
+    t.has(await anna(`POST changes/${json.revision}/undo`), { status: 200 })
+    t.strictSame((await send()).json, json)
+    t.same(await listed(anna, 'allocations', 'ip'), ['10.1.2.5'])
+  })
+})
