@@ -189,18 +189,35 @@ export async function findRanges(
 
 /** @param name its id, its name, its first address or `first-last` @throws RefusedError unless exactly one matches */
 export async function findRange(client: Client, name: string, scope: Scope): Promise<Api.Range> {
+  return onlyRange(name, await rangesMatching(client, name, scope))
+}
+
+/** @param name as for `findRange` @throws RefusedError */
+export async function rangesMatching(
+  client: Client,
+  name: string,
+  scope: Scope,
+): Promise<Api.Range[]> {
   if (/^range-\d+$/.test(name))
-    return client.call({ method: 'GET', path: '/api/v1/ranges/{id}', params: { id: name } })
+    return [await client.call({ method: 'GET', path: '/api/v1/ranges/{id}', params: { id: name } })]
   const { first, last } = addressSpan(name)
   const candidates =
     scope.network === undefined
       ? await rangesCalled(client, name, scope).catch(nullIfUnsupported)
       : null
-  const found = (candidates ?? (await findRanges(client, scope))).filter(
+  return (candidates ?? (await findRanges(client, scope))).filter(
     range =>
       range.name === name ||
       (isSameAddress(range.first, first) && isSameAddress(range.last, last ?? range.last)),
   )
+}
+
+/** @param advice the options that choose among several @throws RefusedError unless there is exactly one */
+export function onlyRange(
+  name: string,
+  found: readonly Api.Range[],
+  advice = '--network or --vrf',
+): Api.Range {
   const [range, ...others] = found
   if (range === undefined)
     throw new RefusedError(404, `there is no range ${name}; see ipam range list`)
@@ -210,7 +227,7 @@ export async function findRange(client: Client, name: string, scope: Scope): Pro
     .join(', ')
   throw new RefusedError(
     409,
-    `there are several ranges ${name}: ${matches}; give the id, --network or --vrf`,
+    `there are several ranges ${name}: ${matches}; give the id, ${advice}`,
   )
 }
 

@@ -6,6 +6,7 @@ import {
   type Network,
   PUBLISHERS_MAX,
   shareMac,
+  shareVlan,
 } from '../ledger/index.js'
 import { tagValue } from '../lib/index.js'
 import type { Reads } from '../store/index.js'
@@ -101,7 +102,7 @@ export function otherFamilyNetworksOf(network: Network, reads: Reads): Network[]
       ? outermostOfSite(network, reads, site => reads.plan.networksMatching({ ...filter, site }))
       : reads.plan
           .networksMatching({ ...filter, vlanId })
-          .filter(other => shareVlan(network, other, reads))
+          .filter(other => shareVlan(network, other, reads.plan))
   return found.sort((a, b) => a.id - b.id)
 }
 
@@ -118,14 +119,4 @@ function outermostOfSite(
       .surroundings(one.vrfId, one, 0)
       .containing.some(({ tags }) => matches(tagValue(tags, 'site')))
   return isOutermost(network) ? networksOf(site).filter(isOutermost) : []
-}
-
-/** Of two networks with one VLAN number. Every site may use that number, so a bare one counts only within a site. */
-function shareVlan(one: Network, other: Network, { plan }: Reads): boolean {
-  const vlan = plan.vlanOf(one)
-  const otherVlan = plan.vlanOf(other)
-  if (vlan !== null && otherVlan !== null) return vlan.claim.id === otherVlan.claim.id
-  const site = plan.labelOf(one.id, 'site')
-  const otherSite = plan.labelOf(other.id, 'site')
-  return site === null ? otherSite === null : plan.wantedLabel('site', site).matches(otherSite)
 }

@@ -123,7 +123,8 @@ t.test('one transaction gives both families or neither', async t => {
     step: 1,
   })
   t.same(await json('GET /allocations'), [])
-  const both = [{ ip: '10.1.1.1' }, { ip: '2001:db8::1' }]
+  // Both are on VLAN 20, although 10.1.1.0/30 comes first.
+  const both = [{ ip: '10.1.2.1' }, { ip: '2001:db8::1' }]
   t.match(await json('POST /transactions', { steps: steps('berlin') }), { results: both })
   t.match(await json('POST /allocations/bulk', { steps: steps('berlin') }), { allocations: both })
 })

@@ -28,6 +28,7 @@ export const EXPECTED = [
   'a holder asked again',
   'a holder found further in',
   'a holder joined',
+  'a dual-stack host kept together',
   'bulk',
   'expire',
   'retried',

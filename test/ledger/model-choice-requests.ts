@@ -1,6 +1,7 @@
 // Random commands that leave the choice of the network to the ledger, and that label networks for them.
 import fc from 'fast-check'
 import { ANY_NETWORK, type Command, type NetworkChoice } from '../../src/ledger/index.js'
+import { dualStack } from './dual-stack-commands.js'
 import { allocate, childNetwork } from './world.js'
 
 const conditions = fc.constantFrom(
@@ -33,6 +34,9 @@ const places = fc.constantFrom(
 const allocations = fc
   .tuple(choices, places, fc.constantFrom({}, {}, { holder: 'a' }))
   .map(([among, place, held]) => ({ ...allocate(0, place), among, ...held }))
+const dualStackHosts = fc
+  .tuple(conditions, fc.constantFrom({}, { holder: 'a' }))
+  .map(([filter, held]) => dualStack(filter, held))
 const innerNetworks = fc
   .tuple(choices, fc.constantFrom(28, 30, 126))
   .map(([among, length]) => ({ ...childNetwork(0, length), among }) as Command)
@@ -55,6 +59,7 @@ const labellings = fc.tuple(fc.nat(20), fc.subarray(['site=A', 'role=web', 'red'
 
 export const choiceCommands: fc.Arbitrary<Command> = fc.oneof(
   { weight: 6, arbitrary: allocations },
+  { weight: 2, arbitrary: dualStackHosts },
   { weight: 2, arbitrary: innerNetworks },
   { weight: 3, arbitrary: labellings },
   {

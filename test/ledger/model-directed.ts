@@ -1,6 +1,7 @@
 // Fixed sequences of commands on which the ledger is compared with its slow reference model.
 import type { Command } from '../../src/ledger/index.js'
 import { setScope } from './dhcp-scopes.js'
+import { dualStack } from './dual-stack-commands.js'
 import { directedKept } from './model-kept-requests.js'
 import { cancel, reserve, updateSubnet } from './office.js'
 import { range } from './range-commands.js'
@@ -122,11 +123,21 @@ const directedSites: readonly Command[] = [
   ...[2, 3, 1].map((networkId, index) => moveHost(index + 1, { networkId })),
 ]
 
+/** Dual-stack hosts fill the only shared VLAN, and then fall back to a parent network. */
+const directedPairs: readonly Command[] = [
+  ...['10.0.0.0/27', '10.0.0.8/29', 'fd00::/124', 'fd00::10/126'].map(cidr => network(cidr)),
+  updateSubnet(2, { vlanId: 7 }),
+  updateSubnet(3, { vlanId: 8 }),
+  updateSubnet(4, { vlanId: 7 }),
+  ...['a', 'b', 'c', 'd', 'e', 'a'].map(holder => dualStack({}, { holder })),
+]
+
 export const directed: readonly (readonly Command[])[] = [
   directedRegions,
   directedShapes,
   directedRangeAndVlan,
   directedReferences,
   directedSites,
+  directedPairs,
   ...directedKept,
 ]

@@ -14,6 +14,7 @@ import { ModelMembers } from './model-members.js'
 import { moved } from './model-moves.js'
 import { letGo } from './model-names.js'
 import { ModelNumbers } from './model-numbers.js'
+import { ModelPairs } from './model-pairs.js'
 import { allocated } from './model-placement.js'
 import { ModelPools } from './model-pools.js'
 import { ModelRanges } from './model-ranges.js'
@@ -341,9 +342,10 @@ export class Model {
   private steps(steps: Of<'transaction'>['steps']): Result[] {
     const goBack = [this.claims.save(), this.numbers.save(), this.pools.save()]
     const results: Result[] = []
+    const pairs = new ModelPairs(this.claims, this.numbers, plain => this.decide(plain))
     for (const [step, one] of steps.entries()) {
       // `resolved` replaces references to earlier steps with their results.
-      const outcome = this.outcome(() => this.decide(resolved(one, results)))
+      const outcome = this.outcome(() => pairs.decide(resolved(one, results), steps[step + 1]))
       if (!outcome.ok) {
         for (const restore of goBack) restore()
         return refuse({ code: 'step-refused', step, refusal: outcome.refusal })

@@ -9,6 +9,7 @@ import { copies } from './golden-chapters/copies.js'
 import { crowdedImport } from './golden-chapters/crowded-import.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
+import { dualStackHosts } from './golden-chapters/dual-stack.js'
 import { growth } from './golden-chapters/growth.js'
 import { hiddenParents } from './golden-chapters/hidden-parents.js'
 import { holders } from './golden-chapters/holders.js'
@@ -95,6 +96,7 @@ function record(): readonly ApplyEntry[] {
   manySites(script)
   hiddenParents(script, 19)
   settingsLeft(script)
+  dualStackHosts(script)
   return script.entries
 }
 

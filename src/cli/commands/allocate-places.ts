@@ -1,8 +1,14 @@
 // Where `ipam allocate` takes from: the options that say so, and the one or two places that they name.
 import { type Command, Option } from 'commander'
-import type { Api, Client } from '../../client/index.js'
+import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { UsageError } from '../errors.js'
-import { findRange, readNetwork, resolveNetworkId, resolveNetworkIds } from '../names.js'
+import {
+  onlyRange,
+  rangesMatching,
+  readNetwork,
+  resolveNetworkId,
+  resolveNetworkIds,
+} from '../names.js'
 import {
   addressFamilies,
   addressSpan,
@@ -31,6 +37,8 @@ export type PlaceOptions = {
 /** The fields of a request that say where to allocate. */
 export type Place = Api.NewAllocation
 
+const RANGE_ADVICE = '--network or --vrf, or a filter such as --site or --vlan'
+
 export function withPlaceOptions(command: Command): Command {
   command
     .option(
@@ -39,11 +47,10 @@ export function withPlaceOptions(command: Command): Command {
       gathered,
     )
     .addOption(
-      new Option('--range <name>', 'range to allocate from, by name or id').conflicts([
-        'ip',
-        'count',
-        'prefixLength',
-      ]),
+      new Option(
+        '--range <name>',
+        'range to allocate from, by name or id; --site and the other network filters choose among ranges with the same name',
+      ).conflicts(['ip', 'count', 'prefixLength']),
     )
     .option('--vrf <name>', 'VRF to look up the networks, range or address in')
     .option('-k, --count <n>', 'number of consecutive addresses', wholeNumber)
@@ -66,7 +73,7 @@ export function withPlaceOptions(command: Command): Command {
       'of this address family; 4,6 allocates a dual-stack pair atomically',
     ).argParser(addressFamilies),
   ])
-    command.addOption(option.conflicts(['network', 'range', 'ip']).helpGroup(heading))
+    command.addOption(option.conflicts(['network', 'ip']).helpGroup(heading))
   return command
 }
 
@@ -75,7 +82,10 @@ export async function placesOf(client: Client, options: PlaceOptions): Promise<P
   const { network: networks = [], vrf, range, count, prefixLength } = options
   if (range !== undefined) {
     if (networks.length > 1) throw new UsageError('--range takes only one --network')
-    return [{ range_id: (await findRange(client, range, { network: networks[0], vrf })).id }]
+    const filtered = filteredPlaces(options)
+    if (filtered !== null) return rangePlaces(client, range, filtered)
+    const ranges = await rangesMatching(client, range, { network: networks[0], vrf })
+    return [{ range_id: onlyRange(range, ranges, RANGE_ADVICE).id }]
   }
   const places = filteredPlaces(options) ?? (await namedPlaces(client, options))
   if (places.length > 1 && prefixLength !== undefined)
@@ -91,6 +101,37 @@ function filteredPlaces(options: PlaceOptions): Place[] | null {
   return (families?.toSorted() ?? [undefined]).map(family => ({
     network_filter: { ...filter, vrf, family },
   }))
+}
+
+/** For each place, the one range of that name in the networks that match its filter. @throws RefusedError */
+async function rangePlaces(
+  client: Client,
+  name: string,
+  filtered: readonly Place[],
+): Promise<Place[]> {
+  const places: Place[] = []
+  for (const { network_filter: filter } of filtered) {
+    const ranges = await rangesMatching(client, name, { vrf: filter?.vrf })
+    const networkIds = new Set<string>()
+    // A parent that is given by id determines the VRF.
+    const vrfs = filter?.parent?.startsWith('net-') ? [filter.vrf] : ranges.map(({ vrf }) => vrf)
+    for (const vrf of new Set(vrfs)) {
+      const query = { ...filter, vrf, inherited: true }
+      for (const { id } of await client.fetchAllPages('/api/v1/networks', query)) networkIds.add(id)
+    }
+    const matching = ranges.filter(range => networkIds.has(range.network_id))
+    if (ranges.length > 0 && matching.length === 0) {
+      const conditions = Object.entries({ ...filter })
+        .filter(([, value]) => value !== undefined)
+        .map(condition => condition.join(' '))
+      throw new RefusedError(
+        404,
+        `there is no range ${name} in a network with ${conditions.join(' and ')}; see ipam range list`,
+      )
+    }
+    places.push({ range_id: onlyRange(name, matching, RANGE_ADVICE).id })
+  }
+  return places
 }
 
 async function namedPlaces(client: Client, options: PlaceOptions): Promise<Place[]> {

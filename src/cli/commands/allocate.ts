@@ -4,7 +4,9 @@ import { Command } from 'commander'
 import type { Api, Client } from '../../client/index.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
-import { show } from '../output.js'
+import { hostNetworkFields, showsHostNetwork } from '../host-network.js'
+import { readNetworks } from '../network-columns.js'
+import { formatFields, show } from '../output.js'
 import { refusedStepMessage } from '../refused-step.js'
 import { warnOfRepeats } from '../repeated-options.js'
 import { type PlaceOptions, placesOf, withPlaceOptions } from './allocate-places.js'
@@ -49,9 +51,23 @@ export function allocateCommand(io: ProcessIo): Command {
     const rows = [answer].flat()
     const lineOf = (row: Api.Allocation): string =>
       `${addressesOf(row)} allocated as ${row.id}${untilText(row, options)}.${fqdnText(row)}`
-    await show(output, answer, () => rows.map(lineOf).join('\n'))
+    if (showsHostNetwork(output))
+      for (const row of rows) {
+        output.write(`${lineOf(row)}\n`)
+        output.write(await networkTextOf(client, row))
+      }
+    else await show(output, answer, () => rows.map(lineOf).join('\n'))
     for (const row of rows) await warnOfDuplicateMac(client, row, io)
   })
+}
+
+/** The address is already allocated. Failing now would invite a retry, which would allocate a second one. */
+async function networkTextOf(client: Client, { network_id: id }: Api.Allocation): Promise<string> {
+  const networks = await readNetworks(client, new Set([id])).catch(() => null)
+  if (networks === null)
+    return `  The network's settings could not be read; see ipam network show ${id}\n`
+  const text = formatFields(hostNetworkFields(networks.get(id)))
+  return text === '' ? '' : `${text.replace(/^/gm, '  ')}\n`
 }
 
 /** @throws UsageError, RefusedError */

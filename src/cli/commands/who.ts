@@ -4,7 +4,10 @@ import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { resolveAddress, TwoAddressesError } from '../host-names.js'
+import { hostNetworkFields, showsHostNetwork } from '../host-network.js'
 import { named } from '../named-argument.js'
+import { readNetworkAround } from '../network-around.js'
+import { readNetworks } from '../network-columns.js'
 import { formatCell, formatFields, isHumanReadable, show } from '../output.js'
 import { localTime, time } from '../times.js'
 import { readHostLines } from './dhcp-host.js'
@@ -67,12 +70,17 @@ async function lookUp(
   const elsewhere = answers.length > 1 ? ' or any other' : ''
   const parts: string[] = []
   for (const one of answers) {
-    // Records and namesakes are those of today.
+    // Records, namesakes and network settings are those of today.
     const related =
       at === undefined && isHumanReadable(output) ? await readRelationLines(client, one) : {}
     const isOnly = held.length === 0 && one === answer
-    if (isOnly || held.includes(one) || Object.values(related).some(Boolean))
-      parts.push(describe(one, isOnly && one.holder === null ? elsewhere : '', related))
+    const isShown = isOnly || held.includes(one) || Object.values(related).some(Boolean)
+    if (!isShown) continue
+    const network =
+      at === undefined && showsHostNetwork(output) ? await readNetworkLines(client, one) : {}
+    parts.push(
+      describe(one, isOnly && one.holder === null ? elsewhere : '', { ...network, ...related }),
+    )
   }
   return { answer, parts }
 }
@@ -91,6 +99,22 @@ async function readTenure(
 }
 
 type Lines = Readonly<Record<string, string>>
+
+async function readNetworkLines(
+  client: Client,
+  { ip, vrf, holder }: Api.AddressTenure,
+): Promise<Lines> {
+  try {
+    const id = holder?.network_id ?? (await readNetworkAround(client, vrf, ip))?.id
+    return id === undefined
+      ? {}
+      : hostNetworkFields((await readNetworks(client, new Set([id]))).get(id))
+  } catch (error) {
+    // A deleted VRF has only its history.
+    if (error instanceof RefusedError && error.status === 404) return {}
+    throw error
+  }
+}
 
 async function readRelationLines(
   client: Client,

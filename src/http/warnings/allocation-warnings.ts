@@ -9,6 +9,10 @@ const referrerKinds = {
 }
 
 export const allocationWarnings: Sentences<AllocationWarning> = {
+  'dual-stack-split': ({ cidr, other }) =>
+    `${cidr} and ${other} do not share a VLAN, so the host's two addresses may be on different links. No matching pair of networks with free space was found on one VLAN.`,
+  'network-has-subnets': ({ cidr }) =>
+    `The address is directly in ${cidr}, outside its subnets, and has no VLAN or gateway. To allocate from the subnets instead, set the status of ${cidr} to container.`,
   'network-is-container': ({ cidr }) =>
     `${cidr} is a container, so this takes space that is meant for its inner networks.`,
   'network-is-deprecated': ({ cidr }) =>

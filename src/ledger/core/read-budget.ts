@@ -5,13 +5,14 @@ import type { CommandContext } from './command-context.js'
 /** For each purpose. More would stall the log. */
 export const READS_MAX = 65_536
 
-type Purpose =
+export type Purpose =
   | 'contents'
   | 'creators'
   | 'macs'
   | 'history'
   | 'leases'
   | 'networks'
+  | 'pairs'
   | 'hosts'
   | 'names'
   | 'references'
@@ -26,6 +27,12 @@ export function readsSpent(context: CommandContext, purpose: Purpose): number {
 
 export function spendReads(context: CommandContext, purpose: Purpose, rows: number): void {
   budgetOf(context)[purpose] += rows
+}
+
+/** @returns whether the command is still within its budget */
+export function trySpendReads(context: CommandContext, purpose: Purpose, rows: number): boolean {
+  spendReads(context, purpose, rows)
+  return readsSpent(context, purpose) <= READS_MAX
 }
 
 /** Later steps of the command get the first answer. */
@@ -49,6 +56,7 @@ function budgetOf(context: CommandContext): Budget {
       history: 0,
       leases: 0,
       networks: 0,
+      pairs: 0,
       hosts: 0,
       names: 0,
       references: 0,

@@ -150,6 +150,12 @@ export const HOST_RECORD_DELETION_VERSION = 19
 /** From this version, a filter with too many candidates to sort is searched in address order instead of refused. */
 export const WIDE_FILTER_VERSION = 19
 
+/** From this version, the two steps that allocate a dual-stack host by filter choose networks on the same link. */
+export const DUAL_STACK_VERSION = 19
+
+/** From this version, a filter warns if it takes an address from a network that only seems to group subnets. */
+export const PARENT_WARNING_VERSION = 19
+
 /** From this version, an address that a DNS record or a DHCP setting refers to is chosen last. */
 export const REFERENCE_VERSION = 19
 

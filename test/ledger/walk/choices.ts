@@ -8,7 +8,9 @@ import {
   type Network,
   type NetworkChoice,
   type NetworkFilter,
+  type TransactionStep,
 } from '../../../src/ledger/index.js'
+import { dualStack } from '../dual-stack-commands.js'
 import { offeredBy, offeredWithHeirs } from '../slow-choice.js'
 import type { Draw } from './draw.js'
 
@@ -37,6 +39,13 @@ export function among(
     ...draw.oneOf({ parentId: network.id }, { parentCidr: draw.cidr() }),
   }
   return { among: { ids: [], filter: { ...ANY_NETWORK, ...draw.some(conditions, 0.15) } } }
+}
+
+/** For a step that allocates by filter, the two steps of a dual-stack host with the same filter and holder. */
+export function dualStackLike(step: TransactionStep): readonly TransactionStep[] {
+  if (step.type !== 'allocation.create' || !step.among?.filter) return []
+  const { holder, ttlMs } = step
+  return dualStack(step.among.filter, { ttlMs, ...(holder !== undefined && { holder }) }).steps
 }
 
 /** @throws unless the index finds what a look at every network finds */

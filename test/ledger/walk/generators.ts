@@ -9,6 +9,7 @@ import {
 import { commandTable } from '../../../src/ledger/registry.js'
 import { accessGenerators } from './access-generators.js'
 import { addressGenerators } from './address-generators.js'
+import { dualStackLike } from './choices.js'
 import { clusterGenerators } from './cluster-generators.js'
 import { deletionGenerators } from './deletion-generators.js'
 import { dhcpGenerators } from './dhcp-generators.js'
@@ -40,7 +41,8 @@ const generators: Generators = {
     ),
   }),
   transaction: draw => {
-    const steps = draw.list(1, 4, index => draw.sensible(() => drawStep(draw, index)))
+    const drawn = draw.list(1, 4, index => draw.sensible(() => drawStep(draw, index)))
+    const steps = [...drawn, ...drawn.flatMap(dualStackLike)]
     // With a last step that is refused, whatever the others did must be rolled back.
     const refused = { type: 'vrf.delete', id: DEFAULT_VRF_ID, ifRevision: null } as const
     return { steps: draw.chance(0.3) ? [...steps, refused] : steps }

@@ -8,7 +8,7 @@ import { checkMayAllocate } from '../claims/region-checks.js'
 import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
 import { type Refused, refuse } from '../decision.js'
-import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
+import { type Purpose, READS_MAX, readsSpent, spendReads, trySpendReads } from '../read-budget.js'
 import { type Offer, offerOf, TOO_MANY } from './offer.js'
 import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
 
@@ -93,6 +93,60 @@ export function inFirstWithRoom<Plain extends Command>(
     : refuse({ code: 'networks-full', networks, wanted: wish.wanted })
 }
 
+export type Candidates = {
+  /** In the order in which `inFirstWithRoom` tries them. They can be iterated once. */
+  readonly nodes: Iterable<NetworkNode>
+  /** Whether the request fits, and the caller's grants allow it. */
+  isUsable(node: NetworkNode): boolean
+}
+
+const NO_CANDIDATES: Candidates = { nodes: [], isUsable: () => false }
+
+/**
+ * The networks that could supply one address of a dual-stack host. This search has its own budget, so that
+ * `inFirstWithRoom` can still answer if no pair is found.
+ */
+export function pairCandidatesOf(
+  context: CommandContext,
+  choice: NetworkChoice,
+  wish: Wish<Command>,
+): Candidates {
+  if (readsSpent(context, 'pairs') > READS_MAX) return NO_CANDIDATES
+  const offer = offerOf(context, choice, { level: 'allocate', mayInherit: true }, 'pairs')
+  if (isFailure(offer)) return NO_CANDIDATES
+  const isGranted = ({ network }: NetworkNode): boolean =>
+    context.rights?.allows('allocate', knownPlaceOf(network)) ?? true
+  const examined = () => offer.wider?.examined() ?? offer.examined() ?? []
+  const holdings = holdingsOf(context, wish, examined, 'pairs')
+  const home = homeOfHolder(context, offer, holdings.rows, wish.kind, isGranted)
+  if (home !== null) return { nodes: [home], isUsable: () => true }
+  const isEligible = (node: NetworkNode): boolean =>
+    offeredSpace(node).freeCount > 0n && isOpen(node, wish.kind) && isGranted(node)
+  return {
+    nodes: offeredInOrder(context, offer, isEligible, holdings.isComplete),
+    isUsable: node =>
+      wish.hasRoom(node) === true && refuseUngranted(context, wish.naming(node)) === null,
+  }
+}
+
+/** @param mayScan false unless all of the holder's addresses are known, as a scan could give it a second one */
+function* offeredInOrder(
+  context: CommandContext,
+  offer: Offer,
+  isEligible: (node: NetworkNode) => boolean,
+  mayScan: boolean,
+): Generator<NetworkNode> {
+  for (const round of offer.wider === undefined ? [offer] : [offer, offer.wider]) {
+    const sorted = round.examined()?.toSorted(round.order)
+    if (sorted === undefined && !mayScan) return
+    for (const node of sorted ?? round.scan?.() ?? []) {
+      if (!trySpendReads(context, 'pairs', 1)) return
+      const wasTried = round !== offer && offer.test.matches(node)
+      if (!wasTried && round.test.matches(node) && isEligible(node)) yield node
+    }
+  }
+}
+
 function isOpen(node: NetworkNode, kind: Wish<Command>['kind']): boolean {
   const status = statusOf(node.network.tags)
   if (status === 'reserved' || status === 'deprecated' || checkMayAllocate(node) !== null)
@@ -133,18 +187,19 @@ function holdingsOf(
   context: CommandContext,
   { holder: name, kind }: Wish<Command>,
   examined: () => readonly NetworkNode[],
+  purpose: Purpose = 'networks',
 ): { readonly rows: readonly HolderRow[]; readonly isComplete: boolean } {
   if (name === undefined) return { rows: [], isComplete: true }
   const { holders } = context.rows
   if (kind === 'network') {
     const all = holders.named(name, kind, null)
-    spendReads(context, 'networks', all.length)
+    spendReads(context, purpose, all.length)
     return { rows: all, isComplete: true }
   }
   for (const limit of HOLDING_PAGES) {
     const page = holders.page({ name, kind, placeId: 0, id: 0 }, null, limit)
     const own = page.filter(row => row.name === name && row.kind === kind)
-    spendReads(context, 'networks', own.length)
+    spendReads(context, purpose, own.length)
     if (own.length < limit) return { rows: own, isComplete: true }
   }
   const rows = examined().flatMap(({ network }) => holders.named(name, kind, network.id))

@@ -12,7 +12,7 @@ import { placeOfNetwork } from '../access/places.js'
 import { sees } from '../access/touch.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
-import { spendReads } from '../read-budget.js'
+import { type Purpose, spendReads } from '../read-budget.js'
 import { compareCidrs, NetworkSearch } from './network-search.js'
 import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
 
@@ -33,13 +33,14 @@ export function offerOf(
   context: CommandContext,
   { ids, filter }: NetworkChoice,
   { level, mayInherit }: { readonly level: Level; readonly mayInherit: boolean },
+  purpose: Purpose = 'networks',
 ): Offer | Refused {
   if (filter === null) return listed(context, ids)
   const search = NetworkSearch.of(context, filter)
   if (isFailure(search)) return search
   const bounds = grantedCidrs(context, search.place.vrfId, level)
   const offerBy = (one: NetworkSearch): Offer => ({
-    examined: examinedOnce(context, () => one.candidates(NETWORKS_EXAMINED_MAX, bounds)),
+    examined: examinedOnce(context, purpose, () => one.candidates(NETWORKS_EXAMINED_MAX, bounds)),
     ...(context.version >= WIDE_FILTER_VERSION && { scan: () => one.inAddressOrder(bounds) }),
     test: one,
     order: byAddress,
@@ -55,10 +56,14 @@ export function offerOf(
   return { ...offer, wider: { ...offerBy(wider), order } }
 }
 
-function examinedOnce(context: CommandContext, find: Offer['examined']): Offer['examined'] {
+function examinedOnce(
+  context: CommandContext,
+  purpose: Purpose,
+  find: Offer['examined'],
+): Offer['examined'] {
   const found = lazy(() => {
     const nodes = find()
-    spendReads(context, 'networks', nodes?.length ?? NETWORKS_EXAMINED_MAX)
+    spendReads(context, purpose, nodes?.length ?? NETWORKS_EXAMINED_MAX)
     return { nodes }
   })
   return () => found().nodes
@@ -76,7 +81,7 @@ function listed(context: CommandContext, ids: readonly number[]): Offer | Refuse
   }
   const matches = (node: NetworkNode) => ranks.has(node)
   const order: Offer['order'] = (a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0)
-  const examined = examinedOnce(context, () => [...ranks.keys()])
+  const examined = examinedOnce(context, 'networks', () => [...ranks.keys()])
   return { examined, test: { matches, matchesInAnyStatus: matches }, order }
 }
 

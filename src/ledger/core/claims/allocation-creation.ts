@@ -5,7 +5,8 @@ import type { CreateAllocationCommand } from '../../features/allocations/command
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { readTags } from '../catalogue/tags.js'
 import { checkTtl } from '../checks.js'
-import { inFirstWithRoom } from '../choice/first-with-room.js'
+import { inFirstWithRoom, type Wish } from '../choice/first-with-room.js'
+import { warnOfChosenParent } from '../choice/parent-warning.js'
 import type { NetworkChoice } from '../choice/terms.js'
 import type { CommandContext } from '../command-context.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../decision.js'
@@ -61,27 +62,38 @@ export function createAllocation(
 ): Decision {
   if (command.among === undefined) return allocateAt(context, command, chooseAddresses)
   const chosen = withChosenNetwork(context, command, command.among)
-  return isFailure(chosen) ? chosen : allocateAt(context, chosen, chooseAddresses)
+  if (isFailure(chosen)) return chosen
+  const decision = allocateAt(context, chosen, chooseAddresses)
+  warnOfChosenParent(context, command, decision)
+  return decision
 }
 
 function withChosenNetwork(
   context: CommandContext,
-  { among: _, ...command }: CreateAllocationCommand,
+  command: CreateAllocationCommand,
   among: NetworkChoice,
 ): CreateAllocationCommand | Refused {
-  const { place, holder } = command
+  const { place } = command
   if (!('count' in place || 'prefixLength' in place))
     return invalid('network_id', '', 'is needed for anything but the next free addresses')
-  return inFirstWithRoom(context, among, {
+  return inFirstWithRoom(context, among, allocationWish(context, command, place))
+}
+
+export function allocationWish(
+  context: CommandContext,
+  { among: _, ...command }: CreateAllocationCommand,
+  place: { readonly count: number } | { readonly prefixLength: number },
+): Wish<CreateAllocationCommand> {
+  return {
     kind: 'allocation',
-    holder,
+    holder: command.holder,
     wanted: 'count' in place ? String(place.count) : `/${place.prefixLength}`,
     hasRoom: node => {
       const chosen = chooseAddresses(context, node, place)
       return !isFailure(chosen) && (checkNoLostLease(context, node, chosen) ?? true)
     },
     naming: ({ network }) => ({ ...command, networkId: network.id }),
-  })
+  }
 }
 
 /** @param choose picks the addresses after all other checks pass */

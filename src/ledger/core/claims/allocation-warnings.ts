@@ -14,6 +14,8 @@ export type AllocationWarning =
   | { readonly code: 'network-is-container'; readonly cidr: string }
   | { readonly code: 'network-is-deprecated'; readonly cidr: string }
   | { readonly code: 'network-is-reserved'; readonly cidr: string }
+  | { readonly code: 'network-has-subnets'; readonly cidr: string }
+  | { readonly code: 'dual-stack-split'; readonly cidr: string; readonly other: string }
   /** `names` are separated by commas. */
   | { readonly code: 'required-fields-missing'; readonly names: string }
 
@@ -38,6 +40,6 @@ export function warnOfAllocation(
 }
 
 /** The steps of one transaction would otherwise crowd out other warnings. */
-function warnOnce(context: CommandContext, warning: AllocationWarning): void {
+export function warnOnce(context: CommandContext, warning: AllocationWarning): void {
   oncePerCommand(context, JSON.stringify(warning), () => context.warn(warning))
 }

@@ -7,6 +7,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { answer, type Decision } from '../../core/decision.js'
 import { WHOLE_LISTS_VERSION } from '../../records/command-versions.js'
 import { TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../records/limits.js'
+import { withDualStackPairs } from '../allocations/dual-stack.js'
 import type { TransactionCommand } from './commands.js'
 import { resolveStep } from './step-references.js'
 
@@ -16,10 +17,10 @@ export function decideTransaction(context: CommandContext, command: TransactionC
   const decided = decideSteps(
     context,
     command.steps,
-    (step, results) => {
+    withDualStackPairs(context, command.steps, (step, results) => {
       const resolved = resolveStep(step, results)
       return isFailure(resolved) ? resolved : decideStep(context, resolved.command)
-    },
+    }),
     context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,
   )
   if (isFailure(decided)) return decided
