@@ -12,6 +12,9 @@ export class Labels {
   /** The rows that give new tenants and sites their names. */
   readonly newRows: PlannedRow[] = []
 
+  /** By tag, the rows that join `newRows` when the first item with that tag is planned. */
+  readonly #waitingRows = new Map<string, PlannedRow>()
+
   constructor(
     readonly state: PlanningState,
     readonly catalogue: CataloguePlanner,
@@ -22,6 +25,12 @@ export class Labels {
     const one: Item = item
     if (!('labels' in one) || one.labels === undefined) return item
     const tags = Object.entries(one.labels).map(([key, name]) => this.tagOf(key, name, place))
+    for (const tag of tags) {
+      const waiting = this.#waitingRows.get(tag)
+      if (waiting !== undefined)
+        this.newRows.push({ ...waiting, row: place.row, sheet: place.sheet })
+      this.#waitingRows.delete(tag)
+    }
     if (one.type !== 'reservation') return { ...item, tags: [...(one.tags ?? []), ...tags] }
     const { details } = one
     return details ? { ...item, details: { ...details, tags: [...details.tags, ...tags] } } : item
@@ -50,7 +59,10 @@ export class Labels {
       const item = { type: 'tag', name: slug, title: name, color: null, description: null } as const
       const verdict = this.catalogue.tag(item)
       if (verdict.step !== null) {
-        this.newRows.push(plannedRow({ row, sheet, item, notes: [], cells: null }, verdict))
+        this.#waitingRows.set(
+          slug,
+          plannedRow({ row, sheet, item, notes: [], cells: null }, verdict),
+        )
         tag = slug
       }
     }
