@@ -85,17 +85,25 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
   })
 
   await t.test('the release of a selection offers the other family', async t => {
-    await visit('addresses')
-    for (const name of ['10.1.10.1', '10.2.10.9'])
-      await page.getByRole('checkbox', { name }).check()
-    await page.locator('.many').getByRole('button', { name: 'Release' }).click()
-    await page.getByLabel(/Also release.*2001:db8:1:10::1/).check()
-    await page.locator('.many-question').getByRole('button', { name: 'Release' }).click()
-    const undoButton = page.locator('.notice').getByRole('button', { name: 'Undo' })
-    await undoButton.waitFor()
-    t.same(await answers(), [])
-    await Promise.all([page.waitForResponse(/\/transactions$/), undoButton.click()])
-    t.same(await answers(), inBerlin)
+    const selectInList = async (): Promise<void> => {
+      await visit('addresses')
+      await page.getByRole('checkbox', { name: '10.1.10.1' }).check()
+    }
+    const selectInGrid = async (): Promise<void> => {
+      await visit(`networks/${ids.get('10.1.10.0/24')}`)
+      await page.getByRole('button', { name: '10.1.10.1 used' }).press('Shift+ArrowRight')
+    }
+    for (const select of [selectInList, selectInGrid]) {
+      await select()
+      await button(page, 'Release 1').click()
+      await page.getByLabel(/Also release.*2001:db8:1:10::1/).check()
+      await page.locator('form').getByRole('button', { name: 'Release' }).click()
+      const undoButton = page.locator('.notice').getByRole('button', { name: 'Undo' })
+      await undoButton.waitFor()
+      t.same(await answers(), [])
+      await Promise.all([page.waitForResponse(/\/transactions$/), undoButton.click()])
+      t.same(await answers(), inBerlin)
+    }
   })
 
   await t.test('an edit and a release take both, unless that is unticked', async t => {

@@ -9,10 +9,12 @@ type Props = {
   readonly work: (readField: FieldReader) => Promise<void>
   /** Form fields, of which one takes the focus. */
   readonly children?: ReactNode
+  /** A field that leaves the focus on the question. */
+  readonly option?: ReactNode
 }
 
 /** A button that says what it would do, and does it only when that is confirmed. */
-export function AskFirst({ label, question, work, children }: Props): ReactNode {
+export function AskFirst({ label, question, work, children, option }: Props): ReactNode {
   const [isAsking, setAsking] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])
@@ -41,6 +43,7 @@ export function AskFirst({ label, question, work, children }: Props): ReactNode 
               {question}
             </p>
             {children}
+            {option}
           </Form>
         </FormPopover>
       )}

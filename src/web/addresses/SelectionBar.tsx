@@ -5,6 +5,8 @@ import { type ReactNode, useRef, useState } from 'react'
 import { useChangeable, useMay } from '../api/rights'
 import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
+import { releaseMany } from '../many/change'
+import { OtherAddressesField, otherIdsOf } from '../many/OtherAddressesField'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree'
 import { CustomFields } from '../parts/CustomFields'
@@ -99,7 +101,13 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
         <AskFirst
           label={t('releaseN', { n: allocationIds.length })}
           question={t('askReleaseAllocations', { n: allocationIds.length, addresses })}
-          work={() => releaseSeveral(id, allocationIds).then(onDone)}
+          option={<OtherAddressesField ids={allocationIds} />}
+          work={async readField => {
+            const otherIds = otherIdsOf(readField)
+            if (otherIds.length === 0) await releaseSeveral(id, allocationIds)
+            else await releaseMany([...allocationIds, ...otherIds])
+            onDone()
+          }}
         />
       )}
       {leases.length > 0 && (
