@@ -147,6 +147,7 @@ t.test('teams and grants in the web console', { skip: noBrowser }, async t => {
         '.',
         'addresses',
         'vlans',
+        'sites',
         'overview',
         'pools',
         'history',

@@ -78,7 +78,11 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
         {(['tenant', 'site', 'role'] as const).map(key => (
           <Fact key={key} name={t(key)}>
             {labels[key] ? (
-              <LabelText name={labelNames[key]} isInherited={key in inherited} />
+              <LabelText
+                name={labelNames[key]}
+                isInherited={key in inherited}
+                site={key === 'site' ? labels.site : undefined}
+              />
             ) : null}
           </Fact>
         ))}

@@ -1,7 +1,9 @@
 // Chooses a network of the other family, from which the host also gets an address.
+
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import type { Network } from '../networks/tree'
+import { useNetwork } from '../networks/tree-query'
 import { useHostNetworks } from '../networks/useHostNetworks'
 import { SelectField } from '../parts/Form'
 
@@ -13,6 +15,14 @@ type Props = {
   readonly error: string | undefined
 }
 
+/** A VLAN or site that only one of the networks has proves nothing. */
+function areOnDifferentLinks(a: Network, b: Network): boolean {
+  if (a.vlanRef && b.vlanRef) return a.vlanRef !== b.vlanRef
+  const differ = (left: unknown, right: unknown): boolean =>
+    Boolean(left && right) && left !== right
+  return differ(a.vlan, b.vlan) || differ(a.labels.site, b.labels.site)
+}
+
 /** Offers the networks of the same VRF in which the user may allocate; without any, it shows nothing. */
 export function OtherFamilyField({ network, value, onChange, error }: Props): ReactNode {
   const { options, search, isEmpty } = useHostNetworks({
@@ -21,6 +31,7 @@ export function OtherFamilyField({ network, value, onChange, error }: Props): Re
     near: network.id,
     chosen: value,
   })
+  const chosen = useNetwork(value)
   if (isEmpty) return null
   return (
     <div>
@@ -31,6 +42,11 @@ export function OtherFamilyField({ network, value, onChange, error }: Props): Re
         onChange={onChange}
         options={[['', t('noOtherNetwork')], ...options]}
       />
+      {chosen && areOnDifferentLinks(network, chosen) && (
+        <p className="soon-word" role="alert">
+          {t('otherLink', { cidr: chosen.cidr, other: network.cidr })}
+        </p>
+      )}
       {error && (
         <p className="wrong-word" role="alert">
           {error}

@@ -8,6 +8,7 @@ export const manualPages: ReadonlyMap<string, string> = new Map([
   ['networks', CONSOLE_PAGE],
   ['addresses', CONSOLE_PAGE],
   ['vlans', 'use/planning'],
+  ['sites', 'use/sites'],
   ['overview', CONSOLE_PAGE],
   ['pools', 'use/planning'],
   ['history', 'use/history'],

@@ -48,6 +48,11 @@ export const routes: readonly Route[] = [
     Page: lazyPage(async () => (await import('../vlans/VlansPage')).VlansPage),
   },
   {
+    to: 'sites',
+    name: 'sites',
+    Page: lazyPage(async () => (await import('../sites/SitesPage')).SitesPage),
+  },
+  {
     to: 'overview',
     name: 'overview',
     icon: 'activity',

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { queryClient } from '../api/client'
-import { useChangeable } from '../api/rights'
+import { useChangeable, useMay } from '../api/rights'
 import { exactTime, t } from '../look/i18n'
 import { Link } from '../look/Link'
 import { showNotice } from '../look/Notice'
@@ -10,17 +10,18 @@ import { Confirm } from '../parts/Confirm'
 import { Panel } from '../parts/Page'
 import { Differences } from './Differences'
 import {
+  deletesNetwork,
   type Entry,
   type EntryGroup,
   fontClassOf,
-  isReshaping,
   kindOf,
   nameOf,
   pathOf,
+  renamesSite,
 } from './entry'
 import { Said } from './Said'
 import { sentenceOf } from './sentence'
-import { canUndoGroup, networksLostByUndo, subjectIdOf, undoGroup } from './undo'
+import { canUndoGroup, isUndoneAsWhole, networksLostByUndo, subjectIdOf, undoGroup } from './undo'
 import type { LookUp } from './useNames'
 
 const SHOWN_MAX = 50
@@ -33,7 +34,11 @@ export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
   const sentence = sentenceOf(group, lookUp)
   const title = sentence.name || nameOf(first) || kindOf(first)
   const subjects = entries.map(subjectIdOf)
-  const mayChange = useChangeable(subjects).length === subjects.length
+  const changeable = useChangeable(subjects)
+  const managesAnything = useMay('manage')
+  // A site or a deleted network has no row to ask about, so the node checks the grants during the undo.
+  const hasNoRow = renamesSite(first) || deletesNetwork(first)
+  const mayChange = hasNoRow ? managesAnything : changeable.length === subjects.length
   const [errorMessage, setErrorMessage] = useState('')
   const [isBusy, setBusy] = useState(false)
   useFocusBack(isBusy)
@@ -52,7 +57,7 @@ export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
   }
   const lost = networksLostByUndo(group).map(nameOf)
   const undoLabel =
-    sentence.moreCount > 0 && !isReshaping(first)
+    sentence.moreCount > 0 && !isUndoneAsWhole(first)
       ? t('undoAllN', { n: sentence.moreCount + 1 })
       : t('undoChange')
   return (

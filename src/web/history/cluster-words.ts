@@ -1,7 +1,7 @@
 // History files nodes, invitations, the clock and background jobs under the cluster; their values tell them apart.
 import { formatLeaseTime } from '../dhcp/scope'
 import { formatTimeOrDay, type TextKey, t } from '../look/i18n'
-import { asText, type Entry } from './entry'
+import { asText, type Entry, renamesSite } from './entry'
 import type { Words } from './sentence'
 
 const UNIT_SECONDS = [86_400, 3600, 60]
@@ -12,6 +12,14 @@ export function clusterWordsOf(entry: Entry): Partial<Words> {
   const { action, old_values: before, new_values: after } = entry
   const values = after ?? before ?? {}
   const { node_id: node, replaces, seconds, kept, effects } = values
+  if (renamesSite(entry))
+    return {
+      verb: t('didRename'),
+      kind: t('kindSite'),
+      name: asText(before?.name),
+      rest: t('saidRenamedTo', { name: asText(after?.name) }),
+      alias: '',
+    }
   if (action.endsWith('_MEMBER'))
     return {
       verb: t(nodeVerbOf(entry)),

@@ -53,8 +53,10 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   return groups.map(group => ({
     ...group,
     first:
+      group.entries.find(renamesSite) ??
       group.entries.find(isReshaping) ??
-      group.entries.find(deletesNetwork) ??
+      // Nested networks are deleted first, so the last one is an outermost one.
+      group.entries.findLast(deletesNetwork) ??
       group.entries.find(changesScope) ??
       group.entries.find(
         entry => entry.action === 'ALLOCATE' && renumberingOf(entry, group.entries),
@@ -67,7 +69,9 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
 /** Whether the entry's request is never grouped with another. */
 const standsAlone = (entry: Entry): boolean =>
   entry.action === 'MOVE' ||
-  [isReshaping, changesScope, resumesDhcp].some(applies => applies(entry))
+  [isReshaping, renamesSite, deletesNetwork, changesScope, resumesDhcp].some(applies =>
+    applies(entry),
+  )
 
 /**
  * A host gets another address, or by an undo its former one, through a release and an allocation.
@@ -107,7 +111,10 @@ const changesScope = (entry: Entry): boolean =>
   !isReshaping(entry) &&
   differencesOf(entry).some(({ field }) => field.startsWith('dhcp_'))
 
-const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
+export const renamesSite = ({ entity_type: type, new_values: after }: Entry): boolean =>
+  type === 'cluster' && after?.site !== undefined
+
+export const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
   type === 'subnet' && action === 'DELETE'
 
 const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>

@@ -13,6 +13,7 @@ import {
   isReverseZone,
   kindOf,
   nameOf,
+  renamesSite,
   renumberingOf,
   type Values,
 } from './entry'
@@ -153,6 +154,7 @@ function grantWordsOf({ action }: Entry, values: Values, lookUp: LookUp): Partia
 function comesWith(first: Entry, entry: Entry): boolean {
   if (first.entity_type === 'zone')
     return first.action === 'CREATE' && !isReverseZone(first) && isReverseZone(entry)
+  if (renamesSite(first)) return true
   if (isReshaping(first)) return !isReshaping(entry)
   if (first.entity_type === 'cluster') return first.action === 'CREATE'
   if (first.entity_type !== 'subnet') return false

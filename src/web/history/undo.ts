@@ -4,7 +4,15 @@
 import { call } from '../api/call'
 import type { Method, Path, Request } from '../api/request'
 import type { Api } from '../api/types'
-import { type Entry, type EntryGroup, hasNetworkEntry, isReshaping, type Values } from './entry'
+import {
+  deletesNetwork,
+  type Entry,
+  type EntryGroup,
+  hasNetworkEntry,
+  isReshaping,
+  renamesSite,
+  type Values,
+} from './entry'
 
 /** Sends a request. */
 type Send = (options: { readonly ifMatch?: number }) => Promise<unknown>
@@ -71,13 +79,20 @@ function inverseOf(entry: Entry): Send | null {
   return inverses[`${type} ${action}`]?.(entry, before ?? {}, after ?? {}) ?? null
 }
 
+/** Whether the node reverts all entries of the group in one command, including those that it could not revert alone. */
+export const isUndoneAsWhole = (first: Entry): boolean =>
+  isReshaping(first) || renamesSite(first) || deletesNetwork(first)
+
 export function canUndoGroup(group: EntryGroup): boolean {
   // A merge deletes networks, which do not come back.
   if (isReshaping(group.first)) return !hasNetworkEntry(group, 'DELETE')
   // What moved to another network goes back only with the reshaping that moved it.
-  return group.entries.every(
-    entry => entry.action !== 'MOVE' && (entry.can_undo || inverseOf(entry) !== null),
-  )
+  if (group.entries.some(({ action }) => action === 'MOVE')) return false
+  if (isUndoneAsWhole(group.first)) return group.first.can_undo
+  // The node refuses to revert a request that created networks with contents, as the undo of a deletion does. Sending
+  // the inverse requests would delete only the empty networks.
+  if (hasNetworkEntry(group, 'CREATE') && group.entries.some(entry => entry.can_undo)) return false
+  return group.entries.every(entry => entry.can_undo || inverseOf(entry) !== null)
 }
 
 const idPrefixes: { readonly [type in Entry['entity_type']]?: string } = {
@@ -91,7 +106,7 @@ const idPrefixes: { readonly [type in Entry['entity_type']]?: string } = {
 export const subjectIdOf = ({ entity_type: type, entity_id: id }: Entry): string =>
   typeof id === 'string' ? id : `${idPrefixes[type] ?? type}-${id}`
 
-/** The entries of networks that undoing the group deletes for good. */
+/** The entries of networks that undoing the group deletes. */
 export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
   isReshaping(first)
     ? []
@@ -99,8 +114,7 @@ export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
 
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
 export async function undoGroup({ first, entries }: EntryGroup): Promise<void> {
-  // The node takes the parts of a split, and all that moved, back in one command.
-  if (isReshaping(first)) return undoRevision(first.revision)
+  if (isUndoneAsWhole(first)) return undoRevision(first.revision)
   const undoneRevisions = new Set<number>()
   for (const entry of [...entries].reverse()) {
     const { revision, can_undo: canUndo } = entry

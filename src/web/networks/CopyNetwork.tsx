@@ -3,7 +3,8 @@ import { type ReactNode, useCallback, useRef, useState } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { grantsAt } from '../api/rights'
-import { hasPermission, useSession } from '../api/session'
+import { hasPermission, useHasPermission, useSession } from '../api/session'
+import type { Session } from '../api/types'
 import { FormButtons, textOf, useSubmit } from '../look/Form'
 import { FormPopover } from '../look/FormPopover'
 import { t } from '../look/i18n'
@@ -15,14 +16,17 @@ import { useBranch, useTreePart } from './tree-query'
 /** The form offers this many other networks of the same site. The command line takes more. */
 const COMPANIONS_MAX = 5
 
+export const mayCopyIn = (session: Session | undefined, vrf: string): boolean =>
+  hasPermission(session, 'update') ||
+  grantsAt(session, 'manage').some(({ scope }) => scope.vrf === vrf)
+
 export function CopyNetwork({ network }: { readonly network: Network }): ReactNode {
   const session = useSession()
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])
-  const mayMakeSites = hasPermission(session, 'update')
-  const hasGrant = grantsAt(session, 'manage').some(({ scope }) => scope.vrf === network.vrf)
-  if (!mayMakeSites && !hasGrant) return null
+  const companions = useCompanions(network, isOpen)
+  if (!mayCopyIn(session, network.vrf)) return null
   return (
     <>
       <button
@@ -37,21 +41,24 @@ export function CopyNetwork({ network }: { readonly network: Network }): ReactNo
       </button>
       {isOpen && (
         <FormPopover anchor={anchor} label={t('copy')} onClose={() => setOpen(false)}>
-          <CopyForm network={network} asksForSite={mayMakeSites} onClose={() => setOpen(false)} />
+          <CopyForm network={network} companions={companions} onClose={() => setOpen(false)} />
         </FormPopover>
       )}
     </>
   )
 }
 
+type Source = Pick<Network, 'id' | 'cidr' | 'vrf'>
 type FormProps = {
-  readonly network: Network
-  readonly asksForSite: boolean
+  readonly network: Source
+  /** Further networks, each of which is copied only if it is given a target. */
+  readonly companions: readonly Source[]
   readonly onClose: () => void
 }
 
-function CopyForm({ network, asksForSite, onClose }: FormProps): ReactNode {
-  const sources = [network, ...useCompanions(network)]
+export function CopyForm({ network, companions, onClose }: FormProps): ReactNode {
+  const sources = [network, ...companions]
+  const asksForSite = useHasPermission('update')
   const parent = useBranch(network.id)?.parent?.network.cidr
   const { refusal, isBusy, submit } = useSubmit(async data => {
     const pairs = sources.flatMap(({ id, cidr: from }) => {
@@ -97,8 +104,11 @@ function CopyForm({ network, asksForSite, onClose }: FormProps): ReactNode {
 }
 
 /** The other outermost networks of its site, such as the one for IPv6. None if it is only a part of its site. */
-function useCompanions({ id, vrf, labels: { site } }: Network): readonly Network[] {
-  const branches = [...(useTreePart({ site_roots_of: id, vrf })?.byId.values() ?? [])]
+function useCompanions(
+  { id, vrf, labels: { site } }: Network,
+  isEnabled: boolean,
+): readonly Network[] {
+  const branches = [...(useTreePart({ site_roots_of: id, vrf }, isEnabled)?.byId.values() ?? [])]
   const outermost = branches.filter(branch => {
     if (site === undefined || branch.network.vrf !== vrf) return false
     for (let around = branch.parent; around; around = around.parent)

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { FormButtons, useSubmit } from '../look/Form'
 import { t } from '../look/i18n'
 import { navigate } from '../look/route'
-import { deleteNetwork, deletionOf } from './actions'
+import { type DeletionMode, deleteAsPreviewed, deletionOf } from './actions'
 import { Effects } from './Effects'
 import { shortList } from './short-list'
 import type { Network } from './tree'
@@ -18,37 +18,42 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
   const [typed, setTyped] = useState('')
   // The CIDR of the network that can take the contents. It outlasts the refusal that named it.
   const [parent, setParent] = useState<string>()
-  const [toParent, setToParent] = useState(false)
+  const [mode, setMode] = useState<DeletionMode>()
+  const request = deletionOf(network, mode)
   const { effects, confirms, show, forget, hasChanged } = useDryRun()
   const inner = useBranch(id)?.children.map(child => child.network.cidr) ?? []
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
-    if (!(await confirms(deletionOf(network, toParent)))) return
-    await deleteNetwork(network, toParent)
+    const confirmed = await confirms(request)
+    if (!confirmed) return
+    await deleteAsPreviewed(request, confirmed, t('networkDeleted', { cidr }))
     navigate('')
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: when the form opens, and when the choice changes
   useEffect(() => {
     forget()
-    void run(() => show(deletionOf(network, toParent)))
-  }, [toParent])
+    void run(() => show(request))
+  }, [mode])
   const offered = refusal?.fields.parent
   if (typeof offered === 'string' && offered !== parent) setParent(offered)
+  const mayHaveContents = network.isUsed || inner.length > 0 || Boolean(refusal ?? mode)
+  const choice = (own: DeletionMode) => ({
+    checked: mode === own,
+    disabled: isBusy,
+    onChange: () => setMode(mode === own ? undefined : own),
+  })
   return (
     <form className="new-network" onSubmit={submit}>
       {effects && <Effects effects={effects} />}
-      {effects && inner.length > 0 && <p>{t('innerNetworksStay', { list: shortList(inner) })}</p>}
+      {effects && !effects.contents && inner.length > 0 && (
+        <p>{t('innerNetworksStay', { list: shortList(inner) })}</p>
+      )}
       {refusal && (
         <p className="wrong-word" role="alert">
           {refusal.message}
         </p>
       )}
-      {parent && (
-        <Checkbox
-          label={t('giveToParent', { cidr: parent })}
-          checked={toParent}
-          onChange={() => isBusy || setToParent(!toParent)}
-        />
-      )}
+      {parent && <Checkbox label={t('giveToParent', { cidr: parent })} {...choice('to_parent')} />}
+      {mayHaveContents && <Checkbox label={t('deleteWithContents')} {...choice('with_contents')} />}
       <TextInput
         label={t('typeToDelete', { cidr })}
         value={typed}

@@ -2,16 +2,11 @@ import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { t } from '../look/i18n'
 import { WarningText } from '../look/Warnings'
+import { contentsText } from './contents-text'
+import { DeletedContents } from './DeletedContents'
 import { Impact } from './Impact'
 import { shortList } from './short-list'
 import type { Network } from './tree'
-
-const adoptedKinds = ['allocations', 'reservations', 'ranges', 'networks'] as const
-
-const contentsText = (counts: Partial<Api.DryRun['adopted']> = {}): string =>
-  adoptedKinds
-    .flatMap(kind => (counts[kind] ? t(`adopted_${kind}`, { n: counts[kind] }) : []))
-    .join(', ')
 
 type Props = {
   readonly effects: Api.DryRun
@@ -26,6 +21,8 @@ export function Effects({ effects, network }: Props): ReactNode {
   const cidrs = (list: typeof created): string => shortList(list.map(({ cidr }) => cidr))
   const names = deleted.map(({ cidr, description: name }) => (name ? `${cidr} (${name})` : cidr))
   const [taken, handed] = [contentsText(adopted), contentsText(effects.handed_over)]
+  // A merge or a hand-over moves what the deleted networks contained.
+  const isFinal = network !== undefined || handed !== ''
   return (
     <div className="effects" role="alert">
       {network && target && (
@@ -38,8 +35,11 @@ export function Effects({ effects, network }: Props): ReactNode {
       {created.length > 0 && <p>{t('willBeCreated', { list: cidrs(created) })}</p>}
       {taken && <p>{t('willAdopt', { list: taken })}</p>}
       {names.length > 0 && (
-        <p className="wrong-word">{t('willBeDeleted', { list: shortList(names) })}</p>
+        <p className="wrong-word">
+          {t('willBeDeleted', { list: shortList(names) })} {isFinal && t('cannotBeUndone')}
+        </p>
       )}
+      {effects.contents && <DeletedContents contents={effects.contents} />}
       {handed && <p>{t('willHandOver', { list: handed })}</p>}
       <Impact effects={effects} />
       {effects.warnings?.map(warning => (

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { childCountOf, type TreeNode } from './tree'
-import { gradientOf, isNearlyFull } from './usage-bar'
+import { gradientOf, isNearlyFull, percentText } from './usage-bar'
 
 const CRITICAL_PERCENT = 95
 /** Above this many free addresses, show a count instead of a percentage: an IPv6 /64 always looks empty. */
@@ -19,9 +19,7 @@ export function Fullness({ branch }: { readonly branch: TreeNode }): ReactNode {
     <span className={`fill${levelClass}`}>
       <span className="strip" style={{ backgroundImage: gradientOf(branch) }} />
       <span className="num">
-        {showsCount
-          ? t('nUsed', { n: network.used })
-          : `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`}
+        {showsCount ? t('nUsed', { n: network.used }) : percentText(percent)}
       </span>
     </span>
   )

@@ -187,7 +187,12 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
     case 'site':
     case 'role':
       return (
-        <LabelText name={network.labelNames[column]} isInherited={column in network.inherited} />
+        <LabelText
+          name={network.labelNames[column]}
+          isInherited={column in network.inherited}
+          site={column === 'site' ? network.labels.site : undefined}
+          tabIndex={-1}
+        />
       )
     case 'status':
       return statusText(network.labels.status)

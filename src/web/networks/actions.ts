@@ -1,8 +1,9 @@
 // Network actions. Each shows a one-line notice, with an undo button where possible.
 
-import { call } from '../api/call'
+import { undoRevision } from '../addresses/move'
+import { call, callForRevision } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Body, Request } from '../api/request'
+import type { Body, Request, Target } from '../api/request'
 import type { Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
 import { t } from '../look/i18n'
@@ -51,20 +52,32 @@ export async function changeNetwork(
   await report(t('addressUpdated', { ip: cidr }), () => patch(previous))
 }
 
+/** What becomes of the contents. Without a mode, the node refuses to delete a network that has addresses. */
+export type DeletionMode = 'to_parent' | 'with_contents'
+
 export const deletionOf = (
   { id }: Network,
-  toParent: boolean,
+  mode: DeletionMode | undefined,
 ): Request<'DELETE', '/api/v1/networks/{id}'> => ({
   method: 'DELETE',
   path: '/api/v1/networks/{id}',
   params: { id },
-  query: toParent ? { to_parent: true } : {},
+  query: mode ? { [mode]: true } : {},
 })
 
-/** Cannot be undone, because the network's details are deleted with it. */
-export async function deleteNetwork(network: Network, toParent: boolean): Promise<void> {
-  await call(deletionOf(network, toParent))
-  await report(t('networkDeleted', { cidr: network.cidr }))
+/** Deletes a network or a site, and offers an undo. The node refuses if the contents differ from those in `effects`. */
+export async function deleteAsPreviewed<P extends '/api/v1/networks/{id}' | '/api/v1/sites/{name}'>(
+  request: Request<'DELETE', P>,
+  effects: Api.DryRun,
+  notice: string,
+): Promise<void> {
+  const query = { ...(request as Target).query, if_contents: effects.contents?.digest }
+  const earlierWarnings = openWarnings.get()
+  const revision = await callForRevision<'DELETE', P>({ ...request, query })
+  const warnings = openWarnings.get().filter(warning => !earlierWarnings.includes(warning))
+  const isUndoable = !Object.values(effects.handed_over ?? {}).some(Boolean)
+  showNotice(notice, isUndoable ? () => undoRevision(revision, warnings) : undefined)
+  void queryClient.invalidateQueries()
 }
 
 export type ReshapeAction = 'resize' | 'split' | 'merge' | 'move'

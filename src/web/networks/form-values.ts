@@ -13,7 +13,7 @@ import { type Labels, labelKeys, namedLabelKeys, plainTags } from './labels'
 export type Texts = ReturnType<typeof textsOf>
 type Name = keyof Texts
 
-export const vlanText = ({ value, name, pool_name }: Vlan): string =>
+export const vlanText = ({ value, name, pool_name }: Omit<Vlan, 'id'>): string =>
   [value, name, `(${pool_name})`].filter(Boolean).join(' ')
 
 /** The VLAN that the network names, if any. */

@@ -34,6 +34,9 @@ export function gradientOf(branch: TreeNode): string {
   return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`
 }
 
+export const percentText = (percent: number): string =>
+  `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`
+
 const NEARLY_FULL_PERCENT = 85
 
 /** Point-to-point links and single addresses are meant to be full, so they are never flagged. */

@@ -28,6 +28,15 @@ export function Tags(props: SectionProps): ReactNode {
   return (
     <CatalogueSection
       {...props}
+      sections={
+        <>
+          {props.sections}
+          <p className="way">
+            <span className="quiet">{t('tagsOnlyDefined')}</span>
+            <Link to="sites">{t('allSites')}</Link>
+          </p>
+        </>
+      }
       to="tags"
       catalogue={tags}
       labels={{

@@ -67,7 +67,12 @@ function LabelCell({ row, label }: LabelProps): ReactNode {
   const known = useKnownLabels()?.[label].find(each => each.slug === slug)
   return (
     <span className="cut">
-      <LabelText name={known?.name ?? slug} isInherited={inherited !== undefined} />
+      <LabelText
+        name={known?.name ?? slug}
+        isInherited={inherited !== undefined}
+        site={label === 'site' ? slug : undefined}
+        tabIndex={-1}
+      />
     </span>
   )
 }

@@ -44,6 +44,7 @@ const pages: readonly Screenshot[] = [
     path: '',
     prepare: page => page.locator('.bar .mantine-Button-root').last().click(),
   },
+  { name: 'sites', path: 'sites' },
   { name: 'grid', path: '10.4.0.0/24' },
   {
     // A selection of several addresses.
