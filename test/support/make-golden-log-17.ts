@@ -33,6 +33,7 @@ import { rules } from './golden-chapters/rules.js'
 import { sharedKeys } from './golden-chapters/shared-keys.js'
 import { shortImports } from './golden-chapters/short-imports.js'
 import { sightings } from './golden-chapters/sightings.js'
+import { siteRenames } from './golden-chapters/site-renames.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
 import { transferable } from './golden-chapters/transferable.js'
 import { troubles } from './golden-chapters/troubles.js'
@@ -94,6 +95,7 @@ function record(): readonly ApplyEntry[] {
   references(script)
   manyZones(script)
   manySites(script)
+  siteRenames(script)
   hiddenParents(script, 19)
   settingsLeft(script)
   dualStackHosts(script)

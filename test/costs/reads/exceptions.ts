@@ -104,6 +104,7 @@ const unindexed: readonly Exception[] = [
       '/api/v1/number-pools': 'site nearly_full',
       '/api/v1/zones': 'sort',
       '/api/v1/vlans': 'site',
+      '/api/v1/sites/:name': 'plain',
       '/api/v1/grants': 'plain vrf cidr pool zone q count next-page',
       '/api/v1/export': 'format site',
       '/api/v1/export/warnings': 'format site',

@@ -30,7 +30,7 @@ type Move = Command['type'] | 'undo'
  * where most rules meet, are in at least the share `rateMin` of the episodes.
  */
 const groups: readonly (readonly [maker: Move, members: RegExp, rateMin: number])[] = [
-  ['subnet.create', /^(subnet|transaction|network\.(update|delete)|vrf)/, 0.8],
+  ['subnet.create', /^(subnet|transaction|site\.rename|network\.(update|delete)|vrf)/, 0.8],
   ['allocation.create', /^(allocation|bulk|undo|expire|prune|row)/, 0.8],
   ['reservation.add', /^reservation/, 0.8],
   ['range.create', /^(range|transaction)/, 0.6],

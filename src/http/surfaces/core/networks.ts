@@ -129,7 +129,7 @@ const updateNetwork = defineRoute({
   scoped: true,
   conditional: true,
   body: schemas.NetworkPatch,
-  example: { gateway: '10.0.0.1', vlan_id: 10, location: 'Berlin' },
+  example: { gateway: '10.0.0.1', vlan_id: 10, location: 'Berlin', site: 'berlin' },
   answers: { 200: { description: 'The updated network.', schema: views.Network.schema } },
   handle: async (call, { body }) => {
     const id = requireId('Network', call.param('id'))

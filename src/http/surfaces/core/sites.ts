@@ -72,7 +72,7 @@ export function requireSite(call: Call, text: string): NamedSite {
   const entry =
     entries.find(({ slug }) => slug === text) ?? entries.find(one => label.matches(valueIn(one)))
   if (entry !== undefined) return siteOf(entry, reads)
-  throw new ApiError(404, 'site-not-found', `Site ${quoted(text)} not found.`)
+  throw new ApiError(404, 'site-not-found', `Site ${quoted(text)} not found.`, { name: text })
 }
 
 /** Spellings that a filter treats as one site, such as `Berlin` and `berlin`, share a row. */
