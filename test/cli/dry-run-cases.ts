@@ -58,6 +58,7 @@ export const COMMANDS: { readonly [command: string]: readonly string[] } = {
   'rtrd delete': ['targets'],
   scan: ['127.0.0.1/32'],
   'seen forget': ['net-1'],
+  'site delete': ['jena --with-contents'],
   'site rename': ['jena gera'],
   'team delete': ['servers'],
   undo: ['REVISION'],
@@ -81,7 +82,7 @@ function withAndWithoutCarry(body: object): RouteCase[] {
   return [{ body }, { body: { ...body, carry: ['zones', 'grants'] } }]
 }
 
-/** `{id}` is net-3. */
+/** `{id}` is net-3, and `{name}` is the site jena. */
 export const ROUTES: { readonly [route: string]: readonly RouteCase[] } = {
   'POST /api/v1/networks': [
     { body: { cidr: '10.9.0.0/24', gateway: '10.9.0.1', gateway_name: 'gw' } },
@@ -89,7 +90,13 @@ export const ROUTES: { readonly [route: string]: readonly RouteCase[] } = {
     { body: { parents: ['net-1', 'net-2'], prefix_length: 24 } },
     { body: { network_filter: { family: 4 }, prefix_length: 24 } },
   ],
-  'DELETE /api/v1/networks/{id}': [{}, { query: 'to_parent=true' }],
+  'DELETE /api/v1/networks/{id}': [
+    {},
+    { query: 'to_parent=true' },
+    { query: 'with_contents=true' },
+  ],
+  'POST /api/v1/sites/{name}/rename': [{ body: { name: 'gera' } }],
+  'DELETE /api/v1/sites/{name}': [{ query: 'with_contents=true' }],
   'POST /api/v1/networks/{id}/merge': withAndWithoutCarry({ with: ['net-4'] }),
   'POST /api/v1/networks/{id}/move': withAndWithoutCarry({ vrf: 'lab' }),
   'POST /api/v1/networks/{id}/resize': withAndWithoutCarry({ cidr: '10.2.0.0/25' }),

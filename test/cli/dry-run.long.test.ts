@@ -141,7 +141,10 @@ t.test('dry runs', async t => {
     for (const [route, places] of found)
       for (const { query = '', body } of cases[route] ?? [])
         for (const place of places) {
-          const [method = '', path] = route.replace('{id}', 'net-3').split(' ')
+          const [method = '', path] = route
+            .replace('{id}', 'net-3')
+            .replace('{name}', 'jena')
+            .split(' ')
           const before = revision()
           const { status, json } =
             place === 'query'

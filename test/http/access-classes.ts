@@ -122,6 +122,11 @@ const native: Classes = {
   listOutsideNetworks: list('networks/outside'),
   listSites: list('sites'),
   readSite: view('sites/{side}-site'),
+  deleteSite: manage(
+    'DELETE sites/{side}-closed-{n}',
+    undefined,
+    ask('POST networks', { cidr: '10.{k}.{n}.0/25', site: '{side}-closed-{n}' }),
+  ),
   renameSite: manage(
     'POST sites/{side}-old-{n}/rename',
     { name: '{side}-new-{n}' },

@@ -18,6 +18,14 @@ t.test('deletion', async t => {
     await admin('PATCH networks/net-1', { site: null })
   })
 
+  await t.test('a dry run says whether the deletion can be undone', async t => {
+    t.equal((await admin('DELETE networks/net-6?dry_run=true')).json.undoable, true)
+    t.equal(
+      (await admin('DELETE networks/net-3?dry_run=true&to_parent=true')).json.undoable,
+      undefined,
+    )
+  })
+
   await t.test('a request and its dry run are refused alike', async t => {
     for (const [path, reason] of Object.entries({
       'sites/bad-ems?': 'site-in-use',

@@ -240,6 +240,14 @@ t.test('every write of the OpenAPI document is replayed', async t => {
   })
   const sparePath = `/api/v1/allocations/${JSON.parse(byCidr.text).id}`
   await retries.sendTwice({ route: 'deleteAllocation', method: 'DELETE', path: sparePath })
+  const body = { cidr: '198.19.2.0/24', site: 'suhl' }
+  await retries.sendTwice({
+    route: 'createNetwork',
+    method: 'POST',
+    path: '/api/v1/networks',
+    body,
+  })
+  await retries.sendTwice({ route: 'deleteSite', method: 'DELETE', path: '/api/v1/sites/suhl' })
   await actOnSightings(retries, answers.createNetwork.id)
   for (const [route, method, path] of writesWithoutBody(answers)) {
     if (route === 'ipamDeleteCountry') await releaseAllocations(retries)

@@ -39,6 +39,7 @@ const laterRoutes = [
   'deleteDhcpHost',
   'copyNetworks',
   'renameSite',
+  'deleteSite',
   'createZoneKey',
   'deleteZoneKey',
 ]
@@ -80,6 +81,8 @@ async function askLaterRoutes(world: World): Promise<void> {
   await world.ask('POST /api/v1/networks/copy', { pairs })
   await make(`PATCH /api/v1/networks/${place.network_id}`, { site: 'jena' })
   await world.ask('POST /api/v1/sites/jena/rename', { name: 'Gera' })
+  await make('POST /api/v1/networks', { cidr: '198.19.2.0/24', site: 'suhl' })
+  await world.ask('DELETE /api/v1/sites/suhl')
   const keys = '/api/v1/zones/keys.example/keys'
   await make('POST /api/v1/zones', { name: 'keys.example' })
   await world.ask(`POST ${keys}`, { name: 'certs', names: ['*'], types: ['TXT'] })

@@ -84,5 +84,5 @@ async function answerPreview(call: Call, plan: () => DeletionCommand): Promise<A
   const contents = call.access.previewDeletion(command)
   const adopted = { allocations: 0, reservations: 0, ranges: 0, networks: 0 }
   const effects = { created: [], changed: [], deleted: contents.networks, adopted, contents }
-  return { status: 200, body: DryRun.toJson(effects, reads) }
+  return { status: 200, body: DryRun.toJson({ ...effects, isUndoable: true }, reads) }
 }

@@ -4,6 +4,7 @@ import { Type } from '@sinclair/typebox'
 import {
   type Command,
   commandVersionOf,
+  DELETION_VERSION,
   type DeletionPreview,
   type NetworkCommand,
   type NetworkEffects,
@@ -22,7 +23,10 @@ import { dryRunField } from './schemas.js'
 
 export const dryRunQuery = Type.Object(dryRunField)
 
-type Effects = NetworkEffects & { readonly contents?: DeletionPreview }
+type Effects = NetworkEffects & {
+  readonly contents?: DeletionPreview
+  readonly isUndoable?: boolean
+}
 
 const networks = (list: 'created' | 'changed' | 'deleted') =>
   [
@@ -49,6 +53,10 @@ export const DryRun = view<Effects, Reads>('DryRun', {
     Type.Optional(DeletedContents.schema),
     ({ contents }, reads) => contents && DeletedContents.toObject(contents, reads),
   ],
+  undoable: [
+    Type.Optional(Type.Boolean({ description: 'Present only for a deletion that can be undone.' })),
+    ({ isUndoable }) => isUndoable || undefined,
+  ],
 })
 
 export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.schema }
@@ -62,9 +70,13 @@ export async function answerDryRun(
   const { reads } = await call.awaitLinearizableRead()
   const submitted: Command = steps.length > 1 ? { type: 'transaction', steps } : command
   requireVersion(reads, commandVersionOf(submitted))
+  const canRestore = (reads.cluster()?.commandVersion ?? 1) >= DELETION_VERSION
   const effects = await call.access.preview(command)
   if (command.type === 'network.delete')
     call.access.warn(effects.deleted.flatMap(network => lostSiteWarnings(call.view.reads, network)))
+  const isPlainDeletion = command.type === 'network.delete' && !command.toParent
+  const isUndoable =
+    canRestore && isPlainDeletion && effects.deleted.every(({ region }) => region === null)
   // A snapshot may have replaced the state meanwhile.
-  return { status: 200, body: DryRun.toJson(effects, call.view.reads) }
+  return { status: 200, body: DryRun.toJson({ ...effects, isUndoable }, call.view.reads) }
 }
