@@ -36,17 +36,16 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
   const link = (name: string) => page.getByRole('link', { name, exact: true }).first()
   const heading = (name: string) => page.getByRole('heading', { name, exact: true })
   const exported = async (): Promise<string> => {
-    const response = await page.request.get(`${world.daemon.url}/api/v1/export?format=json`, {
-      failOnStatusCode: true,
-    })
-    return response.text()
+    const { entries } = (await world.get('api/v1/export?format=json')) as { entries: unknown }
+    return JSON.stringify(entries, null, 1)
   }
   const undoInHistory = async (sentence: RegExp): Promise<void> => {
     await visit('history')
     await page.locator('tbody tr', { hasText: sentence }).first().locator('.row-link').click()
     const undone = page.waitForResponse(/\/undo$/)
     await page.getByRole('button', { name: /^Undo/ }).click()
-    t.ok((await undone).ok())
+    const response = await undone
+    if (!response.ok()) throw new Error(await response.text())
   }
 
   await t.test('it is copied from its page', async t => {
@@ -139,7 +138,8 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
     await confirm()
     await button('Delete').click()
     await heading('One site.').waitFor()
-    await undoInHistory(/deleted/)
+    await undoInHistory(/deleted network 10.1.0.0/)
+    await page.locator('tbody tr', { hasText: 'restored network' }).first().waitFor()
     t.equal(await exported(), before)
   })
 
@@ -208,6 +208,7 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
     await heading('500 sites.').waitFor()
     const rows = page.locator('tbody tr')
     t.equal(await rows.count(), 100)
+    t.match(await rows.nth(5).textContent(), /^Shop 2 /, 'numbers are sorted by value')
     await button('Show more').click()
     await rows.nth(199).waitFor()
     await page.getByLabel('Filter').fill('shop 496')

@@ -57,6 +57,7 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
       group.entries.find(isReshaping) ??
       // Nested networks are deleted first, so the last one is an outermost one.
       group.entries.findLast(deletesNetwork) ??
+      restoredNetworkOf(group) ??
       group.entries.find(changesScope) ??
       group.entries.find(
         entry => entry.action === 'ALLOCATE' && renumberingOf(entry, group.entries),
@@ -116,6 +117,15 @@ export const renamesSite = ({ entity_type: type, new_values: after }: Entry): bo
 
 export const deletesNetwork = ({ entity_type: type, action }: Entry): boolean =>
   type === 'subnet' && action === 'DELETE'
+
+const restoresClaim = ({ action, old_values: before }: Entry): boolean =>
+  action === 'ALLOCATE' && Boolean(before?.released_at)
+
+/** The undo of a deletion creates the networks again, the outermost last, and restores their addresses and VLANs. */
+function restoredNetworkOf({ entries }: EntryGroup): Entry | undefined {
+  if (!entries.some(restoresClaim)) return undefined
+  return entries.findLast(entry => entry.entity_type === 'subnet' && entry.action === 'CREATE')
+}
 
 const resumesDhcp = ({ entity_type: type, new_values: after }: Entry): boolean =>
   type === 'cluster' && after?.network !== undefined
@@ -204,7 +214,7 @@ export function actionLabelOf(group: EntryGroup): string {
   const { action, old_values: before, new_values: after } = group.first
   // A merge or split may hand a scope on, which is no switching of DHCP.
   if (isReshaping(group.first)) return reshapingLabelOf(group)
-  if (action === 'ALLOCATE' && before?.released_at) return t('didRestore')
+  if (restoresClaim(group.first) || restoredNetworkOf(group)) return t('didRestore')
   if (action === 'ALLOCATE' && after?.dhcp) return t('didLease')
   if (resumesDhcp(group.first)) return t('didResume')
   if (action === 'RELEASE' && isDeclined(after)) return t('didDecline')
@@ -326,6 +336,7 @@ const hiddenFields = new Set([
   'moved_from',
   'moved_to',
   'scope_kind',
+  'site',
   'strings',
 ])
 

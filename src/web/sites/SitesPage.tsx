@@ -19,6 +19,8 @@ import { SitePage } from './SitePage'
 import { sitePath, sitesKey } from './sites'
 import { UsageBar } from './UsageBar'
 
+const collator = new Intl.Collator(undefined, { numeric: true })
+
 export function SitesPage({ subpath }: PageProps): ReactNode {
   return subpath === '' ? (
     <SiteList />
@@ -56,7 +58,9 @@ function SiteList(): ReactNode {
         </p>
       </SummaryPage>
     )
-  const found = sites.filter(site => hasWords([site.name, site.slug, site.description], filter))
+  const found = sites
+    .filter(site => hasWords([site.name, site.slug, site.description], filter))
+    .sort((a, b) => collator.compare(a.name, b.name))
   return (
     <SummaryPage title={t('sites')} headline={t('sitesSentence', { n: sites.length })}>
       <div className="bar">
