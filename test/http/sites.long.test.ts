@@ -141,3 +141,11 @@ t.test('a firewall list for the old name fails until the name is used again', as
   await rename(admin, 'bonn', 'ulm')
   await expectAll({ status: 404 })
 })
+
+t.test('deleting a renamed site empties only the list for its new name', async t => {
+  const { admin } = await start(t)
+  await rename(admin, 'bonn', 'kiel')
+  await admin('DELETE sites/kiel?with_contents=true')
+  t.match(await firewallList(admin, 'site=kiel'), { status: 200, text: /^$/ })
+  t.match(await firewallList(admin, 'site=bonn'), { status: 404 })
+})
