@@ -191,3 +191,12 @@ t.test('only what is wholly shown can be undone', async t => {
   await allocate(own, '10.1.2.99', 'mistake')
   t.equal(await undo(), 200)
 })
+
+t.test('a member deletes a network with its contents, and undoes that', async t => {
+  const { anna, own, revision } = await startPlan(t)
+  const inner = (await anna('POST', '/networks', { cidr: '10.1.2.128/25' })).json.id
+  t.equal((await anna('DELETE', `/networks/${own}?with_contents=true`)).status, 200)
+  t.equal((await anna('POST', `/changes/${revision()}/undo`)).status, 200)
+  t.equal((await anna('GET', `/networks/${inner}`)).status, 200)
+  t.equal((await anna('GET', '/addresses')).json.total, 3)
+})

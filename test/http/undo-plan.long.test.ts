@@ -75,6 +75,7 @@ async function start(t: Test) {
     apply,
     undo: (revision = gateway.store.appliedIndex()) =>
       harness.call('POST', `/api/v1/changes/${revision}/undo`, {}),
+    get: (path: string) => harness.call('GET', path),
     state: async () =>
       JSON.parse(await (await fetch(`${harness.url}/api/v1/export?format=json`)).text()).entries,
   }
@@ -138,6 +139,25 @@ t.test('a split is undone by a merge', async t => {
   const old = await state()
   t.match(await undo(await apply(split)), { status: 200, json: { results: { length: 1 } } })
   t.strictSame(await state(), old)
+})
+
+t.test('a deleted network returns with its contents, also in the search index', async t => {
+  const { apply, undo, state, get } = await start(t)
+  const hold: Command = { type: 'allocation.release', ...first }
+  await apply(editNetwork({ holdHours: 1 }), allocate('10.0.0.7'), hold, ...inVlan30)
+  const listed = async (): Promise<unknown> =>
+    (await get('/api/v1/addresses')).text.match(/"10\.0\.0\.\d+"/g)
+  const deleteAndUndo = async (command: Command): Promise<void> => {
+    const old = [await state(), await listed()]
+    t.match(String(old[1]), '10.0.0.7')
+    const revision = await apply(command)
+    t.equal(await listed(), null)
+    t.match(await undo(revision), { status: 200, json: { results: { length: 1 } } })
+    t.strictSame([await state(), await listed()], old)
+  }
+  await deleteAndUndo({ type: 'network.delete', ...first })
+  await apply(...contents)
+  await deleteAndUndo({ type: 'network.delete-with-contents', ...first, ifContents: null })
 })
 
 t.test('a network whose VLAN is gone gets the bare number back', async t => {

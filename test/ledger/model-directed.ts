@@ -1,5 +1,6 @@
 // Fixed sequences of commands on which the ledger is compared with its slow reference model.
 import type { Command } from '../../src/ledger/index.js'
+import { deleteSite, deleteWithContents, undoDeletion } from './deletion-commands.js'
 import { setScope } from './dhcp-scopes.js'
 import { dualStack } from './dual-stack-commands.js'
 import { directedKept } from './model-kept-requests.js'
@@ -132,8 +133,31 @@ const directedPairs: readonly Command[] = [
   ...['a', 'b', 'c', 'd', 'e', 'a'].map(holder => dualStack({}, { holder })),
 ]
 
+/** A site and a network are deleted and restored. The first command has revision 2. */
+const directedDeletions: readonly Command[] = [
+  network('10.0.0.0/24'),
+  network('10.0.0.0/25', { tags: ['site=a'], holdHours: 1 }),
+  network('10.0.0.32/28', { tags: ['site=b'] }),
+  pool('links', '10.0.0.64/27'),
+  block('links', 30),
+  ...hosts(2, '10.0.0.1', '10.0.0.2'),
+  release(3),
+  reserve('10.0.0.3'),
+  range(2, '10.0.0.4', '10.0.0.6'),
+  deleteSite('a'),
+  allocate(1),
+  undoDeletion(12),
+  release(5),
+  undoDeletion(12),
+  deleteWithContents(2),
+  undoDeletion(17),
+  allocate(2),
+  block('links', 30),
+]
+
 export const directed: readonly (readonly Command[])[] = [
   directedRegions,
+  directedDeletions,
   directedShapes,
   directedRangeAndVlan,
   directedReferences,

@@ -18,6 +18,7 @@ import {
   type Range,
   type Reservation,
 } from '../../src/ledger/index.js'
+import { deleteWithContents } from './deletion-commands.js'
 import { choiceCommands } from './model-choice-requests.js'
 import { aimedKeeping, keepings } from './model-kept-requests.js'
 import { aimedAtOffice, atHolder, subnetCommands } from './model-office-requests.js'
@@ -217,6 +218,7 @@ const commandsAboutShapes: fc.Arbitrary<Command> = fc.oneof(
   { weight: 16, arbitrary: reshapeCommands },
   { weight: 2, arbitrary: networks },
   { weight: 1, arbitrary: networks.map(command => ({ ...command, vrf: 'red' })) },
+  { weight: 1, arbitrary: networkIds.map(deleteWithContents) },
   { weight: 1, arbitrary: networkIds.map(id => deleteNetwork(id)) },
   { weight: 2, arbitrary: networkIds.map(id => ({ ...deleteNetwork(id), toParent: true })) },
   { weight: 1, arbitrary: holds },
@@ -355,6 +357,7 @@ export function aimed<Aimed extends Command>(command: Aimed, targets: Targets): 
     case 'transaction':
       return { ...command, steps: command.steps.map(one => aimed(one as Command, targets)) }
     case 'network.update':
+    case 'network.delete-with-contents':
     case 'network.delete':
       return { ...command, id: aim(command.id, networks) }
     case 'network.resize':

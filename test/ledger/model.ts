@@ -6,6 +6,7 @@ import { chosen } from './model-choice.js'
 import { ModelClaims } from './model-claims.js'
 import { ModelConversions } from './model-conversions.js'
 import { ModelCountries } from './model-countries.js'
+import { ModelDeletions } from './model-deletions.js'
 import { expire } from './model-expiry.js'
 import { ModelGrants } from './model-grants.js'
 import { ModelHosts } from './model-hosts.js'
@@ -46,6 +47,7 @@ export class Model {
   readonly users = new ModelUsers(this.now)
   private readonly grants = new ModelGrants(this.claims.space, this.now, this.users)
   private readonly reshaping = new ModelReshaping(this.claims, this.grants)
+  private readonly deletions = new ModelDeletions(this.claims)
   readonly countries = new ModelCountries(this.now)
   readonly hosts = new ModelHosts(this.claims, this.now)
   readonly regions = new ModelRegions(this.claims, this, this.now)
@@ -217,6 +219,12 @@ export class Model {
         return reshaping.merge(command)
       case 'network.move':
         return reshaping.move(command)
+      case 'site.delete':
+        return this.deletions.deleteSite(command)
+      case 'network.delete-with-contents':
+        return this.deletions.deleteNetwork(command)
+      case 'deletion.undo':
+        return this.deletions.undo(command)
       case 'range.create':
         return { type: 'range', range: ranges.create(command) }
       case 'range.update':

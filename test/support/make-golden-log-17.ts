@@ -7,6 +7,7 @@ import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
 import { copies } from './golden-chapters/copies.js'
 import { crowdedImport } from './golden-chapters/crowded-import.js'
+import { deletions } from './golden-chapters/deletions.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
@@ -93,6 +94,7 @@ function record(): readonly ApplyEntry[] {
   dnsUpdates(script, 19)
   sharedKeys(script)
   references(script)
+  deletions(script)
   manyZones(script)
   manySites(script)
   siteRenames(script)

@@ -19,7 +19,7 @@ const undo = defineRoute({
   tag: 'History',
   summary: "Undo one request's changes",
   description:
-    "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move or split of a network, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
+    "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move, split or deletion of networks, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
   permission: 'read',
   scoped: true,
   body: Type.Object({}, { title: 'Undo', ...noExtraFields }),

@@ -103,8 +103,10 @@ function isRemoval({ action, entityId, before }: Change, networkIds: ReadonlySet
 function networkOf({ revision }: CommandContext, changes: readonly Removal[]): Network {
   const own = changes.filter(({ entity }) => entity === 'network')
   const { before, origin } = own[0] as Removal
-  const creatorId = own.at(-1)?.before.creator_id as number | undefined
-  return networkFromImage(before, revision, creatorId ?? origin.userId ?? null)
+  const last = (own.at(-1) as Removal).before
+  const creatorId = (last.creator_id as number | undefined) ?? origin.userId ?? null
+  const image = last.vlan_claim_id === 0 ? { vlan_claim_id: 0, ...before } : before
+  return networkFromImage(image, revision, creatorId)
 }
 
 function readContents(

@@ -6,13 +6,14 @@ import { Range } from '../../core/claims/range.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
+import { warnOfReferencesLeft } from '../../core/references/reference-warnings.js'
 import { imageOf } from '../../records/record.js'
 import { dropNetwork } from '../networks/networks.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import type { DeletionCommand } from './commands.js'
 import { DELETED_WITH_NETWORK } from './contents.js'
-import { creatorMatters, type PlannedNetwork, planDeletion } from './deletion-plan.js'
+import { fieldsMissingFromImage, type PlannedNetwork, planDeletion } from './deletion-plan.js'
 
 export function deleteWithContents(context: CommandContext, command: DeletionCommand): Decision {
   const plan = planDeletion(context, command)
@@ -26,8 +27,11 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
   // The console recognizes a deletion by its newest change, which must therefore be that of a network.
   for (const planned of plan.networks.toReversed()) {
     endContents(context, planned)
-    dropNetwork(context, planned.node, { recordsCreator: creatorMatters(context, planned.network) })
+    dropNetwork(context, planned.node, fieldsMissingFromImage(context, planned.network))
   }
+  // This comes last, so that the settings of the deleted scopes and hosts cause no warning.
+  for (const host of plan.networks.flatMap(({ allocations }) => allocations))
+    warnOfReferencesLeft(context, host)
   return done()
 }
 

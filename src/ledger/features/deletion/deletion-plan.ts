@@ -9,6 +9,7 @@ import { checkNoLeasesOrPromises } from '../../core/dhcp/dhcp-guards.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Network, NumberPool } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
+import type { Image } from '../../records/image.js'
 import { TRANSACTION_ROWS_MAX } from '../../records/limits.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -114,10 +115,20 @@ export function previewDeletion(
   }
 }
 
-/** Whether the network's creator depends on grants, which may be limited to the user's own networks. */
-export function creatorMatters({ identities }: CommandContext, { creatorId }: Network): boolean {
+/**
+ * What an undo needs, but a network's image in the history leaves out: a creator whose grants may be `own_only`, and the
+ * mark that the custom field `vlan` is not the id of a VLAN. null if there is neither.
+ */
+export function fieldsMissingFromImage(
+  { identities }: CommandContext,
+  { creatorId, subnet }: Network,
+): Image | null {
   const role = creatorId === null ? undefined : identities.user(creatorId)?.role
-  return role === 'member' || role === 'user'
+  const fields = {
+    ...((role === 'member' || role === 'user') && { creator_id: creatorId }),
+    ...(subnet?.vlanClaimId === 0 && { vlan_claim_id: 0 }),
+  }
+  return Object.keys(fields).length === 0 ? null : fields
 }
 
 /** Counts one row for each history record of the deletion, and for each hold. The undo needs no more than that. */
@@ -134,7 +145,8 @@ function readNetworks(
     const claims = context.rows.claimsIn(network.id, range.first, range.last, limit)
     const reservations = context.rows.reservationsIn(network.id, range.first, range.last, limit)
     const ranges = node.ranges?.overlapping(range) ?? []
-    rows += 1 + Number(network.pool !== null) + Number(creatorMatters(context, network))
+    const hasExtraChange = fieldsMissingFromImage(context, network) !== null
+    rows += 1 + Number(network.pool !== null) + Number(hasExtraChange)
     rows += claims.length + reservations.length + ranges.length
     if (rows > rowsMax) return tooLarge(what)
     const allocations = claims.filter(({ status }) => status === 'allocated')

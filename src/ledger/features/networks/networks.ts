@@ -14,6 +14,7 @@ import { checkDhcpOff, checkNoClients } from '../../core/dhcp/dhcp-guards.js'
 import { Network } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
 import type { VrfCidr } from '../../core/vrf-cidr.js'
+import type { Image } from '../../records/image.js'
 import { imageOf } from '../../records/record.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -186,12 +187,12 @@ export function networkInUse(
 
 /**
  * Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first.
- * With `recordsCreator`, a further change adds the creator to the network's image, so that an undo can restore it.
+ * @param extraFields are added to the network's image by a further change, so that an undo can restore them
  */
 export function dropNetwork(
   context: CommandContext,
   node: NetworkNode,
-  { recordsCreator = false } = {},
+  extraFields: Image | null = null,
 ): void {
   const { network } = node
   const { id } = network
@@ -217,8 +218,8 @@ export function dropNetwork(
     )
   }
   const image = imageOf(Network, finalState)
-  const lastImage = recordsCreator ? { ...image, creator_id: network.creatorId } : image
-  if (recordsCreator) context.record('network.updated', 'network', id, image, lastImage)
+  const lastImage = { ...image, ...extraFields }
+  if (extraFields !== null) context.record('network.updated', 'network', id, image, lastImage)
   context.record('network.deleted', 'network', id, lastImage, null)
 }
 
