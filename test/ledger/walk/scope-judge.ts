@@ -56,7 +56,12 @@ export class ScopeJudge {
       const changes = [...this.rows.changesOf(revision)]
       for (const change of changes) {
         const { action, entity, entityId, before, after, origin } = change
-        if (before === null) {
+        if (command.type === 'deletion.undo' && action === 'network.created') {
+          this.#creators.set(
+            `network ${entityId}`,
+            this.#restoredCreator(command.revision, entityId),
+          )
+        } else if (before === null) {
           const source =
             command.type === 'network.split' ? `network ${command.id}` : movedFrom(change, changes)
           const creator = source === null ? origin.userId : this.#creators.get(source)
@@ -69,6 +74,14 @@ export class ScopeJudge {
           this.#networks.set(entityId, spotOfNetwork(after))
       }
     }
+  }
+
+  /** The creator that the deletion recorded, or else the user who deleted the network. */
+  #restoredCreator(revision: number, id: number): number | undefined {
+    const deletion = this.rows
+      .changesOf(revision)
+      .find(({ action, entityId }) => action === 'network.deleted' && entityId === id)
+    return (deletion?.before?.creator_id as number | undefined) ?? deletion?.origin.userId
   }
 
   /** Whether the caller of the last step has nothing that lets them allocate at this address. */
