@@ -21,8 +21,7 @@ export function Effects({ effects, network }: Props): ReactNode {
   const cidrs = (list: typeof created): string => shortList(list.map(({ cidr }) => cidr))
   const names = deleted.map(({ cidr, description: name }) => (name ? `${cidr} (${name})` : cidr))
   const [taken, handed] = [contentsText(adopted), contentsText(effects.handed_over)]
-  // A merge or a hand-over moves what the deleted networks contained.
-  const isFinal = network !== undefined || handed !== ''
+  const isFinal = !effects.undoable
   return (
     <div className="effects" role="alert">
       {network && target && (

@@ -75,8 +75,7 @@ export async function deleteAsPreviewed<P extends '/api/v1/networks/{id}' | '/ap
   const earlierWarnings = openWarnings.get()
   const revision = await callForRevision<'DELETE', P>({ ...request, query })
   const warnings = openWarnings.get().filter(warning => !earlierWarnings.includes(warning))
-  const isUndoable = !Object.values(effects.handed_over ?? {}).some(Boolean)
-  showNotice(notice, isUndoable ? () => undoRevision(revision, warnings) : undefined)
+  showNotice(notice, effects.undoable ? () => undoRevision(revision, warnings) : undefined)
   void queryClient.invalidateQueries()
 }
 
