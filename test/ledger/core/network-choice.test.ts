@@ -105,13 +105,14 @@ t.test('inheriting networks are found by the indexes too', async t => {
   world.network(network('10.3.0.0/16', { tags: ['site=c'] }))
   const servers = world.network(network('10.3.0.0/24', { tags: ['role=b'] })).id
   t.equal(world.allocation(matching({ site: 'c', role: 'b' })).networkId, servers)
-  world.result(grant(MIA, 'allocate', '10.1.0.0/28'))
-  const tries = () => new Caller(world, MIA).tries(matching({ site: 'a' }))
-  t.match(tries(), 'no-network-matches', 'a hidden network passes nothing on')
+  world.result(grant(MIA, 'allocate', '10.3.0.0/24'))
+  const tries = (site: string) => new Caller(world, MIA).tries(matching({ site }))
+  t.equal(tries('c'), 'ok', 'a hidden parent passes on its site')
+  t.match(tries('a'), 'no-network-matches', 'hidden networks do not match')
   world.network(network('10.4.0.0/16', { tags }))
   world.network(network('10.4.0.0/24'))
   world.result(grant(MIA, 'allocate', '10.4.0.0/16'))
-  t.equal(tries(), 'ok', "others' networks do not count")
+  t.equal(tries('a'), 'ok', "others' networks do not count")
 })
 
 const wideFilters: Partial<NetworkFilter>[] = [
