@@ -129,8 +129,9 @@ export class TableRow {
     return readVlan(this.text('vlan'))
   }
 
+  /** As in an import from a running NetBox, the site stands in for a missing location. */
   get location(): string | null {
-    return this.textOrNull('location')
+    return this.textOrNull('location') ?? this.textOrNull('site')
   }
 
   /** A tag with the same key counts more. */

@@ -40,8 +40,8 @@ const examples: readonly Example[] = [
     'names under "Network"',
     'Network,CIDR,Site\nLAN,10.0.0.0/24,HQ\nDMZ,10.0.1.0/24,HQ',
     [
-      'network 10.0.0.0/24 description=LAN labels=site:HQ',
-      'network 10.0.1.0/24 description=DMZ labels=site:HQ',
+      'network 10.0.0.0/24 description=LAN labels=site:HQ location=HQ',
+      'network 10.0.1.0/24 description=DMZ labels=site:HQ location=HQ',
     ],
   ],
   [

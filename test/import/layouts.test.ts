@@ -133,10 +133,10 @@ const examples: readonly Example[] = [
       '10.1.5.7,255.255.255.0,,,,Branch,typo',
     ].join('\n'),
     [
-      'network 10.1.0.0/24 customFields=vlan_name:Servers description=Prod servers gateway=10.1.0.1 labels=site:HQ vlanId=10',
-      'network 10.1.1.0/25 customFields=vlan_name:Voice description=Phones gateway=10.1.1.1 labels=site:HQ vlanId=20',
-      'network 10.1.2.0/23 customFields=vlan_name:Wifi description=Wifi gateway=10.1.2.254 labels=site:HQ vlanId=30',
-      'network 10.1.5.0/24 description=typo labels=site:Branch (10.1.5.7 is a host address; its network 10.1.5.0/24 is used)',
+      'network 10.1.0.0/24 customFields=vlan_name:Servers description=Prod servers gateway=10.1.0.1 labels=site:HQ location=HQ vlanId=10',
+      'network 10.1.1.0/25 customFields=vlan_name:Voice description=Phones gateway=10.1.1.1 labels=site:HQ location=HQ vlanId=20',
+      'network 10.1.2.0/23 customFields=vlan_name:Wifi description=Wifi gateway=10.1.2.254 labels=site:HQ location=HQ vlanId=30',
+      'network 10.1.5.0/24 description=typo labels=site:Branch location=Branch (10.1.5.7 is a host address; its network 10.1.5.0/24 is used)',
     ],
   ],
   [

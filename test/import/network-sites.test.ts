@@ -27,10 +27,6 @@ New York,,10.5.0.6,disputed-2
     '10.4.0.0/25 site=new-york',
     '10.5.0.0/24',
   ])
-  t.notOk(
-    (await importer.entries()).some(one => one.location),
-    'the site is not also the location',
-  )
   t.equal(importer.preview(sheet, { existing: 'overwrite' }).parts.stepCount, 0)
   importer.undo()
   t.same(await importer.entries(), before)

@@ -110,7 +110,9 @@ testOutcomes(t, [
   {
     name: 'common headers',
     file: 'CIDR,Allocated to,LAN GW,site_name,lan_vlan\n10.1.1.0/24,Ida,10.1.1.1,lund,１２',
-    stored: ['network 10.1.1.0/24 gateway=10.1.1.1 vlan=12 tags=[owner=Ida,site=lund]'],
+    stored: [
+      'network 10.1.1.0/24 gateway=10.1.1.1 vlan=12 location=lund tags=[owner=Ida,site=lund]',
+    ],
     told: ['Columns that were guessed from their contents: LAN GW, lan_vlan.'],
   },
   {
@@ -127,7 +129,9 @@ testOutcomes(t, [
     name: 'site, tenant and is_pool',
     before: 'Subnet,Tenant\n10.2.0.0/24,Birch AB',
     file: 'prefix,tenant,site,is_pool\n10.1.1.0/29,BIRCH ab,Malmö,true',
-    stored: ['network 10.1.1.0/29 tags=[tenant=birch-ab,site=Malmö] all_usable=true'],
+    stored: [
+      'network 10.1.1.0/29 location=Malmö tags=[tenant=birch-ab,site=Malmö] all_usable=true',
+    ],
     told: [],
   },
   {
