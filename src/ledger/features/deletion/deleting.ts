@@ -13,7 +13,7 @@ import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import type { DeletionCommand } from './commands.js'
 import { DELETED_WITH_NETWORK } from './contents.js'
-import { fieldsMissingFromImage, type PlannedNetwork, planDeletion } from './deletion-plan.js'
+import { type PlannedNetwork, planDeletion } from './deletion-plan.js'
 
 export function deleteWithContents(context: CommandContext, command: DeletionCommand): Decision {
   const plan = planDeletion(context, command)
@@ -27,7 +27,7 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
   // The console recognizes a deletion by its newest change, which must therefore be that of a network.
   for (const planned of plan.networks.toReversed()) {
     endContents(context, planned)
-    dropNetwork(context, planned.node, fieldsMissingFromImage(context, planned.network))
+    dropNetwork(context, planned.node)
   }
   // This comes last, so that the settings of the deleted scopes and hosts cause no warning.
   for (const host of plan.networks.flatMap(({ allocations }) => allocations))

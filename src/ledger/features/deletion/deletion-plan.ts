@@ -9,11 +9,10 @@ import { checkNoLeasesOrPromises } from '../../core/dhcp/dhcp-guards.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Network, NumberPool } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
-import type { Image } from '../../records/image.js'
 import { TRANSACTION_ROWS_MAX } from '../../records/limits.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { enclosingBlockStateOf } from '../networks/networks.js'
+import { enclosingBlockStateOf, fieldsMissingFromImage } from '../networks/networks.js'
 import type { Vlan } from '../networks/vlan-links.js'
 import type { DeletionCommand } from './commands.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
@@ -113,22 +112,6 @@ export function previewDeletion(
       vlans: vlans.shared,
     },
   }
-}
-
-/**
- * What an undo needs, but a network's image in the history leaves out: a creator whose grants may be `own_only`, and the
- * mark that the custom field `vlan` is not the id of a VLAN. null if there is neither.
- */
-export function fieldsMissingFromImage(
-  { identities }: CommandContext,
-  { creatorId, subnet }: Network,
-): Image | null {
-  const role = creatorId === null ? undefined : identities.user(creatorId)?.role
-  const fields = {
-    ...((role === 'member' || role === 'user') && { creator_id: creatorId }),
-    ...(subnet?.vlanClaimId === 0 && { vlan_claim_id: 0 }),
-  }
-  return Object.keys(fields).length === 0 ? null : fields
 }
 
 /** Counts one row for each history record of the deletion, and for each hold. The undo needs no more than that. */

@@ -14,6 +14,7 @@ import { checkDhcpOff, checkNoClients } from '../../core/dhcp/dhcp-guards.js'
 import { Network } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
 import type { VrfCidr } from '../../core/vrf-cidr.js'
+import { DELETION_VERSION } from '../../records/command-versions.js'
 import type { Image } from '../../records/image.js'
 import { imageOf } from '../../records/record.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
@@ -185,15 +186,8 @@ export function networkInUse(
   })
 }
 
-/**
- * Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first.
- * @param extraFields are added to the network's image by a further change, so that an undo can restore them
- */
-export function dropNetwork(
-  context: CommandContext,
-  node: NetworkNode,
-  extraFields: Image | null = null,
-): void {
+/** Deletes a network without checking for claims. If it is a pool, history records the pool's deletion first. */
+export function dropNetwork(context: CommandContext, node: NetworkNode): void {
   const { network } = node
   const { id } = network
   endKept(context, keptIn(context, node, node.range))
@@ -218,9 +212,29 @@ export function dropNetwork(
     )
   }
   const image = imageOf(Network, finalState)
+  const extraFields = fieldsMissingFromImage(context, network)
   const lastImage = { ...image, ...extraFields }
   if (extraFields !== null) context.record('network.updated', 'network', id, image, lastImage)
   context.record('network.deleted', 'network', id, lastImage, null)
+}
+
+/**
+ * What the undo of a deletion needs, but a network's image in the history leaves out: a creator whose grants may be
+ * `own_only`, and the mark that the custom field `vlan` is not the id of a VLAN. null if there is neither. By default, the
+ * undo takes the user who deleted the network for its creator.
+ */
+export function fieldsMissingFromImage(
+  { identities, origin, version }: CommandContext,
+  { creatorId, region, subnet }: Network,
+): Image | null {
+  if (version < DELETION_VERSION || region !== null) return null
+  const isOtherUser = creatorId !== null && creatorId !== origin.userId
+  const role = isOtherUser ? identities.user(creatorId)?.role : undefined
+  const fields = {
+    ...((role === 'member' || role === 'user') && { creator_id: creatorId }),
+    ...(subnet?.vlanClaimId === 0 && { vlan_claim_id: 0 }),
+  }
+  return Object.keys(fields).length === 0 ? null : fields
 }
 
 /** Whether the network is inside a live or held block of its parent. */

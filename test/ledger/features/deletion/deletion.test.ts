@@ -221,6 +221,8 @@ t.test('own_only covers the contents, and a restored network keeps its creator',
   const world = company(grant(MIA, 'manage', '10.3.0.0/16', { ownOnly: true }))
   const mia = new Caller(world, MIA)
   mia.run(network('10.3.0.0/24'))
+  world.result(deleted(world, deleteNetwork(5)))
+  t.equal(world.ledger.network(5)?.creatorId, MIA, 'after a plain deletion')
   world.result(allocate(5))
   t.match(mia.tries(deleteWithContents(5)), /^grant-limit own_only/)
   world.result(deleted(world, deleteWithContents(5)))
