@@ -2,7 +2,7 @@
 import type { Test } from 'tap'
 import { jobSubmitContext } from '../../src/effects/job-commands.js'
 import type { Command, TransactionStep } from '../../src/ledger/index.js'
-import { mayBeUndone } from '../../src/service/index.js'
+import { mayBeUndone } from '../../src/service/undo/steps.js'
 import { startImportServer } from '../support/import-server.js'
 import { t } from '../support/tap.js'
 

@@ -3,7 +3,6 @@
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../ledger/index.js'
 import type { Reads } from '../../service/index.js'
-import { mayBeUndone } from '../../service/index.js'
 import { stringOrNull } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { timestampField, view } from '../answer/view.js'
@@ -30,7 +29,7 @@ const valuesSchema = Type.Object(
 )
 
 /** Each field is [schema, function that gets its value from the change]. */
-export const AuditEntry = view<Change>('OfficeAuditEntry', {
+export const AuditEntry = view<Change, (change: Change) => boolean>('OfficeAuditEntry', {
   id: [Type.Integer(), changeId],
   user_id: [
     Type.Integer({ nullable: true, description: 'null: nobody had signed in.' }),
@@ -65,7 +64,7 @@ export const AuditEntry = view<Change>('OfficeAuditEntry', {
     Type.Boolean({
       description: 'Whether POST /api/v1/changes/{revision}/undo may revert it.',
     }),
-    change => change.action === 'site.renamed' || mayBeUndone(change),
+    (change, canUndo) => canUndo(change),
   ],
 })
 

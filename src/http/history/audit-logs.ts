@@ -2,7 +2,7 @@
 import { type Static, Type } from '@sinclair/typebox'
 import { type ChangeAction, type Cidr, parseCidr } from '../../ledger/index.js'
 import { becauseIt, isFailure } from '../../lib/index.js'
-import { type ChangeQuery, changeSeenBy } from '../../service/index.js'
+import { type ChangeQuery, changeSeenBy, readUndoOffers } from '../../service/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import type { Call } from '../call.js'
@@ -84,11 +84,15 @@ export async function auditLogJson(
       withSignal(call, signal => call.view.finder.changes({ ...changeQuery, ...window }, signal)),
     keyOf: changeId,
   })
+  const newer = rows.filter(change => changeId(change) > (query.after_id ?? -1))
+  const canUndo = await readUndoOffers(call.access, newer)
   // The role as it is now: the one in `caller` may be from before the node caught up.
   const reader = call.caller && call.view.reads.identities().user(call.caller.user.id)
-  const newer = rows.filter(change => changeId(change) > (query.after_id ?? -1))
   const data = newer.map(change => ({
-    ...AuditEntry.toObject(withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change))),
+    ...AuditEntry.toObject(
+      withoutHiddenNetwork(call.view.reads, changeSeenBy(reader, change)),
+      canUndo,
+    ),
     ...excerpt?.fields,
   }))
   return JSON.stringify({ data, ...paging }, bigintsAsNumbers)

@@ -76,10 +76,9 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
   }
 }
 
-/** Whether the web console offers to undo the change; later changes may still prevent the undo. */
+/** Whether a transaction step can undo the change; later changes may still prevent the undo. */
 export function mayBeUndone({ entity, before, after }: Change): boolean {
-  if (entity === 'network')
-    return before !== null && (after !== null || before.region_name === undefined)
+  if (entity === 'network') return before !== null && after !== null
   if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
   if (entity === 'number') return isAllocated(before) || isAllocated(after)

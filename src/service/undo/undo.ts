@@ -4,7 +4,6 @@
 import {
   type Change,
   type Command,
-  DELETION_VERSION,
   imageOf,
   isRestorableDeletion,
   isSignedInAdmin,
@@ -24,6 +23,7 @@ import { type NatUndo, undoNatLinks } from './nat.js'
 import { reservationLocator, retainedChangesOf } from './reads.js'
 import { undoReshaping } from './reshaping.js'
 import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
+import { canRestoreDeletions } from './undo-offers.js'
 import { isEditedRecord, namer } from './zones.js'
 
 /**
@@ -64,8 +64,7 @@ export async function undoRevision<Answer>(
   const { store } = access.service.internal
   const { rest: changes, steps: natSteps } = changesOf(access, store, revision)
   const checksRole = !access.isOpen && !access.rights?.isConfined
-  const canRestore = (store.reads.cluster()?.commandVersion ?? 1) >= DELETION_VERSION
-  if (canRestore && isRestorableDeletion(changes)) {
+  if (canRestoreDeletions(store) && isRestorableDeletion(changes)) {
     if (checksRole) await access.require('update')
     return submit({ type: 'deletion.undo', revision })
   }

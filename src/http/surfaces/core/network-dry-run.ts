@@ -4,13 +4,12 @@ import { Type } from '@sinclair/typebox'
 import {
   type Command,
   commandVersionOf,
-  DELETION_VERSION,
   type DeletionPreview,
   type NetworkCommand,
   type NetworkEffects,
   type TransactionStep,
 } from '../../../ledger/index.js'
-import { type Reads, requireVersion } from '../../../service/index.js'
+import { canRestoreDeletions, type Reads, requireVersion } from '../../../service/index.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
@@ -70,7 +69,7 @@ export async function answerDryRun(
   const { reads } = await call.awaitLinearizableRead()
   const submitted: Command = steps.length > 1 ? { type: 'transaction', steps } : command
   requireVersion(reads, commandVersionOf(submitted))
-  const canRestore = (reads.cluster()?.commandVersion ?? 1) >= DELETION_VERSION
+  const canRestore = canRestoreDeletions(call.view)
   const effects = await call.access.preview(command)
   if (command.type === 'network.delete')
     call.access.warn(effects.deleted.flatMap(network => lostSiteWarnings(call.view.reads, network)))
