@@ -42,6 +42,11 @@ export function entryNamed(tag: string, { reads }: Context): CatalogueEntry {
   return catalogued === null ? implicitEntry(tag) : entryOf(catalogued)
 }
 
+/** Cheaper than `entryNamed`, which hashes the tag to get an id. */
+export function namesOfTag(tag: string, { reads }: Context): Pick<CatalogueEntry, 'name' | 'slug'> {
+  return namesOf(tag, reads.catalogue().tagNamed(tag)?.details?.title ?? null)
+}
+
 export function entryWithId(id: number, key: EntryKey, context: Context): CatalogueEntry | null {
   if (id >= IMPLICIT_ID_BASE) {
     for (const entry of implicitEntries(key, context)) if (entry.id === id) return entry

@@ -4,7 +4,7 @@ import type { DeletionPreview, Vlan } from '../../../ledger/index.js'
 import type { Reads } from '../../../service/index.js'
 import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
-import { entryNamed } from '../../commands/catalogue-entries.js'
+import { namesOfTag } from '../../commands/catalogue-entries.js'
 import { PlannedNetwork } from './planned-network.js'
 
 const count = Type.Integer()
@@ -26,7 +26,7 @@ export const DeletedContents = view<DeletionPreview, Reads>('DeletedContents', {
     Type.String({ description: 'Send it as `if_contents` to delete only what was previewed.' }),
     ({ token }) => token,
   ],
-  site: [stringOrNull, ({ site }, reads) => site && entryNamed(`site=${site}`, { reads }).slug],
+  site: [stringOrNull, ({ site }, reads) => site && namesOfTag(`site=${site}`, { reads }).slug],
   counts: [
     Type.Object(
       {

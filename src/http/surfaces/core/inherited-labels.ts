@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox'
 import { type LabelKey, labelKeys, type WantedLabel } from '../../../ledger/index.js'
 import { inheritedValues, type Labelled, type Reads } from '../../../service/index.js'
 import { NAME_CHARS_MAX, noExtraFields } from '../../answer/schema-parts.js'
-import { entryNamed } from '../../commands/catalogue-entries.js'
+import { namesOfTag } from '../../commands/catalogue-entries.js'
 import { labelOf, storedValue } from './network-labels.js'
 
 export type Slugs = { readonly [Key in LabelKey]?: string | undefined }
@@ -32,7 +32,7 @@ export function inheritedOf(thing: Labelled, reads: Reads): Slugs | undefined {
   const values = inheritedValues(thing, reads)
   if (values.length === 0) return undefined
   return Object.fromEntries(
-    values.map(([key, value]) => [key, entryNamed(`${key}=${value}`, { reads }).slug]),
+    values.map(([key, value]) => [key, namesOfTag(`${key}=${value}`, { reads }).slug]),
   )
 }
 

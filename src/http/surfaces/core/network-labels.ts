@@ -12,7 +12,7 @@ import {
 import type { Reads } from '../../../service/index.js'
 import { invalidValueError } from '../../answer/api-error.js'
 import { noExtraFields } from '../../answer/schema-parts.js'
-import { entriesOf, entryNamed } from '../../commands/catalogue-entries.js'
+import { entriesOf, namesOfTag } from '../../commands/catalogue-entries.js'
 import { type LabelKey, type Labels, labelKeys } from '../../commands/dropped-labels.js'
 import { defineRoute } from '../../route.js'
 
@@ -21,7 +21,7 @@ export function labelOf(tags: readonly string[], key: LabelKey, reads: Reads): s
   const value = tagValue(tags, key)
   if (value === null) return undefined
   if (key === 'status') return value === DEFAULT_STATUS ? undefined : value
-  return entryNamed(`${key}=${value}`, { reads }).slug
+  return namesOfTag(`${key}=${value}`, { reads }).slug
 }
 
 export function hasLabels(body: Labels): boolean {

@@ -13,7 +13,7 @@ import {
 import { foldCase } from '../../../lib/index.js'
 import { type Reads, visitInSlices } from '../../../service/index.js'
 import type { Call } from '../../call.js'
-import { entryNamed } from '../../commands/catalogue-entries.js'
+import { namesOfTag } from '../../commands/catalogue-entries.js'
 import { labelOf } from './network-labels.js'
 import {
   isLeaf,
@@ -148,7 +148,7 @@ function textMatcher(reads: Reads, text: string): (network: Network) => boolean 
     if (value === null) return ''
     const tag = `${key}=${value}`
     if (!textsByTag.has(tag)) {
-      const { slug, name } = entryNamed(tag, { reads })
+      const { slug, name } = namesOfTag(tag, { reads })
       textsByTag.set(tag, foldCase(`${key}=${slug} ${name}`))
     }
     return textsByTag.get(tag) ?? ''

@@ -13,7 +13,7 @@ import { listOf, noExtraFields, stringOrNull } from '../../answer/schema-parts.j
 import { sendCompressed } from '../../answer/send-compressed.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
-import { entryNamed } from '../../commands/catalogue-entries.js'
+import { namesOfTag } from '../../commands/catalogue-entries.js'
 import { formatId } from '../../request/ids.js'
 import { type Answer, defineRoute } from '../../route.js'
 import { vrfsNamed } from './lookups.js'
@@ -60,7 +60,7 @@ function labelNamesOf({ id }: Network, reads: Reads): Static<typeof LabelNames> 
   const names = labelKeys.flatMap(key => {
     const value = reads.plan.labelOf(id, key)
     if (value === null) return []
-    const { name, slug } = entryNamed(`${key}=${value}`, { reads })
+    const { name, slug } = namesOfTag(`${key}=${value}`, { reads })
     return name === slug ? [] : [[key, name]]
   })
   return names.length === 0 ? undefined : Object.fromEntries(names)
