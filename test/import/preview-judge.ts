@@ -114,10 +114,10 @@ export function judgeUndo({ rows }: Shown, states: States, fail: Fail): void {
 function hasNowhereToReturn({ type, value }: Row, { before, after }: States): boolean {
   if (type !== 'network') return false
   const span = spanOf(value)
-  const isFacet = ({ entry }: Fields) => entry === 'region' || entry === 'ip-pool'
+  const isIpPool = ({ entry, kind }: Fields) => entry === 'pool' && kind === 'ip'
+  const isFacet = (one: Fields) => one.entry === 'region' || isIpPool(one)
   const older = before.filter(one => (one.address ?? one.block) && contains(span, spanOfEntry(one)))
-  const isPool = (one: Fields) => (pool: Fields) =>
-    pool.entry === 'ip-pool' && pool.network === one.network
+  const isPool = (one: Fields) => (pool: Fields) => isIpPool(pool) && pool.network === one.network
   const isFixed = after.some(one => isFacet(one) && one.network === value)
   return older.some(one => isFixed || one.network === undefined || before.some(isPool(one)))
 }
