@@ -12,6 +12,7 @@ export const ALIASES: ReadonlyMap<string, readonly Verb[]> = new Map<string, Ver
   ['who', ['show']],
   ['release', ['delete']],
   ['reservation cancel', ['delete']],
+  ['site rename', ['edit']],
   ['zone set', ['edit']],
   ['dhcp set', ['add', 'edit']],
   ['dhcp off', ['delete']],

@@ -22,7 +22,7 @@ export const deletionRefusals = {
   'deletion-too-large': {
     status: 409,
     english: ({ what, max }) =>
-      `${what} has more than ${max} objects, too many to delete and restore in one change; first delete some of its networks with their contents, or release addresses.`,
+      `There are more than ${max} objects in ${what}, too many to delete and restore in one change; first delete some of its networks with their contents, or release addresses.`,
     chinese: '对象过多，无法一次删除，请先删除部分网段或释放地址',
   },
   'deletion-changed': {
