@@ -1,5 +1,10 @@
 // Which number pools are a site's. A pool has no site field, so its tag, its name or its use says it.
-import { isPoolOfSite, type NumberKind, type NumberPool, type WantedLabel } from '../ledger/index.js'
+import {
+  isPoolOfSite,
+  type NumberKind,
+  type NumberPool,
+  type WantedLabel,
+} from '../ledger/index.js'
 import type { Reads } from '../store/index.js'
 
 /** Those that are tagged with the site or named like it; if there are none, those whose VLANs its networks use. */

@@ -28,7 +28,7 @@ t.test('an address shows its records, and the other addresses of its host', asyn
     ['network add fd00::/64', /added/],
     ['record add lab.example vip A 10.0.0.1', /added/],
     ['who 10.0.0.1', /nobody.*records: +vip.lab.example \(A\)/s],
-    ['allocate -n net-1 -H web --mac 02:00:00:00:00:01', /vip.lab.example points to 10.0.0.1/],
+    ['allocate --ip 10.0.0.1 -H web --mac 02:00:00:00:00:01', /vip.lab.example points to 10.0.0.1/],
     ['allocate -n net-2 -H web.lab.example', /fd00::1/],
     ['allocate -n net-2 --mac 02:00:00:00:00:01', /fd00::2/],
     ['who 10.0.0.1', /same name: +fd00::1\nsame mac: +fd00::2\n/],

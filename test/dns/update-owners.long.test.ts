@@ -84,7 +84,10 @@ t.test("a member's key stops and goes on with her grant", async t => {
     t.match(await narrowed(`${add} --existing`), { code: 1, err: /narrowed token/ })
     const file = join(temporaryDirectory(t), 'secret')
     writeFileSync(file, KEY_BODY.secret)
-    t.match(await robot(`${share} --secret-file ${file}`), { code: 1, err: /different secret/ })
+    t.match(await robot(`${share.replace(' --json', '')} --secret-file ${file}`), {
+      code: 1,
+      err: /different secret/,
+    })
     t.equal(await sendUpdate(node, messageFor('b')), 'REFUSED')
     const shared = JSON.parse(await must(`${share} --existing`))
     t.same([shared.owner, shared.secret], ['robot', ''], 'the admin does not learn the secret')

@@ -72,6 +72,7 @@ t.test('the watch and the histories of addresses list only what everyone may rea
     invitation: 'cluster',
     work: 'cluster',
     dhcp: 'cluster',
+    site: 'cluster',
     pool: 'network',
   }
   for (const [action, names] of Object.entries(actionNames)) {

@@ -171,7 +171,11 @@ t.test('a target that is taken after the preview is not filled', async t => {
 
 t.test('a copy gets the name of its site, and keeps labels that it would lose', async t => {
   const { node, make } = await startBerlin(t)
-  await make('PATCH networks/net-2', { description: 'Berlin', location: 'Berlin HQ', tenant: 'acme' })
+  await make('PATCH networks/net-2', {
+    description: 'Berlin',
+    location: 'Berlin HQ',
+    tenant: 'acme',
+  })
   const copy = async (from: string, to: string, site?: string): Promise<Json> => {
     const { id, notes } = await make(COPY, { pairs: [{ from, to }], site })
     await make(`POST imports/${id}/apply`)
