@@ -42,5 +42,9 @@ export function keyWithSecret({ service }: Access, name: string, secret: string)
 
 /** In base64. */
 export function newKeySecret({ service }: Access): string {
-  return Buffer.from(service.secrets.random(SECRET_BYTES)).toString('base64')
+  for (;;) {
+    const secret = Buffer.from(service.secrets.random(SECRET_BYTES)).toString('base64')
+    // CSV output escapes a leading plus sign as a formula, so a script would read a wrong secret.
+    if (!secret.startsWith('+')) return secret
+  }
 }
