@@ -16,4 +16,10 @@ export const corrections: readonly Correction[] = [
       /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,
     reason: 'Its CLI cannot test the restore of a backup with command version 19, and says so.',
   },
+  {
+    release: '1.4.0',
+    step: /^GET \/api\/virtualization\/virtual-machines\//,
+    difference: /^body\.results\.\d+\.status: null is now \{"value":"active","label":"Active"\}$/,
+    reason: 'Hosts had no status, so Ansible could not group or filter them by it.',
+  },
 ]
