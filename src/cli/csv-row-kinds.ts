@@ -86,7 +86,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
     always: 'dry_run created changed deleted adopted',
     sometimes: `names access clients carry handed_over complete adopted_allocations
       adopted_reservations adopted_ranges adopted_networks`,
-    added: 'contents undoable',
+    added: 'contents',
   },
   Grant: {
     always: 'id user team scope level own_only addresses_max prefix_length_min created_at',

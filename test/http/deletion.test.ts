@@ -19,9 +19,9 @@ t.test('deletion', async t => {
   })
 
   await t.test('a dry run says whether the deletion can be undone', async t => {
-    t.equal((await admin('DELETE networks/net-6?dry_run=true')).json.undoable, true)
+    t.equal((await admin('DELETE networks/net-6?dry_run=true')).json.deleted[0].undoable, true)
     t.equal(
-      (await admin('DELETE networks/net-3?dry_run=true&to_parent=true')).json.undoable,
+      (await admin('DELETE networks/net-3?dry_run=true&to_parent=true')).json.deleted[0].undoable,
       undefined,
     )
   })

@@ -62,7 +62,7 @@ export function previewOf(dryRun: Api.DryRun, before: Api.Network | null): Previ
     ...impactLines(dryRun),
   ]
   if (dryRun.contents) lines.push(...deletedContentsLines(dryRun.contents))
-  if (dryRun.deleted.length > 0 && !dryRun.undoable) lines.push('It cannot be undone.')
+  if (dryRun.deleted.some(({ undoable }) => !undoable)) lines.push('It cannot be undone.')
   const isHarmless = before === null && allocations + reservations + ranges === 0
   return { answer: dryRun, lines, isHarmless }
 }

@@ -21,7 +21,7 @@ export function Effects({ effects, network }: Props): ReactNode {
   const cidrs = (list: typeof created): string => shortList(list.map(({ cidr }) => cidr))
   const names = deleted.map(({ cidr, description: name }) => (name ? `${cidr} (${name})` : cidr))
   const [taken, handed] = [contentsText(adopted), contentsText(effects.handed_over)]
-  const isFinal = !effects.undoable
+  const isFinal = !effects.deleted[0]?.undoable
   return (
     <div className="effects" role="alert">
       {network && target && (

@@ -75,7 +75,10 @@ export async function deleteAsPreviewed<P extends '/api/v1/networks/{id}' | '/ap
   const earlierWarnings = openWarnings.get()
   const revision = await callForRevision<'DELETE', P>({ ...request, query })
   const warnings = openWarnings.get().filter(warning => !earlierWarnings.includes(warning))
-  showNotice(notice, effects.undoable ? () => undoRevision(revision, warnings) : undefined)
+  showNotice(
+    notice,
+    effects.deleted[0]?.undoable ? () => undoRevision(revision, warnings) : undefined,
+  )
   void queryClient.invalidateQueries()
 }
 

@@ -30,8 +30,13 @@ type Effects = NetworkEffects & {
 const networks = (list: 'created' | 'changed' | 'deleted') =>
   [
     listOf(PlannedNetwork.schema),
-    (effects: NetworkEffects, reads: Reads) =>
-      effects[list].map(network => PlannedNetwork.toObject(network, reads)),
+    (effects: Effects, reads: Reads) =>
+      effects[list].map(network =>
+        PlannedNetwork.toObject(
+          { ...network, isUndoable: list === 'deleted' && effects.isUndoable },
+          reads,
+        ),
+      ),
   ] as const
 const count = Type.Integer()
 
@@ -51,10 +56,6 @@ export const DryRun = view<Effects, Reads>('DryRun', {
   contents: [
     Type.Optional(DeletedContents.schema),
     ({ contents }, reads) => contents && DeletedContents.toObject(contents, reads),
-  ],
-  undoable: [
-    Type.Optional(Type.Boolean({ description: 'Present only for a deletion that can be undone.' })),
-    ({ isUndoable }) => isUndoable || undefined,
   ],
 })
 

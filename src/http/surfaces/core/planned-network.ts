@@ -7,12 +7,20 @@ import { view } from '../../answer/view.js'
 import { formatId } from '../../request/ids.js'
 import { networkCidr, networkVrf, vrfNameOf } from './views.js'
 
-export const PlannedNetwork = view<Network, Reads>('PlannedNetwork', {
-  id: [
-    Type.String({ nullable: true, description: 'null if it would be created.' }),
-    ({ id }) => (id === 0 ? null : formatId.network(id)),
-  ],
-  cidr: [networkCidr, formatCidr],
-  vrf: [networkVrf, vrfNameOf],
-  description: [stringOrNull, ({ description }) => description],
-})
+export const PlannedNetwork = view<Network & { readonly isUndoable?: boolean | undefined }, Reads>(
+  'PlannedNetwork',
+  {
+    id: [
+      Type.String({ nullable: true, description: 'null if it would be created.' }),
+      ({ id }) => (id === 0 ? null : formatId.network(id)),
+    ],
+    cidr: [networkCidr, formatCidr],
+    vrf: [networkVrf, vrfNameOf],
+    description: [stringOrNull, ({ description }) => description],
+    // As a field of the dry run itself, this would shift the CSV columns that the CLI of 1.4.0 prints.
+    undoable: [
+      Type.Optional(Type.Boolean({ description: 'Present only if its deletion can be undone.' })),
+      ({ isUndoable }) => isUndoable || undefined,
+    ],
+  },
+)
