@@ -50,6 +50,11 @@ const capped: readonly (readonly [commands: RegExp, source: RegExp, limit: strin
     /^grants in/,
     '50,000 grants',
   ],
+  [
+    /^(site\.delete|network\.delete-with-contents)$/,
+    /^claims INDEXED BY claims_by_address WHERE network_id = \? AND last >= \?/,
+    '4,000 objects in one deletion',
+  ],
 ]
 
 /** Chance seldom aims at the crowded places. These come first in a round. */
