@@ -1,13 +1,18 @@
 // The cache key and the URLs of sites.
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
-import type { Api } from '../api/types'
+import type { Api, Change } from '../api/types'
 import { liveQueryKey } from '../parts/useData'
 
 export const sitesKey = liveQueryKey('sites')
-refreshWhen(
-  sitesKey,
-  change => !isDnsChange(change) && (isAddressChange(change) ? 'soon' : 'by-size'),
-)
+refreshWhen(sitesKey, change => {
+  if (isDnsChange(change) || editsHostDetails(change)) return false
+  return isAddressChange(change) ? 'soon' : 'by-size'
+})
+
+/** Such an edit changes no figure of a site. A change of tags does count, because it can introduce a site. */
+function editsHostDetails({ action, before, after }: Change): boolean {
+  return action === 'ip_updated' && JSON.stringify(before?.tags) === JSON.stringify(after?.tags)
+}
 
 /** @param site a slug or a name */
 export const sitePath = (site: string): string => `sites/${encodeURIComponent(site)}`
