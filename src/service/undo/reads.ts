@@ -7,14 +7,19 @@ import type { NetChange } from './steps.js'
 const PAGE_ROWS = 32
 
 /** What history has kept of one log entry, in order. */
-export function retainedChangesOf({ reads }: View, revision: number): readonly Change[] {
-  const changes: Change[] = []
-  for (;;) {
-    // `n: -1` is the position just before the revision's first change.
-    const position = { revision, n: changes.at(-1)?.n ?? -1 }
-    const page = reads.changesAfter(position, PAGE_ROWS)
-    changes.push(...page.filter(row => row.revision === revision))
-    if (page.at(PAGE_ROWS - 1)?.revision !== revision) return changes
+export function retainedChangesOf(view: View, revision: number): readonly Change[] {
+  return [...iterateChangesOf(view, revision)]
+}
+
+/** Like `retainedChangesOf`, but reads page by page, so that the caller can pause. */
+export function* iterateChangesOf(view: View, revision: number): Generator<Change> {
+  // `n: -1` is the position just before the revision's first change.
+  for (let n = -1; ; ) {
+    const page = view.reads.changesAfter({ revision, n }, PAGE_ROWS)
+    yield* page.filter(row => row.revision === revision)
+    const last = page.at(PAGE_ROWS - 1)
+    if (last?.revision !== revision) return
+    n = last.n
   }
 }
 

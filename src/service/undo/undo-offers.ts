@@ -3,7 +3,7 @@ import { type Change, DELETION_VERSION, isRestorableDeletion } from '../../ledge
 import type { Access } from '../access.js'
 import { visitInSlices } from '../time-slicer.js'
 import type { View } from '../view.js'
-import { retainedChangesOf } from './reads.js'
+import { iterateChangesOf } from './reads.js'
 import { mayBeUndone } from './steps.js'
 
 export function canRestoreDeletions({ reads }: View): boolean {
@@ -21,11 +21,20 @@ export async function readUndoOffers(
 ): Promise<(change: Change) => boolean> {
   const deletions = changes.filter(({ action }) => action === 'network.deleted')
   const restorable = new Set<number>()
-  await visitInSlices(access, new Set(deletions.map(({ revision }) => revision)), revision => {
-    const { store } = access.service.internal
-    if (canRestoreDeletions(store) && isRestorableDeletion(retainedChangesOf(store, revision)))
-      restorable.add(revision)
-  })
+  const { store } = access.service.internal
+  const revisions = new Set(canRestoreDeletions(store) ? deletions.map(one => one.revision) : [])
+  // A revision can have thousands of changes, so this yields after each to let other requests run.
+  function* examineRevisions(): Generator<null> {
+    for (const revision of revisions) {
+      const ofRevision: Change[] = []
+      for (const change of iterateChangesOf(store, revision)) {
+        ofRevision.push(change)
+        yield null
+      }
+      if (isRestorableDeletion(ofRevision)) restorable.add(revision)
+    }
+  }
+  await visitInSlices(access, examineRevisions(), () => {})
   return change =>
     change.action === 'network.deleted'
       ? restorable.has(change.revision)
