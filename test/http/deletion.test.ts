@@ -11,10 +11,18 @@ t.test('deletion', async t => {
   await make('allocations', { ip: '10.1.2.5' })
 
   await t.test('a plain dry run names the networks that would lose their site', async t => {
-    const warnings = async () => (await admin('DELETE networks/net-2?dry_run=true')).json.warnings
+    const warnings = async (): Promise<unknown> => {
+      const { json, headers } = await admin('DELETE networks/net-2?dry_run=true')
+      t.same(
+        Object.keys(json),
+        ['dry_run', 'created', 'changed', 'deleted', 'adopted'],
+        'a further field would shift CSV columns',
+      )
+      return JSON.parse(headers.get('ipam-warnings') ?? '[]')
+    }
     t.has(await warnings(), [{ details: { site: 'Bad Ems', count: 1, names: '10.1.2.0/24' } }])
     await admin('PATCH networks/net-1', { site: 'Bad Ems' })
-    t.equal(await warnings(), undefined)
+    t.same(await warnings(), [])
     await admin('PATCH networks/net-1', { site: null })
   })
 

@@ -97,7 +97,10 @@ export async function callDryRun<
   options: Options = {},
 ): Promise<Api.DryRun> {
   const { query, ...rest } = request as Checked
-  return readBody(await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options))
+  const response = await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options)
+  const effects: Api.DryRun = await readBody(response)
+  const header = response.headers.get('IPAM-Warnings')
+  return header === null ? effects : { ...effects, warnings: JSON.parse(header) }
 }
 
 /** Sends a write whose answer has no body. @returns its revision, by which it can be undone */

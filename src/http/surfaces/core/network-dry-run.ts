@@ -14,6 +14,7 @@ import { listOf, noExtraFields } from '../../answer/schema-parts.js'
 import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import type { Answer } from '../../route.js'
+import { warningsHeader } from '../../warnings/warnings.js'
 import { DeletedContents } from './deleted-contents.js'
 import { lostSiteWarnings } from './lost-site.js'
 import { impactFields } from './network-impact.js'
@@ -72,11 +73,15 @@ export async function answerDryRun(
   requireVersion(reads, commandVersionOf(submitted))
   const canRestore = canRestoreDeletions(call.view)
   const effects = await call.access.preview(command)
-  if (command.type === 'network.delete')
-    call.access.warn(effects.deleted.flatMap(network => lostSiteWarnings(call.view.reads, network)))
+  const deleted = command.type === 'network.delete' ? effects.deleted : []
+  const warnings = deleted.flatMap(network => lostSiteWarnings(call.view.reads, network))
   const isPlainDeletion = command.type === 'network.delete' && !command.toParent
   const isUndoable =
     canRestore && isPlainDeletion && effects.deleted.every(({ region }) => region === null)
   // A snapshot may have replaced the state meanwhile.
-  return { status: 200, body: DryRun.toJson({ ...effects, isUndoable }, call.view.reads) }
+  const body = DryRun.toJson({ ...effects, isUndoable }, call.view.reads)
+  // For an empty network, a `warnings` field would shift the CLI's `adopted_*` CSV columns, so the header is used.
+  if (!effects.impact) return { status: 200, body, headers: warningsHeader(warnings) }
+  call.access.warn(warnings)
+  return { status: 200, body }
 }
