@@ -48,6 +48,19 @@ t.test('a mask hides only what differs between runs', async t => {
     t.equal(differences(old, now).length === 0, isSame, JSON.stringify([old, now]))
 })
 
+t.test('only the old build may escape a random secret as a spreadsheet formula', async t => {
+  const plain = `${'A'.repeat(43)}=`
+  const escaped = `'+${'B'.repeat(42)}=`
+  const csv = (cell: string): Table => new Table(`secret\n${cell}\n`)
+  for (const [old, now, isSame] of [
+    [escaped, plain, true],
+    [plain, escaped, false],
+    [escaped, '', false],
+    ["'+1+1", '+1+1', false],
+  ] as const)
+    t.equal(differences(csv(old), csv(now)).length === 0, isSame, JSON.stringify([old, now]))
+})
+
 t.test('a correction covers its own difference, in its own release, and must occur', async t => {
   const old = new Transcript()
   const now = new Transcript(old)
