@@ -18,7 +18,7 @@ import {
 import { makeStore } from './store'
 import { currentSubmission, keepingSubmission } from './submission'
 import type { Answer, Api } from './types'
-import { collectWarnings } from './warnings'
+import { collectWarnings, warningsOf } from './warnings'
 
 export { Refusal } from './refusal'
 
@@ -99,8 +99,8 @@ export async function callDryRun<
   const { query, ...rest } = request as Checked
   const response = await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options)
   const effects: Api.DryRun = await readBody(response)
-  const header = response.headers.get('IPAM-Warnings')
-  return header === null ? effects : { ...effects, warnings: JSON.parse(header) }
+  const warnings = warningsOf(response, effects) as readonly Api.Warning[]
+  return warnings.length === 0 ? effects : { ...effects, warnings }
 }
 
 /** Sends a write whose answer has no body. @returns its revision, by which it can be undone */

@@ -10,10 +10,14 @@ const WARNINGS_MAX = 100
 /** Those that are not dismissed yet, the newest first. */
 export const openWarnings = makeStore<readonly Warning[]>([])
 
-/** @param body an answer that is no object has its warnings in a header */
-export function collectWarnings({ headers }: Response, body: unknown): void {
+/** A response has its warnings in the body, or in a header if the body has no place for them. */
+export function warningsOf({ headers }: Response, body: unknown): readonly Warning[] {
   const inBody = (body as { readonly warnings?: readonly Warning[] } | undefined)?.warnings
-  const given: readonly Warning[] = inBody ?? JSON.parse(headers.get('IPAM-Warnings') ?? '[]')
+  return inBody ?? JSON.parse(headers.get('IPAM-Warnings') ?? '[]')
+}
+
+export function collectWarnings(response: Response, body: unknown): void {
+  const given = warningsOf(response, body)
   if (given.length === 0) return
   const bySentence = new Map([...given, ...openWarnings.get()].map(each => [each.message, each]))
   openWarnings.set([...bySentence.values()].slice(0, WARNINGS_MAX))
