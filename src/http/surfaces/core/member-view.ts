@@ -216,6 +216,13 @@ const Member = view<NodeInfo>('Member', {
     ConnectionErrorView.schema,
     ({ connectionError }) => connectionError && ConnectionErrorView.toObject(connectionError),
   ],
+  voting: [
+    Type.Boolean({
+      description:
+        'False if it is set to be a non-voting node. Its `role` is `learner` once that has taken effect.',
+    }),
+    ({ member }) => member === undefined || !('nonVoting' in member),
+  ],
 })
 
 export const NodeLinkView = view<NodeLink>(null, {
