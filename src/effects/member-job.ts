@@ -80,7 +80,7 @@ export class MemberJob {
   /** When to check again each node that did not answer at the address that it claims, in monotonic ms. */
   readonly #recheckAt = new Map<number, number>()
   #transfersTried = 0
-  /** The reason last logged for a blocked removal. */
+  /** The reason last logged for a blocked removal or demotion. */
   #lastLoggedReason = ''
   readonly #rounds: RepeatingTask
 
@@ -101,9 +101,10 @@ export class MemberJob {
   async #takeStep(): Promise<Sleep> {
     const step = this.#nextStep()
     if (step !== null) await this.#execute(step)
-    const { role, membership } = this.#dependencies.raft.status()
+    const status = this.#dependencies.raft.status()
     // Nothing announces that a learner has caught up, or that the voters that a removal waits for are back.
-    if (step !== null || (role === 'leader' && membership.learners.length > 0)) return 0
+    if (step !== null || (status.role === 'leader' && this.#awaitedLearners(status).length > 0))
+      return 0
     if (this.#recheckAt.size > 0) return RECHECK_MS
   }
 
@@ -141,13 +142,22 @@ export class MemberJob {
     return new Set(this.#recheckAt.keys())
   }
 
-  #readyLearners({ lastIndex, progress, membership }: MemberJobStatus): ReadonlySet<number> {
+  /** The learners whose catching up leads to a step. A non-voter is one only while it replaces another member. */
+  #awaitedLearners({ membership }: MemberJobStatus): number[] {
+    const members = this.#dependencies.addressBook() ?? []
+    const settled = members.filter(({ nonVoting, replaces }) => nonVoting && replaces === undefined)
+    return membership.learners.filter(id => !settled.some(({ nodeId }) => nodeId === id))
+  }
+
+  #readyLearners(status: MemberJobStatus): ReadonlySet<number> {
+    const { lastIndex, progress } = status
+    const awaited = this.#awaitedLearners(status)
     const { lagMax, stableMs } = this.#options
     const nowMs = this.#dependencies.clock.monotonicMs()
     const ready = new Set<number>()
     for (const { nodeId, match, active } of progress) {
       const isCaughtUp = active && match > 0 && lastIndex - match <= lagMax
-      if (!isCaughtUp || !membership.learners.includes(nodeId)) {
+      if (!isCaughtUp || !awaited.includes(nodeId)) {
         this.#caughtUpSince.delete(nodeId)
         continue
       }
@@ -174,12 +184,15 @@ export class MemberJob {
         return raft.changeMembership(change, clock.monotonicMs() + STEP_TIMEOUT_MS)
       }
       case 'hold':
-        return this.#logBlockedRemoval(step.nodeId, describeRisk(step.risk))
+        return this.#logHold(step.nodeId, describeRisk(step.risk))
       case 'transfer': {
         // Try the candidates in turn.
         const [target] = step.to.slice(this.#transfersTried % step.to.length)
         this.#transfersTried += 1
-        log.info({ target }, 'this node is being removed and is handing over leadership first')
+        log.info(
+          { target },
+          'this node is being removed or demoted and is handing over leadership first',
+        )
         if (target !== undefined) raft.transferLeadership(target)
         // Give the transfer time to complete before trying again.
         await new Promise<void>(resolve => clock.after(TRANSFER_MS, resolve))
@@ -203,13 +216,17 @@ export class MemberJob {
     )
   }
 
-  #logBlockedRemoval(nodeId: number, reason: string): void {
+  #logHold(nodeId: number, reason: string): void {
     const key = `${nodeId}: ${reason}`
     if (key === this.#lastLoggedReason) return
     this.#lastLoggedReason = key
-    this.#dependencies.log.warn(
+    const { addressBook, log } = this.#dependencies
+    const isDemotion = addressBook()?.some(member => member.nodeId === nodeId && !member.leaving)
+    log.warn(
       { nodeId, reason },
-      'removing a node is on hold; the removal can be cancelled',
+      isDemotion
+        ? 'demoting a node is on hold; promote it to cancel the demotion'
+        : 'removing a node is on hold; the removal can be cancelled',
     )
   }
 

@@ -1,7 +1,7 @@
 // Moves leadership to the healthy voter with the highest `raft.priority`. Elections ignore priorities, so that any voter
 // can still lead when the preferred ones cannot.
 import type { GatewayView, NodeFacts } from '../gateway/index.js'
-import type { Member } from '../ledger/index.js'
+import { type Member, shouldVote } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import { LeadershipBackoff } from './member-backoff.js'
 import { activeVoters, isFitToLead } from './member-fitness.js'
@@ -21,7 +21,7 @@ export type PriorityJobDependencies = RepeatingTaskDependencies & {
     onStatus(listener: (status: { readonly leaderId: number }) => void): () => void
     transferLeadership(target: number): void
   }
-  readonly addressBook: () => readonly Pick<Member, 'nodeId' | 'leaving'>[]
+  readonly addressBook: () => readonly Pick<Member, 'nodeId' | 'leaving' | 'nonVoting'>[]
   readonly log: Pick<Log, 'info' | 'warn'>
 }
 
@@ -179,7 +179,7 @@ export class PriorityJob {
 
   #isEligible(nodeId: number, facts: NodeFacts, status: Status): boolean {
     const member = this.#dependencies.addressBook().find(each => each.nodeId === nodeId)
-    return member !== undefined && member.leaving !== true && isFitToLead(nodeId, facts, status)
+    return member !== undefined && shouldVote(member) && isFitToLead(nodeId, facts, status)
   }
 
   #transferIfDue(seen: Observations): void {

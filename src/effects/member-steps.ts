@@ -1,7 +1,13 @@
 // Picks the next step that moves the Raft configuration toward the address book, which holds the desired membership. It
 // relies on applied state, so a new leader continues where the old one stopped.
 import { type QuorumRisk, quorumRisk, quorumRiskOfRemoving } from '../gateway/index.js'
-import { awaitsPartner, knownAddressOf, type Member, unknownAddressOf } from '../ledger/index.js'
+import {
+  awaitsPartner,
+  knownAddressOf,
+  type Member,
+  shouldVote,
+  unknownAddressOf,
+} from '../ledger/index.js'
 import { isWildcardAddress } from '../lib/index.js'
 
 /** A connected node, as it describes itself. */
@@ -33,7 +39,7 @@ export type MembersView = {
   readonly connected: readonly ConnectedNode[]
   /** Nodes that recently failed to answer at the address that they claim from another member. */
   readonly unconfirmed: ReadonlySet<number>
-  /** How many leadership transfers the leader has tried before removing itself. */
+  /** How many leadership transfers the leader has tried before removing or demoting itself. */
   readonly transfersTried: number
 }
 
@@ -61,10 +67,10 @@ export type MemberStep =
   | { readonly type: 'forget'; readonly nodeId: number }
   | { readonly type: 'change'; readonly changes: readonly MemberChange[] }
   | { readonly type: 'transfer'; readonly to: readonly number[] }
-  /** The removal is on hold, because it would leave no majority of live voters. */
+  /** The removal or demotion is on hold, because it would leave no majority of live voters. */
   | { readonly type: 'hold'; readonly nodeId: number; readonly risk: QuorumRisk }
 
-/** After this many leadership transfers have failed, the leader removes itself anyway and steps down. */
+/** After this many leadership transfers have failed, the leader removes or demotes itself anyway and steps down. */
 export const TRANSFERS_MAX = 5
 
 /** null when there is nothing to do now. */
@@ -72,7 +78,7 @@ export function nextMemberStep(view: MembersView): MemberStep | null {
   const update = addressBookUpdateStep(view) ?? vacateStep(view)
   if (update !== null) return update
   if (view.votersOutgoing.length > 0) return null
-  return forgetStep(view) ?? addLearnerStep(view) ?? promotionStep(view) ?? removalStep(view)
+  return forgetStep(view) ?? addLearnerStep(view) ?? promotionStep(view) ?? reductionStep(view)
 }
 
 /** Binds a node id to the first data directory seen with it, and adopts the addresses the node is configured with. */
@@ -156,7 +162,9 @@ function addLearnerStep({ addressBook, voters, learners }: MembersView): MemberS
 /** Promotes a learner that has caught up. If it replaces a member, the same joint change removes that member. */
 function promotionStep(view: MembersView): MemberStep | null {
   const { addressBook, voters, learners, active } = view
-  const candidates = addressBook.filter(member => isReadyToVote(member, view))
+  const candidates = addressBook.filter(
+    member => shouldVote(member) && isReadyLearner(member, view),
+  )
   for (const member of candidates) {
     if (awaitsPartner(member, addressBook, voters)) continue
     const { nodeId, replaces } = member
@@ -175,9 +183,9 @@ function promotionStep(view: MembersView): MemberStep | null {
   )
 }
 
-function isReadyToVote({ nodeId, leaving, dataUuid }: Member, view: MembersView): boolean {
+function isReadyLearner({ nodeId, dataUuid }: Member, view: MembersView): boolean {
   const { learners, active, ready, connected } = view
-  if (leaving === true || !learners.includes(nodeId)) return false
+  if (!learners.includes(nodeId)) return false
   const isConnected = connected.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
   return isConnected && active.has(nodeId) && ready.has(nodeId)
 }
@@ -193,33 +201,51 @@ function pairStep(waiting: readonly Member[], { learners }: MembersView): Member
   return { type: 'change', changes }
 }
 
-function removalStep(view: MembersView): MemberStep | null {
-  const { addressBook, voters, learners, active, nodeId: self } = view
-  // A member that is being replaced stays until its replacement is a voter.
-  const leaving = addressBook.find(
-    ({ nodeId, leaving }) =>
-      leaving === true &&
-      !addressBook.some(member => member.replaces === nodeId && !voters.includes(member.nodeId)),
-  )
+/** The first removal or demotion that can proceed. One that is on hold does not delay the others. */
+function reductionStep(view: MembersView): MemberStep | null {
+  const { addressBook, voters, learners } = view
+  if (addressBook.length === 0) return null
+  const leaving = addressBook.filter(member => member.leaving && !awaitsReplacement(member, view))
   // A node is in Raft but not in the address book if its join was cancelled while a leader was adding it.
-  const stray = [...voters, ...learners].find(
+  const strayIds = [...voters, ...learners].filter(
     id => !addressBook.some(({ nodeId }) => nodeId === id),
   )
-  const removedId = leaving?.nodeId ?? stray
-  if (removedId === undefined || addressBook.length === 0) return null
-  if (voters.every(id => id === removedId)) return null
-  // Voters may have failed since the removal was requested.
-  const risk =
-    leaving?.forced === true ? null : quorumRiskOfRemoving(removedId, voters, id => active.has(id))
-  if (risk !== null) return { type: 'hold', nodeId: removedId, risk }
-  const handOver = removedId === self ? transferStep(view) : null
-  return handOver ?? { type: 'change', changes: [{ type: 'remove', nodeId: removedId }] }
+  const demoted = addressBook.filter(
+    ({ nodeId, nonVoting }) => nonVoting && voters.includes(nodeId),
+  )
+  const steps = [
+    ...leaving.map(({ nodeId, forced }) => checkedStep({ type: 'remove', nodeId }, view, forced)),
+    ...strayIds.map(nodeId => checkedStep({ type: 'remove', nodeId }, view)),
+    ...demoted.map(({ nodeId, forcedDemotion }) =>
+      checkedStep({ type: 'learner', nodeId }, view, forcedDemotion),
+    ),
+  ].filter(step => step !== null)
+  return steps.find(step => step.type !== 'hold') ?? steps[0] ?? null
+}
+
+/** A member that is being replaced stays until its replacement votes or, if that is a non-voter, has caught up. */
+function awaitsReplacement({ nodeId }: Member, view: MembersView): boolean {
+  const successor = view.addressBook.find(({ replaces }) => replaces === nodeId)
+  if (successor === undefined || view.voters.includes(successor.nodeId)) return false
+  return shouldVote(successor) || !isReadyLearner(successor, view)
+}
+
+/** The step toward a change that may take a node's vote; null for the last voter, which always keeps it. */
+function checkedStep(change: MemberChange, view: MembersView, isForced = false): MemberStep | null {
+  const { voters, active } = view
+  const { nodeId } = change
+  if (voters.every(id => id === nodeId)) return null
+  // Voters may have failed since the change was requested.
+  const risk = isForced ? null : quorumRiskOfRemoving(nodeId, voters, id => active.has(id))
+  if (risk !== null) return { type: 'hold', nodeId, risk }
+  const handOver = nodeId === view.nodeId ? transferStep(view) : null
+  return handOver ?? { type: 'change', changes: [change] }
 }
 
 function transferStep({ nodeId: self, addressBook, voters, active, transfersTried }: MembersView) {
   if (transfersTried >= TRANSFERS_MAX) return null
   const to = voters.filter(id => {
-    const stays = addressBook.some(({ nodeId, leaving }) => nodeId === id && leaving === undefined)
+    const stays = addressBook.some(member => member.nodeId === id && shouldVote(member))
     return id !== self && active.has(id) && stays
   })
   return to.length === 0 ? null : ({ type: 'transfer', to } as const)

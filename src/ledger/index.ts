@@ -125,6 +125,7 @@ export {
   msUntilInvitationsEnd,
 } from './features/cluster/invitations.js'
 export { knownAddressOf, unknownAddressOf } from './features/cluster/unknown-address.js'
+export { joinsAsVoter, shouldVote } from './features/cluster/voting.js'
 export type { DeletionCommand } from './features/deletion/commands.js'
 export { isRestorableDeletion } from './features/deletion/deleted.js'
 export type { DeletionPreview } from './features/deletion/deletion-plan.js'

@@ -3,7 +3,7 @@
 import type { Command, Member, Refusal } from '../../src/ledger/index.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
-export type MemberCommand = Extract<Command, { type: `member.${string}` }>
+export type MemberCommand = Of<`member.${'add' | 'update' | 'remove' | 'keep' | 'forget'}`>
 
 export class ModelMembers {
   /** The members by node id; null before the cluster is created. */

@@ -165,6 +165,7 @@ export const refusalSamples: {
   'member-change-under-way': { code: 'member-change-under-way', nodeId: 4 },
   'member-not-leaving': { code: 'member-not-leaving', nodeId: 4 },
   'member-other-data': { code: 'member-other-data', nodeId: 4 },
+  'no-voter-left': { code: 'no-voter-left', nodeId: 4 },
   'last-member': { code: 'last-member', nodeId: 4 },
   'invitation-not-found': { code: 'invitation-not-found', id: 'inv_3fa9c1d2' },
   'invitation-unknown': { code: 'invitation-unknown' },

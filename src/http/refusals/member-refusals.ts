@@ -47,6 +47,12 @@ export const memberRefusals = {
       `Node ${nodeId} is the last member that would stay; add another one first.`,
     chinese: '不能移除最后一个成员',
   },
+  'no-voter-left': {
+    status: 409,
+    english: ({ nodeId }) =>
+      `Node ${nodeId} is the last voter, and a cluster needs at least one. Promote or add another node first.`,
+    chinese: '集群至少需要一个投票节点',
+  },
   'too-many-members': {
     status: 409,
     english: ({ what, max }) =>

@@ -311,6 +311,10 @@ export type Member = {
   readonly replaces?: number
   /** It joined by an invitation. */
   readonly invited?: true
+  /** It should not vote. The leader keeps it a Raft learner, or demotes it if it is still a voter. */
+  readonly nonVoting?: true
+  /** Demote it even if that leaves no reachable majority. Unlike `forced`, this does not apply to a removal. */
+  readonly forcedDemotion?: true
   /** Absent unless it serves DHCP. */
   readonly dhcp?: MemberDhcp
 }

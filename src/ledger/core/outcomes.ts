@@ -208,6 +208,7 @@ export type Refusal =
   /** The id is bound to a different data directory. */
   | { readonly code: 'member-other-data'; readonly nodeId: number }
   | { readonly code: 'last-member'; readonly nodeId: number }
+  | { readonly code: 'no-voter-left'; readonly nodeId: number }
   | InvitationRefusal
   | {
       readonly code: 'too-many-members'

@@ -173,3 +173,6 @@ export const SITE_RENAME_VERSION = 19
 
 /** From this version, previews and applied imports are counted separately, so that a preview evicts no undo. */
 export const PREVIEW_LIMIT_VERSION = 19
+
+/** From this version, a member can be a non-voter. An older leader would promote it like any other learner. */
+export const NON_VOTER_VERSION = 19

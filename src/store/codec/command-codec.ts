@@ -79,8 +79,9 @@ export function encodeCommand(command: Command): unknown[] {
     case 'effects.switch':
       return [code, command.on ? 1 : 0]
     case 'member.add': {
-      const { nodeId, raftAddress, apiAddress, replaces, inPlace } = command
-      return [inPlace === true ? ADD_IN_PLACE : code, nodeId, raftAddress, apiAddress, replaces]
+      const { nodeId, raftAddress, apiAddress, replaces, inPlace, voting } = command
+      const fields = [inPlace ? ADD_IN_PLACE : code, nodeId, raftAddress, apiAddress, replaces]
+      return voting === undefined ? fields : [...fields, voting]
     }
     case 'member.remove':
       return [command.forced === true ? REMOVE_FORCED : code, command.nodeId]
@@ -152,6 +153,7 @@ function readAddMember(fields: FieldReader): AddMemberCommand {
     raftAddress: fields.text(),
     apiAddress: fields.text(),
     replaces: fields.numberOrNull(),
+    ...(fields.hasMore() && { voting: fields.boolean() }),
   }
 }
 

@@ -163,5 +163,6 @@ function orderedMember(member: Member): Member {
     apiAddress,
     dataUuid,
     ...omitUndefined({ leaving, forced, replaces, dhcp, invited: member.invited }),
+    ...omitUndefined({ nonVoting: member.nonVoting, forcedDemotion: member.forcedDemotion }),
   }
 }

@@ -32,7 +32,7 @@ export const clusterGenerators = {
     raftAddress: raftAddress(draw),
     apiAddress: '',
     replaces: draw.oneOf(null, nodeId(draw)),
-    ...draw.some({ inPlace: true }, 0.2),
+    ...draw.some({ inPlace: true, voting: draw.chance(0.3) }, 0.2),
   }),
   'member.update': draw => ({
     nodeId: nodeId(draw),
@@ -40,11 +40,17 @@ export const clusterGenerators = {
   }),
   'member.remove': draw => ({ nodeId: nodeId(draw), ...draw.some({ forced: true }) }),
   'member.keep': draw => ({ nodeId: nodeId(draw) }),
+  'member.set-voting': draw => ({
+    nodeId: nodeId(draw),
+    voting: draw.chance(0.4),
+    forced: draw.chance(0.3),
+  }),
   'member.forget': draw => ({ nodeId: nodeId(draw) }),
 
   'invitation.create': draw => ({
     hashes: draw.list(0, draw.rarely(INVITATIONS_MAX, 2), () => `${draw.integer(1, 9999)}-hash`),
     replaces: draw.oneOf(null, null, nodeId(draw)),
+    ...draw.some({ voting: draw.chance(0.3) }),
   }),
   'invitation.use': draw => ({
     hash: invitationHash(draw),

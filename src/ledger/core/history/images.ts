@@ -97,6 +97,8 @@ export function memberImage(member: Member): Image {
     leaving: member.leaving === true,
     replaces: member.replaces ?? null,
     ...(member.forced === true ? { forced: true } : {}),
+    ...(member.nonVoting === true ? { voting: false } : {}),
+    ...(member.forcedDemotion === true ? { forced_demotion: true } : {}),
   }
 }
 

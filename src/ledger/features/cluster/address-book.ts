@@ -9,6 +9,7 @@ import { memberImage } from '../../core/history/images.js'
 import type { ClusterIdentity } from '../../core/ports.js'
 import type { ChangeAction } from '../kinds.js'
 import { REMOVED_MEMBERS_MAX } from './commands.js'
+import { shouldVote } from './voting.js'
 
 /** Reads the address book. */
 export class MemberList {
@@ -26,9 +27,23 @@ export class MemberList {
     return this.members.find(member => member.nodeId === nodeId) ?? null
   }
 
-  /** Refuses while another change is under way. */
-  checkNoChangeUnderWay(): Refused | null {
-    const leaving = this.members.find(member => member.leaving === true)
+  /** Refuses to take the vote of the only member that is meant to keep one. */
+  checkVoterRemains(nodeId: number): Refused | null {
+    const voters = this.members.filter(shouldVote)
+    const isLast = voters.length === 1 && voters[0]?.nodeId === nodeId
+    return isLast ? refuse({ code: 'no-voter-left', nodeId }) : null
+  }
+
+  /**
+   * Refuses while another change is under way. A non-voter that is leaving blocks only changes to itself and to its
+   * replacement, so that an unreachable branch office cannot prevent the repair of the voters.
+   * @param nodeId the existing member that the new change affects, if any
+   */
+  checkNoChangeUnderWay(nodeId: number | null): Refused | null {
+    const affected = nodeId === null ? [] : [nodeId, this.find(nodeId)?.replaces]
+    const leaving = this.members.find(
+      member => member.leaving && (!member.nonVoting || affected.includes(member.nodeId)),
+    )
     if (leaving === undefined) return null
     return refuse({ code: 'member-change-under-way', nodeId: leaving.nodeId })
   }

@@ -7,7 +7,8 @@ import {
   plain,
   since,
 } from '../../records/command.js'
-import { count, flag, maybe, number, text, texts } from '../../records/field.js'
+import { NON_VOTER_VERSION } from '../../records/command-versions.js'
+import { count, flag, maybe, number, optional, text, texts } from '../../records/field.js'
 import { changes } from '../../records/record.js'
 
 /** The most nodes that the address book may list. */
@@ -29,6 +30,8 @@ export type AddMemberCommand = {
   readonly replaces: number | null
   /** Reuses the address of the replaced member, whose disk was lost. Since command version 7. */
   readonly inPlace?: true
+  /** If absent, a replacement inherits the setting, and any other node votes. */
+  readonly voting?: boolean
 }
 /** Marks a member for removal. If it was going to replace another node, that node stays. */
 export type RemoveMemberCommand = {
@@ -49,6 +52,7 @@ export const memberCommands = {
   'member.add': packedByHand<AddMemberCommand>(15, 1, 'admin', {
     ...plain('nodeId', 'raftAddress', 'apiAddress', 'replaces'),
     inPlace: since(7, PLAIN),
+    voting: since(NON_VOTER_VERSION, PLAIN),
   }),
   'member.remove': packedByHand<RemoveMemberCommand>(17, 1, 'admin', {
     nodeId: PLAIN,
@@ -61,10 +65,20 @@ export const memberCommands = {
   }),
   /** Cancels a pending removal. If the member was being replaced, its replacement is removed instead. */
   'member.keep': command(20, 2, 'admin', { nodeId: count }),
+  /** Promotes or demotes a member. A `forced` demotion proceeds even if it leaves no reachable majority. */
+  'member.set-voting': command(321, NON_VOTER_VERSION, 'admin', {
+    nodeId: count,
+    voting: flag,
+    forced: flag,
+  }),
   /** Proposed by the leader once a leaving node is out of the Raft configuration. Its id is never reused. */
   'member.forget': command(18, 1, 'cluster', { nodeId: count }),
   /** One invitation for each hash of a secret. */
-  'invitation.create': command(276, 15, 'admin', { hashes: texts, replaces: maybe(count) }),
+  'invitation.create': command(276, 15, 'admin', {
+    hashes: texts,
+    replaces: maybe(count),
+    voting: since(NON_VOTER_VERSION, optional(flag)),
+  }),
   /** Adds the newcomer under the next id. The node that checked the secret proposes it. Idempotent for one nonce. */
   'invitation.use': command(277, 15, 'cluster', {
     hash: text,

@@ -10,7 +10,14 @@ import {
   useInvitation,
 } from './invitation-rules.js'
 import { noteBackup } from './last-backup.js'
-import { addMember, forgetMember, keepMember, removeMember, updateMember } from './members.js'
+import {
+  addMember,
+  forgetMember,
+  keepMember,
+  removeMember,
+  setVoting,
+  updateMember,
+} from './members.js'
 
 export const cluster: Feature<typeof memberCommands> = {
   commands: memberCommands,
@@ -22,6 +29,7 @@ export const cluster: Feature<typeof memberCommands> = {
     'member.update': [updateMember],
     // Cancels a pending removal.
     'member.keep': [keepMember],
+    'member.set-voting': [setVoting],
     'member.forget': [forgetMember],
     'invitation.create': [createInvitations],
     'invitation.use': [useInvitation],

@@ -36,7 +36,7 @@ export type Joining = {
 
 export function createInvitations(
   context: CommandContext,
-  { hashes, replaces }: Command<'invitation.create'>,
+  { hashes, replaces, voting }: Command<'invitation.create'>,
 ): Decision {
   const book = new AddressBook(context)
   const count = hashes.length
@@ -47,6 +47,8 @@ export function createInvitations(
     return invalid('count', count, 'it must be 1, as one node replaces another')
   if (replaces !== null && book.find(replaces) === null)
     return refuse({ code: 'member-not-found', nodeId: replaces })
+  const lastVoter = replaces !== null && voting === false ? book.checkVoterRemains(replaces) : null
+  if (lastVoter !== null) return lastVoter
   const existing = invitationsOf(context)
   const { timeMs: createdMs, origin, creatorId: userId, callerTokenId: apiTokenId } = context
   const made = hashes.map(
@@ -56,6 +58,7 @@ export function createInvitations(
       createdBy: origin.actor,
       ...(userId === null ? {} : { maker: { userId, apiTokenId } }),
       replaces,
+      ...(voting === undefined ? {} : { voting }),
       use: null,
       ended: null,
     }),
@@ -93,7 +96,7 @@ export function checkJoining(
 ): Joining | Refused {
   const invitation = cluster?.invitations?.find(({ hash }) => hash === command.hash)
   if (invitation === undefined) return refuse({ code: 'invitation-unknown' })
-  const { use, replaces } = invitation
+  const { use } = invitation
   const id = invitationId(invitation)
   if (isRevoked(invitation, identities, nowMs)) return refuse({ code: 'invitation-revoked', id })
   if (use !== null && use.nonceHash !== command.nonceHash)
@@ -111,7 +114,7 @@ export function checkJoining(
     return checkAddresses(book, sharing, command) ?? { ok: true, invitation, nodeId }
   }
   const nodeId = Math.max(0, ...book.members.map(member => member.nodeId), ...book.removed) + 1
-  const refused = checkAddition(book, { ...command, nodeId, replaces, inPlace: true })
+  const refused = checkAddition(book, { ...invitation, ...command, nodeId, inPlace: true })
   return refused ?? { ok: true, invitation, nodeId }
 }
 
@@ -134,7 +137,7 @@ export function useInvitation(
   }
   change(context, 'invitation.used', invitation, { ...invitation, use: { nodeId, nonceHash } })
   const member = { nodeId, raftAddress, apiAddress, dataUuid: null, invited: true } as const
-  putNewMember(book, member, invitation.replaces)
+  putNewMember(book, member, invitation)
   return done()
 }
 
@@ -212,6 +215,7 @@ function invitationImage(invitation: Invitation): Image {
     expires_at: isoTime(invitation.createdMs + INVITATION_TTL_MS),
     replaces: invitation.replaces,
     node_id: invitation.use?.nodeId ?? null,
+    ...(invitation.voting === undefined ? {} : { voting: invitation.voting }),
     ...(invitation.ended === 'revoked' ? { revoked: true } : {}),
   }
 }

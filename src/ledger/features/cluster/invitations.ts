@@ -3,6 +3,7 @@
 import type { IdentityView } from '../../core/access/identities.js'
 import { lossOf } from '../../core/access/standing.js'
 import type { Member } from '../../core/entities.js'
+import { shouldVote } from './voting.js'
 
 export const INVITATION_TTL_MS = 3_600_000
 /** How many are kept, open or not. Few, as the cluster's record is written with every batch of entries. */
@@ -20,6 +21,8 @@ export type Invitation = {
   readonly maker?: { readonly userId: number; readonly apiTokenId: number | null }
   /** The member that the newcomer replaces. */
   readonly replaces: number | null
+  /** Present only if the request stated it; `joinsAsVoter` gives the effective setting. */
+  readonly voting?: boolean
   /** Who used it. Only the holder of that nonce may repeat the request. */
   readonly use: { readonly nodeId: number; readonly nonceHash: string } | null
   /** `expired` is set by the leader, a little after `hasExpired`. */
@@ -78,13 +81,13 @@ function ageMs({ createdMs }: Invitation, nowMs: number): number {
 
 /** Whether this learner must not get its vote alone: two voters bear no failure, and have twice the chance of one. */
 export function awaitsPartner(
-  { invited, replaces }: Pick<Member, 'invited' | 'replaces'>,
+  { invited, replaces, nonVoting }: Pick<Member, 'invited' | 'replaces' | 'nonVoting'>,
   members: readonly Member[],
   voters: readonly number[],
 ): boolean {
   const [voter] = voters
-  if (invited !== true || voters.length !== 1 || replaces === voter) return false
-  // A sole voter that is being removed needs somebody to hand over to.
-  const isLeaving = members.some(({ nodeId, leaving }) => nodeId === voter && leaving === true)
-  return !isLeaving || members.some(member => member.replaces === voter)
+  if (invited !== true || nonVoting || voters.length !== 1 || replaces === voter) return false
+  // A sole voter that is being removed or demoted needs somebody to hand over to.
+  const losesVote = members.some(member => member.nodeId === voter && !shouldVote(member))
+  return !losesVote || members.some(member => member.replaces === voter && shouldVote(member))
 }

@@ -7,16 +7,17 @@ import { type Decision, done, invalid, type Refused, refuse } from '../../core/d
 import type { Member } from '../../core/entities.js'
 import { AddressBook, type MemberList } from './address-book.js'
 import { type AddMemberCommand, MEMBERS_MAX, type RemoveMemberCommand } from './commands.js'
+import { joinsAsVoter } from './voting.js'
 
 const ADDRESS_LENGTH_MAX = 300
 
 /** `member.update` later binds the new id to the first data directory seen with it. */
 export function addMember(context: CommandContext, command: AddMemberCommand): Decision {
-  const { nodeId, raftAddress, apiAddress, replaces } = command
+  const { nodeId, raftAddress, apiAddress } = command
   const book = new AddressBook(context)
   const refused = checkAddition(book, command)
   if (refused !== null) return refused
-  putNewMember(book, { nodeId, raftAddress, apiAddress, dataUuid: null }, replaces)
+  putNewMember(book, { nodeId, raftAddress, apiAddress, dataUuid: null }, command)
   return done()
 }
 
@@ -32,14 +33,23 @@ export function checkAddition(
   const refused =
     checkNewMember(book, nodeId) ??
     checkAddresses(book, [nodeId, addressSharedWith], command) ??
-    book.checkNoChangeUnderWay()
+    book.checkNoChangeUnderWay(replaces)
   if (refused !== null || replaces === null) return refused
   if (book.find(replaces) === null) return refuse({ code: 'member-not-found', nodeId: replaces })
-  return book.checkRemovedLimit()
+  const lastVoter = command.voting === false ? book.checkVoterRemains(replaces) : null
+  return lastVoter ?? book.checkRemovedLimit()
 }
 
 /** Call `checkAddition` first. */
-export function putNewMember(book: AddressBook, member: Member, replaces: number | null): void {
+export function putNewMember(
+  book: AddressBook,
+  newcomer: Member,
+  request: Pick<AddMemberCommand, 'replaces' | 'voting'>,
+): void {
+  const { replaces } = request
+  const member: Member = joinsAsVoter(request, book.members)
+    ? newcomer
+    : { ...newcomer, nonVoting: true }
   const old = replaces === null ? null : book.find(replaces)
   book.put(old === null ? member : { ...member, replaces: old.nodeId }, 'member.added')
   if (old !== null) book.put({ ...old, leaving: true }, 'member.leaving')
@@ -109,15 +119,47 @@ export function removeMember(context: CommandContext, command: RemoveMemberComma
   const { replaces, ...member } = existing
   const replaced = replaces === undefined ? null : book.find(replaces)
   if (replaced === null) {
-    const refused = book.checkNoChangeUnderWay()
+    const refused = book.checkNoChangeUnderWay(nodeId)
     if (refused !== null) return refused
     if (book.members.length === 1) return refuse({ code: 'last-member', nodeId })
+    const lastVoter = book.checkVoterRemains(nodeId)
+    if (lastVoter !== null) return lastVoter
   } else {
     // The replacement is cancelled, so the old node stays.
     book.put(withoutRemoval(replaced), 'member.changed')
   }
   book.put({ ...member, leaving: true, ...forced }, 'member.leaving')
   return done()
+}
+
+/**
+ * Records whether the member should vote, which also cancels a pending change in the other direction. It is allowed
+ * while other members are leaving, because a promotion may be what their removal waits for. Idempotent.
+ */
+export function setVoting(
+  context: CommandContext,
+  { nodeId, voting, forced }: Command<'member.set-voting'>,
+): Decision {
+  const book = new AddressBook(context)
+  const existing = book.find(nodeId)
+  if (existing === null) return refuse({ code: 'member-not-found', nodeId })
+  if (existing.leaving === true) return refuse({ code: 'member-change-under-way', nodeId })
+  const lastVoter = voting ? null : book.checkVoterRemains(nodeId)
+  if (lastVoter !== null) return lastVoter
+  const changed: Member = voting
+    ? promoted(existing)
+    : { ...existing, nonVoting: true, ...(forced && { forcedDemotion: true }) }
+  const isUnchanged =
+    changed.nonVoting === existing.nonVoting &&
+    changed.forcedDemotion === existing.forcedDemotion &&
+    changed.invited === existing.invited
+  if (!isUnchanged) book.put(changed, 'member.changed')
+  return done()
+}
+
+/** A node that has connected loses `invited`, so that an explicit promotion does not wait for a third voter. */
+function promoted({ nonVoting: _, forcedDemotion: __, invited, ...member }: Member): Member {
+  return invited && member.dataUuid === null ? { ...member, invited } : member
 }
 
 /** Cancels a pending removal. Once the node is removed, it can only rejoin under a new id. */
