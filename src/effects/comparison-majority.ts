@@ -1,5 +1,12 @@
 // Judges the answers of a state comparison. An answer has the form `tag:hash`, and only equal tags are comparable.
 
+const DAMAGED = ' (damaged, node '
+
+/** A node that has found damage in its own state appends this to its hash. */
+export function damageMark(nodeId: number): string {
+  return `${DAMAGED}${nodeId})`
+}
+
 /** The nodes that have answered, by hash. */
 export function groupsOf(answers: ReadonlyMap<number, string | null>): Map<string, number[]> {
   const groups = new Map<string, number[]>()
@@ -26,7 +33,8 @@ export function divergedNodes(
   voters: readonly number[],
 ): number[] {
   const majorityHash = majorityHashOf(groups, voters)
-  if (majorityHash === null) return []
+  // A sole voter is a majority by itself. If it is damaged, its non-voters may hold the only sound copies.
+  if (majorityHash === null || majorityHash.includes(DAMAGED)) return []
   const others = [...groups].filter(
     // A node that has the majority's state, and has marked it as damaged, must stay: only it reports the damage.
     ([hash]) => !hash.startsWith(majorityHash) && tagOf(hash) === tagOf(majorityHash),

@@ -15,7 +15,13 @@ import {
   ROUND_WANTED,
   VERDICT,
 } from './comparison-frames.js'
-import { divergedNodes, groupsOf, hasMismatch, majorityHashOf } from './comparison-majority.js'
+import {
+  damageMark,
+  divergedNodes,
+  groupsOf,
+  hasMismatch,
+  majorityHashOf,
+} from './comparison-majority.js'
 import { FirstComparison, type FirstComparisonDependencies } from './first-comparison.js'
 import { SliceRotation, type SliceRotationDependencies } from './slice-rotation.js'
 
@@ -226,7 +232,7 @@ export class StateComparison {
         'the history of this node is damaged; ipam check lists the affected changes. See docs/operate/upgrade.md#is-a-node-damaged',
       )
     // Snapshots spread damage. The mark keeps two damaged copies from outvoting the sound node.
-    const mark = isSliceDamaged || (await findsDamage()) ? ` (damaged, node ${nodeId})` : ''
+    const mark = isSliceDamaged || (await findsDamage()) ? damageMark(nodeId) : ''
     return `${hashTag(schema, slice)}:${stateHash.hash}${mark}`
   }
 

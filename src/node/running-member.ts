@@ -163,6 +163,10 @@ function snapshotPorts(
       store: new DurableSnapshotStore(state.store, nodeLog.directory),
       streams: new WsSnapshotStreams(transport, systemClock),
       canOpen: nodeId => gate.canOpen(nodeId),
+      isNonVoter(nodeId) {
+        const members = state.store.reads.cluster()?.members ?? []
+        return members.some(member => member.nodeId === nodeId && member.nonVoting)
+      },
     },
   }
 }

@@ -1,8 +1,8 @@
 // Hides a leader that does not answer this node from the rest of the program.
 //
 // Knowing a leader does not mean being able to use it. If a firewall drops only the connections that node 3 opens, the
-// leader's heartbeats still arrive, but no read or write of node 3 reaches the leader. A learner that is cut off never
-// campaigns, and so never forgets its leader either. For clients, both cases are the same as having no leader.
+// leader's heartbeats still arrive, but no read or write of node 3 reaches the leader. For clients, that is the same as
+// having no leader.
 //
 // The Raft core and the read requests keep using the real leader. Otherwise no answer could ever end the silence.
 import type { RaftStatus, RoleStatus } from './driver.js'

@@ -70,6 +70,7 @@ export class RaftInstance {
       reports: world.options.reports,
       onConflict: (conflict: HistoryConflict) => void record.conflicts.push(conflict),
     }
+    const isNonVoter = (id: NodeId): boolean => world.options.nonVoterIds?.includes(id) === true
     this.driver = new RaftDriver(
       { ...driverDefaults, ...world.options.driver, ...options.driver, nodeId },
       {
@@ -83,7 +84,7 @@ export class RaftInstance {
         metrics: record.metrics,
         ...(snapshots === undefined || this.streams === null
           ? {}
-          : { snapshots: { store: snapshots, streams: this.streams } }),
+          : { snapshots: { store: snapshots, streams: this.streams, isNonVoter } }),
         ...(onApplication === undefined ? {} : { onApplication }),
         ...(world.options.reports(nodeId) ? { history } : {}),
         onFatal: error => record.fatal.push(error),

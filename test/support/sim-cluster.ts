@@ -9,6 +9,8 @@ export type ClusterOptions = {
   readonly nodeIds: readonly number[]
   /** Nodes that are not in the first membership. */
   readonly spareIds: readonly number[]
+  /** The learners that snapshot transfers treat as permanent non-voters. */
+  readonly nonVoterIds?: readonly number[]
   /** How long a disk write takes. */
   readonly diskMs: number
   readonly driver: Partial<RaftDriverOptions>

@@ -15,6 +15,7 @@ import type { EntryId, NodeId, Term, VoteMessage, VoteResponseMessage, Write } f
 /** One tick on a node that does not lead. */
 export function tickElection(node: NodeState): void {
   node.electionElapsed++
+  if (node.isLearner) forgetSilentLeader(node)
   if (!node.promotable) return
   const hasLeader = node.leaderId !== 0
   const graceTicks = hasLeader ? node.leaderWatch.graceTicks : 0
@@ -24,6 +25,15 @@ export function tickElection(node: NodeState): void {
   } else if (hasLeader && node.leaderWatch.isChallengeDue) {
     challengeLeader(node)
   }
+}
+
+/**
+ * A voter forgets a silent leader by campaigning. A learner must do so too, or it would keep forwarding writes, whose
+ * outcome is then unknown. No failover depends on it, so it waits about as long as a leader waits for responses.
+ */
+function forgetSilentLeader(node: NodeState): void {
+  const { responseTimeouts, electionTicks } = node.options
+  if (node.electionElapsed > responseTimeouts * electionTicks) followLeader(node, 0)
 }
 
 /**

@@ -121,6 +121,10 @@ export class NodeState {
     return Math.max(0, this.leaderlessTerms - 1)
   }
 
+  get isLearner(): boolean {
+    return this.peers.get(this.nodeId)?.learner === true
+  }
+
   /** Whether this node could lead: a voter that may vote, whose disk answers and whose log is not being replaced. */
   get promotable(): boolean {
     const self = this.peers.get(this.nodeId)

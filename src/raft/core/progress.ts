@@ -9,6 +9,12 @@ import type { Index, NodeId } from './types.js'
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot'
 
+/**
+ * No commit waits for a learner, so it gets a small window. This limits what piles up in the leader's socket when the
+ * learner freezes, and how long pings wait behind entries: 16 MiB would occupy a 2 Mbit/s link for over a minute.
+ */
+const LEARNER_INFLIGHT_BYTES_MAX = 1 << 20
+
 export class Progress {
   state: ProgressState = 'probe'
   /** Highest index known to be durable there. Invariant: match < next. */
@@ -55,6 +61,11 @@ export class Progress {
   /** Whether appends may not be sent now. */
   get blocked(): boolean {
     return this.state === 'snapshot' || this.paused
+  }
+
+  get isWindowFull(): boolean {
+    const { full, bytes } = this.inflights
+    return full || (this.learner && bytes >= LEARNER_INFLIGHT_BYTES_MAX)
   }
 
   becomeProbe(): void {
@@ -120,7 +131,7 @@ export class Progress {
         this.next += entryCount
         this.inflights.add(this.next - 1, bytes)
       }
-      this.paused = this.inflights.full
+      this.paused = this.isWindowFull
     } else if (entryCount > 0) {
       this.paused = true
     }

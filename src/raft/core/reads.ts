@@ -65,7 +65,8 @@ export function advanceReads(node: NodeState): void {
   if (reads.round > 0 || !reads.hasGathered || !node.ownTermCommitted) return
   reads.begin(node.log.commit)
   finishRounds(node)
-  if (reads.round > 0) broadcastHeartbeat(node)
+  // A learner's response confirms nothing, and thousands of rounds a second would fill a thin link.
+  if (reads.round > 0) broadcastHeartbeat(node, 'voters')
 }
 
 /**

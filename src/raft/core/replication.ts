@@ -38,7 +38,7 @@ function sendAppend(node: NodeState, peer: Progress, due: Due): boolean {
   const previousIndex = peer.next - 1
   const previousTerm = log.termAt(previousIndex)
   if (previousTerm === undefined) return sendSnapshot(node, peer)
-  const windowFull = peer.state === 'replicate' && peer.inflights.full
+  const windowFull = peer.state === 'replicate' && peer.isWindowFull
   const hasEntries = !windowFull && peer.next <= log.lastIndex
   if (!hasEntries && !due.appendDue && !due.commitDue) return false
   const entries = hasEntries ? nextEntries(node, peer) : []
@@ -95,11 +95,11 @@ function snapshotMark(node: NodeState): SnapshotMark {
 }
 
 /** Keeps followers from campaigning, tells each what it may commit, and asks for answers to the read round under way. */
-export function broadcastHeartbeat(node: NodeState): void {
+export function broadcastHeartbeat(node: NodeState, to: 'all' | 'voters' = 'all'): void {
   const { nodeId: from, term, log } = node
   const round = node.reads.round
   for (const peer of node.peers.list) {
-    if (peer.nodeId === from) continue
+    if (peer.nodeId === from || (to === 'voters' && peer.learner)) continue
     // Never beyond what the follower is known to hold: it could not commit that, and would have to think its log lost.
     const commit = Math.min(peer.match, log.commit)
     node.outbox.send({

@@ -1,29 +1,47 @@
 // Tracks followers that have installed a snapshot but not yet reached the recent entries that compaction always
 // keeps. Compaction waits for them; under load they would otherwise fall behind again and need another snapshot.
 import type { Index, NodeId, PeerProgress } from '../core/index.js'
+import type { Clock } from '../ports.js'
+import { NON_VOTER_SILENCE_MS } from './limits.js'
+
+/** This follower needs the log after `index`. */
+export type LogHold = { readonly nodeId: NodeId; readonly index: Index }
 
 export class CatchUpTracker {
-  readonly #peers = new Set<NodeId>()
+  /** When each follower was last active. */
+  readonly #activeMs = new Map<NodeId, number>()
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly isNonVoter: (nodeId: NodeId) => boolean,
+  ) {}
 
   add(nodeId: NodeId): void {
-    this.#peers.add(nodeId)
+    this.#activeMs.set(nodeId, this.clock.monotonicMs())
+  }
+
+  delete(nodeId: NodeId): void {
+    this.#activeMs.delete(nodeId)
   }
 
   clear(): void {
-    this.#peers.clear()
+    this.#activeMs.clear()
   }
 
   /**
-   * Forgets the followers that have caught up, gone quiet or left, and returns the lowest match index among the rest;
-   * null if there are none.
+   * Forgets the followers that have caught up, gone quiet or left, and returns the rest.
    * @param tailStart the index at which a follower counts as caught up
    */
-  lowestMatch(progress: readonly PeerProgress[], tailStart: Index): Index | null {
-    for (const nodeId of this.#peers) {
+  holds(progress: readonly PeerProgress[], tailStart: Index): LogHold[] {
+    const holds: LogHold[] = []
+    for (const [nodeId, activeMs] of this.#activeMs) {
       const peer = progress.find(candidate => candidate.nodeId === nodeId)
-      if (peer === undefined || !peer.active || peer.match >= tailStart) this.#peers.delete(nodeId)
+      if (peer?.active) this.add(nodeId)
+      const silentMs = this.clock.monotonicMs() - activeMs
+      const isAwaited = peer?.active || (this.isNonVoter(nodeId) && silentMs < NON_VOTER_SILENCE_MS)
+      if (peer === undefined || !isAwaited || peer.match >= tailStart) this.delete(nodeId)
+      else holds.push({ nodeId, index: peer.match })
     }
-    const matches = progress.filter(peer => this.#peers.has(peer.nodeId)).map(peer => peer.match)
-    return matches.length === 0 ? null : Math.min(...matches)
+    return holds
   }
 }

@@ -5,24 +5,41 @@
 // returns, the follower would be offered the backup's snapshot, and would discard its 15 MB.
 import type { Index, NodeId } from '../core/index.js'
 import type { Clock, SnapshotSource } from '../ports.js'
-import { INTERRUPTED_MAX, RESUME_WITHIN_MS } from './limits.js'
+import type { LogHold } from './catch-up-tracker.js'
+import { INTERRUPTED_MAX, NON_VOTER_SILENCE_MS, RESUME_WITHIN_MS } from './limits.js'
 
-type Kept = { readonly source: SnapshotSource; readonly cancelExpiry: () => void }
+type Kept = {
+  readonly source: SnapshotSource
+  readonly sinceMs: number
+  readonly cancelExpiry: () => void
+}
 
 export class InterruptedTransfers {
   readonly #clock: Clock
+  readonly #isNonVoter: (nodeId: NodeId) => boolean
   /** Ordered from the oldest interruption to the newest. */
   readonly #byPeer = new Map<NodeId, Kept>()
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, isNonVoter: (nodeId: NodeId) => boolean) {
+    this.#isNonVoter = isNonVoter
     this.#clock = clock
   }
 
   /** Takes over the duty to release `source`. */
   keep(peer: NodeId, source: SnapshotSource): void {
     const cancelExpiry = this.#clock.after(RESUME_WITHIN_MS, () => this.#release(peer))
-    this.#byPeer.set(peer, { source, cancelExpiry })
-    for (const oldest of [...this.#byPeer.keys()].slice(0, -INTERRUPTED_MAX)) this.#release(oldest)
+    this.#byPeer.set(peer, { source, sinceMs: this.#clock.monotonicMs(), cancelExpiry })
+    if (this.#byPeer.size <= INTERRUPTED_MAX) return
+    const peers = [...this.#byPeer.keys()]
+    this.#release(peers.find(this.#isNonVoter) ?? (peers[0] as NodeId))
+  }
+
+  /** The non-voters whose transfer broke so recently that the log is still kept for them. */
+  holds(): LogHold[] {
+    const earliestMs = this.#clock.monotonicMs() - NON_VOTER_SILENCE_MS
+    return [...this.#byPeer]
+      .filter(([nodeId, { sinceMs }]) => sinceMs > earliestMs && this.#isNonVoter(nodeId))
+      .map(([nodeId, { source }]) => ({ nodeId, index: source.header.mark.index }))
   }
 
   /** Returns the snapshot that was kept for this peer, if any. The caller must release it or keep it again. */
@@ -36,7 +53,7 @@ export class InterruptedTransfers {
   /**
    * Releases the snapshots that the log no longer reaches. A follower that installs a snapshot at index 100 needs
    * entry 101 next, so once the log is compacted up to 101 it would need a second snapshot straight away. Compaction
-   * does not wait for an interrupted transfer, because the log is held in memory and the follower may never return.
+   * does not wait long for an interrupted transfer, because the log is in memory and the follower may never return.
    */
   releaseOlderThan(compactedIndex: Index): void {
     for (const [peer, { source }] of this.#byPeer) {

@@ -14,7 +14,8 @@ import type {
 import type { LogWriter } from '../log-writer.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Clock, Log, StateMachine } from '../ports.js'
-import { CatchUpTracker } from './catch-up-tracker.js'
+import { CatchUpTracker, type LogHold } from './catch-up-tracker.js'
+import { NON_VOTER_LOG_SHARE } from './limits.js'
 import { SnapshotInstaller } from './snapshot-installer.js'
 import { type SnapshotPorts, type SnapshotsUnderWay, SnapshotTraffic } from './snapshot-traffic.js'
 
@@ -43,17 +44,20 @@ export type SnapshotCoordinatorDependencies = SnapshotPorts & {
   readonly onOffered: (message: SnapshotMessage) => void
 }
 
+const LOG_TOO_LARGE = 'the log has grown too large to wait for the transfer'
+
 export class SnapshotCoordinator {
   readonly #options: SnapshotCoordinatorOptions
   readonly #dependencies: SnapshotCoordinatorDependencies
   readonly #traffic: SnapshotTraffic
   readonly #installs: SnapshotInstaller
-  readonly #catchingUp = new CatchUpTracker()
+  readonly #catchingUp: CatchUpTracker
 
   constructor(options: SnapshotCoordinatorOptions, dependencies: SnapshotCoordinatorDependencies) {
     const { core, stateMachine } = dependencies
     this.#options = options
     this.#dependencies = dependencies
+    this.#catchingUp = new CatchUpTracker(dependencies.clock, this.#isNonVoter)
     this.#installs = new SnapshotInstaller({
       ...dependencies,
       applied: () => stateMachine.applied.index,
@@ -62,6 +66,7 @@ export class SnapshotCoordinator {
     this.#traffic = new SnapshotTraffic({
       ...dependencies,
       nodeId: options.nodeId,
+      isNonVoter: this.#isNonVoter,
       isNeeded: message => {
         dependencies.onOffered(message)
         return core.needsSnapshot(message.snapshot)
@@ -107,14 +112,37 @@ export class SnapshotCoordinator {
     this.#traffic.logCompactedTo(firstIndex - 1)
     const log = { firstIndex, applied, bytes: core.logBytes }
     const tailStart = applied - capForLargeLog(this.#options.tailEntries, log)
-    let compactLimit = this.#catchingUp.lowestMatch(progress, tailStart)
-    // A follower that is being sent a snapshot will need the entries after `index`.
-    for (const { index } of this.#traffic.indexesBeingSent())
-      compactLimit = Math.min(compactLimit ?? index, index)
-    if (compactLimit === null || core.logBytes <= this.#options.logBytesMax) return compactLimit
-    this.#traffic.stopAll('the log has grown too large to wait for the transfer')
+    const holds = [
+      ...this.#catchingUp.holds(progress, tailStart),
+      ...this.#traffic.indexesBeingSent(),
+    ]
+    const released = this.#releaseNonVoters(holds, tailStart)
+    const indexes = holds.filter(hold => !released.includes(hold)).map(({ index }) => index)
+    if (indexes.length === 0) return null
+    if (log.bytes <= this.#options.logBytesMax) return Math.min(...indexes)
+    this.#traffic.stopAll(LOG_TOO_LARGE)
     this.#catchingUp.clear()
     return null
+  }
+
+  /** Once the log exceeds the non-voters' share, gives up on those that keep it from being compacted, and returns them. */
+  #releaseNonVoters(holds: readonly LogHold[], tailStart: Index): readonly LogHold[] {
+    if (this.#dependencies.core.logBytes <= NON_VOTER_LOG_SHARE * this.#options.logBytesMax)
+      return []
+    const voterHolds = holds.filter(({ nodeId }) => !this.#isNonVoter(nodeId))
+    const keptAnyway = Math.min(tailStart, ...voterHolds.map(({ index }) => index))
+    const released = holds.filter(({ index }) => index < keptAnyway)
+    for (const { nodeId } of released) {
+      this.#traffic.stop(nodeId, LOG_TOO_LARGE)
+      this.#catchingUp.delete(nodeId)
+    }
+    return released
+  }
+
+  /** A node whose demotion is still pending counts as a voter, because the quorum may need it. */
+  readonly #isNonVoter = (nodeId: NodeId): boolean => {
+    const { core, isNonVoter } = this.#dependencies
+    return core.membership.learners.includes(nodeId) && isNonVoter?.(nodeId) === true
   }
 
   peerLost(nodeId: NodeId): void {

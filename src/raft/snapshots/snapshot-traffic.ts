@@ -2,6 +2,7 @@
 import { type Index, memberIds, type NodeId, type SnapshotMessage } from '../core/index.js'
 import type { RaftMetrics } from '../metrics.js'
 import type { Log, PeerStream, SnapshotSource, SnapshotStore, SnapshotStreams } from '../ports.js'
+import type { LogHold } from './catch-up-tracker.js'
 import { InterruptedTransfers } from './interrupted-transfers.js'
 import { SENDS_MAX } from './limits.js'
 import {
@@ -17,6 +18,8 @@ export type SnapshotPorts = {
   readonly streams: SnapshotStreams
   /** False if that node's program could not open this one's snapshot. By default all can. */
   readonly canOpen?: (nodeId: NodeId) => boolean
+  /** Whether that node is meant never to vote. Raft cannot tell it from a learner that is about to become a voter. */
+  readonly isNonVoter?: (nodeId: NodeId) => boolean
 }
 
 export type SnapshotTrafficDependencies = SnapshotPorts &
@@ -52,19 +55,22 @@ export class SnapshotTraffic {
   readonly #sending = new Map<NodeId, OutgoingTransfer>()
   readonly #retries = new TransferBackoff()
   readonly #interrupted: InterruptedTransfers
+  readonly #isNonVoter: (nodeId: NodeId) => boolean
   #receiving: IncomingTransfer | null = null
   #receiveProgress: SnapshotProgress | null = null
   #isClosed = false
 
   constructor(dependencies: SnapshotTrafficDependencies) {
     this.#dependencies = dependencies
-    this.#interrupted = new InterruptedTransfers(dependencies.clock)
+    this.#isNonVoter = dependencies.isNonVoter ?? (() => false)
+    this.#interrupted = new InterruptedTransfers(dependencies.clock, this.#isNonVoter)
     dependencies.streams.onStream = (from, stream) => this.#accept(from, stream)
   }
 
   /** Followers that are being sent a snapshot, and the index after which each needs the log. */
-  indexesBeingSent(): readonly { readonly nodeId: NodeId; readonly index: Index }[] {
-    return [...this.#sending].map(([nodeId, { index }]) => ({ nodeId, index }))
+  indexesBeingSent(): readonly LogHold[] {
+    const running = [...this.#sending].map(([nodeId, { index }]) => ({ nodeId, index }))
+    return [...running, ...this.#interrupted.holds()]
   }
 
   underWay(): SnapshotsUnderWay {
@@ -82,7 +88,10 @@ export class SnapshotTraffic {
     this.stop(to, 'a new snapshot transfer was requested')
     const { clock, canOpen, onReported } = this.#dependencies
     const isTooEarly = this.#retries.isTooEarly(to, clock.monotonicMs())
-    const isBusy = this.#sending.has(to) || this.#sending.size >= SENDS_MAX
+    const competing = [...this.#sending.keys()].filter(
+      nodeId => this.#isNonVoter(nodeId) === this.#isNonVoter(to),
+    )
+    const isBusy = this.#sending.has(to) || competing.length >= SENDS_MAX
     if (canOpen?.(to) === false || isTooEarly || isBusy) {
       onReported(to, 'failed')
       return

@@ -14,7 +14,7 @@ const MINUTE_MS = 60_000
 const membership = {
   voters: [1, 2, 3, 4, 5],
   votersOutgoing: [],
-  learners: [],
+  learners: [6, 7],
   learnersNext: [],
   autoLeave: false,
 }
@@ -57,6 +57,7 @@ function makeLeader() {
     clock: clock.node(),
     log: silentLog,
     metrics: {},
+    isNonVoter: nodeId => membership.learners.includes(nodeId),
     isNeeded: () => false,
     deliver: unused,
     onReported: () => {},
@@ -104,6 +105,12 @@ t.test('nothing is kept for a follower that has no part of the snapshot', async 
   await send(2, [])
   await send(3, [...HALF, { type: 'refused', reason: 'it is damaged' }])
   t.same(held(), [])
+})
+
+t.test('non-voters do not displace the snapshot that is kept for a voter', async t => {
+  const { send, held } = makeLeader()
+  for (const to of [2, 6, 7]) await send(to, HALF)
+  t.same(held(), [100, 300])
 })
 
 t.test('at most two snapshots are kept, and none once the node stops', async t => {
