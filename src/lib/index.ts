@@ -107,7 +107,7 @@ export {
   rdIn,
   searchableValues,
 } from './markers.js'
-export { MEMBERS_FILE, memberUrl } from './member-url.js'
+export { MEMBERS_FILE, memberUrl, votersFirst } from './member-url.js'
 export {
   ASN_MAX,
   type HiddenPool,

@@ -1,6 +1,5 @@
 // While this node's disk is slow, finds out whether another node can take over its clients.
 import type { GatewayView } from '../gateway/index.js'
-import { memberIds } from '../raft/core/index.js'
 import type { Clock, NodeId, Raft } from '../raft/index.js'
 
 const ASK_EVERY_MS = 1_000
@@ -15,7 +14,7 @@ export type HealthierPeersDependencies = {
 }
 
 export type HealthierPeers = {
-  /** A node that has recently reported that it is ready and that its disk is not slow; null if there is none. */
+  /** A voter that has recently reported that it is ready and that its disk is not slow; null if there is none. */
   readonly find: () => NodeId | null
   readonly close: () => void
 }
@@ -29,9 +28,11 @@ export function watchHealthierPeers(dependencies: HealthierPeersDependencies): H
   function poll(): void {
     cancelTimer = clock.after(ASK_EVERY_MS, poll)
     const { nodeId, diskSlow, membership } = raft.status()
-    if (!diskSlow) return
+    // A non-voter is usually at another site, behind another load balancer. It cannot take over the voters' clients,
+    // and they cannot take over its clients.
+    if (!diskSlow || !membership.voters.includes(nodeId)) return
     // Each peer is asked separately, so that a dead one does not delay the answers of the others.
-    for (const peerId of memberIds(membership))
+    for (const peerId of membership.voters)
       if (peerId !== nodeId && !awaitedIds.has(peerId)) void ask(peerId)
   }
 

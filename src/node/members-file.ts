@@ -2,7 +2,7 @@
 // joined, and cannot once this node is dead.
 import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Log, MEMBERS_FILE, memberUrl } from '../lib/index.js'
+import { type Log, MEMBERS_FILE, memberUrl, votersFirst } from '../lib/index.js'
 import type { MembersState } from './cluster-connection.js'
 
 /** For a node with the cluster's own CA. @returns a function that stops it */
@@ -14,7 +14,9 @@ export function keepMembersFile(directory: string, state: MembersState, log: Log
     const members = state.reads.cluster()?.members
     if (members === undefined || members === seen) return
     seen = members
-    const text = members.flatMap(({ apiAddress }) => memberUrl(apiAddress, true) ?? []).join('\n')
+    const text = votersFirst(members)
+      .flatMap(({ apiAddress }) => memberUrl(apiAddress, true) ?? [])
+      .join('\n')
     if (text === written) return
     try {
       writeFileSync(`${path}.new`, `${text}\n`)

@@ -9,13 +9,16 @@ export function startPeerSearch(
   { driver, gateway, serving }: Pick<RunningMember, 'driver' | 'gateway' | 'serving'>,
 ): PeerSearch {
   const isConnected = (nodeId: number) => joining.connected().some(node => node.nodeId === nodeId)
+  // A query that cannot be answered waits for every peer that was asked, and a non-voter may be slow or far away.
+  const isVoter = (nodeId: number) => driver.status().membership.voters.includes(nodeId)
   const search = new PeerSearch(nodeLog.directory.identity.startCount, {
     raft: driver,
     gateway,
     index: store.sharedIndex,
     appliedIndex: () => store.appliedIndex(),
     // Queries are internal types. Another release could ignore one of their conditions, and so reveal too much.
-    peerIds: () => peersOfSameRelease(config.nodeId, joining.peerVersions()).filter(isConnected),
+    peerIds: () =>
+      peersOfSameRelease(config.nodeId, joining.peerVersions()).filter(isConnected).filter(isVoter),
     canServe: () => serving.canServe() && !driver.isInDoubt,
     clock: systemClock,
     log,

@@ -101,7 +101,15 @@ export async function gatherDecisions(
   access: Access,
   query: DecisionQuery,
 ): Promise<GatheredDecisions> {
-  const nodeIds = access.service.cluster.addressBook().map(({ nodeId }) => nodeId)
+  const { cluster, nodeView } = access.service
+  // A non-voter that serves no DHCP has no decisions, so its slow link or its absence must not affect the answer.
+  const idleIds = (nodeView.reads.cluster()?.members ?? [])
+    .filter(({ nonVoting, dhcp }) => nonVoting && !dhcp)
+    .map(({ nodeId }) => nodeId)
+  const nodeIds = cluster
+    .addressBook()
+    .map(({ nodeId }) => nodeId)
+    .filter(id => !idleIds.includes(id))
   const survey = new Survey(access, nodeIds, query)
   let rows = await survey.rows(Math.max(DEPTH.min, DEPTH.perRow * query.limit))
   if (rows.length < query.limit && survey.isCutShort) rows = await survey.rows(DEPTH.max)

@@ -67,6 +67,7 @@ export type MemberAddress = {
   readonly raftAddress: string
   /** host:port of its HTTP API. */
   readonly apiAddress: string
+  readonly nonVoting?: true
 }
 
 /** A secret is named by its fingerprint. */

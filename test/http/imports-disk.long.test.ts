@@ -1,4 +1,4 @@
-// An upload is refused while any member lacks the disk space for it.
+// An upload is refused while any voter lacks the disk space for it.
 import type { Test } from 'tap'
 import type { MachineFacts } from '../../src/gateway/index.js'
 import { startImportServer } from '../support/import-server.js'
@@ -53,4 +53,17 @@ t.test('a repeated upload gets its first answer, though the disk has filled sinc
   t.equal(await send(), 201)
   diskRoomBytes = 0
   t.equal(await send(), 201)
+})
+
+t.test('a non-voter is not asked, so it can neither delay nor prevent an upload', async t => {
+  const { ask, gateway } = await startImportServer(t)
+  const node = { nodeId: 3, raftAddress: 'c:1', apiAddress: 'c:2', replaces: null }
+  t.ok(gateway.apply({ type: 'member.add', ...node, voting: false }).ok)
+  const askedIds = new Set<number>()
+  gateway.memberFacts = async (nodeIds: readonly number[] = []) => {
+    for (const nodeId of nodeIds) askedIds.add(nodeId)
+    return new Map()
+  }
+  t.equal((await ask('POST', '', FILE)).status, 201)
+  t.same([...askedIds].sort(), [1, 2])
 })

@@ -129,6 +129,19 @@ t.test('a slow node is unready only while a peer is known to be healthier', asyn
   t.ok(await isReadyAfter(2_100, () => null), 'peers that stay silent')
 })
 
+for (const slowSide of ['the voters', 'a non-voter'])
+  t.test(`slow disks at ${slowSide} do not send clients to the other site`, async t => {
+    const { cluster, leader, follower, stall } = await start()
+    const changes = [{ type: 'learner', nodeId: follower.nodeId }] as const
+    const change = { transition: 'auto', changes, context: new Uint8Array() } as const
+    await cluster.runUntilSettled(leader.driver.changeMembership(change, 60_000))
+    const slowNodes = slowSide === 'the voters' ? cluster.followersOf(follower) : [follower]
+    await stall(slowNodes)
+    await stall(slowNodes)
+    t.same(await stall(slowNodes), [true])
+    t.ok(slowNodes.every(node => node.driver.status().diskSlow))
+  })
+
 t.test('if every disk is slow, all nodes stay ready until a disk hangs', async t => {
   const { cluster, leader, follower, failures, write, stall } = await start()
   await stall(cluster.nodes)

@@ -1,4 +1,5 @@
-// Refuses an upload for which some member lacks the disk space. A full disk ends a node, and every member stores it.
+// Refuses an upload for which this node or a voter lacks the disk space. Every member stores the upload, and a full
+// disk stops a node.
 import { GatewayError, type NodeFacts } from '../../gateway/index.js'
 import { importBytesOf, isBeingUploaded } from '../../ledger/index.js'
 import { systemDiskSpace } from '../../store/index.js'
@@ -12,10 +13,8 @@ const COPIES = 4
 /** @param bytes what this upload has yet to store @throws ServiceRefused no-room-for-import */
 export async function requireDiskRoom(service: Service, uid: string, bytes: number): Promise<void> {
   const needed = bytesNeeded(service, uid, bytes)
-  const members = await service.memberFacts(
-    await activeIds(service),
-    peerTimeoutMs(service, BACKLOG_MS),
-  )
+  const askedIds = (await activeIds(service)).filter(id => !isOtherNonVoter(service, id))
+  const members = await service.memberFacts(askedIds, peerTimeoutMs(service, BACKLOG_MS))
   for (const [nodeId, facts] of members)
     if (roomOf(facts) < needed) throw new ServiceRefused({ code: 'no-room-for-import', nodeId })
 }
@@ -42,6 +41,12 @@ function roomOf(facts: NodeFacts | undefined): number {
   return (
     diskRoomBytes ?? (total === null || used === null ? Number.POSITIVE_INFINITY : total - used)
   )
+}
+
+/** The quorum does not depend on a non-voter, so neither its slow link nor its small disk may hold up an import. */
+function isOtherNonVoter({ cluster, nodeView }: Service, nodeId: number): boolean {
+  const member = nodeView.reads.cluster()?.members.find(member => member.nodeId === nodeId)
+  return member?.nonVoting === true && nodeId !== cluster.nodeId
 }
 
 /** Imports must work while a member is down, so only those that the leader hears are waited for. */

@@ -2,6 +2,7 @@
 
 import { Type } from '@sinclair/typebox'
 import type { RuleFailure, SetAsideRow } from '../../../ledger/index.js'
+import { votersFirst } from '../../../lib/index.js'
 import {
   type Attention,
   attentionCodes,
@@ -264,7 +265,7 @@ const ClusterServers = view<App>('ClusterServers', {
   servers: [
     Type.Array(Type.Object({ node_id: Type.Integer(), url: Type.String() })),
     app =>
-      app.cluster.addressBook().flatMap(({ nodeId }) => {
+      votersFirst(app.cluster.addressBook()).flatMap(({ nodeId }) => {
         const url = apiUrlOf(app, nodeId)
         const isGone = nodeId === app.cluster.nodeId && app.cluster.removed()
         return url === null || isGone ? [] : [{ node_id: nodeId, url }]
