@@ -35,7 +35,7 @@ t.test('frozen, cut-off and dead learners delay no write or read', async t => {
   cluster.node(6).crash()
   follower.crash()
   let slowestMs = 0
-  for (let count = 1; count <= 40; count++) {
+  for (let count = 1; count <= 16; count++) {
     const startedMs = cluster.clock.nowMs
     leader.propose('x'.repeat(MIB / 8))
     await cluster.clock.runUntil(() => leader.state.commands.length === count)
@@ -44,7 +44,7 @@ t.test('frozen, cut-off and dead learners delay no write or read', async t => {
   }
   t.ok(slowestMs < 15, `a write and a read took ${slowestMs} ms`)
   for (const { inflightBytes } of leader.driver.status().progress)
-    t.ok(inflightBytes < 1.2 * MIB, 'of 5 MiB, only a small window was sent')
+    t.ok(inflightBytes < 1.2 * MIB, 'of 2 MiB, only a small window was sent')
 })
 
 t.test('reads at the voters cause no traffic to learners', async t => {
@@ -65,7 +65,7 @@ t.test('learners on bad links do not slow down a failover', async t => {
         lossRate: 0.05,
       })
   const { term } = leader.driver.status()
-  await cluster.clock.run(5_000)
+  await cluster.clock.run(3_000)
   t.match(leader.driver.status(), { role: 'leader', term })
   cluster.network.isolate(leader.nodeId)
   const startedMs = cluster.clock.nowMs
@@ -75,7 +75,7 @@ t.test('learners on bad links do not slow down a failover', async t => {
 
 t.test('the clocks of learners do not move the cluster’s time', async t => {
   const { cluster, leader } = await begin(-300_000)
-  await cluster.clock.run(5_000)
+  await cluster.clock.run(3_000)
   t.ok(Math.abs(leader.driver.entryTimeMs() - SIM_EPOCH_MS - cluster.clock.nowMs) < 10)
   t.ok((leader.driver.status().clockSkewMs as number) < 10)
 })

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Test } from 'tap'
-import { Daemon, freePorts, makeCluster } from '../support/processes.js'
+import { Daemon, freePorts, makeCluster, type Site } from '../support/processes.js'
 import { type CallOptions, call } from './http.js'
 import { until } from './until.js'
 
@@ -38,20 +38,24 @@ export type JoiningNode = { readonly daemon: Daemon; readonly peerAddress: strin
 export async function prepareJoiningNode(
   { directory, daemons }: Pick<ClusterOfThree, 'directory' | 'daemons'>,
   nodeId: number,
+  site?: Site,
 ): Promise<JoiningNode> {
   const [apiPort, raftPort] = await freePorts(2)
+  await site?.forward(apiPort as number)
+  const peerAddress = `${site?.address ?? '127.0.0.1'}:${raftPort}`
   const { environment } = (daemons[0] as Daemon).options
   const daemon = new Daemon({
     url: `http://127.0.0.1:${apiPort}`,
+    wrapper: site?.wrapper ?? [],
     logFile: join(directory, `node-${nodeId}.log`),
     ...(environment === undefined ? {} : { environment }),
     args: [
       ...['--config', join(directory, 'cluster.yaml'), '--node', String(nodeId), '--join'],
       ...['--data-dir', join(directory, `node-${nodeId}`)],
-      ...['--listen', `127.0.0.1:${apiPort}`, '--peer-listen', `127.0.0.1:${raftPort}`],
+      ...['--listen', `127.0.0.1:${apiPort}`, '--peer-listen', peerAddress],
     ],
   })
-  return { daemon, peerAddress: `127.0.0.1:${raftPort}` }
+  return { daemon, peerAddress }
 }
 
 /** A directory that is removed after the test. If the test fails, it is kept and its path is printed. */

@@ -1,7 +1,12 @@
 // Our cluster and etcd's behind one interface, each on a WAN of its own.
 import { randomBytes } from 'node:crypto'
-import { type Daemon, makeCluster } from '../../support/processes.js'
-import { leaderAmong, statusOf } from '../../system/cluster-of-three.js'
+import { type Daemon, makeCluster, type Site } from '../../support/processes.js'
+import {
+  type JoiningNode,
+  leaderAmong,
+  prepareJoiningNode,
+  statusOf,
+} from '../../system/cluster-of-three.js'
 import { call, createNetwork } from '../../system/http.js'
 import { until } from '../../system/until.js'
 import { ETCD_VALUE, memberStatus, startEtcd } from '../etcd-cluster.js'
@@ -24,6 +29,8 @@ export type Cluster = {
   kill(nodeId: number): Promise<unknown>
   /** Does not wait until the node is ready. */
   start(nodeId: number): void
+  /** Prepares a further node, which the caller starts, adds and ends. Not offered for etcd. */
+  prepareNode?(nodeId: number, site: Site): Promise<JoiningNode>
 }
 
 export const LARGE_WRITE_BYTES = 20_000
@@ -59,6 +66,7 @@ export async function openIpam(
     term: async nodeId => (await statusOf(daemon(nodeId).url)).term,
     kill: nodeId => daemon(nodeId).end('SIGKILL'),
     start: nodeId => daemon(nodeId).start(),
+    prepareNode: (nodeId, site) => prepareJoiningNode({ directory, daemons }, nodeId, site),
   }
 }
 

@@ -1,5 +1,5 @@
 // npm run bench -- distance [PART...]: three nodes on a simulated WAN, beside three of etcd, with default timings.
-// The parts are latency, failover-lan, failover, catch-up, far and snapshot; the last one runs only when it is named.
+// The parts are latency, failover-lan, failover, catch-up, far, non-voters and snapshot, which runs only when named.
 // Needs root, Python 3, iproute2 and /dev/net/tun. A request that fails is shown as taking Infinity.
 // Environment (default): DISTANCE_REQUESTS (11), DISTANCE_FAILOVERS (3), DISTANCE_BREAK_SECONDS (95).
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -15,6 +15,7 @@ import {
   measureSnapshot,
   warmUp,
 } from './measurements.js'
+import { measureNonVoters } from './non-voters.js'
 import { type Layout, NODE_IDS } from './wan.js'
 
 const REQUESTS = Number(process.env.DISTANCE_REQUESTS ?? 11)
@@ -77,6 +78,13 @@ const PARTS: readonly Part[] = [
       await measureLatency(clusters, { leaderId: 1, at: [1, 2], turns: Math.ceil(REQUESTS / 4) })
       await measureSilentLeader(clusters, FAILOVERS)
     },
+  },
+  {
+    name: 'non-voters',
+    title: 'three voters without delay, and three non-voters 150 ms away; etcd has only its voters',
+    layout: { near: {}, far: {} },
+    // A request takes only milliseconds here, so the median needs more of them.
+    measure: clusters => measureNonVoters(clusters, 5 * REQUESTS),
   },
   {
     name: 'snapshot',

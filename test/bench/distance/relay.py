@@ -1,4 +1,4 @@
-"""Relays IP packets between the TUN devices wan1 to wan3, with the delay and bandwidth of a WAN.
+"""Relays IP packets between the TUN devices wan1 to wan4, with the delay and bandwidth of a WAN.
 
 It is written in Python because Node.js cannot create a TUN device, and many kernels lack netem.
 Each line of input is a JSON array [from, to, settings], which updates one direction of a link.
@@ -16,7 +16,7 @@ from collections import deque
 TUNSETIFF = 0x400454CA
 IFF_TUN = 0x0001
 IFF_NO_PI = 0x1000
-SITES = (1, 2, 3)
+SITES = (1, 2, 3, 4)
 # Like a router with a full buffer, a link drops a packet that would have to queue for longer.
 QUEUE_SECONDS_MAX = 0.1
 

@@ -7,6 +7,7 @@ import { Host, type Running } from '../../dhcp/host.js'
 import { projectRoot, type Site } from '../../support/processes.js'
 
 export const NODE_IDS: readonly number[] = [1, 2, 3]
+const BRANCH_SITE = 4
 
 export type Link = {
   readonly roundTripMs?: number
@@ -35,18 +36,17 @@ export class Wan {
     const hub = await Host.open()
     const wan = new Wan(hub)
     await wan.#nextReply()
-    for (const nodeId of NODE_IDS) {
-      const host = await Host.open()
-      const address = `192.0.2.${nodeId}`
-      await hub.ip(`link set wan${nodeId} netns ${host.pid}`)
-      await host.ip(`addr add ${address}/24 dev wan${nodeId}`, `link set wan${nodeId} up`)
-      wan.#hosts.push(host)
-      wan.sites.push({ address, wrapper: host.wrapper, forward: port => host.forward(port) })
-    }
+    for (const nodeId of NODE_IDS) wan.sites.push(await wan.#openSite(nodeId))
     await wan.#configure(1, 2, near)
     await wan.#configure(2, 1, near)
     await wan.setLinksOf(3, far)
     return wan
+  }
+
+  /** Adds a fourth site, which has this link to each of the others. */
+  async openBranch(link: Link): Promise<Site> {
+    await this.setLinksOf(BRANCH_SITE, link)
+    return this.#openSite(BRANCH_SITE)
   }
 
   async setLinksOf(nodeId: number, link: Link): Promise<void> {
@@ -65,6 +65,16 @@ export class Wan {
 
   async close(): Promise<void> {
     for (const host of this.#hosts) await host.close()
+  }
+
+  async #openSite(siteId: number): Promise<Site> {
+    const hub = this.#hosts[0] as Host
+    const host = await Host.open()
+    const address = `192.0.2.${siteId}`
+    await hub.ip(`link set wan${siteId} netns ${host.pid}`)
+    await host.ip(`addr add ${address}/24 dev wan${siteId}`, `link set wan${siteId} up`)
+    this.#hosts.push(host)
+    return { address, wrapper: host.wrapper, forward: port => host.forward(port) }
   }
 
   async #configure(from: number, to: number, link: Link): Promise<number> {
