@@ -16,6 +16,7 @@ export type MemberAnswer = Lacking<
   | 'disk_slow'
   | 'priority'
   | 'connection_error'
+  | 'voting'
 >
 
 export type ClusterStatusAnswer = Lacking<
@@ -36,7 +37,7 @@ export type ClusterStatusAnswer = Lacking<
 
 export type VersionAnswer = Lacking<Api.Version, 'commit'>
 
-/** Whether an older server refused a request for a query parameter that it does not know. */
+/** Whether an older server refused a request for a query parameter or body field that it does not know. */
 export function isUnknownParameter(error: unknown, name: string): boolean {
   const body = error instanceof RefusedError ? Object(error.body) : {}
   return body.field === name && 'known' in body

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type ApiRequest, type Client, RefusedError, UnreachableError } from '../client/index.js'
 import type { ClusterStatusAnswer } from './api.js'
 import { CommandError, exitCodes } from './errors.js'
+import { failIfNonVotersUnsupported } from './non-voter-support.js'
 
 export type MemberChange = {
   readonly request: ApiRequest
@@ -14,6 +15,8 @@ export type MemberChange = {
   readonly progress: (status: ClusterStatusAnswer) => string | null
   /** The node being removed. If that node itself reports that it was removed, the change is complete. */
   readonly removedNodeId: number | null
+  /** Whether the request needs a cluster that supports non-voting nodes. */
+  readonly needsNonVoters?: boolean
 }
 
 export type WaitOptions = {
@@ -45,18 +48,21 @@ const STATUS_REQUEST = {
   timeoutMs: RESPONSE_TIMEOUT_MS,
 } as const
 
-/** @throws RefusedError; UnreachableError when no server ever answered; UnfinishedError when the time is up */
+/**
+ * @returns the last status that was read, if any
+ * @throws RefusedError; UnreachableError when no server ever answered; UnfinishedError when the time is up
+ */
 export async function awaitMemberChange(
   client: Client,
   change: MemberChange,
   options: WaitOptions,
-): Promise<void> {
+): Promise<ClusterStatusAnswer | null> {
   const { timeoutMs, onProgress } = options
   const watch = new ChangeWatch(client, change, options.wait)
   const deadlineMs = timeoutMs === null ? Number.POSITIVE_INFINITY : performance.now() + timeoutMs
   for (let lastMessage = ''; ; ) {
     const message = await watch.step()
-    if (message === null) return
+    if (message === null) return watch.lastStatus
     if (message !== lastMessage) onProgress(message)
     lastMessage = message
     const leftMs = deadlineMs - performance.now()
@@ -77,6 +83,7 @@ class ChangeWatch {
   readonly #wait: boolean
   readonly #request: ApiRequest
   isAccepted = false
+  lastStatus: ClusterStatusAnswer | null = null
   /** An earlier request may have arrived, although its answer was lost. */
   #mayHaveArrived = false
   /** Whether any node has ever responded. Until then, an unreachable server is a fatal error, unless it is only slow. */
@@ -118,6 +125,7 @@ class ChangeWatch {
       this.#markAccepted(revision)
       return null
     } catch (error) {
+      if (this.#change.needsNonVoters) failIfNonVotersUnsupported(error)
       if (error instanceof RefusedError && error.status < 500 && this.#mayHaveArrived) {
         // An earlier request whose answer was lost may be the reason for the refusal.
         const status = await this.#client.call(STATUS_REQUEST)
@@ -133,6 +141,7 @@ class ChangeWatch {
 
   #progressOf(status: ClusterStatusAnswer, problem: string | null): string | null {
     const { node_id, applied_index, removed } = status
+    this.lastStatus = status
     this.#hasResponse = true
     if (removed === true && node_id === this.#change.removedNodeId) return null
     if (removed === true) {

@@ -100,6 +100,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   },
   Invitation: {
     always: 'id state created_at expires_at created_by replace node_id',
+    added: 'voting',
   },
   IpPool: {
     always: `id name description pool_type cidr network_address broadcast_address

@@ -10,6 +10,7 @@ export {
   makeAuthority,
 } from './authority.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
+export { hasCaughtUp } from './catch-up.js'
 export {
   CERTIFICATE_WARNING_MS,
   type CertificateEnd,

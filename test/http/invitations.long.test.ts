@@ -289,3 +289,37 @@ t.test('nor does one that has the key and no Raft port', async t => {
     error: /ipam cluster init/,
   })
 })
+
+t.test('an invited non-voter has joined once it has caught up, and is no third voter', async t => {
+  const { harness, asAdmin, invite, joinWith } = await start(t)
+  const { gateway } = harness
+  const invitation = await invite({ voting: false })
+  const waiting = { voting: false, has_vote: false, stays_learner: false, complete: false }
+  t.has((await joinWith(invitation)).json, waiting)
+  gateway.apply({ type: 'member.update', nodeId: 2, set: { dataUuid: 'd-2' } })
+  for (const [match, complete] of [
+    [0, false],
+    [10, false],
+    [4_990, true],
+  ] as const) {
+    const progress = [{ nodeId: 2, state: 'replicate', match, active: true }] as const
+    gateway.view = { ...gateway.view, lastIndex: 5_000, progress }
+    t.has((await joinWith(invitation, { dry_run: true })).json, { ...waiting, complete })
+  }
+
+  const voter = await joinWith(await invite(), { addr: '127.0.0.1:4' })
+  t.has(voter.json, {
+    voting: true,
+    stays_learner: true,
+    members: [{ node_id: 1 }, { node_id: 2 }],
+  })
+  const branch = await joinWith(await invite({ voting: false }), { addr: '127.0.0.1:5' })
+  t.equal(branch.json.members.length, 1, 'it need not reach the other non-voter')
+  await invite({ replace: 2, voting: true })
+  t.has((await joinWith(await invite({ replace: 2 }))).json, { ...waiting, replaces: 2 })
+  const listed: { voting: boolean }[] = (await asAdmin('GET', INVITATIONS)).json
+  t.strictSame(
+    listed.map(({ voting }) => voting),
+    [false, true, false, true, false],
+  )
+})

@@ -8,7 +8,7 @@ import type { Site } from './site.js'
 import { SPARSE_LINES } from './sparse-rows.js'
 
 /** They would make a real node dial other machines. */
-const CHANGES_MEMBERS = /^cluster (add|replace|remove|keep|transfer) /
+const CHANGES_MEMBERS = /^cluster (add|replace|remove|keep|promote|demote|transfer) /
 const SHEET = 'network,ip,hostname\n10.50.0.0/24,10.50.0.5,old-1\nfd00:50::/64,fd00:50::5,old-2\n'
 const LISTS = /^(\w+ ){0,2}(list|show|stats|leases|hosts)\b/
 

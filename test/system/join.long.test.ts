@@ -2,7 +2,7 @@
 // and leaves nothing half done.
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { awaitVote } from '../../src/cli/local/join-exchange.js'
+import { awaitJoined } from '../../src/cli/local/join-exchange.js'
 import { joinNonce } from '../../src/cli/local/join-nonce.js'
 import { requestJoin } from '../../src/cli/local/join-request.js'
 import { type Api, Client } from '../../src/client/index.js'
@@ -117,7 +117,7 @@ function voteOf({ directory, port, raftPort }: Machine, typed: string, timeoutMs
     signal: new AbortController().signal,
     onProgress: () => {},
   }
-  return awaitVote(newcomer, [])
+  return awaitJoined(newcomer, []).then(answer => answer.has_vote)
 }
 
 t.test('a refusal names its cause and cure, and uses up nothing', async t => {

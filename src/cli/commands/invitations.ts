@@ -4,6 +4,7 @@ import type { Api } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
+import { failIfNonVotersUnsupported } from '../non-voter-support.js'
 import { type Column, isHumanReadable, show, showList } from '../output.js'
 import { wholeNumber } from '../parse.js'
 import { localTime } from '../times.js'
@@ -18,6 +19,12 @@ const columns: readonly Column<Api.Invitation>[] = [
   { title: 'EXPIRES', value: invitation => invitation.expires_at },
   { title: 'BY', value: invitation => invitation.created_by, optional: true },
 ]
+const votingColumn: Column<Api.Invitation> = {
+  title: 'VOTING',
+  value: invitation => (invitation.voting ? 'yes' : 'no'),
+}
+
+type InviteOptions = { readonly count?: number; readonly replace?: number; readonly vote: boolean }
 
 export function invitationCommands(io: ProcessIo): Command[] {
   return [inviteCommand(io), listCommand(io), revokeCommand(io)]
@@ -28,11 +35,19 @@ function inviteCommand(io: ProcessIo): Command {
     .description('create an invitation, and print the command that joins a new node to the cluster')
     .option('--count <n>', 'number of invitations, one for each new node', wholeNumber)
     .option('--replace <id>', 'id of the node that the new node replaces', wholeNumber)
-  return command.action(async ({ count, replace }: { count?: number; replace?: number }) => {
+    .option('--no-vote', 'invite a non-voting node, which serves clients but never votes or leads')
+  return command.action(async ({ count, replace, vote }: InviteOptions) => {
     const { client, output } = contextOf(command, io)
     const answer = await client
-      .call({ method: 'POST', path: PATH, body: { count, replace } })
-      .catch(explainOldServer)
+      .call({
+        method: 'POST',
+        path: PATH,
+        body: { count, replace, ...(vote ? {} : { voting: false }) },
+      })
+      .catch(error => {
+        if (!vote) failIfNonVotersUnsupported(error)
+        return explainOldServer(error)
+      })
     // On stderr, so that stdout can be piped to `ipam cluster join`.
     if (isHumanReadable(output)) io.stderr(`${instruction(answer.invitations)}\n`)
     await show(output, answer, ({ tokens }) =>
@@ -49,7 +64,9 @@ function instruction([first, ...others]: readonly Api.Invitation[]): string {
       ? `Run this on ${machine}. It works`
       : 'Run one of these lines on each new machine. Each works'
   const until = first === undefined ? '' : `, until ${localTime(first.expires_at)}`
-  return `${what} once${until}; keep it as secret as a password.`
+  const subject = others.length === 0 ? 'The machine' : 'Each machine'
+  const note = first?.voting === false ? ` ${subject} joins as a non-voting node.` : ''
+  return `${what} once${until}; keep it as secret as a password.${note}`
 }
 
 function listCommand(io: ProcessIo): Command {
@@ -60,7 +77,8 @@ function listCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     const rows = await client.call({ method: 'GET', path: PATH }).catch(explainOldServer)
     const emptyText = 'No invitations: ipam cluster invite makes one.'
-    await showList(output, { answer: rows, rows, columns, emptyText })
+    const shown = rows.some(({ voting }) => voting === false) ? [...columns, votingColumn] : columns
+    await showList(output, { answer: rows, rows, columns: shown, emptyText })
   })
 }
 

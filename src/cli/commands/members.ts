@@ -1,7 +1,8 @@
-// ipam cluster add | remove | replace | keep | transfer: requests the change and shows progress until it completes.
+// ipam cluster add | remove | replace | keep | promote | demote | transfer: requests the change and shows progress
+// until it completes.
 import { Command } from 'commander'
 import { type Client, RefusedError, UnreachableError } from '../../client/index.js'
-import { escapeControls, lastHoldWarning, mayHaveLastHold } from '../../lib/index.js'
+import { escapeControls, hasCaughtUp, lastHoldWarning, mayHaveLastHold } from '../../lib/index.js'
 import type { ClusterStatusAnswer, MemberAnswer } from '../api.js'
 import { awaitMemberChange, type MemberChange } from '../await-member-change.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
@@ -11,7 +12,9 @@ import { positiveNumber, wholeNumber } from '../parse.js'
 import { confirmOrTimeOut } from '../timed-question.js'
 
 /** `doneMessage` is printed on completion. */
-type Change = MemberChange & { readonly doneMessage: string }
+type Change = MemberChange & {
+  readonly doneMessage: (status: ClusterStatusAnswer | null) => string
+}
 
 const NODES = '/api/v1/cluster/nodes'
 /** Long enough for distant nodes. A request that times out is repeated, which moves the leader again if it has no id. */
@@ -21,7 +24,7 @@ const HOLD_CHECK_TIMEOUT_MS = 5_000
 export function memberCommands(io: ProcessIo): Command[] {
   const run = (command: Command, change: Change) => runChange(command, io, change)
   const add = memberCommand('add')
-    .description('add a node that was started with --join, and wait until it is a voter')
+    .description('add a node that was started with --join, and wait until it has joined')
     .argument(
       '<id>',
       'an unused id, or that of a node that has never connected, to correct its address',
@@ -29,7 +32,8 @@ export function memberCommands(io: ProcessIo): Command[] {
     )
     .argument('<address>', 'peer address of the new node, as host:port')
     .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
-  add.action((id: number, address: string, options: AddressOption) =>
+    .option('--no-vote', 'add a non-voting node, which serves clients but never votes or leads')
+  add.action((id: number, address: string, options: AdditionOptions) =>
     run(add, addition(id, address, options)),
   )
   const remove = memberCommand('remove')
@@ -37,7 +41,7 @@ export function memberCommands(io: ProcessIo): Command[] {
     .addArgument(named('<id>', 'nodes', 'id of the node to remove').argParser(wholeNumber))
     .option('--force', 'remove the node even if no quorum of the remaining voters is reachable')
     .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
-  remove.action((id: number, options: { force?: boolean }) => run(remove, removal(id, options)))
+  remove.action((id: number, options: ForceOption) => run(remove, removal(id, options)))
   const replace = memberCommand('replace')
     .description(
       'replace a node with one started with --join, in one step once the new node has caught up',
@@ -53,8 +57,9 @@ export function memberCommands(io: ProcessIo): Command[] {
       "peer address of the new node, as host:port; may be the old node's address",
     )
     .option('--api-address <host:port>', 'HTTP address of the new node (default: query the node)')
+    .option('--no-vote', 'make the new node a non-voting node, even if the old one votes')
     .option('-y, --yes', 'do not prompt if the node is the last one with the upgrade hold')
-  replace.action((oldId: number, id: number, address: string, options: AddressOption) =>
+  replace.action((oldId: number, id: number, address: string, options: AdditionOptions) =>
     run(replace, replacement(oldId, id, addition(id, address, options))),
   )
   const transfer = memberCommand('transfer')
@@ -67,7 +72,22 @@ export function memberCommands(io: ProcessIo): Command[] {
     .description('cancel a removal or replacement while the node is still in the cluster')
     .addArgument(named('<id>', 'nodes', 'id of the node to keep').argParser(wholeNumber))
   keep.action((id: number) => run(keep, cancelRemoval(id)))
-  return [add, remove, replace, keep, transfer]
+  const promote = memberCommand('promote')
+    .description('make a non-voting node a voter, once it has caught up')
+    .addArgument(named('<id>', 'nodes', 'id of the node to promote').argParser(wholeNumber))
+    .option(
+      '--force',
+      'accept a node that is unreachable; it votes once it is back and has caught up',
+    )
+  promote.action((id: number, options: ForceOption) =>
+    run(promote, votingChange(id, true, options)),
+  )
+  const demote = memberCommand('demote')
+    .description('make a voter a non-voting node; a leader first transfers leadership')
+    .addArgument(named('<id>', 'nodes', 'id of the node to demote').argParser(wholeNumber))
+    .option('--force', 'demote the node even if no quorum of the remaining voters is reachable')
+  demote.action((id: number, options: ForceOption) => run(demote, votingChange(id, false, options)))
+  return [add, remove, replace, keep, promote, demote, transfer]
 }
 
 function memberCommand(name: string): Command {
@@ -81,19 +101,27 @@ function memberCommand(name: string): Command {
 }
 
 type ChangeOptions = { readonly wait?: boolean; readonly timeout?: number; readonly yes?: boolean }
-type AddressOption = { readonly apiAddress?: string }
+type AdditionOptions = { readonly apiAddress?: string; readonly vote: boolean }
+type ForceOption = { readonly force?: boolean }
 
-function addition(id: number, addr: string, { apiAddress }: AddressOption): Change {
-  const body = { node_id: id, addr, ...(apiAddress ? { api_addr: apiAddress } : {}) }
+function addition(id: number, addr: string, { apiAddress, vote }: AdditionOptions): Change {
+  // Without the flag the field is omitted, because older servers reject it and a replacement must inherit the setting.
+  const voting = vote ? {} : { voting: false }
+  const body = { node_id: id, addr, ...(apiAddress ? { api_addr: apiAddress } : {}), ...voting }
   return {
     request: { method: 'POST', path: NODES, body },
-    doneMessage: `Node ${id} is a voting member.`,
+    doneMessage: status =>
+      isNonVoter(status, id)
+        ? `Node ${id} has caught up, and is a non-voting node.`
+        : `Node ${id} is a voting member.`,
+    needsNonVoters: !vote,
     removedNodeId: null,
-    isAccepted: status => findMember(status, id)?.addr === addr,
+    isAccepted: status => findMember(status, id)?.addr === addr && (vote || isNonVoter(status, id)),
     progress: status => {
       const member = findMember(status, id)
       if (member === undefined) throw new RefusedError(409, `node ${id} was removed again`)
-      return member.role === 'learner' ? catchUpProgress(member) : null
+      const hasJoined = member.voting === false ? isUpToDate(member) : member.role !== 'learner'
+      return hasJoined ? null : catchUpProgress(member)
     },
   }
 }
@@ -101,8 +129,12 @@ function addition(id: number, addr: string, { apiAddress }: AddressOption): Chan
 function replacement(oldId: number, id: number, added: Change): Change {
   const body = { ...(added.request.body as object), old_node_id: oldId }
   return {
+    ...added,
     request: { method: 'POST', path: '/api/v1/cluster/replace', body },
-    doneMessage: `Node ${id} has taken the place of node ${oldId}, which can be stopped.`,
+    doneMessage: status => {
+      const note = isNonVoter(status, id) ? ` Node ${id} is a non-voting node.` : ''
+      return `Node ${id} has taken the place of node ${oldId}, which can be stopped.${note}`
+    },
     removedNodeId: oldId,
     isAccepted: status => {
       const member = findMember(status, id)
@@ -116,21 +148,33 @@ function replacement(oldId: number, id: number, added: Change): Change {
   }
 }
 
-function removal(id: number, { force }: { readonly force?: boolean }): Change {
+function removal(id: number, { force }: ForceOption): Change {
   const query = force === true ? { query: { force } } : {}
   return {
     request: { method: 'DELETE', path: `${NODES}/${id}`, ...query },
-    doneMessage: `Node ${id} is removed and can be stopped; its id is not used again.`,
+    doneMessage: () => `Node ${id} is removed and can be stopped; its id is not used again.`,
     removedNodeId: id,
     isAccepted: status => findMember(status, id)?.leaving === true,
     progress: status => removalProgress(status, id),
   }
 }
 
+function votingChange(id: number, voting: boolean, { force }: ForceOption): Change {
+  const query = force === true ? { query: { force } } : {}
+  return {
+    request: { method: 'POST', path: `${NODES}/${id}/${voting ? 'promote' : 'demote'}`, ...query },
+    doneMessage: () => `Node ${id} is a ${voting ? 'voting member' : 'non-voting node'}.`,
+    needsNonVoters: true,
+    removedNodeId: null,
+    isAccepted: status => findMember(status, id)?.voting === voting,
+    progress: status => votingProgress(status, id, voting),
+  }
+}
+
 function cancelRemoval(id: number): Change {
   return {
     request: { method: 'POST', path: '/api/v1/cluster/keep', body: { node_id: id } },
-    doneMessage: `Node ${id} stays.`,
+    doneMessage: () => `Node ${id} stays.`,
     removedNodeId: null,
     isAccepted: status => findMember(status, id)?.leaving === false,
     progress: () => null,
@@ -146,7 +190,7 @@ function transferTo(id: number | undefined): Change {
       body,
       requestTimeoutSeconds: TRANSFER_TIMEOUT_SECONDS,
     },
-    doneMessage: 'Leadership is handed over.',
+    doneMessage: () => 'Leadership is handed over.',
     removedNodeId: null,
     // The status does not record a transfer, so the request is repeated until a response confirms it.
     isAccepted: () => false,
@@ -162,12 +206,12 @@ async function runChange(command: Command, io: ProcessIo, change: Change): Promi
     warn(lastHoldWarning(removedNodeId))
     if (!yes) await confirmOrTimeOut(io, `Remove node ${removedNodeId}?`)
   }
-  await awaitMemberChange(client, change, {
+  const status = await awaitMemberChange(client, change, {
     wait,
     timeoutMs: timeout === undefined ? null : timeout * 1000,
     onProgress: message => io.stderr(`${message} …\n`),
   })
-  const text = wait ? change.doneMessage : 'The change is under way: ipam cluster status'
+  const text = wait ? change.doneMessage(status) : 'The change is under way: ipam cluster status'
   if (output.format === 'json') output.write(`${JSON.stringify({ done: wait })}\n`)
   else await show(output, { done: wait }, () => text)
 }
@@ -213,6 +257,26 @@ function removalProgress(status: ClusterStatusAnswer, id: number): string | null
   return holdReason == null
     ? `node ${id} is still leaving`
     : `removal of node ${id} is on hold: ${holdReason} (to cancel: ipam cluster keep ${id})`
+}
+
+function votingProgress(status: ClusterStatusAnswer, id: number, voting: boolean): string | null {
+  const member = findMember(status, id)
+  const change = `${voting ? 'promotion' : 'demotion'} of node ${id}`
+  if (member === undefined) throw new RefusedError(409, `node ${id} was removed`)
+  if (member.voting !== voting) throw new RefusedError(409, `the ${change} was cancelled`)
+  const hasVote = member.role !== 'learner'
+  if (hasVote === voting) return null
+  if (member.held == null) return `${change} is under way`
+  const cancel = `ipam cluster ${voting ? 'demote' : 'promote'} ${id}`
+  return `${change} is on hold: ${escapeControls(member.held)} (to cancel: ${cancel})`
+}
+
+function isUpToDate({ active, match_index: match, lag }: MemberAnswer): boolean {
+  return active !== null && match !== null && lag !== null && hasCaughtUp({ active, match, lag })
+}
+
+function isNonVoter(status: ClusterStatusAnswer | null, id: number): boolean {
+  return status !== null && findMember(status, id)?.voting === false
 }
 
 function findMember(status: ClusterStatusAnswer, id: number): MemberAnswer | undefined {

@@ -16,7 +16,7 @@ import { COMMAND_VERSION, type DirectoryContents } from '../../node/index.js'
 import { CommandError, exitCodes, localTime, type ProcessIo } from '../index.js'
 import { checkCertificates } from './check-certificates.js'
 import type { JoinOptions } from './join.js'
-import { askAdmission, awaitVote, type Newcomer, preview, rehearse } from './join-exchange.js'
+import { askAdmission, awaitJoined, type Newcomer, preview, rehearse } from './join-exchange.js'
 import { inheritedHold } from './join-hold.js'
 import { type JoinNonce, joinNonce } from './join-nonce.js'
 import { settingsOf, signInNotes } from './join-settings.js'
@@ -82,8 +82,10 @@ async function bringUp(
 ): Promise<void> {
   await startNode(machine, io)
   if (machine.service === null) return
-  const hasVote = await awaitVote(newcomer, members)
-  io.stdout(`The node is running, ${hasVote ? 'has caught up, and votes' : 'and has caught up'}.\n`)
+  const { has_vote: hasVote, voting } = await awaitJoined(newcomer, members)
+  const withoutVote =
+    voting === false ? 'and has caught up as a non-voting node' : 'and has caught up'
+  io.stdout(`The node is running, ${hasVote ? 'has caught up, and votes' : withoutVote}.\n`)
 }
 
 async function readToken(typed: string, { stderr }: ProcessIo): Promise<JoinToken> {
@@ -201,11 +203,17 @@ async function becomeMember(
   return joined
 }
 
-function describe({ node_id, replaces, stays_learner }: Api.Joined, machine: Machine): string {
-  const vote = stays_learner
-    ? 'It gets a copy of the data, but no vote until a third node has joined: two voters are weaker than one.'
-    : replaces === null
-      ? 'It gets its vote once it has caught up.'
-      : `It takes the place of node ${replaces} once it has caught up.`
-  return `This machine is node ${node_id} of the cluster, at https://${machine.apiAddress}.\n${vote}\n`
+function describe(joined: Api.Joined, machine: Machine): string {
+  return `This machine is node ${joined.node_id} of the cluster, at https://${machine.apiAddress}.\n${describeRole(joined)}\n`
+}
+
+function describeRole({ replaces, stays_learner, voting }: Api.Joined): string {
+  if (stays_learner)
+    return 'It gets a copy of the data, but no vote until a third node has joined as a voter: two voters are weaker than one.'
+  const replacing = `It takes the place of node ${replaces} once it has caught up.`
+  if (voting !== false)
+    return replaces === null ? 'It gets its vote once it has caught up.' : replacing
+  const role =
+    'It is a non-voting node: it gets a copy of the data and serves clients, but never votes or leads.'
+  return replaces === null ? role : `${role} ${replacing}`
 }

@@ -1,4 +1,4 @@
-// What a newcomer asks of a cluster: a rehearsal that uses nothing up, its admission, and whether it votes by now.
+// What a newcomer asks of a cluster: a rehearsal that uses nothing up, its admission, and whether it has joined.
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
@@ -63,23 +63,31 @@ export function askAdmission(newcomer: Newcomer, members: readonly Member[]): Pr
 
 /**
  * For a newcomer whose node runs.
- * @returns whether it votes; false if it must wait for a third node
+ * @returns the answer that shows that it votes, must wait for a third voter, or has caught up as a non-voter
  * @throws CommandError
  */
-export async function awaitVote(newcomer: Newcomer, members: readonly Member[]): Promise<boolean> {
+export async function awaitJoined(
+  newcomer: Newcomer,
+  members: readonly Member[],
+): Promise<Api.Joined> {
   const deadlineMs = performance.now() + newcomer.timeoutMs
+  let isNonVoter = false
   do {
     // Its own node too, as the only other may be the one that it replaces.
     for (const address of new Set([newcomer.apiAddress, ...addressesOf(newcomer, members)])) {
       const outcome = await ask(newcomer, address, true)
       if (outcome.type !== 'answered') continue
-      if (outcome.answer.has_vote || outcome.answer.stays_learner) return outcome.answer.has_vote
+      const { answer } = outcome
+      // Release 1.4.0 sends neither `complete` nor `voting`.
+      if (answer.complete || answer.has_vote || answer.stays_learner) return answer
+      isNonVoter = answer.voting === false
       break
     }
     await sleep(RETRY_MS)
   } while (performance.now() < deadlineMs)
+  const missing = isNonVoter ? 'has not caught up' : 'has no vote'
   throw new CommandError(
-    'the node has joined and is running, but has no vote yet. The cluster goes on by itself; see what it waits for: ipam cluster status',
+    `the node has joined and is running, but ${missing} yet. The cluster goes on by itself; see what it waits for: ipam cluster status`,
     exitCodes.unfinished,
   )
 }

@@ -15,7 +15,7 @@ export function joinCommand(io: ProcessIo): Command {
       .argument('[token...]', 'from ipam cluster invite (default: read from standard input)')
       .option(
         '--timeout <seconds>',
-        'how long to wait for a leader, and for this node to become a voter',
+        'how long to wait for a leader, and for this node to finish joining',
         positiveNumber,
         DEFAULT_TIMEOUT_SECONDS,
       )

@@ -1,8 +1,27 @@
-// Corrects the addresses of a node that was added but has never connected.
-import type { AddMemberCommand, IdempotencyKey, Member, Outcome } from '../../ledger/index.js'
+// Prepares the addition of a node, and corrects the addresses of one that was added but has never connected.
+import {
+  type AddMemberCommand,
+  type IdempotencyKey,
+  type Member,
+  NON_VOTER_VERSION,
+  type Outcome,
+} from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { WHOLE_REVISION } from '../changes/position.js'
 import { Refused, resultOf } from '../refusals.js'
+
+/**
+ * The `voting` field of a command that adds or invites a node. Older command versions lack the field, but all their
+ * nodes vote, so `true` is omitted there and the request also works during an upgrade.
+ */
+export function votingField(
+  { service }: Access,
+  voting: boolean | undefined,
+): Pick<AddMemberCommand, 'voting'> {
+  const commandVersion = service.nodeView.reads.cluster()?.commandVersion ?? 1
+  const isImplied = voting === true && commandVersion < NON_VOTER_VERSION
+  return voting === undefined || isImplied ? {} : { voting }
+}
 
 /** An invited node has stated its own address, so a request with its id must be meant for another machine. */
 export function isCorrectable({ dataUuid, invited, leaving }: Member): boolean {
@@ -43,6 +62,9 @@ type Addresses = Pick<Member, 'raftAddress' | 'apiAddress'>
 
 function isCorrectionOf(member: Member, request: AddMemberCommand): boolean {
   if (!isCorrectable(member) || (member.replaces ?? null) !== request.replaces) return false
+  // A correction changes only addresses, so it must not appear to grant a request for a different vote.
+  const isVoter = member.nonVoting !== true
+  if ((request.voting ?? isVoter) !== isVoter) return false
   const changesApiAddress = request.apiAddress !== '' && request.apiAddress !== member.apiAddress
   return request.raftAddress !== member.raftAddress || changesApiAddress
 }

@@ -9,12 +9,12 @@ import {
   type Joining,
   type Member,
 } from '../../ledger/index.js'
-import { softwareVersion } from '../../lib/index.js'
+import { hasCaughtUp, softwareVersion } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import type { Admission, Credentials } from '../ports.js'
 import { Refused, resultOf, ServiceRefused } from '../refusals.js'
 import type { Service } from '../service.js'
-import { requireAdmission, sha256 } from './invitations.js'
+import { invitesVoter, requireAdmission, sha256 } from './invitations.js'
 
 const CLOCKS_APART_MS_MAX = 60_000
 
@@ -37,8 +37,12 @@ export type Welcome = {
   readonly expectedNodeId: number
   /** Whether a data directory is bound to that id. No other can take its place. */
   readonly hasConnected: boolean
-  /** Whether its joining is complete: it votes, and the member that it replaces is gone. */
+  /** Whether it votes, and the member that it replaces is gone. */
   readonly hasVote: boolean
+  /** False for a non-voting node. */
+  readonly isVoting: boolean
+  /** Like `hasVote`, except that a non-voter only has to catch up. */
+  readonly isComplete: boolean
   /** When the invitation ends, and with it the member if it has not connected. */
   readonly expiresMs: number
   readonly replaces: number | null
@@ -90,13 +94,13 @@ export async function admit(
   await requireCertifiable(admission, raftAddress)
   if (isDryRun) {
     await requireReachable(service, joining, command)
-    return { ...placeOf(service, joining), options: admission.options, credentials: null }
+    return { ...(await placeOf(access, joining)), options: admission.options, credentials: null }
   }
   const credentials = admission.readCredentials()
   resultOf(await access.submitUnchecked(command, invitationId(joining.invitation)))
   // Another newcomer may have taken the id meanwhile.
   const joined = await readJoining(access, command)
-  return { ...placeOf(service, joined), options: admission.options, credentials }
+  return { ...(await placeOf(access, joined)), options: admission.options, credentials }
 }
 
 async function readJoining(access: Access, command: Command<'invitation.use'>): Promise<Joining> {
@@ -146,30 +150,47 @@ async function requireReachable(
   })
 }
 
-function placeOf(service: Service, { invitation: { use, replaces, createdMs }, nodeId }: Joining) {
+async function placeOf(
+  access: Access,
+  { invitation, nodeId }: Joining,
+): Promise<Omit<Welcome, 'options' | 'credentials'>> {
+  const { service } = access
+  const { use, replaces, createdMs } = invitation
   const members = membersOf(service)
+  const isVoting = invitesVoter(invitation, members)
   const { voters, votersOutgoing } = service.raft.status().membership
   const others = members.filter(
     each =>
       each.nodeId !== nodeId && each.nodeId !== replaces && each.dataUuid !== null && !each.leaving,
   )
   const self = { invited: true, ...(replaces === null ? {} : { replaces }) } as const
-  const hasPartner = others.some(other => !voters.includes(other.nodeId))
+  const hasPartner = others.some(other => !other.nonVoting && !voters.includes(other.nodeId))
   const staysLearner =
-    !voters.includes(nodeId) && !hasPartner && awaitsPartner(self, members, voters)
+    isVoting && !voters.includes(nodeId) && !hasPartner && awaitsPartner(self, members, voters)
   const hasConnected = members.some(each => each.nodeId === nodeId && each.dataUuid !== null)
   const expiresMs = createdMs + INVITATION_TTL_MS
   const isChanging = votersOutgoing.length > 0 || members.some(each => each.nodeId === replaces)
-  const progress = { hasConnected, hasVote: voters.includes(nodeId) && !isChanging, staysLearner }
+  const hasVote = voters.includes(nodeId) && !isChanging
+  const isComplete = isVoting
+    ? hasVote
+    : hasConnected && !isChanging && (await isUpToDate(access, nodeId))
+  const progress = { hasConnected, hasVote, isVoting, isComplete, staysLearner }
   return {
     nodeId: use?.nodeId ?? null,
     expectedNodeId: nodeId,
     ...progress,
     expiresMs,
     replaces,
-    others,
+    // Non-voters do not replicate to each other, and branch offices often have no route between them.
+    others: others.filter(other => isVoting || !other.nonVoting),
     isUpgradeHeld: (service.cluster.upgradeHolders?.() ?? []).length > 0,
   }
+}
+
+async function isUpToDate({ service, timeoutMs }: Access, nodeId: number): Promise<boolean> {
+  const { progress, lastIndex } = await service.leaderView(timeoutMs)
+  const peer = progress.find(each => each.nodeId === nodeId)
+  return peer !== undefined && hasCaughtUp({ ...peer, lag: lastIndex - peer.match })
 }
 
 function membersOf({ nodeView }: Service): readonly Member[] {

@@ -9,6 +9,7 @@ import {
   isRevoked,
 } from '../../../ledger/index.js'
 import { prepareInvitations, warnOfLastHold } from '../../../service/index.js'
+import { invitesVoter } from '../../../service/members/invitations.js'
 import { callerOf } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'
@@ -17,6 +18,7 @@ import { timestampField, view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 import { submit } from '../../commands/submit.js'
 import { defineRoute, type Route } from '../../route.js'
+import { NewMember } from './member-bodies.js'
 import { ErrorBody } from './schemas.js'
 
 const PATH = '/api/v1/cluster/invitations'
@@ -38,6 +40,7 @@ const NewInvitations = Type.Object(
         description: 'The member whose place the newcomer takes.',
       }),
     ),
+    voting: NewMember.properties.voting,
   },
   { title: 'NewInvitations', ...noExtraFields },
 )
@@ -55,6 +58,10 @@ const InvitationView = view<Invitation, { readonly call: Call }>('Invitation', {
   node_id: [
     Type.Integer({ nullable: true, description: 'The node that used it.' }),
     ({ use }) => use?.nodeId ?? null,
+  ],
+  voting: [
+    Type.Boolean({ description: 'False if the invited node is a non-voting node.' }),
+    (invitation, { call }) => invitesVoter(invitation, call.view.reads.cluster()?.members ?? []),
   ],
 })
 
@@ -89,7 +96,7 @@ const createInvitations = defineRoute({
         'person-needed',
         "An invitation gives away the cluster's secret, so a service account cannot make one: sign in as an admin with ipam login.",
       )
-    const wanted = { count: body.count ?? 1, replaces: body.replace ?? null }
+    const wanted = { count: body.count ?? 1, replaces: body.replace ?? null, voting: body.voting }
     const { command, tokens } = await prepareInvitations(call.access, wanted)
     await submit(call, command, body)
     await call.awaitLinearizableRead()

@@ -81,7 +81,10 @@ const Joined = view<Welcome>('Joined', {
     ({ staysLearner }) => staysLearner,
   ],
   members: [
-    Type.Array(OtherMember.schema, { description: 'The others that have connected, and stay.' }),
+    Type.Array(OtherMember.schema, {
+      description:
+        'The others that have connected, and stay. For a non-voter, other non-voters are omitted.',
+    }),
     ({ others }) => others.map(member => OtherMember.toObject(member)),
   ],
   options: [
@@ -121,6 +124,17 @@ const Joined = view<Welcome>('Joined', {
         ca_key: given.caKey,
         ...(given.secondSecret && { secret_also: given.secondSecret }),
       },
+  ],
+  voting: [
+    Type.Boolean({ description: 'False for a non-voting node.' }),
+    ({ isVoting }) => isVoting,
+  ],
+  complete: [
+    Type.Boolean({
+      description:
+        'It has caught up, it votes if it is meant to, and the node that it replaces is gone.',
+    }),
+    ({ isComplete }) => isComplete,
   ],
 })
 

@@ -17,6 +17,12 @@ export const NewMember = Type.Object(
         description: 'host:port of its HTTP API; by default the node is asked for it.',
       }),
     ),
+    voting: Type.Optional(
+      Type.Boolean({
+        description:
+          'False for a non-voting node, which serves clients but never votes or leads. By default a replacement inherits the setting, and any other node votes.',
+      }),
+    ),
   },
   { title: 'NewMember', ...noExtraFields },
 )

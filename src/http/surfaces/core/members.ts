@@ -14,6 +14,7 @@ import {
   transferLeadership,
   warnOfLastHold,
 } from '../../../service/index.js'
+import { votingField } from '../../../service/members/addition.js'
 import { ApiError, invalidValueError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { type CommandResult, resultOrThrow, submit } from '../../commands/submit.js'
@@ -49,7 +50,7 @@ const addNode = defineRoute({
   tag,
   summary: 'Add a node',
   description:
-    'It receives the log first (see its lag in the status), and then votes. Start it with --join, before or after this request. Posting a node again corrects its addresses if it has never connected. Adding a second voter gives the warning `two-voters`.',
+    'It receives the log first (see its lag in the status), and then votes, unless `voting` is false. Start it with --join, before or after this request. Posting a node again corrects its addresses if it has never connected. Adding a second voter gives the warning `two-voters`.',
   permission: 'admin',
   guarded: true,
   body: NewMember,
@@ -62,7 +63,7 @@ const addNode = defineRoute({
       { ...addMemberCommand(body), replaces: null },
       body,
     )
-    if (call.view.reads.cluster()?.members.length === 2) call.access.warn([{ code: 'two-voters' }])
+    if (isSecondVoter(call, body.node_id)) call.access.warn([{ code: 'two-voters' }])
     return { status: 204, body: null, headers }
   },
 })
@@ -105,7 +106,7 @@ const replaceNode = defineRoute({
   tag,
   summary: 'Replace a node',
   description:
-    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected. Replacing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
+    'The new node catches up as a learner; then one joint change makes it a voter and removes the old one. The replacement of a non-voter is a non-voter too, unless `voting` is true. It may reuse the address of an old node whose disk was lost. The status shows progress. Posting it again corrects the addresses of a new node that has never connected. Replacing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
   permission: 'admin',
   guarded: true,
   body: Replacement,
@@ -127,7 +128,8 @@ const replaceNode = defineRoute({
       const { headers } = await addOrCorrect(call, command, body)
       return { status: 204, body: null, headers }
     } catch (error) {
-      if (reusesAddress && isVersionGate(error)) throw addressNotReusableError(command)
+      const isAddressGated = reusesAddress && body.voting !== false && isVersionGate(error)
+      if (isAddressGated) throw addressNotReusableError(command)
       throw error
     }
   },
@@ -182,11 +184,17 @@ const transferLeader = defineRoute({
 async function addOrCorrect(
   call: Call,
   command: AddMemberCommand,
-  body: unknown,
+  body: { readonly voting?: boolean },
 ): Promise<CommandResult> {
   const key = idempotencyOf(call, call.access.idempotencyScope, body)
-  const corrected = await correctAddresses(call.access, command, key)
-  return corrected === null ? submit(call, command, body) : resultOrThrow(call, corrected)
+  const request = { ...command, ...votingField(call.access, body.voting) }
+  const corrected = await correctAddresses(call.access, request, key)
+  return corrected === null ? submit(call, request, body) : resultOrThrow(call, corrected)
+}
+
+function isSecondVoter(call: Call, nodeId: number): boolean {
+  const voters = (call.view.reads.cluster()?.members ?? []).filter(({ nonVoting }) => !nonVoting)
+  return voters.length === 2 && voters.some(voter => voter.nodeId === nodeId)
 }
 
 /** Whether the command was rejected because some member's software may be too old for it. */
