@@ -161,7 +161,9 @@ export { correctAddresses } from './members/addition.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
 export {
   awaitRemoval,
+  awaitVoting,
   requireLiveQuorum,
+  requirePromotable,
   requireRemainingVoter,
   transferLeadership,
 } from './members/checks.js'

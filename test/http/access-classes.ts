@@ -79,6 +79,7 @@ const closed: Classes = {
   ),
   ...all(
     `backup noteCheckedBackup switchEffects stateHash settleClock addNode removeNode replaceNode keepNode transferLeadership
+    promoteNode demoteNode
     createInvitations listInvitations revokeInvitation
     ipamCreateCountry ipamUpdateCountry ipamDeleteCountry listUsers createUser readUser readUserPermissions
     updateUser updateUserRole deleteUser readSystemConfig updateSystemConfig testMail

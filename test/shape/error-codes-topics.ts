@@ -229,6 +229,10 @@ export const topics: readonly Topic[] = [
       'join-clock':
         'The clock skew between the new node and the existing node is more than a minute.',
       'join-unreachable': "The existing node cannot connect to the new node's Raft port.",
+      'no-voter-left':
+        'The change would leave only non-voting nodes. Promote or add another node first.',
+      'member-unreachable':
+        'The node cannot be promoted now, because it does not answer the leader.',
       'not-electable':
         'Leadership cannot be transferred, because the target node is non-voting or does not respond, or because no other voting node responds.',
       'quorum-at-risk':

@@ -231,6 +231,14 @@ const command: fc.Arbitrary<Command> = fc.oneof(
     inPlace: fc.constant(true as const),
   }),
   fc.record({
+    type: fc.constant('member.add' as const),
+    nodeId: count,
+    raftAddress: text,
+    apiAddress: text,
+    replaces: numberOrNull,
+    voting: fc.boolean(),
+  }),
+  fc.record({
     type: fc.constant('member.update' as const),
     nodeId: count,
     set: fc.record({ raftAddress: text, apiAddress: text, dataUuid: text }, allKeysOptional),

@@ -5,12 +5,13 @@ export const memberActionNames = {
   'member.added': {
     office: 'ADD_MEMBER',
     event: 'member_added',
-    details: (image: Image) => `Added node ${image.node_id} at ${image.addr}`,
+    details: (image: Image) =>
+      `Added ${image.voting === false ? 'non-voting ' : ''}node ${image.node_id} at ${image.addr}`,
   },
   'member.changed': {
     office: 'UPDATE_MEMBER',
     event: 'member_changed',
-    details: (image: Image) => `Node ${image.node_id} is at ${image.addr}`,
+    details: memberChangeDetails,
   },
   'member.leaving': {
     office: 'UPDATE_MEMBER',
@@ -25,8 +26,8 @@ export const memberActionNames = {
   'invitation.created': {
     office: 'CREATE_INVITATION',
     event: 'invitation_created',
-    details: ({ invitation_id: id, replaces }: Image) =>
-      `Made invitation ${id} for ${replaces === null ? 'a new node' : `a node that replaces node ${replaces}`}`,
+    details: ({ invitation_id: id, replaces, voting }: Image) =>
+      `Made invitation ${id} for ${replaces === null ? 'a new node' : `a node that replaces node ${replaces}`}${voting === false ? ' (non-voting)' : ''}`,
   },
   'invitation.used': {
     office: 'USE_INVITATION',
@@ -39,4 +40,11 @@ export const memberActionNames = {
     event: 'invitation_revoked',
     details: (image: Image) => `Revoked invitation ${image.invitation_id}`,
   },
+}
+
+function memberChangeDetails(after: Image, { before }: { readonly before: Image | null }): string {
+  const changesVote =
+    before?.voting !== after.voting || before?.forced_demotion !== after.forced_demotion
+  if (!changesVote) return `Node ${after.node_id} is at ${after.addr}`
+  return `Node ${after.node_id} is set to be a ${after.voting === false ? 'non-voter' : 'voter'}`
 }

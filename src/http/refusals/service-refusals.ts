@@ -15,23 +15,39 @@ const neededVerdicts = {
   release: 'a silent allocation',
 }
 
+const reductionVerbs = { removal: 'removed', demotion: 'demoted' }
+
+const pendingStates = {
+  removal: 'is leaving',
+  demotion: 'still votes',
+  promotion: 'does not vote yet, because it has to catch up first',
+  transfer: 'does not lead yet',
+}
+
 const serviceErrors: ServiceErrors = {
   'member-not-found': ({ nodeId }) =>
     new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`),
-  'quorum-at-risk': ({ nodeId, risk, why }) =>
+  'quorum-at-risk': ({ nodeId, change, risk, why }) =>
     new ApiError(
       409,
       'quorum-at-risk',
-      `Without node ${nodeId} ${why}. With force=true it is removed anyway.`,
+      `Without node ${nodeId} ${why}. With force=true it is ${reductionVerbs[change]} anyway.`,
       risk,
     ),
   // Clients of release 1.4.0 know this refusal as `quorum-at-risk`.
-  'last-voter': ({ nodeId }) =>
+  'last-voter': ({ nodeId, change }) =>
     new ApiError(
       409,
       'quorum-at-risk',
-      `Node ${nodeId} is the last voter and cannot be removed, even by force. Add another node and wait until it has caught up.`,
+      `Node ${nodeId} is the last voter and cannot be ${reductionVerbs[change]}, even by force. Add another node and wait until it has caught up, or promote a non-voter.`,
       { voters: [], live: [] },
+    ),
+  'member-unreachable': ({ nodeId }) =>
+    new ApiError(
+      409,
+      'member-unreachable',
+      `Node ${nodeId} does not answer the leader, so it cannot vote now. With force=true it is promoted once it has returned and caught up.`,
+      { node_id: nodeId },
     ),
   'not-electable': ({ nodeId, isVoter }) => {
     const why = isVoter ? 'does not answer the leader' : 'is not a voter'
@@ -39,8 +55,7 @@ const serviceErrors: ServiceErrors = {
   },
   'no-successor': () => new ApiError(409, 'not-electable', 'No other voter answers the leader.'),
   'member-change-pending': ({ change, nodeId, timeoutMs }) => {
-    const state = change === 'removal' ? 'is leaving' : 'does not lead yet'
-    const message = `After ${timeoutMs / 1000} s node ${nodeId} ${state}; it may still happen. Check the status, or try again.`
+    const message = `After ${timeoutMs / 1000} s node ${nodeId} ${pendingStates[change]}; it may still happen. Check the status, or try again.`
     return new ApiError(503, 'timeout', message, { outcome: 'unknown' }, ['Retry-After', '1'])
   },
   'no-ca-key': () =>

@@ -7,7 +7,7 @@ import {
   quorumRisk,
   quorumRiskOfRemoving,
 } from '../../gateway/index.js'
-import { awaitsPartner, type Member } from '../../ledger/index.js'
+import { awaitsPartner, type Member, shouldVote } from '../../ledger/index.js'
 import type { ConnectionError } from './connection-error.js'
 
 const VOTES_ONCE = 'two voters are weaker than one, so it votes once'
@@ -18,34 +18,44 @@ export function isHeard({ progress }: LeaderView, nodeId: number): boolean {
   return progress.find(peer => peer.nodeId === nodeId)?.active === true
 }
 
-/** @returns a phrase that says why the member's removal or promotion must wait, or null if it need not */
+/** @returns a phrase that says why the member's removal, demotion or promotion must wait, or null if it need not */
 export function memberChangeBlockedReason(
   member: Member,
   members: readonly Member[],
   view: LeaderView,
   connectionError: ConnectionError | null = null,
 ): string | null {
-  const { nodeId, leaving, forced, replaces } = member
+  const { nodeId, leaving, forced, replaces, nonVoting } = member
   const { voters, learners } = view
   const isActive = (id: number) => isHeard(view, id)
   if (leaving === true) {
     const successor = members.find(other => other.replaces === nodeId)
-    if (successor !== undefined && !voters.includes(successor.nodeId))
-      return `node ${successor.nodeId} has to catch up first`
-    // A risk means that no majority of the voters would be reachable after the change.
-    const risk = forced === true ? null : quorumRiskOfRemoving(nodeId, voters, isActive)
-    return risk === null ? null : `without it ${describeRisk(risk)}`
+    const isAwaited = successor !== undefined && !voters.includes(successor.nodeId)
+    const risk = forced === true ? null : riskWithout(nodeId, view)
+    // A non-voting replacement adds no vote, so its catching up would not end the risk.
+    if (!isAwaited || (successor.nonVoting && risk !== null)) return risk
+    return `node ${successor.nodeId} has to catch up first`
   }
-  if (!learners.includes(nodeId)) return null
+  if (nonVoting && voters.includes(nodeId))
+    return member.forcedDemotion ? null : riskWithout(nodeId, view)
+  const isSettledNonVoter = nonVoting && member.dataUuid !== null && replaces === undefined
+  if (isSettledNonVoter || !learners.includes(nodeId)) return null
   // The leader takes a new learner for active at first.
   if (member.invited && member.dataUuid === null)
     return 'it has not connected yet, and is removed unless it starts before its invitation ends'
   if (connectionError !== null) return `it does not answer the leader: ${connectionError.message}`
   if (!isActive(nodeId))
     return `it does not answer the leader: is it started${member.invited ? '' : ' with --join'}?`
+  if (nonVoting) return null
   if (awaitsPartner(member, members, voters)) return missingPartner(member, members, view)
   const risk = quorumRisk([...voters.filter(id => id !== replaces), nodeId], isActive)
   return risk === null ? null : `with it ${describeRisk(risk)}`
+}
+
+/** null if a majority of the other voters is reachable. */
+function riskWithout(nodeId: number, view: LeaderView): string | null {
+  const risk = quorumRiskOfRemoving(nodeId, view.voters, id => isHeard(view, id))
+  return risk === null ? null : `without it ${describeRisk(risk)}`
 }
 
 /** null if a second learner is there, so that both vote once they have caught up. */
@@ -55,7 +65,8 @@ function missingPartner(
   view: LeaderView,
 ): string | null {
   const partners = members.filter(
-    ({ nodeId, leaving }) => nodeId !== member.nodeId && !leaving && !view.voters.includes(nodeId),
+    other =>
+      other.nodeId !== member.nodeId && shouldVote(other) && !view.voters.includes(other.nodeId),
   )
   if (partners.some(({ nodeId, dataUuid }) => dataUuid !== null && isHeard(view, nodeId)))
     return null

@@ -6,6 +6,7 @@ import {
   type QuorumRisk,
   quorumRiskOfRemoving,
 } from '../../gateway/index.js'
+import type { Member } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { ServiceRefused } from '../refusals.js'
 import { isHeard } from './blockers.js'
@@ -15,47 +16,108 @@ const POLL_MS = 20
 /** How long a new leader may need to hear from its followers. */
 const HEARD_WITHIN_MS = 1_000
 
+/** A change that takes a node's vote. */
+type Reduction = 'removal' | 'demotion'
+
 /** The change that was waited for. It may still happen. */
-type Pending = { readonly change: 'removal' | 'transfer'; readonly nodeId: number }
+type Pending = { readonly change: Reduction | 'promotion' | 'transfer'; readonly nodeId: number }
 
 export type MemberRefusal =
   | { readonly code: 'member-not-found'; readonly nodeId: number }
   | {
       readonly code: 'quorum-at-risk'
       readonly nodeId: number
+      readonly change: Reduction
       readonly risk: QuorumRisk
       readonly why: string
     }
   | { readonly code: 'not-electable'; readonly nodeId: number; readonly isVoter: boolean }
-  | { readonly code: 'last-voter'; readonly nodeId: number }
+  | { readonly code: 'last-voter'; readonly nodeId: number; readonly change: Reduction }
+  | { readonly code: 'member-unreachable'; readonly nodeId: number }
   | { readonly code: 'no-successor' }
   | (Pending & { readonly code: 'member-change-pending'; readonly timeoutMs: number })
 
 /** @throws ServiceRefused if no majority of the voters would be reachable without the node; GatewayError */
-export async function requireLiveQuorum(access: Access, nodeId: number): Promise<void> {
+export async function requireLiveQuorum(
+  access: Access,
+  nodeId: number,
+  change: Reduction = 'removal',
+): Promise<void> {
   const riskIn = (view: LeaderView) =>
     quorumRiskOfRemoving(nodeId, view.voters, id => isHeard(view, id))
   const view = await leaderViewAfterContact(access, view => riskIn(view) === null)
-  if (leavesNoVoter(view, nodeId)) throw new ServiceRefused({ code: 'last-voter', nodeId })
+  if (leavesNoVoter(access, view, nodeId))
+    throw new ServiceRefused({ code: 'last-voter', nodeId, change })
   const risk = riskIn(view)
   if (risk !== null)
-    throw new ServiceRefused({ code: 'quorum-at-risk', nodeId, risk, why: describeRisk(risk) })
+    throw new ServiceRefused({
+      code: 'quorum-at-risk',
+      nodeId,
+      change,
+      risk,
+      why: describeRisk(risk),
+    })
 }
 
-/** The check that even a forced removal must pass. @throws ServiceRefused last-voter; GatewayError */
-export async function requireRemainingVoter(access: Access, nodeId: number): Promise<void> {
+/** The check that even a forced removal or demotion must pass. @throws ServiceRefused last-voter; GatewayError */
+export async function requireRemainingVoter(
+  access: Access,
+  nodeId: number,
+  change: Reduction = 'removal',
+): Promise<void> {
   // The ledger has its own refusal for the only member.
-  if (access.view.reads.cluster()?.members.length === 1) return
-  const view = await leaderViewAfterContact(access, view => !leavesNoVoter(view, nodeId))
-  if (leavesNoVoter(view, nodeId)) throw new ServiceRefused({ code: 'last-voter', nodeId })
+  if (change === 'removal' && membersOf(access).length === 1) return
+  const view = await leaderViewAfterContact(access, view => !leavesNoVoter(access, view, nodeId))
+  if (leavesNoVoter(access, view, nodeId))
+    throw new ServiceRefused({ code: 'last-voter', nodeId, change })
 }
 
-/** A learner that is replicating counts as a voter, because the leader promotes it before the only voter leaves. */
-function leavesNoVoter({ voters, learners, progress }: LeaderView, nodeId: number): boolean {
+/** A replicating learner that is meant to vote counts, because the leader promotes it before the only voter leaves. */
+function leavesNoVoter(
+  access: Access,
+  { voters, learners, progress }: LeaderView,
+  nodeId: number,
+): boolean {
+  const candidates = learners.filter(id => !isNonVoter(access, id))
   const hasSuccessor = progress.some(
-    peer => learners.includes(peer.nodeId) && peer.active && peer.match > 0,
+    peer => candidates.includes(peer.nodeId) && peer.active && peer.match > 0,
   )
   return voters.length === 1 && voters[0] === nodeId && !hasSuccessor
+}
+
+function membersOf(access: Access): readonly Member[] {
+  return access.view.reads.cluster()?.members ?? []
+}
+
+function isNonVoter(access: Access, nodeId: number): boolean {
+  return membersOf(access).some(member => member.nodeId === nodeId && member.nonVoting)
+}
+
+/**
+ * Refuses to promote a learner that does not answer, which would otherwise start to vote at some unexpected time. A
+ * voter passes, so that its pending demotion can always be cancelled.
+ * @throws ServiceRefused member-unreachable; GatewayError
+ */
+export async function requirePromotable(access: Access, nodeId: number): Promise<void> {
+  const isPromotable = (view: LeaderView) =>
+    !view.learners.includes(nodeId) || isHeard(view, nodeId)
+  const view = await leaderViewAfterContact(access, isPromotable)
+  if (!isPromotable(view)) throw new ServiceRefused({ code: 'member-unreachable', nodeId })
+}
+
+/** Resolves once the Raft configuration matches the setting. @throws ServiceRefused member-change-pending */
+export function awaitVoting(
+  access: Access,
+  {
+    nodeId,
+    voting,
+    startedMs,
+  }: { readonly nodeId: number; readonly voting: boolean; readonly startedMs: number },
+): Promise<void> {
+  return pollUntil(access, startedMs, { change: voting ? 'promotion' : 'demotion', nodeId }, () => {
+    const { voters, learners } = access.service.raft.status().membership
+    return (voting ? voters : learners).includes(nodeId)
+  })
 }
 
 /** @throws ServiceRefused member-change-pending */
@@ -77,7 +139,7 @@ export async function transferLeadership(
 ): Promise<void> {
   const { raft } = access.service
   const view = await leaderViewAfterContact(access, view => !awaitsSuccessor(view, nodeId))
-  const target = nodeId ?? mostCaughtUp(view)
+  const target = nodeId ?? mostCaughtUp(access, view)
   if (target === view.leaderId) return
   requireElectable(access, view, target)
   raft.transferLeadership(target)
@@ -115,17 +177,17 @@ function awaitsSuccessor(view: LeaderView, target: number | null): boolean {
 }
 
 function requireElectable(access: Access, view: LeaderView, nodeId: number): void {
-  const members = access.view.reads.cluster()?.members ?? []
-  if (!members.some(member => member.nodeId === nodeId))
+  if (!membersOf(access).some(member => member.nodeId === nodeId))
     throw new ServiceRefused({ code: 'member-not-found', nodeId })
-  const isVoter = view.voters.includes(nodeId)
+  const isVoter = view.voters.includes(nodeId) && !isNonVoter(access, nodeId)
   if (!isVoter || !isHeard(view, nodeId))
     throw new ServiceRefused({ code: 'not-electable', nodeId, isVoter })
 }
 
-function mostCaughtUp({ leaderId, voters, progress }: LeaderView): number {
+function mostCaughtUp(access: Access, { leaderId, voters, progress }: LeaderView): number {
   const best = progress
     .filter(({ nodeId, active }) => nodeId !== leaderId && active && voters.includes(nodeId))
+    .filter(({ nodeId }) => !isNonVoter(access, nodeId))
     .sort((left, right) => right.match - left.match)[0]
   if (best !== undefined) return best.nodeId
   throw new ServiceRefused({ code: 'no-successor' })

@@ -26,6 +26,7 @@ import { hostHistoryRoutes } from './host-history.js'
 import { importRoutes } from './imports.js'
 import { invitationRoutes } from './invitations.js'
 import { joinRoutes } from './join.js'
+import { votingRoutes } from './member-voting.js'
 import { memberRoutes } from './members.js'
 import { copyNetworks } from './network-copy.js'
 import { networkReshapeRoutes } from './network-reshape.js'
@@ -102,6 +103,7 @@ export const coreSurface: Surface = {
     ...clusterRoutes,
     ...clockRoutes,
     ...memberRoutes,
+    ...votingRoutes,
     ...invitationRoutes,
     ...joinRoutes,
     ...vrfRoutes,
