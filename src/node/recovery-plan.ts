@@ -3,6 +3,7 @@
 import { resolve } from 'node:path'
 import { parseHostPort } from '../config/index.js'
 import { isPeerPortAnswering, type PeerAddress } from '../raft/index.js'
+import type { OfflineState } from '../store/index.js'
 import { checkDirectory } from './check-directory.js'
 import { loadRecoverableNode } from './recover-directory.js'
 
@@ -23,6 +24,8 @@ export type RecoveryPlan = {
   readonly lastTerm: number
   /** An earlier recovery was interrupted; the directory is unusable until it is rerun. */
   readonly unfinished: boolean
+  /** The members that had no vote, as far as this node knows. It may be one of them. */
+  readonly nonVoters: readonly number[]
 }
 
 /** @throws a readable error when there is nothing to recover, or the directory is damaged */
@@ -56,7 +59,14 @@ export async function planRecovery(path: string): Promise<RecoveryPlan> {
     lastIndex: isLogAheadOfState ? (soundLog?.lastIndex ?? 0) : applied.index,
     lastTerm: isLogAheadOfState ? (soundLog?.lastTerm ?? 0) : applied.term,
     unfinished,
+    nonVoters: nonVotersOf(offlineState),
   }
+}
+
+/** Raft's membership decides, because a promotion or demotion in the address book may not have taken effect. */
+function nonVotersOf({ cluster, membership }: OfflineState): number[] {
+  const voters = [...(membership?.voters ?? []), ...(membership?.votersOutgoing ?? [])]
+  return (cluster?.members ?? []).map(({ nodeId }) => nodeId).filter(id => !voters.includes(id))
 }
 
 /**

@@ -25,6 +25,9 @@ type RecoverOptions = DirectoryOptions & {
 const KEEP_OFF =
   'Keep the lost machines off, and take them out of the balancer. They stop themselves only if they reach this node when they start; otherwise they can hand out the same addresses. Recover on one machine only.'
 
+const WRITES_MAY_BE_MISSING =
+  'Writes do not wait for a non-voting node, so recent acknowledged writes may be missing here, and their addresses could be allocated again. Scan your networks for addresses in use before you allocate any.'
+
 export function recoverCommand(io: ProcessIo): Command {
   const { stdout, stderr, environment } = io
   return withDirectoryOptions(new Command('recover'), 'directory of the Raft log and the database')
@@ -42,9 +45,11 @@ export function recoverCommand(io: ProcessIo): Command {
       const { planRecovery, recoverDirectory } = await import('../../node/index.js')
       const plan = await planRecovery(dataDir)
       stdout(`${options.json ? JSON.stringify(plan, null, 2) : describe(plan)}\n`)
+      if (plan.nonVoters.includes(plan.nodeId))
+        stderr(`warning: node ${plan.nodeId} has no vote. ${WRITES_MAY_BE_MISSING}\n`)
       if (options.dryRun) return
       const given = givenOptions(options, await withServiceVariables(options, io))
-      if (!options.force) await refuseIfAnswered(dataDir, (given.nodes ?? []) as NodeSpec[])
+      if (!options.force) await refuseIfAnswered(dataDir, plan, (given.nodes ?? []) as NodeSpec[])
       // A node writes that file only if it has the CA's key.
       const canInvite = given['tls.ca_key'] !== undefined || pathExists(join(dataDir, MEMBERS_FILE))
       if (!options.yes)
@@ -62,6 +67,7 @@ export function recoverCommand(io: ProcessIo): Command {
       if (!options.json) stdout(`${text}\n`)
       const say = options.json ? stderr : stdout
       say(`${KEEP_OFF}\n`)
+      for (const note of nonVoterNotes(plan)) say(`${note}\n`)
       if (unsureScopeCount > 0) say(`DHCP: ${unsureNote(unsureScopeCount)}\n`)
       for (const note of longRuleNotes(longRules, Date.now())) say(`${note}\n`)
       for (const note of notes) stderr(`note: ${note}\n`)
@@ -87,14 +93,33 @@ function givenOptions(
 }
 
 /** @throws CommandError */
-async function refuseIfAnswered(dataDir: string, configured: readonly NodeSpec[]): Promise<void> {
+async function refuseIfAnswered(
+  dataDir: string,
+  { nonVoters }: RecoveryPlan,
+  configured: readonly NodeSpec[],
+): Promise<void> {
   const { findAnsweringMembers } = await import('../../node/index.js')
   const members = await findAnsweringMembers(dataDir, configured)
   if (members.length === 0) return
-  const names = members.map(({ nodeId, raftAddress }) => `node ${nodeId} at ${raftAddress}`)
+  const names = members.map(
+    ({ nodeId, raftAddress }) =>
+      `${nonVoters.includes(nodeId) ? 'non-voting node' : 'node'} ${nodeId} at ${raftAddress}`,
+  )
+  const majority = nonVoters.length === 0 ? 'a majority' : 'a majority of the voters'
+  const advice = members.every(({ nodeId }) => nonVoters.includes(nodeId))
+    ? 'non-voting nodes cannot form a quorum, but they may have newer data than this node, or still reach the voters. Check with ipam cluster status that they have no leader. Then stop them, compare them with --dry-run, and recover the node with the newest data'
+    : `a recovery would make two clusters that hand out the same addresses. If ${majority} is left, start this node instead. Otherwise stop all other nodes first`
   throw new CommandError(
-    `${names.join(' and ')} still ${members.length === 1 ? 'answers' : 'answer'}, so nothing was changed: a recovery would make two clusters that hand out the same addresses. If a majority is left, start this node instead. Otherwise stop all other nodes first. To recover all the same, add --force`,
+    `${names.join(' and ')} still ${members.length === 1 ? 'answers' : 'answer'}, so nothing was changed: ${advice}. To recover all the same, add --force`,
     exitCodes.refused,
+  )
+}
+
+function nonVoterNotes({ nodeId, nonVoters }: RecoveryPlan): string[] {
+  return nonVoters.map(id =>
+    id === nodeId
+      ? `Node ${id} is now a voter.`
+      : `Non-voting node ${id} does not follow the new cluster, and can serve outdated data while it runs. Stop it, run ipam set-aside on its machine, and add it again with --no-vote.`,
   )
 }
 
@@ -115,5 +140,10 @@ function describe(plan: RecoveryPlan): string {
     `lost:    whatever the others acknowledged after entry ${lastIndex} without this node`,
     `kept:    all up to there; ${uncommittedNote}`,
     `others:  ${others.length === 0 ? 'none' : `nodes ${others.join(', ')} are left out, and must stay off; their ids are not used again`}`,
+    ...(plan.nonVoters.length === 0
+      ? []
+      : [
+          `no vote: ${plan.nonVoters.map(id => `node ${id}`).join(', ')}; a WAN failure looks like the loss of all voters, so confirm at their site that they are down`,
+        ]),
   ].join('\n')
 }
