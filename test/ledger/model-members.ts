@@ -3,7 +3,7 @@
 import type { Command, Member, Refusal } from '../../src/ledger/index.js'
 
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>
-export type MemberCommand = Of<`member.${'add' | 'update' | 'remove' | 'keep' | 'forget'}`>
+export type MemberCommand = Extract<Command, { type: `member.${string}` }>
 
 export class ModelMembers {
   /** The members by node id; null before the cluster is created. */
@@ -28,6 +28,8 @@ export class ModelMembers {
         return this.#keep(command)
       case 'member.forget':
         return this.#forget(command)
+      case 'member.set-voting':
+        return this.#setVoting(command)
       default:
         return command satisfies never
     }
@@ -44,10 +46,12 @@ export class ModelMembers {
     return null
   }
 
-  /** Refuses a new membership change while a member is still leaving. */
-  #underWay(): Refusal | null {
+  /** Refuses a new membership change while a member is still leaving, unless that is an unrelated non-voter. */
+  #underWay(affectedId: number | null): Refusal | null {
+    const related = affectedId === null ? [] : [affectedId, this.#find(affectedId)?.replaces]
     const leaving = [...(this.book?.values() ?? [])]
       .filter(member => member.leaving === true)
+      .filter(member => member.nonVoting !== true || related.includes(member.nodeId))
       .map(({ nodeId }) => nodeId)
     if (leaving.length === 0) return null
     return { code: 'member-change-under-way', nodeId: Math.min(...leaving) }
@@ -68,13 +72,42 @@ export class ModelMembers {
     if (known !== undefined)
       return { code: 'member-exists', nodeId, raftAddress: known.raftAddress }
     if (this.removed.has(nodeId)) return { code: 'member-id-used', nodeId }
-    const refused = this.#holder(nodeId, raftAddress, inPlace ? replaces : null) ?? this.#underWay()
+    const refused =
+      this.#holder(nodeId, raftAddress, inPlace ? replaces : null) ?? this.#underWay(replaces)
     if (refused !== null) return refused
-    const member: Member = { nodeId, raftAddress, apiAddress, dataUuid: null }
+    const old = replaces === null ? undefined : this.#find(replaces)
+    const voting = command.voting ?? old?.nonVoting !== true
+    const member: Member = {
+      nodeId,
+      raftAddress,
+      apiAddress,
+      dataUuid: null,
+      ...(!voting && { nonVoting: true }),
+    }
     if (replaces === null) return this.#put(member)
-    const old = this.#find(replaces)
     if (old === undefined) return { code: 'member-not-found', nodeId: replaces }
-    return this.#put({ ...member, replaces }, { ...old, leaving: true })
+    const lastVoter = voting ? null : this.#lastVoter(replaces)
+    return lastVoter ?? this.#put({ ...member, replaces }, { ...old, leaving: true })
+  }
+
+  /** Refuses to take the vote of the only member that would otherwise keep one. */
+  #lastVoter(nodeId: number): Refusal | null {
+    const [first, second] = [...(this.book?.values() ?? [])].filter(
+      member => !member.leaving && !member.nonVoting,
+    )
+    return first?.nodeId === nodeId && second === undefined
+      ? { code: 'no-voter-left', nodeId }
+      : null
+  }
+
+  #setVoting({ nodeId, voting, forced }: Of<'member.set-voting'>): Refusal | null {
+    const known = this.#find(nodeId)
+    if (known === undefined) return { code: 'member-not-found', nodeId }
+    if (known.leaving === true) return { code: 'member-change-under-way', nodeId }
+    const { nonVoting: _, forcedDemotion: __, ...voter } = known
+    if (voting) return this.#put(voter)
+    const demoted: Member = { ...known, nonVoting: true, ...(forced && { forcedDemotion: true }) }
+    return this.#lastVoter(nodeId) ?? this.#put(demoted)
   }
 
   #update({ nodeId, set }: Of<'member.update'>): Refusal | null {
@@ -97,9 +130,10 @@ export class ModelMembers {
     // Removing a replacement cancels the replacement: the old member stays.
     const old = replaces === undefined ? undefined : this.#find(replaces)
     if (old !== undefined) return this.#put(staying(old), gone)
-    const refused = this.#underWay()
+    const refused = this.#underWay(nodeId)
     if (refused !== null) return refused
-    return this.book?.size === 1 ? { code: 'last-member', nodeId } : this.#put(gone)
+    if (this.book?.size === 1) return { code: 'last-member', nodeId }
+    return this.#lastVoter(nodeId) ?? this.#put(gone)
   }
 
   /** Cancels a member's removal. A node that was going to replace it leaves instead. */

@@ -150,6 +150,7 @@ export class Model {
       case 'member.update':
       case 'member.remove':
       case 'member.keep':
+      case 'member.set-voting':
       case 'member.forget': {
         const refusal = this.members.decide(command)
         return refusal === null ? { type: 'none' } : refuse(refusal)

@@ -49,6 +49,8 @@ export type Plan = {
    * an administrator edits the replicated member list, and the leader carries the changes out.
    */
   readonly members: 'fixed' | 'raft' | 'book'
+  /** Spare nodes that join as non-voters at the start. If there are any, the administrator also promotes and demotes. */
+  readonly nonVoterIds: readonly number[]
   /** Nodes that may join later; no id is ever used again. */
   readonly spareIds: readonly number[]
   readonly network: Partial<NetworkOptions>
@@ -76,7 +78,9 @@ const FAULTY_MS = 6_000
 
 export function randomPlan(seed: number, random: () => number): Plan {
   const dice = random()
-  const members = dice < 0.25 ? 'raft' : dice < 0.55 ? 'book' : 'fixed'
+  const hasNonVoters = seed % 8 === 7
+  const drawnMembers = dice < 0.25 ? 'raft' : dice < 0.55 ? 'book' : 'fixed'
+  const members = hasNonVoters ? 'book' : drawnMembers
   const large = members === 'fixed' && random() < 0.3
   const lossy = random() < 0.5
   const faults = faultKinds.filter(kind => kind !== 'membership' && random() < 0.6)
@@ -84,6 +88,7 @@ export function randomPlan(seed: number, random: () => number): Plan {
     seed,
     nodeIds: large ? [1, 2, 3, 4, 5] : [1, 2, 3],
     members,
+    nonVoterIds: hasNonVoters ? [4, 5] : [],
     spareIds: members === 'fixed' ? [] : [4, 5, 6, 7, 8, 9],
     network: {
       dropRate: lossy ? random() * 0.1 : 0,
@@ -116,5 +121,5 @@ export function randomPlan(seed: number, random: () => number): Plan {
 export function walkPlan(plan: Plan): Plan {
   const members = plan.members === 'book' ? 'fixed' : plan.members
   const spareIds = members === 'fixed' ? [] : plan.spareIds
-  return { ...plan, members, spareIds, clients: 0, roamers: 6, isWalk: true }
+  return { ...plan, members, spareIds, nonVoterIds: [], clients: 0, roamers: 6, isWalk: true }
 }

@@ -50,6 +50,12 @@ t.test('no fault violates an invariant', async t => {
   )
 })
 
+t.test('no fault violates an invariant in a cluster with non-voters', async t => {
+  const { findings, checks } = await new Simulation(15).run()
+  t.same(findings, [], 'npm run simulate -- --scenario main --seed 15')
+  t.equal(checks['writes without the non-voters'], 1)
+})
+
 t.test('the same seed gives the same trace', async t => {
   const first = await new Simulation(4).run()
   const second = await new Simulation(4).run()

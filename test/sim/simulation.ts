@@ -4,7 +4,7 @@
 import type { ReadContext } from '../../src/gateway/index.js'
 import { checkClaim, newClaimCounts } from '../gateway/claims.js'
 import { type Claim, Client } from '../gateway/clients.js'
-import { watch } from '../support/gateway-cluster.js'
+import { createNetwork, watch } from '../support/gateway-cluster.js'
 import { seededRandom } from '../support/sim-clock.js'
 import { Administrator } from './clients/administrator.js'
 import { Roamer } from './clients/roamer.js'
@@ -39,6 +39,7 @@ export class Simulation {
   /** Requests membership changes. */
   readonly #administrator: Administrator
   readonly #claimCounts = newClaimCounts()
+  #writesWithoutNonVoters = 0
   /** The webhook deliveries that were last found outstanding, and at which log index. */
   #outstanding: { readonly index: number; readonly deliveries: readonly string[] } | null = null
 
@@ -61,6 +62,7 @@ export class Simulation {
     trace.add('world', `seed ${plan.seed}: ${JSON.stringify(plan)}`)
     try {
       await this.#world.begin()
+      await this.#administrator.addNonVoters()
       await this.#runWithFaults()
       if (!findings.any) await this.#healAndCheck()
     } catch (error) {
@@ -107,6 +109,26 @@ export class Simulation {
     for (const what of this.#unmetConditions()) findings.report(what)
     trace.add('world', 'is looked at')
     if (!this.#hasFindings) await this.#checkFinalState()
+    if (!this.#hasFindings) await this.#writeWithoutNonVoters()
+  }
+
+  /** A write must commit while all non-voters and the largest minority of the voters are cut off. */
+  async #writeWithoutNonVoters(): Promise<void> {
+    const world = this.#world
+    const { voters, learners } = world.observer.members.membership
+    const leader = world.leaderNow()
+    if (leader === undefined || learners.length === 0) return
+    const followers = voters.filter(nodeId => nodeId !== leader.nodeId)
+    const absent = [...learners, ...followers.slice(0, Math.floor(followers.length / 2))]
+    world.trace.add('world', `cuts off nodes ${absent.join(', ')}`)
+    for (const nodeId of absent) world.network.isolate(nodeId)
+    try {
+      // A refusal by the ledger is a committed entry too.
+      await world.runUntilSettled(leader.submit(createNetwork('192.0.2.0/24')))
+      this.#writesWithoutNonVoters += 1
+    } catch (error) {
+      world.findings.report(`no write commits without the non-voters: ${String(error)}`)
+    }
   }
 
   /** The liveness conditions that the healed cluster does not meet yet. */
@@ -260,6 +282,7 @@ export class Simulation {
       checks: {
         ...observer.history.counts,
         ...this.#claimCounts,
+        'writes without the non-voters': this.#writesWithoutNonVoters,
         linearized: this.#world.claimsHistory.counts.linearized,
       },
       faults: {

@@ -1,10 +1,10 @@
-// Raft reduced to its outcome: a node that is linked to a majority leads, and its entries commit at once. Rolled-back
+// Raft reduced to its outcome: a voter that is linked to a quorum leads, and its entries commit at once. Rolled-back
 // disks and diverged histories are detected by the production judge.
 import { unknownAddressOf } from '../../../src/ledger/index.js'
 import { judge } from '../../../src/raft/history/judge.js'
 import { NO_ENTRY } from '../../../src/raft/history/report.js'
 import type { Daemon } from './daemon.js'
-import { type ClusterState, lastEntry } from './disk.js'
+import { type ClusterState, lastEntry, votersOf } from './disk.js'
 
 /** Advances elections and replication by one second. */
 export function stepRaft(daemons: readonly Daemon[]): void {
@@ -37,20 +37,21 @@ function followersOf(leader: Daemon): Daemon[] {
 }
 
 function hasQuorum(daemon: Daemon, supporters: readonly Daemon[]): boolean {
-  const { members } = daemon.cluster
-  const present = members.filter(({ nodeId }) =>
+  const voters = votersOf(daemon.cluster)
+  const present = voters.filter(nodeId =>
     [daemon, ...supporters].some(each => each.nodeId === nodeId),
   )
-  return present.length > members.length / 2
+  return present.length > voters.length / 2
 }
 
 function campaign(candidate: Daemon): void {
+  if (candidate.cluster.nonVoters.includes(candidate.nodeId)) return
   const voters = candidate
     .raftPeers()
     .filter(peer => peer.leader === null && isPrefixOf(peer, candidate))
   if (!hasQuorum(candidate, voters)) return
   // A sole voter leads at once, while others wait for an election timeout.
-  if (voters.length > 0 && candidate.ageMs < 2_000) return
+  if (!hasQuorum(candidate, []) && candidate.ageMs < 2_000) return
   const term = Math.max(...[candidate, ...voters].map(({ disk }) => disk.term)) + 1
   candidate.store({ term })
   candidate.note(`leads ${candidate.cluster.clusterUuid} in term ${term}`)

@@ -12,6 +12,7 @@ const SITUATIONS = [
   'recover',
   'recover --force',
   'recover is refused',
+  'a non-voter is recovered',
   'resume',
   'clone',
   'wipe',

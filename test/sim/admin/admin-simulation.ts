@@ -39,8 +39,11 @@ export class AdminSimulation {
   }
 
   #createMachines(): void {
+    const hasNonVoters = [1, 3].includes(this.seed % 10)
     const world = this.#world
-    const disks = firstDisks(world, ADDRESSES.slice(0, world.chance(0.85) ? 3 : 5))
+    const nodeCount = world.chance(hasNonVoters ? 0.5 : 0.85) ? 3 : 5
+    const voterCount = hasNonVoters ? nodeCount - 2 : nodeCount
+    const disks = firstDisks(world, ADDRESSES.slice(0, nodeCount), voterCount)
     const isBehindNat = world.chance(0.2)
     if (isBehindNat) {
       world.count('faults', 'NAT without hairpinning')

@@ -8,6 +8,7 @@ import {
   lastEntry,
   recoveredDisk,
   resumedDisk,
+  votersOf,
 } from './disk.js'
 import type { Machine, World } from './world.js'
 
@@ -61,8 +62,9 @@ export class Commands {
   recover(machine: Machine, isForced: boolean): void {
     if (machine.disk === null) return
     const { nodeId } = machine.disk.identity
-    const { members, removed } = lastEntry(machine.disk).cluster
-    if (members.length === 1 || removed.includes(nodeId)) return
+    const { members, nonVoters, removed } = lastEntry(machine.disk).cluster
+    const isSoleVoter = votersOf({ members, nonVoters }).every(id => id === nodeId)
+    if (isSoleVoter || removed.includes(nodeId)) return
     this.stop([machine])
     const isAnswered = members.some(
       member =>
@@ -73,6 +75,7 @@ export class Commands {
       return
     }
     this.note(isForced ? 'recover --force' : 'recover', machine.name)
+    if (nonVoters.includes(nodeId)) this.#world.count('events', 'a non-voter is recovered')
     this.install(machine, recoveredDisk(this.#world, machine.disk, isForced))
   }
 
@@ -94,7 +97,7 @@ export class Commands {
 
   /** Adds the machine with an empty disk. It replaces the member that is recorded at its address, if there is one. */
   join(machine: Machine, leader: Daemon, printedId?: number): void {
-    const { members, removed } = leader.cluster
+    const { members, nonVoters, removed } = leader.cluster
     const replaced = members.filter(({ raftAddress }) => raftAddress === machine.address)
     const replacedIds = replaced.map(({ nodeId }) => nodeId)
     if (replacedIds.includes(leader.nodeId) || !this.#world.canReach(machine, leader.machine))
@@ -108,11 +111,15 @@ export class Commands {
     const member = { nodeId, dataUuid, raftAddress: machine.address, apiAddress: '' }
     const change = {
       members: [...members.filter(each => !replaced.includes(each)), member],
+      nonVoters: nonVoters.map(id => (replacedIds.includes(id) ? nodeId : id)),
       removed: [...removed, ...replacedIds],
     }
     // The newcomer votes at once here, so the change must leave a quorum.
-    const presentCount = leader.raftPeers().length + 2
-    if (presentCount <= change.members.length / 2 || !this.write(leader, change)) return
+    const present = [leader, member, ...leader.raftPeers()]
+    const presentCount = present.filter(
+      each => ![...nonVoters, ...change.nonVoters].includes(each.nodeId),
+    ).length
+    if (presentCount <= votersOf(change).length / 2 || !this.write(leader, change)) return
     this.note('join', `${machine.name} joins ${leader.clusterUuid}`)
     machine.configuredAddress = machine.address
     this.install(machine, joinedDisk(member, leader.disk.identity.bootstrap, leader.disk.log))

@@ -20,6 +20,8 @@ export type ClusterState = {
   readonly clusterUuid: string
   readonly idSpace?: string
   readonly members: readonly BootstrapMember[]
+  /** The IDs of the members that have no vote. */
+  readonly nonVoters: readonly number[]
   readonly removed: readonly number[]
   /** Client writes since this cluster was created. */
   readonly writeCount: number
@@ -48,22 +50,37 @@ export function lastEntry({ log }: Pick<Disk, 'log'>): Entry {
   return log[log.length - 1] as Entry
 }
 
+export function votersOf({
+  members,
+  nonVoters,
+}: Pick<ClusterState, 'members' | 'nonVoters'>): number[] {
+  return members.map(({ nodeId }) => nodeId).filter(nodeId => !nonVoters.includes(nodeId))
+}
+
 export function compareLogs(left: Disk, right: Disk): number {
   return lastEntry(left).term - lastEntry(right).term || left.log.length - right.log.length
 }
 
 /** The disks of a cluster that is in use. */
-export function firstDisks(world: World, addresses: readonly string[]): Disk[] {
+export function firstDisks(world: World, addresses: readonly string[], voterCount: number): Disk[] {
   const members = addresses.map((raftAddress, index) => {
     return { nodeId: index + 1, raftAddress, apiAddress: '', dataUuid: world.newName('disk') }
   })
-  const cluster = { clusterUuid: 'original', members, removed: [], writeCount: 1, origin: null }
+  const nonVoters = members.slice(voterCount).map(({ nodeId }) => nodeId)
+  const cluster = {
+    clusterUuid: 'original',
+    members,
+    nonVoters,
+    removed: [],
+    writeCount: 1,
+    origin: null,
+  }
   const log = [{ term: 1, index: 1, hash: world.newHash(), cluster }]
   // `ipam init` starts a cluster with one member, while a `nodes` list starts it with all.
-  const bootstrap = world.chance(0.5) ? members.slice(0, 1) : members
+  const bootstrap = members.slice(0, world.chance(0.5) ? 1 : voterCount)
   world.trace.add(
     'admin',
-    `${bootstrap.length} of ${members.length} nodes have founded the cluster`,
+    `${bootstrap.length} of ${members.length} nodes have founded the cluster, and the first ${voterCount} vote`,
   )
   return members.map(member => joinedDisk(member, bootstrap, log))
 }
@@ -124,6 +141,7 @@ function newClusterDisk(
     clusterUuid: world.newName(origin.how),
     idSpace: before.idSpace ?? before.clusterUuid,
     members: [member],
+    nonVoters: [],
     removed,
     writeCount: 0,
     origin,

@@ -24,6 +24,17 @@ export class Administrator {
     return this.#request === null
   }
 
+  /** Adds the plan's non-voters before the faults begin. */
+  async addNonVoters(): Promise<void> {
+    const world = this.#world
+    for (const nodeId of world.plan.nonVoterIds) {
+      await world.node(nodeId).start()
+      const leader = await world.leader()
+      await world.runUntilSettled(leader.submit({ ...add(nodeId, null), voting: false }))
+      await world.clock.runUntil(() => world.membershipIsSettled())
+    }
+  }
+
   async step(): Promise<void> {
     if (this.#request === null && !this.isFinishing && this.#world.random() < REQUEST_RATE)
       await this.#startRequest()
@@ -37,8 +48,9 @@ export class Administrator {
   }
 
   async #startRequest(): Promise<void> {
-    const { random, pick, trace } = this.#world
-    const command = this.#randomCommand()
+    const { random, pick, trace, plan } = this.#world
+    const isAboutVoting = plan.nonVoterIds.length > 0 && random() < 0.6
+    const command = isAboutVoting ? this.#randomVotingCommand() : this.#randomCommand()
     if (command === null) return
     if (command.type === 'member.add') {
       const node = this.#world.node(command.nodeId)
@@ -52,6 +64,18 @@ export class Administrator {
       random,
       pick: pickLiveMember,
     })
+  }
+
+  /** Adds a non-voter, or promotes or demotes any member, including the leader and the last voter. */
+  #randomVotingCommand(): Command | null {
+    const { random, pick, nodes, observer } = this.#world
+    const neverStarted = nodes.find(node => node.startCount === 0)?.nodeId
+    const member = pick(observer.ledger.clusterMembers)
+    if (member === undefined) return null
+    const { nodeId, nonVoting = false } = member
+    if (neverStarted !== undefined && random() < 0.2)
+      return { ...add(neverStarted, random() < 0.25 ? nodeId : null), voting: false }
+    return { type: 'member.set-voting', nodeId, voting: nonVoting, forced: random() < 0.2 }
   }
 
   #randomCommand(): Command | null {
@@ -81,7 +105,7 @@ export class Administrator {
   }
 }
 
-function add(nodeId: number, replaces: number | null): Command {
+function add(nodeId: number, replaces: number | null): Command & { type: 'member.add' } {
   const address = raftAddress(nodeId)
   return { type: 'member.add', nodeId, raftAddress: address, apiAddress: '', replaces }
 }

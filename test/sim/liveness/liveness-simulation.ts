@@ -5,6 +5,7 @@ import { GatewayError } from '../../../src/gateway/index.js'
 import { coreOptions, driverOptions } from '../../../src/node/options.js'
 import { allocate, GatewayCluster, type GatewayNode } from '../../support/gateway-cluster.js'
 import type { SeedReport } from '../report.js'
+import { setVoting } from '../world/membership.js'
 import {
   type Conditions,
   drawConditions,
@@ -45,6 +46,7 @@ export class LivenessSimulation {
   readonly #faults: Record<string, number> = {}
   readonly #requests: Request[] = []
   readonly #hungDisks = new Set<GatewayNode>()
+  #nonVoters: readonly GatewayNode[] = []
   #networkId = 0
   #checkedCount = 0
 
@@ -86,11 +88,12 @@ export class LivenessSimulation {
     this.#networkId = (await this.#cluster.begin('10.0.0.0/16')).networkId
     const leader = await this.#cluster.leader()
     const firstTerm = leader.driver.roleStatus().term
+    if (this.seed % 6 === 0) await this.#demoteTwoFollowers(leader)
     const minority = this.#chooseMinority(leader)
-    const majority = nodes.filter(node => !minority.includes(node))
+    const majority = this.#voters.filter(node => !minority.includes(node))
     await this.#leaveBehind(majority.find(node => node !== leader) as GatewayNode, leader)
     this.#degrade()
-    for (const node of minority) await this.#injectFault(node)
+    for (const node of [...minority, ...this.#nonVoters]) await this.#injectFault(node)
     for (const node of nodes.filter(({ alive }) => alive)) this.#startClients(node)
 
     await clock.run(recoveryMsMax(conditions))
@@ -105,11 +108,28 @@ export class LivenessSimulation {
       this.#findings.push('there was an election although the leader could reach a majority')
   }
 
-  /** The largest minority, so that every other node is needed. In most runs it includes the leader. */
+  get #voters(): readonly GatewayNode[] {
+    return this.#cluster.nodes.filter(node => !this.#nonVoters.includes(node))
+  }
+
+  async #demoteTwoFollowers(leader: GatewayNode): Promise<void> {
+    this.#nonVoters = this.#cluster.followersOf(leader).slice(0, 2)
+    for (const { nodeId } of this.#nonVoters) {
+      await this.#cluster.runUntilSettled(setVoting(leader, nodeId, false))
+      this.#note(`node ${nodeId} is a non-voter`)
+    }
+    // A voter that has not applied the demotions would still need the votes of three nodes.
+    await this.#cluster.clock.runUntil(() =>
+      this.#voters.every(({ store }) => store.appliedIndex() === leader.store.appliedIndex()),
+    )
+  }
+
+  /** The largest minority, so that every other voter is needed. In most runs it includes the leader. */
   #chooseMinority(leader: GatewayNode): readonly GatewayNode[] {
-    const { nodes, random } = this.#cluster
+    const { random } = this.#cluster
+    const voters = this.#voters
     const minority = new Set(random() < 0.5 ? [leader] : [])
-    while (minority.size < (nodes.length - 1) / 2) minority.add(pick(random, nodes))
+    while (minority.size < (voters.length - 1) / 2) minority.add(pick(random, voters))
     return [...minority]
   }
 
@@ -193,7 +213,7 @@ export class LivenessSimulation {
   }
 
   /**
-   * Every node with a working disk and a two-way link to the leader must serve, and these nodes must be a majority.
+   * Every node with a working disk and a two-way link to the leader must serve, and they must include a quorum.
    * If only the link between nodes 1 and 2 is cut and node 1 leads, node 2 need not serve: nothing is relayed.
    */
   #checkRequests(recoveredMs: number): void {
@@ -203,7 +223,9 @@ export class LivenessSimulation {
     const serving = working.filter(
       node => node === leader || network.connects(node.nodeId, leader?.nodeId ?? 0),
     )
-    if (serving.length <= nodes.length / 2) this.#findings.push('no leader has a majority')
+    const servingVoters = this.#voters.filter(node => serving.includes(node))
+    if (servingVoters.length <= this.#voters.length / 2)
+      this.#findings.push('no leader has a majority')
     const checked = this.#requests.filter(
       ({ node, startMs }) =>
         serving.includes(node) && startMs >= recoveredMs && startMs < recoveredMs + CHECKED_MS,

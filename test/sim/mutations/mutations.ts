@@ -32,7 +32,8 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'count-a-learner',
-    foundAt: 4,
+    foundAt: 3,
+    foundIn: 'raft',
     module: 'src/raft/core/replication',
     edits: [
       {
@@ -231,7 +232,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'promote-a-learner-that-is-behind',
-    foundAt: 6,
+    foundAt: 2,
     module: 'src/effects/member-job',
     edits: [{ find: 'active && match > 0 && lastIndex - match <= lagMax', replace: 'active' }],
   },

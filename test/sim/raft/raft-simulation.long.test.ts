@@ -16,4 +16,5 @@ t.test('nothing acknowledged is lost and no read is stale', async t => {
   for (const [name, count] of Object.entries(totals.checks))
     t.ok(count > 20 * SEEDS, `the faults leave room for ${count} ${name}`)
   t.ok((totals.faults['late ReadIndex reply'] ?? 0) > SEEDS, 'some replies are late')
+  t.ok((totals.events['Raft promotions and demotions'] ?? 0) > SEEDS / 4, 'the voters change')
 })

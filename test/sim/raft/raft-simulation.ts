@@ -5,6 +5,8 @@
 import type { AppliedCommand } from '../../support/memory-state-machine.js'
 import { type ClusterNode, RaftCluster } from '../../support/raft-cluster.js'
 import type { SeedReport } from '../report.js'
+import { Findings } from '../watch/findings.js'
+import { NonVoters } from './non-voters.js'
 
 const FAULT_PHASE_MS = 8_000
 const STEP_MS = 40
@@ -22,6 +24,8 @@ export class RaftSimulation {
   /** Every command that any node has applied, in log order. A client may have been told of each. */
   readonly #acknowledged: AppliedCommand[] = []
   readonly #faulty = new Map<ClusterNode, 'dead' | 'paused'>()
+  /** Half of the runs with five nodes promote and demote them. */
+  readonly #nonVoters: NonVoters | null
 
   constructor(readonly seed: number) {
     this.cluster = new RaftCluster({
@@ -31,6 +35,8 @@ export class RaftSimulation {
       driver: { compactEntries: 30, tailEntries: 5, applyEntriesMax: 8 },
       network: { delayMaxMs: 8, dropRate: 0.03, duplicateRate: 0.03, ordered: seed % 2 === 0 },
     })
+    const findings = new Findings(finding => this.#findings.push(finding))
+    this.#nonVoters = [3, 6].includes(seed % 12) ? new NonVoters(this.cluster, findings) : null
   }
 
   async run(): Promise<SeedReport> {
@@ -38,6 +44,7 @@ export class RaftSimulation {
       await this.#start()
       await this.#runWithFaults()
       if (this.#findings.length === 0) await this.#heal()
+      if (this.#findings.length === 0) await this.#nonVoters?.checkPartition()
       if (this.#findings.length === 0) await this.#readWithLateReplies()
     } catch (error) {
       this.#findings.push(String(error))
@@ -46,7 +53,7 @@ export class RaftSimulation {
       seed: this.seed,
       findings: this.#findings,
       trace: this.#trace,
-      events: {},
+      events: { 'Raft promotions and demotions': this.#nonVoters?.changes ?? 0 },
       checks: { 'Raft commands': this.#acknowledged.length, 'Raft reads': this.#readCount },
       faults: this.#faults,
     }
@@ -102,6 +109,7 @@ export class RaftSimulation {
       await this.#revive(node)
       return 'revival'
     }
+    if (this.#nonVoters !== null && random() < 0.4) return this.#nonVoters.toggle(node)
     const mayFailAnother = this.#faulty.size < (nodes.length - 1) / 2
     const dice = random()
     if (dice < 0.25 && mayFailAnother) {
@@ -173,6 +181,7 @@ export class RaftSimulation {
 
   /** Checks that the nodes applied the same commands, and counts what any node has applied as acknowledged. */
   #observe(): void {
+    this.#nonVoters?.checkRoles()
     for (const { nodeId, fatal, state } of this.cluster.nodes) {
       for (const error of fatal) this.#findings.push(`node ${nodeId}: ${error.message}`)
       this.#acknowledged.push(...state.commands.slice(this.#acknowledged.length))

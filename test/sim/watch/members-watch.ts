@@ -1,24 +1,29 @@
 // Tracks which memberships took effect, and checks that each committed entry is on the synced disks of a quorum of
 // voters: of both halves in a joint configuration, not counting learners or removed nodes.
 import { isDeepStrictEqual } from 'node:util'
-import type { Membership } from '../../../src/raft/core/index.js'
+import type { Membership, RaftNodeStatus } from '../../../src/raft/core/index.js'
 import type { ApplyEntry } from '../../../src/raft/index.js'
 import { check, type ObservedNode } from '../../raft/core/invariants.js'
 
 /** How many entries the leader may append between checking a learner's lag and proposing its promotion. */
 const LAG_SLACK_ENTRIES = 20
 
+/** The part of a node's log that survives a power cut. */
+export type DurableLog = Pick<ObservedNode, 'lastDurable' | 'durableTermAt'> & {
+  readonly disk: Pick<ObservedNode['disk'], 'compacted'>
+}
+
 export class MembersWatch {
   /** In log order, starting with the initial membership. */
   readonly #memberships: { readonly index: number; readonly membership: Membership }[]
-  readonly #nodes: ReadonlyMap<number, ObservedNode>
+  readonly #nodes: ReadonlyMap<number, DurableLog>
   /** How many entries a learner may lag behind when it is promoted; null turns the check off. */
   readonly #lagMax: number | null
   #lastIndex = 0
 
   constructor(
     initialMembership: Membership,
-    nodes: ReadonlyMap<number, ObservedNode>,
+    nodes: ReadonlyMap<number, DurableLog>,
     lagMax: number | null,
   ) {
     this.#memberships = [{ index: 0, membership: initialMembership }]
@@ -99,10 +104,16 @@ export class MembersWatch {
     )
   }
 
-  #holds(node: ObservedNode | undefined, index: number, term: number): boolean {
+  #holds(node: DurableLog | undefined, index: number, term: number): boolean {
     if (node === undefined) return false
     return node.disk.compacted.index >= index || node.durableTermAt(index) === term
   }
+}
+
+/** @throws if a node that has applied the loss of its vote leads or campaigns */
+export function checkNonVoterFollows({ nodeId, role, membership }: RaftNodeStatus): void {
+  if (membership.learners.includes(nodeId))
+    check(role === 'follower', `non-voter ${nodeId} is a ${role}`)
 }
 
 export function membersOf({ voters, votersOutgoing, learners }: Membership): readonly number[] {

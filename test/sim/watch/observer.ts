@@ -13,7 +13,7 @@ import { ClockWatch, type ClockWatchOptions } from './clock-watch.js'
 import type { Findings } from './findings.js'
 import { RevisionWatch } from './history.js'
 import { LedgerWatch } from './ledger-watch.js'
-import { describeMembership, MembersWatch } from './members-watch.js'
+import { checkNonVoterFollows, describeMembership, MembersWatch } from './members-watch.js'
 import type { NodeView } from './node-view.js'
 import type { Trace } from './trace.js'
 import { WebhookWatch } from './webhook-watch.js'
@@ -43,6 +43,8 @@ export class Observer {
   readonly retired = new Set<NodeId>()
   /** Votes waiting for the disk. A node that learns of its removal meanwhile still sends them, which is harmless. */
   readonly #votesUnderWay = new Set<string>()
+  /** Members that the member list has ever named as voters. */
+  readonly #intendedVoters = new Set<NodeId>()
   readonly #clocks: ClockWatch
   readonly #raft: Invariants
   readonly #lastStatuses = new Map<NodeId, LastStatus>()
@@ -91,6 +93,7 @@ export class Observer {
       this.#raft.afterStep(view)
       this.#checkMatchIndexesAreDurable(view)
       this.#checkCommitsOwnTerm(view)
+      checkNonVoterFollows(view.core.status())
       this.#checkOnePendingChange(view, ready)
     })
     const { status } = ready
@@ -120,12 +123,22 @@ export class Observer {
         const outcome = entry.kind === 'command' ? (commandResults[next++]?.outcome ?? null) : null
         const isNew = entry.index > this.ledger.index
         if (isNew) this.#clocks.applied(entry, this.members.recentVoters)
+        if (isNew) this.#checkNonVotersStay(entry)
         this.members.applied(nodeId, entry)
         this.ledger.applied(nodeId, entry, outcome)
         if (isNew && entry.membership !== null)
           this.#trace.add(nodeId, `applies ${entry.index}: ${describeMembership(entry.membership)}`)
       }
     })
+  }
+
+  /** A node that joined as a non-voter gets no vote until an administrator promotes it. */
+  #checkNonVotersStay({ index, membership }: ApplyEntry): void {
+    for (const { nodeId, nonVoting } of this.ledger.clusterMembers) {
+      if (nonVoting !== true) this.#intendedVoters.add(nodeId)
+      else if (membership?.voters.includes(nodeId))
+        check(this.#intendedVoters.has(nodeId), `non-voter ${nodeId} gets a vote at ${index}`)
+    }
   }
 
   /** A node that knows it was removed neither requests nor grants votes. */

@@ -1,6 +1,7 @@
 // Random Raft membership changes, proposed to the leader one at a time: add, promote, demote, remove and replace.
 import type { MembershipChange } from '../../../src/raft/core/index.js'
 import { RaftError } from '../../../src/raft/index.js'
+import type { ClusterNode } from '../../support/raft-cluster.js'
 import type { World } from './world.js'
 
 type ProposedChange = Pick<MembershipChange, 'transition' | 'changes'>
@@ -27,6 +28,19 @@ export async function changeMembership(world: World): Promise<boolean> {
     },
   )
   return true
+}
+
+/** Promotes or demotes a member directly in Raft. */
+export async function setVoting(
+  { driver, process }: Pick<ClusterNode, 'driver' | 'process'>,
+  nodeId: number,
+  voting: boolean,
+): Promise<void> {
+  const changes = [{ type: voting ? 'voter' : 'learner', nodeId }] as const
+  await driver.changeMembership(
+    { transition: 'auto', changes, context: new Uint8Array() },
+    process.monotonicMs() + CHANGE_TIMEOUT_MS,
+  )
 }
 
 function randomChange(world: World): ProposedChange | null {

@@ -60,7 +60,7 @@ export class World extends SimCluster<SimulatedNode> {
       { founders, lagMax, clocks, hasModel: !plan.isWalk },
       { findings, trace },
     )
-    const { seed, nodeIds, spareIds, core, driver } = plan
+    const { seed, nodeIds, spareIds, nonVoterIds, core, driver } = plan
     const meddled = new Map<StreamFaultKind, number>()
     const onMeddle = (what: StreamFaultKind) => void meddled.set(what, (meddled.get(what) ?? 0) + 1)
     const clusterContext: ClusterContext = {
@@ -73,7 +73,7 @@ export class World extends SimCluster<SimulatedNode> {
     }
     const dependencies = { observer, findings, trace, onMeddle, jobContext: clusterContext }
     super(
-      { seed, nodeIds, spareIds, core, driver, snapshots: true },
+      { seed, nodeIds, spareIds, nonVoterIds, core, driver, snapshots: true },
       (world, nodeId) => new SimulatedNode(world, nodeId, dependencies),
     )
     this.streamFaultCounts = meddled
@@ -154,9 +154,12 @@ export class World extends SimCluster<SimulatedNode> {
     const { clusterMembers } = this.observer.ledger
     const { voters, votersOutgoing, learners } = this.observer.members.membership
     return (
-      votersOutgoing.length + learners.length === 0 &&
-      clusterMembers.length === voters.length &&
-      clusterMembers.every(({ nodeId, leaving }) => leaving !== true && voters.includes(nodeId))
+      votersOutgoing.length === 0 &&
+      clusterMembers.length === voters.length + learners.length &&
+      clusterMembers.every(
+        ({ nodeId, leaving, nonVoting }) =>
+          leaving !== true && (nonVoting ? learners : voters).includes(nodeId),
+      )
     )
   }
 
