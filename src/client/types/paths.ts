@@ -67,6 +67,8 @@ export type Paths = {
   '/api/v1/cluster/keep': { POST: { body: Api.Kept; answer: undefined } }
   '/api/v1/cluster/nodes': { POST: { body: Api.NewMember; answer: undefined } }
   '/api/v1/cluster/nodes/{id}': { DELETE: { params: { id: string | number }; query?: { readonly force?: boolean | undefined }; answer: undefined } }
+  '/api/v1/cluster/nodes/{id}/demote': { POST: { params: { id: string | number }; query?: { readonly force?: boolean | undefined }; answer: undefined } }
+  '/api/v1/cluster/nodes/{id}/promote': { POST: { params: { id: string | number }; query?: { readonly force?: boolean | undefined }; answer: undefined } }
   '/api/v1/cluster/replace': { POST: { body: Api.Replacement; answer: undefined } }
   '/api/v1/cluster/servers': { GET: { answer: Api.ClusterServers } }
   '/api/v1/cluster/state-hash': { GET: { answer: Api.StateHash } }
