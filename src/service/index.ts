@@ -157,7 +157,7 @@ export {
   withInheritedTags,
 } from './labels.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
-export { correctAddresses } from './members/addition.js'
+export { correctAddresses, votingField } from './members/addition.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
 export {
   awaitRemoval,
@@ -177,7 +177,7 @@ export {
   healthOf,
   type MemberReport,
 } from './members/health.js'
-export { prepareInvitations } from './members/invitations.js'
+export { invitesVoter, prepareInvitations } from './members/invitations.js'
 export { admit, type Welcome } from './members/joining.js'
 export type { Link as NodeLink } from './members/links.js'
 export type { SecretChange } from './members/secret-change.js'

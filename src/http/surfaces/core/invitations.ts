@@ -8,8 +8,7 @@ import {
   invitationId,
   isRevoked,
 } from '../../../ledger/index.js'
-import { prepareInvitations, warnOfLastHold } from '../../../service/index.js'
-import { invitesVoter } from '../../../service/members/invitations.js'
+import { invitesVoter, prepareInvitations, warnOfLastHold } from '../../../service/index.js'
 import { callerOf } from '../../access/authorize.js'
 import { ApiError } from '../../answer/api-error.js'
 import { listOf, noExtraFields } from '../../answer/schema-parts.js'

@@ -4,7 +4,6 @@
 
 import { Type } from '@sinclair/typebox'
 import type { AddMemberCommand } from '../../../ledger/index.js'
-import { becauseIt } from '../../../lib/index.js'
 import {
   awaitRemoval,
   correctAddresses,
@@ -12,10 +11,10 @@ import {
   requireLiveQuorum,
   requireRemainingVoter,
   transferLeadership,
+  votingField,
   warnOfLastHold,
 } from '../../../service/index.js'
-import { votingField } from '../../../service/members/addition.js'
-import { ApiError, invalidValueError } from '../../answer/api-error.js'
+import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import { type CommandResult, resultOrThrow, submit } from '../../commands/submit.js'
 import { idempotencyOf } from '../../request/request-headers.js'
@@ -29,6 +28,7 @@ import {
   Replacement,
   Transfer,
 } from './member-bodies.js'
+import { nodeIdOf } from './member-voting.js'
 import { priorityWarnings, votersPriorities } from './priority-warnings.js'
 import { ErrorBody } from './schemas.js'
 
@@ -219,13 +219,6 @@ function addMemberCommand(body: { node_id: number; addr: string; api_addr?: stri
   if (body.api_addr !== undefined) checkAddress('api_addr', body.api_addr)
   const { node_id: nodeId, addr: raftAddress, api_addr: apiAddress = '' } = body
   return { type: 'member.add', nodeId, raftAddress, apiAddress } as const
-}
-
-/** @throws ApiError 400 */
-function nodeIdOf(text: string): number {
-  if (!/^[1-9]\d{0,14}$/.test(text))
-    throw invalidValueError('node id', text, becauseIt('whole-number'))
-  return Number(text)
 }
 
 export const memberRoutes: readonly Route[] = [
