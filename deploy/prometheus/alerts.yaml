@@ -3,12 +3,20 @@
 groups:
   - name: ipam
     rules:
+      # A node that is down reports nothing, so its last report tells whether it is a non-voter.
       - alert: IpamNodeDown
-        expr: up{job="ipam"} == 0
+        expr: up{job="ipam"} == 0 unless on (job, instance) last_over_time(ipam_non_voter{job="ipam"}[30d]) == 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not answer; the cluster goes on while most of its nodes do"
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      - alert: IpamNonVoterDown
+        expr: up{job="ipam"} == 0 and on (job, instance) last_over_time(ipam_non_voter{job="ipam"}[30d]) == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The non-voting node {{ $labels.instance }} does not answer; the quorum is not affected"
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamNoLeader
         expr: sum by (job) (raft_leader{job="ipam"}) != 1
@@ -47,9 +55,9 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} stalls repeatedly
           runbook: docs/operate/troubleshooting.md#a-disk-is-slow
-      # Fewer than three nodes never tolerate a failure, and IpamNodeDown reports a node that is missing.
+      # Fewer than three voters never tolerate a failure, and IpamNodeDown reports a node that is missing.
       - alert: IpamNoRedundancy
-        expr: min by (job) (ipam_failures_tolerated{job="ipam"}) == 0 and sum by (job) (raft_peer_active{job="ipam"}) >= 2
+        expr: min by (job) (ipam_failures_tolerated{job="ipam"}) == 0 and sum by (job) (raft_peer_active{job="ipam"} unless peer_non_voter{job="ipam"} == 1) >= 2
         for: 5m
         labels: { severity: page }
         annotations:
@@ -87,8 +95,9 @@ groups:
         annotations:
           summary: Node {{ $labels.peer }} is {{ $value }} entries behind and does not catch up
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      # Non-voters do not need to reach each other.
       - alert: IpamPeerUnreachable
-        expr: peer_connected{job="ipam"} == 0
+        expr: peer_connected{job="ipam"} == 0 unless (peer_non_voter{job="ipam"} == 1 and on (job, instance) ipam_non_voter{job="ipam"} == 1)
         for: 5m
         labels: { severity: ticket }
         annotations:
@@ -165,30 +174,31 @@ groups:
         annotations:
           summary: "No node serves the DHCP scope {{ $labels.network }}; `ipam dhcp show` says why"
           runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
-      # Every node has the figures of every scope. One that is cut off has old ones, so all must agree.
+      # Every node has the figures of every scope. One that is cut off has old ones, so all voters must agree.
+      # Non-voters are left out, because a branch that is cut off for days would suppress these alerts.
       - alert: IpamScopeFull
-        expr: max by (job, network) (ipam_dhcp_scope_free{job="ipam"}) == 0 and max by (job, network) (ipam_dhcp_scope_size{job="ipam"}) > 0
+        expr: max by (job, network) (ipam_dhcp_scope_free{job="ipam"} unless on (job, instance) ipam_non_voter{job="ipam"} == 1) == 0 and max by (job, network) (ipam_dhcp_scope_size{job="ipam"}) > 0
         for: 2m
         labels: { severity: page }
         annotations:
           summary: "The DHCP scope {{ $labels.network }} has no free address, so new clients get none"
           runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - alert: IpamScopeNearlyFull
-        expr: min by (job, network) (ipam_dhcp_scope_nearly_full{job="ipam"}) == 1
+        expr: min by (job, network) (ipam_dhcp_scope_nearly_full{job="ipam"} unless on (job, instance) ipam_non_voter{job="ipam"} == 1) == 1
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "The DHCP scope {{ $labels.network }} is nearly full; add a range or shorten the lease time"
           runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - alert: IpamScopeUnsure
-        expr: min by (job, network) (ipam_dhcp_scope_unsure{job="ipam"}) == 1
+        expr: min by (job, network) (ipam_dhcp_scope_unsure{job="ipam"} unless on (job, instance) ipam_non_voter{job="ipam"} == 1) == 1
         for: 2m
         labels: { severity: ticket }
         annotations:
           summary: "The DHCP scope {{ $labels.network }} may have lost leases, so new clients get only probed addresses; see `ipam dhcp show`"
           runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
       - alert: IpamScopeAllAnswer
-        expr: min by (job, network) (ipam_dhcp_scope_all_answer{job="ipam"}) == 1
+        expr: min by (job, network) (ipam_dhcp_scope_all_answer{job="ipam"} unless on (job, instance) ipam_non_voter{job="ipam"} == 1) == 1
         for: 5m
         labels: { severity: ticket }
         annotations:

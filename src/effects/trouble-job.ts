@@ -37,6 +37,8 @@ const HOUR_MS = 3_600_000
 const EVERY_MS_MAX = 10_000
 /** So that a trouble is seen several times before it is an alert. */
 const ROUNDS_MIN = 4
+const ABSENCE_CODES = ['unreachable', 'non-voter-unreachable']
+const UPGRADE_CODES = ['mixed-versions', 'non-voter-delays-upgrade']
 const warning = 'checking the health of the cluster failed; will retry'
 
 /** By the monotonic clock. */
@@ -99,7 +101,8 @@ export class TroubleJob {
       watched.set(key, { trouble, sinceMs: watched.get(key)?.sinceMs ?? nowMs, seenMs: nowMs })
     for (const [key, { trouble, seenMs }] of watched) {
       // A node that restarts must not end the alert about its disk, only to have it mailed again.
-      const mayBeHidden = open.has(key) && !findings.isComplete && trouble.code !== 'unreachable'
+      const mayBeHidden =
+        open.has(key) && !findings.isComplete && !ABSENCE_CODES.includes(trouble.code)
       // One round without it is not the end: a node that keeps crashing answers now and then.
       const patienceMs = mayBeHidden ? this.options.afterMs : this.#everyMs * 1.5
       if (nowMs - seenMs >= patienceMs) watched.delete(key)
@@ -108,7 +111,7 @@ export class TroubleJob {
 
   #hasLasted({ trouble, sinceMs, seenMs }: Watched): boolean {
     // An upgrade, node by node, takes its time.
-    const leastMs = trouble.code === 'mixed-versions' ? HOUR_MS : 0
+    const leastMs = UPGRADE_CODES.includes(trouble.code) ? HOUR_MS : 0
     return seenMs - sinceMs >= Math.max(leastMs, this.options.afterMs)
   }
 }

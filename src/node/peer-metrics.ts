@@ -154,6 +154,24 @@ export function addToleranceGauge(registry: Registry, tolerated: () => number | 
   })
 }
 
+/** Alert rules use these to tell the loss of a branch from a risk to the quorum. */
+export function addNonVoterGauges(
+  registry: Registry,
+  nodeId: number,
+  read: () => Readonly<Record<'memberIds' | 'nonVoterIds', readonly number[]>>,
+): void {
+  addGauge(registry, 'ipam_non_voter', '1 if this node is a non-voting node', () =>
+    read().nonVoterIds.includes(nodeId) ? 1 : 0,
+  )
+  const help = '1 if the peer is a non-voting node'
+  addLabelledGauge(registry, { name: 'peer_non_voter', help, labels: ['peer'] }, () => {
+    const { memberIds, nonVoterIds } = read()
+    return memberIds
+      .filter(id => id !== nodeId)
+      .map(id => labelled(id, nonVoterIds.includes(id) ? 1 : 0))
+  })
+}
+
 /** A peer has these series only while a snapshot is being sent to it. */
 function addSnapshots(registry: Registry, { raft }: PeerMetricsParts): void {
   const sending = (name: string, help: string, field: 'bytes' | 'bytesTotal') =>

@@ -7,10 +7,11 @@ import {
   examineCluster,
   healthOf,
   isScopeServed,
+  nonVoterIdsOf,
   type Service,
 } from '../service/index.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
-import { addToleranceGauge } from './peer-metrics.js'
+import { addNonVoterGauges, addToleranceGauge } from './peer-metrics.js'
 
 type Findings = TroubleFindings & { readonly term: number; readonly failuresTolerated: number }
 
@@ -33,6 +34,11 @@ export function startHealthJobs(
   addToleranceGauge(registry, () =>
     common.isLeader() && latest?.term === driver.status().term ? latest.failuresTolerated : null,
   )
+  addNonVoterGauges(registry, config.nodeId, () => {
+    const cluster = store.reads.cluster()
+    const memberIds = (cluster?.members ?? []).map(({ nodeId }) => nodeId)
+    return { memberIds, nonVoterIds: nonVoterIdsOf({ raft: driver.status(), cluster }) }
+  })
   const troubles = new TroubleJob(
     { afterMs },
     {

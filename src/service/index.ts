@@ -158,6 +158,7 @@ export {
 } from './labels.js'
 export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
 export { correctAddresses, votingField } from './members/addition.js'
+export { type Attention, attentionCodes, attentionSeverities } from './members/attention.js'
 export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
 export {
   awaitRemoval,
@@ -170,9 +171,6 @@ export {
 export { type ConnectionError, connectionErrorOf } from './members/connection-error.js'
 export { examineCluster, tryLeaderView } from './members/examine.js'
 export {
-  type Attention,
-  attentionCodes,
-  attentionSeverities,
   type Health,
   healthOf,
   type MemberReport,
@@ -180,6 +178,7 @@ export {
 export { invitesVoter, prepareInvitations } from './members/invitations.js'
 export { admit, type Welcome } from './members/joining.js'
 export type { Link as NodeLink } from './members/links.js'
+export { nonVoterIdsOf } from './members/non-voters.js'
 export type { SecretChange } from './members/secret-change.js'
 export { secretChangeOf, secretNames, secretSteps } from './members/secret-change.js'
 export type { Upgrade } from './members/upgrade.js'

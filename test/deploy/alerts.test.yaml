@@ -305,3 +305,46 @@ tests:
       - { series: 'raft_leader{job="ipam", instance="a"}', values: "0x10" }
     alert_rule_test:
       - { eval_time: 10m, alertname: IpamDhcpStopped }
+  # Node a is the only voter. Of the non-voters, b (node 2) is down and c has stale DHCP figures.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="ipam", instance="a"}', values: "1x60" }
+      - { series: 'up{job="ipam", instance="b"}', values: "1x5 0x55" }
+      - { series: 'ipam_non_voter{job="ipam", instance="a"}', values: "0x60" }
+      - { series: 'ipam_non_voter{job="ipam", instance="b"}', values: "1x5 stale" }
+      - { series: 'ipam_non_voter{job="ipam", instance="c"}', values: "1x60" }
+      - { series: 'ipam_failures_tolerated{job="ipam", instance="a"}', values: "0x60" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="3"}', values: "1x60" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="3"}', values: "1x60" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="4"}', values: "1x60" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="4"}', values: "1x60" }
+      - { series: 'peer_connected{job="ipam", instance="a", peer="2"}', values: "0x60" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="2"}', values: "1x60" }
+      - { series: 'ipam_dhcp_scope_nearly_full{job="ipam", instance="a", network="10.0.0.0/24"}', values: "1x60" }
+      - { series: 'peer_connected{job="ipam", instance="c", peer="2"}', values: "0x60" }
+      - { series: 'peer_non_voter{job="ipam", instance="c", peer="2"}', values: "1x60" }
+      - { series: 'ipam_dhcp_scope_nearly_full{job="ipam", instance="c", network="10.0.0.0/24"}', values: "0x60" }
+    alert_rule_test:
+      - { eval_time: 50m, alertname: IpamNodeDown }
+      - { eval_time: 50m, alertname: IpamNoRedundancy }
+      - eval_time: 50m
+        alertname: IpamNonVoterDown
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: b }
+            exp_annotations:
+              summary: "The non-voting node b does not answer; the quorum is not affected"
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      - eval_time: 50m
+        alertname: IpamPeerUnreachable
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: a, peer: "2" }
+            exp_annotations:
+              summary: "a does not reach node 2"
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      - eval_time: 50m
+        alertname: IpamScopeNearlyFull
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, network: 10.0.0.0/24 }
+            exp_annotations:
+              summary: "The DHCP scope 10.0.0.0/24 is nearly full; add a range or shorten the lease time"
+              runbook: docs/operate/troubleshooting.md#a-client-gets-no-address

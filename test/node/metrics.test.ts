@@ -18,6 +18,7 @@ import {
 } from '../../src/node/node-metrics.js'
 import {
   addLinkHealthMetrics,
+  addNonVoterGauges,
   addOtherClusterGauge,
   addPeerMetrics,
   addToleranceGauge,
@@ -167,6 +168,7 @@ t.test(
     addPeerMetrics(registry, { raft, traffic: () => [], clock: { monotonicMs: () => 0 } })
     addLinkHealthMetrics(registry, () => [])
     addToleranceGauge(registry, () => null)
+    addNonVoterGauges(registry, 1, () => ({ memberIds: [], nonVoterIds: [] }))
     new HttpMetrics(registry)
     comparisonMetrics(registry, () => 0)
     addOtherClusterGauge(registry, () => [])

@@ -1,62 +1,12 @@
 // How a cluster is judged: who answers, how many voters may fail, and what needs attention.
 
-import type { LeaderView, LinkState } from '../../src/gateway/index.js'
+import type { LinkState } from '../../src/gateway/index.js'
 import { type ClusterIdentity, COMMAND_VERSION, unknownAddressOf } from '../../src/ledger/index.js'
 import type { Service } from '../../src/service/index.js'
 import { examineMembers } from '../../src/service/members/examine.js'
-import { type Examination, healthOf, type MemberReport } from '../../src/service/members/health.js'
+import type { Examination, MemberReport } from '../../src/service/members/health.js'
 import { t } from '../support/tap.js'
-
-const DAY_MS = 24 * 3_600_000
-const NOW_MS = 1000 * DAY_MS
-const facts = { name: 'rack', diskUsedBytes: 5e9, diskTotalBytes: 20e9, clockAheadMs: 0 }
-const software = { program: '1.0.0', commandVersion: 15 }
-
-type Day = {
-  readonly voters?: readonly number[]
-  readonly learners?: readonly number[]
-  readonly dead?: readonly number[]
-  readonly leader?: Partial<LeaderView> | null
-  /** What is special about node 2. */
-  readonly report?: Partial<MemberReport>
-  readonly progress?: Partial<LeaderView['progress'][number]>
-  readonly cluster?: Partial<ClusterIdentity>
-  readonly more?: Partial<Examination>
-}
-
-/** Node 1 leads, and is asked. */
-function health(day: Day) {
-  const { voters = [1, 2, 3], learners = [], dead = [] } = day
-  const ids = [...voters, ...learners]
-  const membership = { voters, learners, votersOutgoing: [], learnersNext: [] }
-  const progress = ids.map(nodeId => ({
-    nodeId,
-    state: 'replicate' as const,
-    match: 5000,
-    active: !dead.includes(nodeId),
-    ...(nodeId === 2 && day.progress),
-  }))
-  const view = { ...membership, leaderId: 1, term: 1, lastIndex: 5000, progress, clocksAheadMs: 0 }
-  return healthOf({
-    nodeId: 1,
-    raft: { membership } as unknown as Examination['raft'],
-    leader: day.leader === null ? null : { ...view, ...day.leader },
-    cluster: { clusterId: 1, clusterUuid: 'c', members: [], ...day.cluster },
-    setAside: [],
-    reports: ids.map(nodeId => ({
-      nodeId,
-      answers: !dead.includes(nodeId),
-      facts: dead.includes(nodeId) ? undefined : facts,
-      clockOffsetMs: 0,
-      software,
-      ...(nodeId === 2 && day.report),
-    })),
-    isRemoved: false,
-    canInvite: true,
-    wallMs: NOW_MS,
-    ...day.more,
-  })
-}
+import { DAY_MS, type Day, facts, health, NOW_MS, software } from './examined-cluster.js'
 
 t.test('the failures that a cluster bears count only voters that answer', async t => {
   const rows: readonly (readonly [Day, boolean, number])[] = [

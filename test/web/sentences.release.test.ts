@@ -78,6 +78,8 @@ t.test('what the console says', { skip: noBrowser }, async t => {
       ['added node 2 b:7000', 'ADD_MEMBER', null, node],
       ['began to remove node 2 b:7000', 'UPDATE_MEMBER', node, leaving],
       ['cancelled the removal of node 2 b:7000', 'UPDATE_MEMBER', leaving, node],
+      ['demoted node 2 b:7000', 'UPDATE_MEMBER', node, { ...node, voting: false }],
+      ['promoted node 2 b:7000', 'UPDATE_MEMBER', { ...node, voting: false }, node],
       ['removed node 2 b:7000', 'REMOVE_MEMBER', leaving, null],
       ['detected that all nodes were down for 3 hours', 'SET_CLOCK', null, { seconds: 11_111 }],
     ] as const

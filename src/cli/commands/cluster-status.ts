@@ -30,7 +30,7 @@ function columnsFor(members: readonly MemberAnswer[]): Column<MemberAnswer>[] {
   const columns: (Column<MemberAnswer> | false)[] = [
     { title: 'NODE', value: member => member.node_id },
     { title: 'ADDRESS', value: member => member.addr },
-    { title: 'ROLE', value: member => member.role },
+    { title: 'ROLE', value: member => (isNonVoter(member) ? 'non-voter' : member.role) },
     { title: 'LAG', value: member => lagOf(member) },
     { title: 'PROGRAM', value: member => programOf(member), optional: true },
     hasPriorities && { title: 'PRIORITY', value: member => member.priority ?? null },
@@ -40,7 +40,7 @@ function columnsFor(members: readonly MemberAnswer[]): Column<MemberAnswer>[] {
       title: 'STATE',
       value: member => stateOf(member),
       text: true,
-      colour: member => (isUnhealthy(member) ? 'bad' : null),
+      colour: member => (isUnhealthy(member) && !isNonVoter(member) ? 'bad' : null),
     },
   ]
   return columns.filter(column => column !== false)
@@ -72,12 +72,18 @@ async function linkTable({ members, links }: ClusterStatusAnswer, output: Output
     return 'This node is too old to report links: upgrade it, or ask another node.'
   if (links.length === 0) return 'A single node has no links.'
   const nodeIds = members.map(member => member.node_id)
+  const nonVoterIds = members.filter(isNonVoter).map(member => member.node_id)
   const columnOf = (to: number): Column<number> => {
     const linkFrom = (from: number) => links.find(link => link.from === from && link.to === to)
+    const stateFrom = (from: number) => {
+      const state = linkFrom(from)?.state ?? null
+      const isOptional = nonVoterIds.includes(from) && nonVoterIds.includes(to)
+      return state === 'down' && isOptional ? 'not needed' : state
+    }
     return {
       title: `TO ${to}`,
-      value: from => milliseconds(linkFrom(from)?.round_trip_ms) ?? linkFrom(from)?.state ?? null,
-      colour: from => (linkFrom(from)?.state === 'down' ? 'bad' : null),
+      value: from => milliseconds(linkFrom(from)?.round_trip_ms) ?? stateFrom(from),
+      colour: from => (stateFrom(from) === 'down' ? 'bad' : null),
     }
   }
   return table([{ title: 'FROM', value: from => from }, ...nodeIds.map(columnOf)], nodeIds, output)
@@ -105,13 +111,21 @@ function verdict(status: ClusterStatusAnswer): string[] {
   if (attention === undefined) return []
   const items = attention.map(({ message }) => `- ${escapeControls(message)}`)
   const secretStep = status.secret_change?.message
+  const caveat = isFromNonVoter(status)
+    ? ' Confirm this step with a voter, because a non-voting node may not see all nodes.'
+    : ''
   return [
     ...(removed
       ? []
-      : [describeTolerance(status), ...describeBackup(status), ...describeUpgrade(status)]),
+      : [
+          describeTolerance(status),
+          ...describeNonVoters(status),
+          ...describeBackup(status),
+          ...describeUpgrade(status),
+        ]),
     ...(secretStep === undefined
       ? []
-      : [`The secret is being changed. ${escapeControls(secretStep)}`]),
+      : [`The secret is being changed. ${escapeControls(secretStep)}${caveat}`]),
     ...(items.length === 0 ? ['Nothing needs attention.'] : ['Needs attention:', ...items]),
   ]
 }
@@ -158,11 +172,29 @@ function describeTolerance(status: ClusterStatusAnswer): string {
   return `${count}: the cluster bears ${spare} ${spare === 1 ? 'failure' : 'failures'}.`
 }
 
+/** A member whose demotion is still pending is a voter. */
+function isNonVoter({ role, voting }: MemberAnswer): boolean {
+  return role === 'learner' && voting === false
+}
+
+function isFromNonVoter({ members, node_id: askedId }: ClusterStatusAnswer): boolean {
+  return members.some(member => member.node_id === askedId && isNonVoter(member))
+}
+
+function describeNonVoters({ members }: ClusterStatusAnswer): string[] {
+  const nonVoters = members.filter(isNonVoter)
+  if (nonVoters.length === 0) return []
+  const answering = nonVoters.filter(({ reachable }) => reachable).length
+  return [
+    `Non-voting nodes: ${answering} of ${nonVoters.length} reachable. They do not count towards the quorum.`,
+  ]
+}
+
 function describe(status: ClusterStatusAnswer): string {
   const leader = status.leader_id === null ? 'no leader' : `node ${status.leader_id} leads`
   return [
     `Cluster ${status.cluster_id}: ${leader}, term ${status.term}, commit index ${status.commit_index}.`,
-    `Asked node ${status.node_id} (${status.role}).`,
+    `Asked node ${status.node_id} (${isFromNonVoter(status) ? 'non-voter' : status.role}).`,
     ...clockWarnings(status),
     ...failureWarnings(status),
   ].join('\n')
@@ -215,7 +247,8 @@ function isUnhealthy(member: MemberAnswer): boolean {
 /** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
 function stateOf(member: MemberAnswer): string | null {
   const { leaving, replaces, held, history_conflict: conflict } = member
-  const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : null
+  const demotion = member.voting === false && !isNonVoter(member) ? 'being demoted' : null
+  const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : demotion
   if (state === null && conflict != null) return conflictLabels[conflict]
   if (state === null && isSilent(member)) return 'silent'
   if (state === null && held == null && member.disk_slow) return 'slow disk'

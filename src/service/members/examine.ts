@@ -4,6 +4,7 @@ import { deferred } from '../../lib/index.js'
 import type { RaftStatusView } from '../ports.js'
 import type { Service } from '../service.js'
 import type { Examination, MemberReport } from './health.js'
+import { nonVoterIdsOf } from './non-voters.js'
 import { BACKLOG_MS, ownLinks, peerTimeoutMs } from './peer-timeout.js'
 
 /** Short, so that the status comes quickly even if the leader or a member hangs. The network's latency is added. */
@@ -15,9 +16,10 @@ const ASKED_WITHIN_MS = 11_000
 
 export async function examineCluster(service: Service): Promise<Examination> {
   const raft = service.raft.status()
+  const nonVoterIds = nonVoterIdsOf({ raft, cluster: service.nodeView.reads.cluster() })
   const [leader, reports] = await Promise.all([
     tryLeaderView(service),
-    examineMembers(service, memberIds(service, raft)),
+    examineMembers(service, memberIds(service, raft), nonVoterIds),
   ])
   const { reads } = service.nodeView
   return {
@@ -70,6 +72,7 @@ function memberIds({ nodeView }: Service, { membership }: RaftStatusView): numbe
 export async function examineMembers(
   service: Service,
   nodeIds: readonly number[],
+  nonVoterIds: readonly number[] = [],
 ): Promise<MemberReport[]> {
   const { cluster } = service
   const silentMs = (nodeId: number) =>
@@ -82,13 +85,22 @@ export async function examineMembers(
     .filter(({ outgoing, incoming }) => outgoing === 'down' || incoming === 'down')
     .map(({ nodeId }) => nodeId)
   const timeoutMs = peerTimeoutMs(service, RESPONSE_TIMEOUT_MS)
+  // A link takes some seconds to count as down. That doubt is worth a wait only if the quorum depends on it.
+  const doubtfulIds = ownLinks(service)
+    .filter(({ nodeId, outgoing }) => nonVoterIds.includes(nodeId) && outgoing !== 'up')
+    .map(({ nodeId }) => nodeId)
+  const skippedIds = [...cutOffIds, ...doubtfulIds]
   const askedIds = nodeIds.filter(
-    id => canBeAsked(id) && !cutOffIds.includes(id) && silentMs(id) <= ASKED_WITHIN_MS,
+    id => canBeAsked(id) && !skippedIds.includes(id) && silentMs(id) <= ASKED_WITHIN_MS,
   )
   const factsById = await service.memberFacts(askedIds, timeoutMs)
-  // Offsets are relative to the median, so that a single wrong clock stands out.
-  const clocks = [...factsById.values()].map(facts => facts.clockAheadMs).sort((a, b) => a - b)
-  const medianMs = clocks[Math.floor((clocks.length - 1) / 2)] ?? 0
+  // Offsets are relative to the median, so that a single wrong clock stands out. Non-voters do not set the
+  // cluster's time, so they do not move the median either.
+  const clocks = [...factsById]
+    .filter(([id]) => !nonVoterIds.includes(id))
+    .map(([, facts]) => facts.clockAheadMs)
+    .sort((a, b) => a - b)
+  const medianMs = clocks[Math.floor((clocks.length - 1) / 2)]
   return nodeIds.map(nodeId => {
     const facts = factsById.get(nodeId)
     // One that was heard meanwhile lives, though it was too busy to answer in time.
@@ -97,7 +109,8 @@ export async function examineMembers(
       nodeId,
       answers: facts !== undefined || (isHeard && !cutOffIds.includes(nodeId)),
       facts,
-      clockOffsetMs: facts === undefined ? null : facts.clockAheadMs - medianMs,
+      clockOffsetMs:
+        facts === undefined || medianMs === undefined ? null : facts.clockAheadMs - medianMs,
       software: cluster.softwareVersionOf(nodeId),
     }
   })

@@ -1,6 +1,6 @@
 // Judges a cluster: which members answer, how many more may fail, and what an administrator should look at.
 import type { LeaderView, NodeFacts } from '../../gateway/index.js'
-import type { AlertSeverity, ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
+import type { ClusterIdentity, SetAsideRow } from '../../ledger/index.js'
 import {
   CERTIFICATE_WARNING_MS,
   type CertificateEnd,
@@ -9,6 +9,7 @@ import {
   roughDuration,
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
+import { type Attention, attentionCodes } from './attention.js'
 import { memberChangeBlockedReason } from './blockers.js'
 import {
   answersLeader,
@@ -18,6 +19,7 @@ import {
   linkTrouble,
   slowLinkTrouble,
 } from './links.js'
+import { nonVoterDelays, nonVoterIdsOf } from './non-voters.js'
 import { secretTrouble } from './secret-change.js'
 import {
   copyTrouble,
@@ -28,75 +30,6 @@ import {
 import { describeUnreachable } from './unreachable.js'
 import { describeTooOld, upgradeTrouble } from './upgrade.js'
 
-export const attentionCodes = [
-  'removed',
-  'two-clusters',
-  'copy',
-  'no-leader',
-  'history-conflict',
-  'damaged',
-  'secret',
-  'sign-in',
-  'unreachable',
-  'link-down',
-  'slow-link',
-  'too-old',
-  'slow-disk',
-  'lagging',
-  'comparison-failing',
-  'change-held',
-  'former-member',
-  'address-unconfirmed',
-  'mixed-versions',
-  'upgrade-held',
-  'clock',
-  'disk',
-  'certificate',
-  'effects-off',
-  'rule-failed',
-  'keys-dropped',
-  'dns-address',
-] as const
-
-export type Attention = {
-  readonly code: (typeof attentionCodes)[number]
-  /** null if it concerns the whole cluster. For `two-clusters` and `former-member`, an id in the other cluster. */
-  readonly nodeId: number | null
-  /** Whole sentences, with the cause and the cure. */
-  readonly message: string
-}
-
-/** Of the alert that an item raises if it lasts. Critical: an address may be handed out twice, or a write be lost. */
-export const attentionSeverities: Readonly<Record<Attention['code'], AlertSeverity>> = {
-  removed: 'high',
-  'two-clusters': 'critical',
-  copy: 'critical',
-  'no-leader': 'critical',
-  'history-conflict': 'critical',
-  damaged: 'critical',
-  secret: 'high',
-  'sign-in': 'high',
-  unreachable: 'high',
-  'link-down': 'high',
-  'slow-link': 'medium',
-  'too-old': 'high',
-  'slow-disk': 'high',
-  lagging: 'high',
-  'comparison-failing': 'high',
-  'change-held': 'medium',
-  'former-member': 'high',
-  'address-unconfirmed': 'high',
-  'mixed-versions': 'medium',
-  'upgrade-held': 'medium',
-  clock: 'medium',
-  disk: 'high',
-  certificate: 'high',
-  'effects-off': 'medium',
-  'rule-failed': 'high',
-  'keys-dropped': 'medium',
-  'dns-address': 'medium',
-}
-
 /** What the asked node has found out about one member. */
 export type MemberReport = {
   readonly nodeId: number
@@ -104,7 +37,7 @@ export type MemberReport = {
   readonly answers: boolean
   /** undefined if it did not tell them in time. */
   readonly facts: NodeFacts | undefined
-  /** From the median of the members' clocks. */
+  /** From the median of the members' clocks, not counting non-voters. */
   readonly clockOffsetMs: number | null
   readonly software: ReturnType<ClusterFacts['softwareVersionOf']>
 }
@@ -192,6 +125,7 @@ export function healthOf(examination: Examination): Health {
         ...secretTrouble(examination.secrets ?? []),
         ...signInTrouble(reports),
         ...upgradeTrouble(examination),
+        ...nonVoterDelays(examination, reachable),
         ...clusterClockTrouble(examination),
         ...stateTrouble(examination),
         ...keyTrouble(examination),
@@ -211,6 +145,12 @@ function noLeader(examination: Examination, hasMajority: boolean): Attention {
       'no-leader',
       'This node reaches no majority of the voters, so nothing can be changed through it. A certificate or CA for the links between nodes has ended, so they refuse each other. Renew it first: that loses no data, and a recovery would not help.',
     )
+  // A branch cannot tell a WAN outage from the loss of the voters, and a needless recovery would split the cluster.
+  if (!hasMajority && nonVoterIdsOf(examination).includes(examination.nodeId))
+    return ofCluster(
+      'no-leader',
+      'This non-voting node reaches no majority of the voters, so nothing can be changed through it. They may be working normally without it: check the network, and ask a voter for the status. Only if the voters are lost for good, see docs/operate/recover.md.',
+    )
   return ofCluster(
     'no-leader',
     hasMajority
@@ -227,8 +167,10 @@ function replicationTrouble(
 ): Attention[] {
   const { raft, leader, cluster } = examination
   const { nodeId } = report
+  const nonVoterIds = nonVoterIdsOf(examination)
+  const isNonVoter = nonVoterIds.includes(nodeId)
   const found = (code: Attention['code'], text: string) => [
-    { code, nodeId, message: `Node ${nodeId} ${text}` },
+    { code, nodeId, message: `${isNonVoter ? 'Non-voting node' : 'Node'} ${nodeId} ${text}` },
   ]
   const conflict = raft.conflicts?.get(nodeId)
   if (conflict !== undefined) {
@@ -238,18 +180,28 @@ function replicationTrouble(
   }
   const members = cluster?.members ?? []
   const member = members.find(one => one.nodeId === nodeId)
+  // Non-voters need not reach each other, so only a leader can tell one of them whether another is running.
+  if (leader === null && isNonVoter && nonVoterIds.includes(examination.nodeId)) return []
   if (!isReachable && member?.leaving !== true)
-    return found('unreachable', describeUnreachable(examination, report))
+    return found(
+      isNonVoter ? 'non-voter-unreachable' : 'unreachable',
+      describeUnreachable(examination, report),
+    )
   if (leader === null) return []
   const tooOld = describeTooOld(examination, nodeId)
   if (tooOld !== null) return found('too-old', tooOld)
   const progress = leader.progress.find(peer => peer.nodeId === nodeId)
   const lag = leader.lastIndex - (progress?.match ?? leader.lastIndex)
   if (isReachable && (lag > LAG_ENTRIES_MAX || progress?.state === 'snapshot'))
-    return found('lagging', `is ${lag} entries behind. If that lasts, check its disk and network.`)
+    return found(
+      isNonVoter ? 'non-voter-lagging' : 'lagging',
+      `is ${lag} entries behind. If that lasts, check its disk and network.`,
+    )
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
   if (reason === null) return []
-  return found('change-held', `cannot ${member?.leaving ? 'leave' : 'vote'} yet: ${reason}`)
+  const nonVoterChange = isNonVoter ? 'finish joining' : 'give up its vote'
+  const change = member?.leaving ? 'leave' : member?.nonVoting ? nonVoterChange : 'vote'
+  return found('change-held', `cannot ${change} yet: ${reason}`)
 }
 
 /** An option that a member's release lacks is no disagreement. */

@@ -1,9 +1,11 @@
 // Combines the members' reports into the state of every link, and finds out what the broken ones cost.
 import type { LeaderView, LinkState } from '../../gateway/index.js'
 import { nodeList } from '../../lib/index.js'
+import type { Attention } from './attention.js'
 import { isHeard } from './blockers.js'
 import { causeSentence, connectionErrorFrom } from './connection-error.js'
-import type { Attention, Examination, MemberReport } from './health.js'
+import type { Examination, MemberReport } from './health.js'
+import { nonVoterIdsOf } from './non-voters.js'
 
 /** The connection that node `from` opens to node `to`, and on which it sends. Two nodes need both of theirs. */
 export type Link = {
@@ -89,10 +91,12 @@ export function connectedGroupSize(nodeIds: readonly number[], links: readonly L
 
 /** One item for each running node that cannot connect to other running nodes. A dead node is `unreachable` instead. */
 export function linkTrouble(
-  { reports, cluster }: Examination,
+  examination: Examination,
   links: readonly Link[],
   reachable: ReadonlySet<number>,
 ): Attention[] {
+  const { reports, cluster } = examination
+  const nonVoterIds = nonVoterIdsOf(examination)
   const isRunning = (id: number) =>
     reachable.has(id) ||
     links.some(link => link.state === 'up' && isOneWay(link, links) && hasEnd(link, id))
@@ -100,13 +104,33 @@ export function linkTrouble(
   const faults = links
     .filter(({ from, to, state }) => state === 'down' && isRunning(from) && isRunning(to))
     .filter(link => !leaving.some(({ nodeId }) => hasEnd(link, nodeId)))
+  const withNonVoters = (count: number) =>
+    faults.filter(link => nonVoterIds.filter(id => hasEnd(link, id)).length === count)
+  // Links between two non-voters carry no Raft traffic, and a hub-and-spoke network does not have them.
+  return [
+    ...describeFaults('link-down', withNonVoters(0), reports),
+    ...describeFaults('non-voter-link-down', withNonVoters(1), reports),
+  ]
+}
+
+const linkRequirements = {
+  'link-down': 'Every node must reach the Raft port of every other node',
+  'non-voter-link-down':
+    'This does not affect the quorum, but a non-voting node needs links with every voter, since any of them may become the leader',
+} as const
+
+function describeFaults(
+  code: keyof typeof linkRequirements,
+  faults: readonly Link[],
+  reports: readonly MemberReport[],
+): Attention[] {
   return reports.flatMap(report => {
     const { nodeId } = report
     const targets = faults.filter(({ from }) => from === nodeId).map(({ to }) => to)
     if (targets.length === 0) return []
     const causes = targets.map(to => causeSentence(connectionErrorFrom(report, to))).join('')
-    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. Every node must reach the Raft port of every other node: check the firewalls and routes between them, and the log of node ${nodeId}.${causes}`
-    return [{ code: 'link-down', nodeId, message }]
+    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. ${linkRequirements[code]}: check the firewalls and routes between them, and the log of node ${nodeId}.${causes}`
+    return [{ code, nodeId, message }]
   })
 }
 

@@ -8,7 +8,7 @@ import {
   type SecretReport,
 } from '../../lib/index.js'
 import type { SecretFacts } from '../ports.js'
-import type { Attention } from './health.js'
+import type { Attention } from './attention.js'
 
 export const secretSteps = ['add', 'swap', 'wait', 'delete'] as const
 export const secretNames = ['old', 'new', 'other'] as const
@@ -71,6 +71,16 @@ export function secretChangeOf(facts: SecretFacts, nowMs: number): SecretChange 
       ? ''
       : ` The second file of ${nodeList(otherIds)} holds yet another secret.`
   return { ...standing, members, message: describe(standing) + slip }
+}
+
+/** The disconnected members that have yet to switch to the new secret. Empty unless a rotation is waiting for that. */
+export function absentWithoutNewSecret(members: readonly MemberSecrets[]): number[] {
+  const connected = heardOf(members).filter(({ isConnected }) => isConnected)
+  const pair = oldAndNew(connected)
+  if (pair === null || connected.some(({ retired }) => retired === pair.old)) return []
+  return members
+    .filter(({ isConnected, report }) => !isConnected && report?.main !== pair.fresh)
+    .map(({ nodeId }) => nodeId)
 }
 
 function heardOf(members: readonly MemberSecrets[]): Heard[] {

@@ -1,6 +1,7 @@
 // What the status says of nodes that know the cluster's secret, and are not its members.
 import type { ForeignNode } from '../../gateway/index.js'
-import type { Attention, MemberReport } from './health.js'
+import type { Attention } from './attention.js'
+import type { MemberReport } from './health.js'
 
 /** Each once, however many members have met it. */
 export function foreignNodesOf(reports: readonly MemberReport[]): ForeignNode[] {

@@ -3,13 +3,15 @@ import { knownAddressOf } from '../../ledger/index.js'
 import { isCorrectable } from './addition.js'
 import { causeSentence, connectionErrorOf } from './connection-error.js'
 import type { Examination, MemberReport } from './health.js'
+import { nonVoterIdsOf } from './non-voters.js'
 import { foreignNodesOf } from './strangers.js'
 
 /** @returns the text that follows "Node N" */
 export function describeUnreachable(
-  { leader, cluster, canInvite, reports }: Examination,
+  examination: Examination,
   { nodeId, facts }: MemberReport,
 ): string {
+  const { leader, cluster, canInvite, reports } = examination
   const member = cluster?.members.find(one => one.nodeId === nodeId)
   const error = connectionErrorOf(nodeId, reports, leader?.leaderId)
   const cause = causeSentence(error)
@@ -30,5 +32,8 @@ export function describeUnreachable(
     return `does not answer, and another member has taken its address. Start it with its new address under \`nodes\` in its cluster.yaml${ending}`
   const mayBeStopped = error === null || ['refused', 'timeout', 'no-route'].includes(error.code)
   const remedy = mayBeStopped ? 'Start it, or check its Raft port' : 'Correct that, or read its log'
-  return `does not answer.${cause} ${remedy}${ending}`
+  const effect = nonVoterIdsOf(examination).includes(nodeId)
+    ? ', which does not affect the quorum'
+    : ''
+  return `does not answer${effect}.${cause} ${remedy}${ending}`
 }

@@ -2,7 +2,9 @@
 import { COMMAND_VERSION } from '../../ledger/index.js'
 import { mayHaveLastHold, nodeList, oldestWayBack, roughDuration } from '../../lib/index.js'
 import type { Access } from '../access.js'
-import type { Attention, Examination } from './health.js'
+import type { Attention } from './attention.js'
+import type { Examination } from './health.js'
+import { nonVoterIdsOf } from './non-voters.js'
 
 export type Upgrade = {
   /** The members that have `upgrade.hold`. */
@@ -73,9 +75,13 @@ function longHold(examination: Examination): Attention[] {
 }
 
 /** @returns what follows "Node N", if the leader cannot bring that member up to date; otherwise null */
-export function describeTooOld({ leader, reports }: Examination, nodeId: number): string | null {
+export function describeTooOld(examination: Examination, nodeId: number): string | null {
+  const { leader, reports } = examination
   const reportOf = (id?: number) => reports.find(report => report.nodeId === id)
   if (!reportOf(leader?.leaderId)?.facts?.tooOldIds?.includes(nodeId)) return null
   const program = reportOf(nodeId)?.software?.program || 'its older program'
-  return `is so far behind that it needs a copy of the leader's state, which ${program} cannot open. Upgrade it next, and stop no other node before. If you are going back, it can catch up from a leader of its own release: ipam cluster transfer ID`
+  const urgency = nonVoterIdsOf(examination).includes(nodeId)
+    ? ''
+    : ' next, and stop no other node before'
+  return `is so far behind that it needs a copy of the leader's state, which ${program} cannot open. Upgrade it${urgency}. If you are going back, it can catch up from a leader of its own release: ipam cluster transfer ID`
 }

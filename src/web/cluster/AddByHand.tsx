@@ -11,12 +11,15 @@ import type { Member, Status } from './status'
 type Props = {
   readonly status: Status
   readonly replaces: Member | undefined
+  readonly isNonVoting: boolean
+  /** Further form fields. */
+  readonly children: ReactNode
   readonly onClose: () => void
 }
 
 const PORT = /:\d+$/
 
-export function AddByHand({ status, replaces, onClose }: Props): ReactNode {
+export function AddByHand({ status, replaces, isNonVoting, children, onClose }: Props): ReactNode {
   const version = useSession()?.version ?? ''
   const highestId = Math.max(...status.members.map(({ node_id }) => node_id))
   const [nodeId, setNodeId] = useState(String(highestId + 1))
@@ -24,7 +27,7 @@ export function AddByHand({ status, replaces, onClose }: Props): ReactNode {
   const example = `node${nodeId}.example.com:5001`
   const send = async (): Promise<void> => {
     const node: NewNode = { node_id: Number(nodeId), addr: typedAddress }
-    await (replaces ? replaceMember(replaces.node_id, node) : addMember(node))
+    await (replaces ? replaceMember(replaces.node_id, node) : addMember(node, isNonVoting))
     navigate('cluster')
   }
   return (
@@ -33,6 +36,7 @@ export function AddByHand({ status, replaces, onClose }: Props): ReactNode {
       button={replaces ? t('replace') : t('addNodeN', { node: nodeId })}
       onCancel={onClose}
     >
+      {children}
       <Field
         name="node_id"
         label={t('nodeId')}

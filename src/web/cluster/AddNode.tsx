@@ -1,4 +1,4 @@
-import { Button } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { useSession } from '../api/session'
 import { t } from '../look/i18n'
@@ -7,7 +7,15 @@ import { Snippet } from '../parts/Snippet'
 import { AddByHand } from './AddByHand'
 import { FlagsHint } from './FlagsHint'
 import { Invite } from './Invite'
-import { lostVotersOf, type Member, type Status, toleratedFailures, votersOf } from './status'
+import {
+  isJoining,
+  isNonVoter,
+  lostVotersOf,
+  type Member,
+  type Status,
+  toleratedFailures,
+  votersOf,
+} from './status'
 import { LastHoldWarning } from './UpgradeHold'
 
 type Props = {
@@ -77,28 +85,38 @@ function NewMember({ status, replaces, onClose }: Props): ReactNode {
   // The panel stays open while its machines join, and goes on describing the change that it began.
   const [before] = useState(status)
   const { can_invite: canInvite, members } = before
+  const [isNonVoting, setNonVoting] = useState(false)
+  const isAlone = members.filter(member => !isNonVoter(member)).length === 1
   // Two voters are weaker than one.
-  const count = canInvite && !replaces && members.length === 1 ? 2 : 1
+  const count = canInvite && !replaces && !isNonVoting && isAlone ? 2 : 1
   const inheritsHold = canInvite && Boolean(status.upgrade?.held_by.length)
+  const gain = isNonVoting ? t('nonVoterHint') : gainOf(before, count)
+  const form = { status, replaces, isNonVoting, onClose }
+  // A replacement inherits the setting of the node that it replaces.
+  const votingChoice = !replaces && (
+    <Checkbox
+      label={t('addAsNonVoter')}
+      checked={isNonVoting}
+      onChange={event => setNonVoting(event.currentTarget.checked)}
+    />
+  )
   return (
     <>
-      <p className="quiet">
-        {replaces ? t('replacesNode', { node: replaces.node_id }) : gainOf(before, count)}
-      </p>
+      <p className="quiet">{replaces ? t('replacesNode', { node: replaces.node_id }) : gain}</p>
       {replaces && !inheritsHold && <LastHoldWarning member={replaces} status={status} />}
       {canInvite ? (
-        <Invite status={status} count={count} replaces={replaces} onClose={onClose} />
+        <Invite {...form} count={count}>
+          {votingChoice}
+        </Invite>
       ) : (
-        <AddByHand status={status} replaces={replaces} onClose={onClose} />
+        <AddByHand {...form}>{votingChoice}</AddByHand>
       )}
     </>
   )
 }
 
 function gainOf(status: Status, newcomers: number): string {
-  const joining = status.members.filter(
-    ({ role, replaces }) => role === 'learner' && replaces === null,
-  )
+  const joining = status.members.filter(member => isJoining(member) && member.replaces === null)
   const before = votersOf(status).length
   const voters = before + joining.length + newcomers
   const n = toleratedFailures(voters)

@@ -12,22 +12,34 @@ type Props = {
   readonly status: Status
   readonly count: number
   readonly replaces: Member | undefined
+  readonly isNonVoting: boolean
+  /** Form fields, which are shown until the invitations are made. */
+  readonly children: ReactNode
   readonly onClose: () => void
 }
 
-export function Invite({ status, count, replaces, onClose }: Props): ReactNode {
+export function Invite({
+  status,
+  count,
+  replaces,
+  isNonVoting,
+  children,
+  onClose,
+}: Props): ReactNode {
   const version = useSession()?.version ?? ''
   const invitations = useInvitations(status)
   const [invited, setInvited] = useState<readonly Invited[]>([])
+  const newNodes = { count, ...(isNonVoting && { voting: false }) }
   if (invited.length === 0)
     return (
       <Form
         send={async () =>
-          setInvited(await invite(replaces ? { replace: replaces.node_id } : { count }))
+          setInvited(await invite(replaces ? { replace: replaces.node_id } : newNodes))
         }
         button={t('makeInvitations', { n: count })}
         onCancel={onClose}
       >
+        {children}
         <p>{t('howToInvite', { n: count, version })}</p>
       </Form>
     )

@@ -4,14 +4,21 @@ import { useHasPermission } from '../api/session'
 import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { cancelRemoval, removeMember } from './membership'
-import { isJoiningOrLeaving, type Member, type Status, toleratedFailures, votersOf } from './status'
+import {
+  hasPendingChange,
+  isBeingDemoted,
+  type Member,
+  type Status,
+  toleratedFailures,
+  votersOf,
+} from './status'
 import { LastHoldWarning } from './UpgradeHold'
 import { useWaitText } from './useWaitText'
 
 type Props = { readonly member: Member; readonly status: Status }
 
 export function MembershipProgress({ status }: { readonly status: Status }): ReactNode {
-  const changing = status.members.filter(isJoiningOrLeaving)
+  const changing = status.members.filter(hasPendingChange)
   if (changing.length === 0) return null
   return (
     <section aria-label={t('underWay')} aria-live="polite">
@@ -19,6 +26,8 @@ export function MembershipProgress({ status }: { readonly status: Status }): Rea
       {changing.map(member =>
         member.leaving ? (
           <Leaving key={member.node_id} member={member} />
+        ) : isBeingDemoted(member) ? (
+          <Demoting key={member.node_id} member={member} />
         ) : (
           <Joining key={member.node_id} member={member} status={status} />
         ),
@@ -94,6 +103,16 @@ function Leaving({
         <ActionButton work={() => cancelRemoval(node)}>{t('keepNode', { node })}</ActionButton>
       )}
     </>
+  )
+}
+
+function Demoting({ member: { node_id: node, held } }: Pick<Props, 'member'>): ReactNode {
+  return (
+    <ol className="steps">
+      <Step state="now" name={t('nodeBeingDemoted', { node })}>
+        {held && <span className="soon-word">{t('waitingReason', { why: held })}</span>}
+      </Step>
+    </ol>
   )
 }
 

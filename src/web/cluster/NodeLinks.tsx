@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { t } from '../look/i18n'
 import { type Column, List } from '../parts/List'
 import { milliseconds } from './columns'
-import type { Member, Status } from './status'
+import { isNonVoter, type Member, type Status } from './status'
 
 export function NodeLinks({ status }: { readonly status: Status }): ReactNode {
   // Behind a load balancer, a node of an older release may answer, and it reports no links.
@@ -11,10 +11,13 @@ export function NodeLinks({ status }: { readonly status: Status }): ReactNode {
   if (links.length === 0) return null
   const columns: Column<Member>[] = [
     { title: t('connectionFrom'), cell: ({ node_id: node }) => <b>{t('nodeN', { node })}</b> },
-    ...members.map(({ node_id: node }) => ({
-      title: t('connectionTo', { node }),
-      cell: ({ node_id: sender }: Member) =>
-        describeLink(links.find(({ from, to }) => from === sender && to === node)),
+    ...members.map(receiver => ({
+      title: t('connectionTo', { node: receiver.node_id }),
+      cell: (sender: Member) =>
+        describeLink(
+          links.find(({ from, to }) => from === sender.node_id && to === receiver.node_id),
+          isNonVoter(sender) && isNonVoter(receiver),
+        ),
     })),
   ]
   return (
@@ -31,8 +34,10 @@ export function NodeLinks({ status }: { readonly status: Status }): ReactNode {
   )
 }
 
-function describeLink(link: Status['links'][number] | undefined): ReactNode {
+function describeLink(link: Status['links'][number] | undefined, isOptional: boolean): ReactNode {
   if (link === undefined) return <span className="quiet">–</span>
+  if (link.state === 'down' && isOptional)
+    return <span className="quiet">{t('connectionNotNeeded')}</span>
   if (link.state === 'down') return <span className="wrong-word">{t('connectionDown')}</span>
   if (link.state === 'unknown') return <span className="quiet">{t('connectionUnknown')}</span>
   return link.round_trip_ms === null ? t('connectionUp') : milliseconds(link.round_trip_ms)

@@ -1,4 +1,4 @@
-// One node's details and actions: transfer leadership, replace or remove it, with the effect on fault tolerance.
+// One node's details and actions: transfer leadership, promote, demote, replace or remove it.
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
@@ -11,8 +11,9 @@ import { ConfirmByName } from '../parts/ConfirmByName'
 import { Panel } from '../parts/Page'
 import { AddNode } from './AddNode'
 import { removeMember, transferLeader } from './membership'
-import { type Member, type Status, toleratedFailures, votersOf } from './status'
+import { describeVotersWithout, isNonVoter, type Member, type Status } from './status'
 import { LastHoldWarning } from './UpgradeHold'
+import { VotingChange } from './VotingChange'
 
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
 
@@ -48,6 +49,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
         <dt>HTTP</dt>
         <dd className="mono">{apiAddress}</dd>
       </dl>
+      {isNonVoter(member) && <p className="quiet">{t('nonVoterHint')}</p>}
       {conflict && <p className="wrong-word">{t(conflictTexts[conflict])}</p>}
       {isAdmin && !isStandalone && !member.leaving && (
         <>
@@ -59,6 +61,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
               {t('replace')}
             </Button>
           </div>
+          <VotingChange member={member} status={status} />
           <Removal member={member} status={status} />
         </>
       )}
@@ -76,7 +79,6 @@ const conflictTexts = {
 function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
   const { node_id: id } = member
   const [refusalMessage, setRefusalMessage] = useState('')
-  const remainingVoters = votersOf(status).filter(({ node_id }) => node_id !== id).length
   const send = async (isForced: boolean): Promise<void> => {
     try {
       const outcome = await removeMember(id, isForced)
@@ -90,11 +92,7 @@ function Removal({ member, status }: Omit<Props, 'onClose'>): ReactNode {
   return (
     <section className="removal">
       <h3>{t('removeNodeN', { node: id })}</h3>
-      <p className="quiet">
-        {toleratedFailures(remainingVoters) > 0
-          ? t('votersRemain', { voters: remainingVoters, n: toleratedFailures(remainingVoters) })
-          : t('votersRemainNoRedundancy', { n: remainingVoters })}
-      </p>
+      <p className="quiet">{describeVotersWithout(member, status)}</p>
       <LastHoldWarning member={member} status={status} />
       {refusalMessage ? (
         <>

@@ -12,10 +12,11 @@ export function OpenInvitations({ status }: { readonly status: Status }): ReactN
   const columns: Column<Invitation>[] = [
     {
       title: t('invitation'),
-      cell: ({ id, replace }) => (
+      cell: ({ id, replace, voting }) => (
         <>
           <span className="mono">{id}</span>{' '}
-          {replace !== null && t('inPlaceOfNode', { node: replace })}
+          {replace !== null && t('inPlaceOfNode', { node: replace })}{' '}
+          {voting === false && <span className="quiet">{t('nonVoter')}</span>}
         </>
       ),
     },

@@ -1,7 +1,7 @@
 // Leads through a change of the cluster's secret: the step that is safe next, and where it is still to do.
 import type { ReactNode } from 'react'
 import { exactTime, t } from '../look/i18n'
-import type { Status } from './status'
+import { isFromNonVoter, type Status } from './status'
 
 type Change = NonNullable<Status['secret_change']>
 
@@ -14,6 +14,7 @@ export function SecretChange({ status }: { readonly status: Status }): ReactNode
       <p>
         <b>{nextStep(change)}</b> {consequence(change)}
       </p>
+      {isFromNonVoter(status) && <p className="soon-word">{t('secretAskVoter')}</p>}
     </section>
   )
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { formatAge, formatCount, t, tenths } from '../look/i18n'
 import { Link } from '../look/Link'
 import type { Column } from '../parts/List'
-import { hasTrouble, isOutdated, type Member, type Status } from './status'
+import { hasTrouble, isJoining, isNonVoter, isOutdated, type Member, type Status } from './status'
 
 /** The CSS class that highlights a cell in amber. */
 const warningClass = (isWarning: boolean): string => (isWarning ? 'soon-word' : '')
@@ -74,16 +74,19 @@ export function columnsFor(status: Status): Column<Member>[] {
   return columns.filter(column => column !== false)
 }
 
-function roleOf({ role, reachable: isReachable }: Member): ReactNode {
+function roleOf(member: Member): ReactNode {
+  const { role, reachable: isReachable } = member
+  if (isNonVoter(member)) return t('nonVoter')
   if (role === 'learner') return t('joins')
   if (!isReachable) return <span className="quiet">{t('cannotVote')}</span>
   return role === 'leader' ? <b>{t('leads')}</b> : t('votes')
 }
 
 function NodeName({ member }: { readonly member: Member }): ReactNode {
-  const { node_id: id, addr, reachable: isReachable, role, name } = member
-  // CSS classes for the status dot: unreachable, joining or healthy.
-  const health = !isReachable ? 'ill' : role === 'learner' ? 'new' : 'well'
+  const { node_id: id, addr, reachable: isReachable, name } = member
+  // An absent non-voter is shown in amber, because red would suggest a risk to the quorum.
+  const [absentDot, absentText] = isNonVoter(member) ? ['away', 'soon-word'] : ['ill', 'wrong-word']
+  const health = !isReachable ? absentDot : isJoining(member) ? 'new' : 'well'
   return (
     <>
       <span className="node-name">
@@ -92,7 +95,7 @@ function NodeName({ member }: { readonly member: Member }): ReactNode {
           <b>{t('nodeN', { node: id })}</b>
         </Link>
         {name && <span className="quiet">{name}</span>}
-        {!isReachable && <span className="wrong-word">{t('unreachable')}</span>}
+        {!isReachable && <span className={absentText}>{t('unreachable')}</span>}
       </span>
       {addr && <span className="mono quiet node-address">{addr}</span>}
     </>
@@ -114,7 +117,7 @@ function ReplicationLag({
   return (
     <>
       {t('nEntries', { n: lag })}
-      {role === 'learner' && (
+      {isJoining(member) && (
         <progress
           aria-label={t('replicationLag')}
           value={matchIndex ?? 0}

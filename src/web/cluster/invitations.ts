@@ -26,7 +26,9 @@ export function useInvitations({ can_invite: canInvite, leader_id: leaderId }: S
   return data
 }
 
-export async function invite(wanted: { count: number } | { replace: number }): Promise<Invited[]> {
+export async function invite(
+  wanted: { count: number; voting?: boolean } | { replace: number },
+): Promise<Invited[]> {
   const { tokens, invitations } = await call({
     method: 'POST',
     path: '/api/v1/cluster/invitations',

@@ -32,8 +32,12 @@ export type NewNode = {
   readonly addr: string
 }
 
-export const addMember = (node: NewNode) =>
-  requestChange({ method: 'POST', path: '/api/v1/cluster/nodes', body: node })
+export const addMember = (node: NewNode, isNonVoting: boolean) =>
+  requestChange({
+    method: 'POST',
+    path: '/api/v1/cluster/nodes',
+    body: { ...node, ...(isNonVoting && { voting: false }) },
+  })
 export const replaceMember = (oldId: number, node: NewNode) =>
   requestChange({
     method: 'POST',
@@ -49,6 +53,15 @@ export const removeMember = (id: number, isForced = false) =>
   requestChange({
     method: 'DELETE',
     path: '/api/v1/cluster/nodes/{id}',
+    params: { id },
+    query: { force: isForced || undefined },
+  })
+export const promoteMember = (id: number) =>
+  requestChange({ method: 'POST', path: '/api/v1/cluster/nodes/{id}/promote', params: { id } })
+export const demoteMember = (id: number, isForced: boolean) =>
+  requestChange({
+    method: 'POST',
+    path: '/api/v1/cluster/nodes/{id}/demote',
     params: { id },
     query: { force: isForced || undefined },
   })

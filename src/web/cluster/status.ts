@@ -30,16 +30,30 @@ export function useStatus(): Status | undefined {
   return mayRead ? data : undefined
 }
 
-export const isJoiningOrLeaving = ({ role, leaving }: Member): boolean =>
-  role === 'learner' || leaving
+/** Nodes of older releases omit `voting`. */
+export const isNonVoter = ({ role, voting }: Member): boolean =>
+  role === 'learner' && voting === false
+export const isBeingDemoted = (member: Member): boolean =>
+  member.voting === false && !isNonVoter(member)
+export const isJoining = (member: Member): boolean =>
+  member.role === 'learner' && !isNonVoter(member)
+export const hasPendingChange = (member: Member): boolean =>
+  isJoining(member) || isBeingDemoted(member) || member.leaving
 const isChanging = (status: Status | undefined): boolean =>
-  status?.members.some(isJoiningOrLeaving) === true
+  status?.members.some(hasPendingChange) === true
 
 /** How many voters can fail without losing quorum. */
 export const toleratedFailures = (voters: number): number => Math.floor((voters - 1) / 2)
 
 export const votersOf = ({ members }: Status): readonly Member[] =>
   members.filter(({ role }) => role !== 'learner')
+
+/** The fault tolerance that remains once this member no longer votes. */
+export function describeVotersWithout({ node_id: id }: Member, status: Status): string {
+  const voters = votersOf(status).filter(({ node_id }) => node_id !== id).length
+  const n = toleratedFailures(voters)
+  return n > 0 ? t('votersRemain', { voters, n }) : t('votersRemainNoRedundancy', { n: voters })
+}
 
 /** The voters that do not answer, and that are neither leaving nor being replaced. */
 export const lostVotersOf = (status: Status): readonly Member[] =>
@@ -57,12 +71,14 @@ export function healthHeadline(status: Status): string {
   const names = unreachable.map(({ node_id }) => node_id).join(', ')
   const all = status.members.length
   const hasBrokenLink = status.attention.some(({ code }) => code === 'link-down')
+  const joining = status.members.filter(isJoining).length
+  const allUp = status.members.some(isNonVoter) ? 'allVotersUp' : 'allNodesUp'
   const reachability =
     unreachable.length > 0
       ? t('nodesDown', { n: unreachable.length, names })
-      : all > voters.length
-        ? t('nodesJoining', { all, n: all - voters.length })
-        : t(hasBrokenLink ? 'someConnectionsDown' : 'allNodesUp')
+      : joining > 0
+        ? t('nodesJoining', { all, n: joining })
+        : t(hasBrokenLink ? 'someConnectionsDown' : allUp)
   if (status.leader_id === null)
     return unreachable.length === 0 ? t('noLeader') : `${reachability}. ${t('noLeader')}`
   if (all === 1) return t('singleNode')
@@ -84,3 +100,7 @@ export function isOutdated({ program }: Member, { members }: Status): boolean {
     program !== null && members.some(other => other.program && compare(other.program, program) > 0)
   )
 }
+
+/** A non-voter may not reach the other non-voters, and cannot tell a WAN outage from the loss of the voters. */
+export const isFromNonVoter = ({ members, node_id: askedId }: Status): boolean =>
+  members.some(member => member.node_id === askedId && isNonVoter(member))

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { connectionProblem, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission, useSession } from '../api/session'
-import { readStatus, statusKey } from '../cluster/status'
+import { isNonVoter, readStatus, statusKey } from '../cluster/status'
 import { useHasStopped } from '../dhcp/useHasStopped'
 import { t } from '../look/i18n'
 
@@ -29,18 +29,21 @@ export function ClusterState(): ReactNode {
   const isLeaderless = data?.leader_id === null || hasStopped
   useEffect(() => void switchReads(isLeaderless), [isLeaderless])
   if (!data) return null
-  const unreachableCount = data.members.filter(({ reachable }) => !reachable).length
+  const absent = status.data?.members.filter(({ reachable }) => !reachable) ?? []
+  const isVoterAbsent = !absent.every(isNonVoter)
   const isDegraded = status.data?.attention.some(
     ({ code }) => code === 'link-down' || code === 'slow-disk',
   )
-  const isHealthy = isReachable && !isDegraded && unreachableCount === 0 && data.leader_id !== null
+  const isHealthy = isReachable && !isDegraded && !isVoterAbsent && data.leader_id !== null
   return (
     <span className="cluster" role="status">
-      <i className={isHealthy ? 'well' : 'ill'} />
+      <i className={!isHealthy ? 'ill' : absent.length > 0 ? 'away' : 'well'} />
       <span>
-        {unreachableCount > 0
-          ? t('nodesMissing', { n: unreachableCount, all: data.members.length })
-          : t('nodes', { n: data.members.length })}
+        {isVoterAbsent
+          ? t('nodesMissing', { n: absent.length, all: data.members.length })
+          : absent.length > 0
+            ? t('nonVotersMissing', { n: absent.length })
+            : t('nodes', { n: data.members.length })}
       </span>
     </span>
   )
@@ -55,4 +58,4 @@ async function switchReads(isLeaderless: boolean): Promise<void> {
 }
 
 /** A standalone node has no cluster status, so this stands in for it. */
-const standaloneStatus = { leader_id: 1, members: [{ node_id: 1, reachable: true }] }
+const standaloneStatus = { leader_id: 1, members: [{ node_id: 1 }] }

@@ -12,6 +12,7 @@ export function clusterWordsOf(entry: Entry): Partial<Words> {
   const { action, old_values: before, new_values: after } = entry
   const values = after ?? before ?? {}
   const { node_id: node, replaces, seconds, kept, effects } = values
+  const asNonVoter = values.voting === false && { rest: t('saidAsNonVoter') }
   if (renamesSite(entry))
     return {
       verb: t('didRename'),
@@ -26,9 +27,11 @@ export function clusterWordsOf(entry: Entry): Partial<Words> {
       kind: t('kindNode'),
       name: String(node),
       alias: asText(values.addr),
+      ...(action === 'ADD_MEMBER' && asNonVoter),
     }
   if (node) return { rest: t('saidForNode', { node: String(node) }) }
   if (replaces) return { rest: t('saidToReplace', { node: String(replaces) }) }
+  if (asNonVoter) return { rest: t('saidForNonVoter') }
   if (effects) return only(t(effects === 'on' ? 'didStartJobs' : 'didStopJobs'))
   if (values.kind) return only(t('didSetAside', { name: `${values.kind} ${values.id}` }))
   if (action !== 'SET_CLOCK') return {}
@@ -50,5 +53,8 @@ function nodeVerbOf({ action, old_values: before, new_values: after }: Entry): T
   if (action === 'ADD_MEMBER') return 'didAdd'
   if (action === 'REMOVE_MEMBER') return 'didRemove'
   if (after?.leaving) return 'didBeginRemoval'
+  const isNonVoting = after?.voting === false
+  if (before && isNonVoting !== (before.voting === false))
+    return isNonVoting ? 'didDemote' : 'didPromote'
   return before?.leaving ? 'didCancelRemoval' : 'didChange'
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
-import type { Status } from '../cluster/status'
+import { isFromNonVoter, type Status } from '../cluster/status'
 import { useWaitText } from '../cluster/useWaitText'
 import { useSentences } from '../errors/useSentences'
 import { t } from '../look/i18n'
@@ -10,6 +10,7 @@ import { Link } from '../look/Link'
 export function ClusterTroubles({ status }: { readonly status: Status }): ReactNode {
   const word = useSentences()
   const waitText = useWaitText(status)
+  const reason = isFromNonVoter(status) ? 'non-voter' : null
   const memberOf = ({ code, node_id: id }: Api.Attention) =>
     // These two name a node of another cluster.
     code === 'two-clusters' || code === 'former-member'
@@ -30,7 +31,7 @@ export function ClusterTroubles({ status }: { readonly status: Status }): ReactN
               <p>
                 {code === 'change-held' && member?.held
                   ? waitText(member)
-                  : word(`attention.${code}`, { node }, message)}
+                  : word(`attention.${code}`, { node, reason }, message)}
               </p>
             </li>
           )

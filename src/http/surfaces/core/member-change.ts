@@ -8,7 +8,11 @@ import { view } from '../../answer/view.js'
 import type { Call } from '../../call.js'
 
 /** The history actions that start a membership change. */
-const REQUEST_ACTIONS: readonly ChangeAction[] = ['member.added', 'member.leaving']
+const REQUEST_ACTIONS: readonly ChangeAction[] = [
+  'member.added',
+  'member.leaving',
+  'member.changed',
+]
 /** Timeout, so that the status endpoint responds even if history search is unavailable. */
 const SEARCH_TIMEOUT_MS = 500
 const REQUESTS_SEARCHED_MAX = 20
@@ -52,7 +56,10 @@ export const MemberChange = view<PendingChange>(
       ({ newcomer, leader }) => (newcomer === undefined ? null : (leader?.lastIndex ?? null)),
     ],
   },
-  { nullable: true, description: 'The change in progress; null if none.' },
+  {
+    nullable: true,
+    description: 'The change in progress; null if none. A promotion counts as `add`.',
+  },
 )
 
 function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {
@@ -64,9 +71,13 @@ function kindOf({ newcomer }: PendingChange): 'add' | 'replace' | 'remove' {
 export async function presentMemberChange(call: Call, leader: LeaderView | null) {
   const members = call.view.reads.cluster()?.members ?? []
   const { voters } = call.app.raft.status().membership
-  const newcomer = members.find(
+  const learners = members.filter(
     ({ nodeId, leaving }) => leaving !== true && !voters.includes(nodeId),
   )
+  // A non-voter remains a learner, so it has joined once it has connected and has no member left to replace.
+  const newcomer =
+    learners.find(({ nonVoting }) => !nonVoting) ??
+    learners.find(({ dataUuid, replaces }) => dataUuid === null || replaces !== undefined)
   const member = newcomer ?? members.find(({ leaving }) => leaving === true)
   if (member === undefined) return null
   const peer = leader?.progress.find(({ nodeId }) => nodeId === newcomer?.nodeId)
@@ -81,8 +92,17 @@ async function requestFor(call: Call, { nodeId }: Member): Promise<ChangeRow | n
   try {
     const { finder } = call.view
     const { rows } = await finder.changes(query, AbortSignal.timeout(SEARCH_TIMEOUT_MS))
-    return rows.find(({ before, after }) => (after ?? before)?.node_id === nodeId) ?? null
+    return (
+      rows
+        .filter(startsChange)
+        .find(({ before, after }) => (after ?? before)?.node_id === nodeId) ?? null
+    )
   } catch {
     return null
   }
+}
+
+/** Of the updates to a member, only a promotion starts a change that is reported here. */
+function startsChange({ action, before, after }: ChangeRow): boolean {
+  return action !== 'member.changed' || (before?.voting === false && after?.voting !== false)
 }

@@ -164,7 +164,10 @@ const Member = view<NodeInfo>('Member', {
     ({ heardMs }) => (heardMs === null ? null : Math.round(heardMs)),
   ],
   clock_offset_ms: [
-    Type.Integer({ nullable: true, description: 'Clock offset from the median of all nodes.' }),
+    Type.Integer({
+      nullable: true,
+      description: 'Clock offset from the median of the nodes, not counting non-voters.',
+    }),
     ({ report }) => report.clockOffsetMs,
   ],
   disk_used_bytes: [
@@ -221,7 +224,7 @@ const Member = view<NodeInfo>('Member', {
       description:
         'False if it is set to be a non-voting node. Its `role` is `learner` once that has taken effect.',
     }),
-    ({ member }) => member === undefined || !('nonVoting' in member),
+    ({ member }) => member?.nonVoting !== true,
   ],
 })
 
