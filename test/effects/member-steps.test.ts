@@ -256,3 +256,43 @@ t.test('a member whose address is unknown gets its listen address', async t => {
   const update = { type: 'update', nodeId: 3, set: { raftAddress: 'n3:1' } }
   t.strictSame(nextMemberStep(view({ addressBook, connected })), update)
 })
+
+const nonVoter = (nodeId: number, set: Partial<Member> = {}) =>
+  member(nodeId, { nonVoting: true, ...set })
+
+t.test('a non-voter is not promoted, not even as the third voter', async t => {
+  const addressBook = [member(1), member(2, { invited: true }), nonVoter(4, { invited: true })]
+  t.equal(
+    nextMemberStep(view({ addressBook, voters: [1], learners: [2, 4], ready: new Set([2, 4]) })),
+    null,
+  )
+})
+
+t.test('a demotion needs a live majority or force, and a leader hands over first', async t => {
+  const step = (third: Member, set: Parameters<typeof view>[0]) =>
+    nextMemberStep(view({ addressBook: [member(1), member(2), third], ...set }))
+  t.same(step(nonVoter(3), {}), change(['learner', 3]))
+  t.match(step(nonVoter(3), { live: [1, 3] }), { type: 'hold', nodeId: 3 })
+  t.same(step(nonVoter(3, { forcedDemotion: true }), { live: [1, 3] }), change(['learner', 3]))
+  const addressBook = [nonVoter(1), nonVoter(2), member(3)]
+  t.same(nextMemberStep(view({ addressBook })), { type: 'transfer', to: [3] })
+  t.same(
+    nextMemberStep(view({ addressBook, live: [1, 3] })),
+    change(['learner', 2]),
+    'despite the hold on node 1',
+  )
+  t.equal(nextMemberStep(view({ addressBook, voters: [1], learners: [2, 3] })), null)
+})
+
+t.test('a member that a non-voter replaces is removed once that has caught up', async t => {
+  const addressBook = [
+    member(1),
+    member(2),
+    member(3, { leaving: true }),
+    nonVoter(4, { replaces: 3 }),
+  ]
+  const replacing = { addressBook, learners: [4] }
+  t.equal(nextMemberStep(view({ ...replacing, ready: new Set() })), null)
+  t.same(nextMemberStep(view(replacing)), change(['remove', 3]))
+  t.match(nextMemberStep(view({ ...replacing, live: [1, 3, 4] })), { type: 'hold', nodeId: 3 })
+})

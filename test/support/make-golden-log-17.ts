@@ -24,6 +24,7 @@ import { manySites } from './golden-chapters/many-sites.js'
 import { manyZones } from './golden-chapters/many-zones.js'
 import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
+import { nonVoters } from './golden-chapters/non-voters.js'
 import { optionTexts } from './golden-chapters/option-texts.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
@@ -101,6 +102,7 @@ function record(): readonly ApplyEntry[] {
   hiddenParents(script, 19)
   settingsLeft(script)
   dualStackHosts(script)
+  nonVoters(script)
   return script.entries
 }
 
