@@ -61,3 +61,15 @@ t.test('the last voter stays, and promoting a silent node needs force', async t 
   t.match(await post(harness, '3/promote'), { status: 409, json: { reason: 'member-unreachable' } })
   t.match(await post(harness, '3/promote?force=true'), { status: 503, json: { error: /catch up/ } })
 })
+
+t.test('a replayed request does not wait for a change that was reversed since', async t => {
+  const harness = await start(t)
+  const demote = () =>
+    harness.call('POST', `${NODES}/3/demote`, undefined, { 'idempotency-key': 'demote-3' })
+  configure(harness, [1, 2])
+  await demote()
+  configure(harness, [1, 2, 3])
+  await post(harness, '3/promote')
+  t.equal((await demote()).status, 204)
+  t.notOk(harness.gateway.store.reads.cluster()?.members[2]?.nonVoting)
+})

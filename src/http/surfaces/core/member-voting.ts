@@ -70,7 +70,11 @@ async function setVoting(
   if (!voting && !forced) await requireLiveQuorum(access, nodeId, 'demotion')
   if (!voting && forced) await requireRemainingVoter(access, nodeId, 'demotion')
   const { headers } = await submit(call, { type: 'member.set-voting', nodeId, ...request }, request)
-  await awaitVoting(access, { nodeId, voting, startedMs })
+  const member = call.view.reads.cluster()?.members.find(each => each.nodeId === nodeId)
+  const isReplayed = headers.length > 0
+  // A later request may have reversed the change or removed the node, which leaves a replay nothing to wait for.
+  const isSuperseded = isReplayed && (member === undefined || shouldVote(member) !== voting)
+  if (!isSuperseded) await awaitVoting(access, { nodeId, voting, startedMs })
   if (call.view.reads.cluster()?.members.filter(shouldVote).length === 2)
     access.warn([{ code: 'two-voters' }])
   return { status: 204, body: null, headers } as const
