@@ -320,6 +320,8 @@ function writesWithoutBody(
   return [
     ['applyImport', 'POST', `${importPath}/apply`],
     ['undoImport', 'POST', `${importPath}/undo`],
+    ['promoteNode', 'POST', '/api/v1/cluster/nodes/1/promote'],
+    ['demoteNode', 'POST', '/api/v1/cluster/nodes/4/demote'],
     ...Object.entries(deletes).map(([route, path]) => [route, 'DELETE', path] as const),
   ]
 }

@@ -87,6 +87,14 @@ async function askLaterRoutes(world: World): Promise<void> {
   await make('POST /api/v1/zones', { name: 'keys.example' })
   await world.ask(`POST ${keys}`, { name: 'certs', names: ['*'], types: ['TXT'] })
   await world.ask(`DELETE ${keys}/certs`)
+  // Without Raft, only a change that is already in effect can complete.
+  const { harness } = world.ipam.office
+  const membership = { ...harness.raftStatus.membership, learners: [20] }
+  harness.raftStatus = { ...harness.raftStatus, membership }
+  const nodes = '/api/v1/cluster/nodes'
+  await world.send('admin', `POST ${nodes}`, { node_id: 20, addr: 'n20:5001', voting: false })
+  await world.ask(`POST ${nodes}/20/demote`)
+  await world.ask(`POST ${nodes}/1/promote`)
 }
 
 function withIds(path: string, ids: Ids): string {
