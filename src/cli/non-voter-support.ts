@@ -16,7 +16,7 @@ export function failIfNonVotersUnsupported(error: unknown): void {
     ? 'The node that answered is too old. Nothing was changed; ipam cluster status shows the versions.'
     : error.message
   throw new CommandError(
-    `non-voting nodes require a release later than 1.4.0 on every node, and no upgrade hold. ${cause}`,
+    `non-voting nodes require release 1.5.0 or later on every node, and no upgrade hold. ${cause}`,
     exitCodes.refused,
   )
 }

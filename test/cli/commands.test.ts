@@ -194,5 +194,5 @@ t.test('the status shows broken links, a slow disk, and priorities other than 0'
   const links = [{ nodeId: 2, outgoing: 'up', incoming: 'down', roundTripMs: 150 }] as const
   const broken = await status({ links })
   t.match(broken, /FROM +TO 1 +TO 2 +TO 3\n1 +- +150 ms +unknown\n2 +down +- +unknown\n/)
-  t.match(broken, 'some links are down: the cluster bears no further failure')
+  t.match(broken, 'some links are down: the cluster tolerates no further failure')
 })

@@ -38,7 +38,7 @@ t.test('during an upgrade, the commands fail instead of retrying', async t => {
   ])
     t.match(
       await cluster(harness, line),
-      { code: 1, err: /later than 1.4.0.*Nothing was changed/ },
+      { code: 1, err: /1.5.0 or later.*Nothing was changed/ },
       line,
     )
 })

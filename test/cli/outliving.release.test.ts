@@ -65,7 +65,7 @@ t.test('commands outlive a node, and the status says what is wrong', async t => 
   await until('admin signs in', async () => (await member('login -u admin')).code === 0)
   t.match(await laptop(`login -u admin --server ${one.url} --ca ${at('ca.pem')}`), { code: 0 })
   const well = await statusWith(
-    /3 of 3 voters answer: the cluster bears 1 failure\.\nNo backup is known.*\n(Nothing|.*\n- The disk)/,
+    /3 of 3 voters answer: the cluster tolerates 1 failure\.\nNo backup is known.*\n(Nothing|.*\n- The disk)/,
   )
   // This machine's disk may really be nearly full.
   t.equal(well.code, /The disk of/.test(well.out) ? 1 : 0, well.out)
@@ -81,7 +81,7 @@ t.test('commands outlive a node, and the status says what is wrong', async t => 
   t.match(await member('allocate -n 10.1.0.0/24'), { code: 0, out: /10\.1\.0\.2\b/ })
   t.match(
     await statusWith(
-      /2 of 3 voters answer: the cluster bears no further failure\.\nNo backup is known.*\n.*\n- Node/,
+      /2 of 3 voters answer: the cluster tolerates no further failure\.\nNo backup is known.*\n.*\n- Node/,
     ),
     {
       code: 1,

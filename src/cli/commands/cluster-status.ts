@@ -166,10 +166,10 @@ function describeTolerance(status: ClusterStatusAnswer): string {
   const caveat = hasMajority && hasBrokenLink(status) ? ', but some links are down' : ''
   const count = `${answering} of ${voters.length} voters ${answering === 1 ? 'answers' : 'answer'}${caveat}`
   if (!hasMajority) return `${count}: no majority.`
-  if (voters.length === 1) return 'One voter bears no failure; three bear one.'
-  if (voters.length === 2) return 'Two voters bear no failure; add a third.'
-  if (spare === 0) return `${count}: the cluster bears no further failure.`
-  return `${count}: the cluster bears ${spare} ${spare === 1 ? 'failure' : 'failures'}.`
+  if (voters.length === 1) return 'One voter tolerates no failure; three tolerate one.'
+  if (voters.length === 2) return 'Two voters tolerate no failure; add a third.'
+  if (spare === 0) return `${count}: the cluster tolerates no further failure.`
+  return `${count}: the cluster tolerates ${spare} ${spare === 1 ? 'failure' : 'failures'}.`
 }
 
 /** A member whose demotion is still pending is a voter. */
