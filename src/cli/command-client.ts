@@ -22,6 +22,8 @@ export type Habits = {
 
 /** An election takes less. A person should not wait a node's full ten seconds to hear that there is no majority. */
 const LEADER_WAIT_SECONDS = 3
+/** With these, a node that has a leader says that it ran out of time, so the read is repeated with the full timeout. */
+const OUT_OF_TIME_REASONS: readonly (string | null)[] = ['timeout', 'search-not-ready']
 
 export class CommandClient extends Client {
   readonly #habits: Habits
@@ -56,7 +58,7 @@ export class CommandClient extends Client {
         return await super.callWithHeaders<Body>(impatient)
       } catch (error) {
         const reason = error instanceof RefusedError ? error.reason : null
-        if (reason === 'timeout') return super.callWithHeaders<Body>(request)
+        if (OUT_OF_TIME_REASONS.includes(reason)) return super.callWithHeaders<Body>(request)
         if (reason !== 'no-leader') throw error
       }
       this.#readsOldData = true
