@@ -15,8 +15,8 @@ export function OpenInvitations({ status }: { readonly status: Status }): ReactN
       cell: ({ id, replace, voting }) => (
         <>
           <span className="mono">{id}</span>{' '}
-          {replace !== null && t('inPlaceOfNode', { node: replace })}{' '}
-          {voting === false && <span className="quiet">{t('nonVoter')}</span>}
+          {replace !== null && t('inPlaceOfNode', { node: replace })}
+          {voting === false && <span className="quiet"> {t('nonVoter')}</span>}
         </>
       ),
     },
