@@ -221,7 +221,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 2,
+    foundAt: 15,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
