@@ -12,35 +12,41 @@ export const deletionRefusals = {
     english: ({ name, allocations, reservations }) =>
       `The site ${name} has addresses in use (${allocations} allocated, ${reservations} reserved); release them, or delete the site with its contents.`,
     chinese: '该站点仍有地址在使用',
+    fields: ({ allocations, reservations }) => ({ allocations, reservations }),
   },
   'host-of-other-site': {
     status: 409,
     english: ({ ip, site }) =>
       `${ip} lies in this site's networks, but is labelled with the site ${site}; move it, release it or remove its label first.`,
     chinese: '该站点的网段中有属于其他站点的主机',
+    fields: ({ site }) => ({ site }),
   },
   'deletion-too-large': {
     status: 409,
     english: ({ what, max }) =>
       `There are more than ${max} objects in ${what}, too many to delete and restore in one change; first delete some of its networks with their contents, or release addresses.`,
     chinese: '对象过多，无法一次删除，请先删除部分网段或释放地址',
+    fields: ({ what }) => ({ what }),
   },
   'deletion-changed': {
     status: 409,
     english: ({ what }) =>
       `The contents of ${what} have changed since the preview, so nothing was deleted; preview the deletion again.`,
     chinese: '预览之后内容已变化，未删除任何内容',
+    fields: ({ what }) => ({ what }),
   },
   'taken-since-deletion': {
     status: 409,
     english: ({ cidr, taken }) =>
       `Nothing was restored, because addresses of ${cidr} were taken after its deletion and are in use or on hold: ${taken}.`,
     chinese: '删除之后部分地址已被占用，未恢复任何内容',
+    fields: ({ taken }) => ({ taken }),
   },
   'changed-since-deletion': {
     status: 409,
     english: ({ what }) =>
       `Nothing was restored, because ${what} has already been restored or has changed since the deletion.`,
     chinese: '部分对象已恢复或已变化，未恢复任何内容',
+    fields: ({ what }) => ({ what }),
   },
 } satisfies Refusals
