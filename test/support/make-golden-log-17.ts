@@ -106,4 +106,4 @@ function record(): readonly ApplyEntry[] {
   return script.entries
 }
 
-await writeGoldenFixture(17, record, { isReleased: false })
+await writeGoldenFixture(17, record)
