@@ -8,18 +8,4 @@ export type Correction = {
   readonly reason: string
 }
 
-export const corrections: readonly Correction[] = [
-  {
-    release: '1.4.0',
-    step: /^old on new node: ipam (backup \S+|cluster status) -o csv$/,
-    difference:
-      /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,
-    reason: 'Its CLI cannot test the restore of a backup with command version 19, and says so.',
-  },
-  {
-    release: '1.4.0',
-    step: /^GET \/api\/virtualization\/virtual-machines\//,
-    difference: /^body\.results\.\d+\.status: null is now \{"value":"active","label":"Active"\}$/,
-    reason: 'Hosts had no status, so Ansible could not group or filter them by it.',
-  },
-]
+export const corrections: readonly Correction[] = []
