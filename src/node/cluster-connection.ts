@@ -8,6 +8,7 @@ import {
   type Clock,
   ClusterBootstrap,
   createPeerPolicy,
+  type DirectoryIdentity,
   type Log,
   type PeerAddress,
   type PeerPolicy,
@@ -15,7 +16,7 @@ import {
   type Random,
   WsTransport,
 } from '../raft/index.js'
-import type { Address, OwnCluster } from '../split-brain/index.js'
+import { type Address, isUnusedFounder, type OwnCluster } from '../split-brain/index.js'
 import type { LiveCertificates } from './node-certificates.js'
 import type { NodeLog } from './open-log-and-state.js'
 import { peersToDial } from './peer-addresses.js'
@@ -89,14 +90,15 @@ export function createClusterConnection(
   const policy = createPeerPolicy({ clusterId: config.clusterId, ...ownVersions }, bootstrap, {
     members: () => cluster?.members ?? null,
     isRemoved: nodeId => cluster?.removed?.includes(nodeId) === true,
-    clusterUuid: () => cluster?.clusterUuid ?? directory.identity.clusterUuid,
+    clusterUuid: () => cluster?.clusterUuid ?? clusterUuidOf(directory.identity),
     commandVersion: () => cluster?.commandVersion ?? 1,
   })
   const peers = (): PeerAddress[] =>
     peersToDial({ self, bootstrap, cluster, configured: config.nodes, formerAddresses })
   const ownCluster = (): OwnCluster | null => {
     // After a crash, the state may lack even the first entry until the log is applied again.
-    const { clusterUuid, bootstrap: members } = directory.identity
+    const clusterUuid = clusterUuidOf(directory.identity)
+    const members = directory.identity.bootstrap
     return cluster ?? (clusterUuid === null ? null : { clusterUuid, members: members ?? [] })
   }
   const secret = config.peerListen.length === 0 ? null : config.secret
@@ -175,6 +177,14 @@ export function createClusterConnection(
       return state.onApplied(refreshCluster)
     },
   }
+}
+
+/**
+ * A founder listens for a working cluster before it writes the first log entry, which creates its cluster's UUID. Until
+ * then it presents its directory's UUID, so that both sides of a handshake see that they are in different clusters.
+ */
+function clusterUuidOf(identity: DirectoryIdentity): string | null {
+  return identity.clusterUuid ?? (isUnusedFounder(identity) ? identity.dataUuid : null)
 }
 
 function reportingTo(

@@ -25,7 +25,7 @@ import {
 
 export type GuardDependencies = {
   readonly clock: Pick<Clock, 'monotonicMs' | 'after'>
-  readonly directory: Pick<DataDirectory, 'recordChange'>
+  readonly directory: Pick<DataDirectory, 'identity' | 'recordChange'>
   readonly view: () => Omit<View, 'nowMs'>
 }
 
@@ -84,6 +84,8 @@ export class SplitBrainGuard {
 
   start(host: GuardHost): void {
     this.#host = host
+    // The node may have founded its cluster since this guard was created.
+    this.#state = { ...this.#state, identity: this.#dependencies.directory.identity }
     this.dispatch({ type: 'start' })
   }
 

@@ -19,6 +19,6 @@ export type {
   RecoveredNode,
   StoredIdentity,
 } from './stored-identity.js'
-export { changeIdentity, isUnused, oldClusterOf } from './stored-identity.js'
+export { changeIdentity, isUnused, isUnusedFounder, oldClusterOf } from './stored-identity.js'
 export { type GuardOptions, initialState, transition } from './transition.js'
 export type { GuardEffect, GuardEvent, GuardState, Place, StopCause, View } from './types.js'

@@ -3,9 +3,11 @@ import type { RecoveredNode } from './stored-identity.js'
 
 /** A clause, for messages that go on after it. */
 export function describeStop(
-  { nodeId, raftAddress, sibling, working }: RecoveredNode,
+  { nodeId, raftAddress, sibling, working, yieldedAsFounder }: RecoveredNode,
   directory: string,
 ): string {
+  if (yieldedAsFounder)
+    return `this node started a new cluster in an empty data directory, but found a working cluster with node ${nodeId} at ${raftAddress}, which expects a member at this node's address. This node serves nothing, so that no address is allocated twice. If its data is in another directory or on a disk that is not mounted, start it with that data. Otherwise, make it a member of that cluster again with the commands that it prints when it starts. If this node is meant to start a new cluster, stop it and all nodes of the other one, and run: ipam cluster resume --data-dir ${directory}`
   if (working !== undefined)
     return `this node was restored or recovered, but found a working cluster with node ${nodeId} at ${raftAddress}. This node serves nothing, so that no address is allocated twice, and keeps its data. To make it a member of that cluster, run the commands that it prints when it starts. If this node is meant to replace that cluster, stop all nodes of both, and run: ipam cluster resume --data-dir ${directory}`
   if (sibling !== undefined)

@@ -29,6 +29,8 @@ export type Address = { readonly nodeId: number; readonly raftAddress: string }
 export type Report = {
   readonly activity?: Activity
   readonly descent?: Descent
+  /** The sender founded its cluster alone, and that cluster has had neither a client write nor a second member. */
+  readonly isUnusedFounder?: true
   /** The highest node ID that the sender's cluster has used. */
   readonly highestId?: number
   /** UUIDs of clusters that must not stop the sender's cluster. */
@@ -70,7 +72,7 @@ export type ForeignNode = {
   readonly kind: (typeof foreignKinds)[number]
   /** Its cluster and ours were made from the same old one. It is no kind, as earlier releases refuse unknown kinds. */
   readonly isSibling?: true
-  /** It was restored or recovered, and has stopped in favour of a working cluster. */
+  /** It was unused, and has stopped in favour of a working cluster. */
   readonly hasYielded?: true
 }
 export const foreignKinds = ['recovered', 'former', 'stopped', 'other'] as const
@@ -87,7 +89,8 @@ export function asForeignNode(
   const { nodeId, raftAddress, clusterUuid } = peer
   if (clusterUuid === null || clusterUuid === own.clusterUuid) return null
   const isSibling = peer.descent !== undefined && peer.descent.oldClusterUuid === oldClusterUuid
-  const hasYielded = peer.activity === 'stopped' && peer.descent?.isUnused === true
+  const isUnused = peer.descent?.isUnused === true || peer.isUnusedFounder === true
+  const hasYielded = peer.activity === 'stopped' && isUnused
   if (!isSibling)
     return {
       nodeId,

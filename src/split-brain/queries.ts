@@ -7,7 +7,7 @@ import {
   type Report,
 } from './peers.js'
 import { descentOf } from './siblings.js'
-import { isUnused } from './stored-identity.js'
+import { isUnused, isUnusedFounder } from './stored-identity.js'
 import type { GuardState, Meeting, View } from './types.js'
 
 /** A refused node calls again every second, or after 5 s for each of its other addresses that is dead. */
@@ -32,6 +32,7 @@ export function reportOf(state: GuardState, view: View): Report {
     ),
     activity: activityOf(state, view.nowMs),
     ...(descent !== null && { descent }),
+    ...(isUnusedFounder(state.identity) && { isUnusedFounder: true }),
     ...(ignoredRecoveries !== undefined && { ignoredRecoveries }),
   }
 }

@@ -10,6 +10,8 @@ export type RecoveredNode = {
   readonly sibling?: JoinTarget
   /** Set if this node has yielded to a working cluster. With neither field, that cluster was recovered from this node's. */
   readonly working?: JoinTarget
+  /** Set with `working` if this node had founded a cluster, instead of being restored or recovered. */
+  readonly yieldedAsFounder?: true
 }
 
 /** What a node that has yielded needs in order to join the other cluster. */
@@ -51,10 +53,16 @@ export type StoredIdentity = {
    * release would leave a flag as it is; its starts leave this count behind.
    */
   readonly unusedAtStart?: number
+  /**
+   * The same count for a node that founded its cluster alone, which also ends with a second member. It is a separate
+   * field because release 1.4.0 would advance `unusedAtStart` on such a node without ever recording a write.
+   */
+  readonly unusedFounderAtStart?: number
 }
 
 export type IdentityChange =
   | { readonly type: 'started' }
+  | { readonly type: 'founded' }
   | { readonly type: 'used' }
   | { readonly type: 'stopped'; readonly by: RecoveredNode }
   | { readonly type: 'ignored'; readonly clusterUuid: string }
@@ -63,9 +71,14 @@ export type IdentityChange =
   | { readonly type: 'recovered'; readonly isForced?: boolean }
   | { readonly type: 'resumed' }
 
-/** Whether the node was restored or recovered, and has accepted no client write since. */
-export function isUnused({ unusedAtStart, startCount }: StoredIdentity): boolean {
-  return unusedAtStart === startCount
+/** Whether the node was restored, was recovered or founded its cluster alone, and has not been used since. */
+export function isUnused(identity: StoredIdentity): boolean {
+  return identity.unusedAtStart === identity.startCount || isUnusedFounder(identity)
+}
+
+/** Whether the node founded its cluster alone, and that cluster has had neither a client write nor a second member. */
+export function isUnusedFounder({ unusedFounderAtStart, startCount }: StoredIdentity): boolean {
+  return unusedFounderAtStart === startCount
 }
 
 export function isIgnored(identity: StoredIdentity, clusterUuid: string | null): boolean {
@@ -77,10 +90,14 @@ export function changeIdentity<T extends StoredIdentity>(identity: T, change: Id
   switch (change.type) {
     case 'started': {
       const startCount = identity.startCount + 1
+      if (isUnusedFounder(identity))
+        return { ...identity, startCount, unusedFounderAtStart: startCount }
       return { ...identity, startCount, ...(isUnused(identity) && { unusedAtStart: startCount }) }
     }
+    case 'founded':
+      return { ...identity, unusedFounderAtStart: identity.startCount }
     case 'used':
-      return without(identity, 'unusedAtStart')
+      return without(without(identity, 'unusedAtStart'), 'unusedFounderAtStart')
     case 'stopped':
       return { ...identity, stoppedBy: change.by }
     case 'ignored':

@@ -8,9 +8,9 @@ import {
   onRecoveryTick,
   watchForRecovery,
 } from './recovery-check.js'
-import { findBetterSibling, type Sibling } from './siblings.js'
+import { findBetterSibling } from './siblings.js'
 import { isDue, store } from './step.js'
-import { isIgnored, isUnused, type RecoveredNode } from './stored-identity.js'
+import { isIgnored, isUnused, isUnusedFounder, type RecoveredNode } from './stored-identity.js'
 import type {
   GuardEffect,
   GuardEvent,
@@ -21,7 +21,7 @@ import type {
   Transition,
   View,
 } from './types.js'
-import { findWorkingCluster, isElectionLikely } from './working-cluster.js'
+import { findWorkingCluster, isElectionLikely, type UnusedNode } from './working-cluster.js'
 
 const MEETINGS_MAX = 100
 /** A cluster dials a missing member every second. The rest of the time is for the handshake. */
@@ -52,6 +52,7 @@ export function initialState(options: GuardOptions): GuardState {
 export function transition(state: GuardState, event: GuardEvent, view: View): Transition {
   const step: Step = { state: { ...state }, effects: [], view }
   record(step, event)
+  noteSecondMember(step)
   // One event can lead through several phases.
   if (step.state.phase === 'checking') decideAtStart(step)
   if (step.state.phase === 'serving') decideWhileServing(step)
@@ -96,6 +97,14 @@ function record(step: Step, event: GuardEvent): void {
       if (state.phase === 'serving' && isUnused(state.identity)) store(step, { type: 'used' })
       break
   }
+}
+
+/** Adding a member takes a client write, but a member must never be stopped, however it came to have peers. */
+function noteSecondMember(step: Step): void {
+  const { state, view } = step
+  const memberCount = view.cluster?.members.length ?? 0
+  if (state.phase !== 'opening' && isUnusedFounder(state.identity) && memberCount > 1)
+    store(step, { type: 'used' })
 }
 
 function start(step: Step): void {
@@ -150,7 +159,7 @@ function decideAtStart(step: Step): void {
 function isStillChecking(step: Step): boolean {
   const { recovery, firstPollDueMs, callsDueMs, electionDueMs } = step.state
   if (recovery.type === 'asking' || firstPollDueMs !== null || callsDueMs !== null) return true
-  const own = ownClaim(step)
+  const own = asUnusedNode(step)
   return electionDueMs !== null && own !== null && isElectionLikely(own, relevantMeetings(step))
 }
 
@@ -181,16 +190,18 @@ function updateAdvice(step: Step): void {
 }
 
 function findBetterCluster(step: Step): RecoveredNode | null {
-  const own = ownClaim(step)
+  const own = asUnusedNode(step)
   if (own === null) return null
   const meetings = relevantMeetings(step)
   const peers = meetings.map(({ peer }) => peer)
-  return findWorkingCluster(own, meetings) ?? findBetterSibling(own, peers)
+  const { descent } = own
+  const sibling = descent === null ? null : findBetterSibling({ ...own, descent }, peers)
+  return findWorkingCluster(own, meetings) ?? sibling
 }
 
-function ownClaim({ state, view }: Step): Sibling | null {
+function asUnusedNode({ state, view }: Step): UnusedNode | null {
+  if (!isUnused(state.identity) || view.cluster === null) return null
   const descent = ownDescent(state)
-  if (descent === null || view.cluster === null) return null
   return { nodeId: state.self.nodeId, clusterUuid: view.cluster.clusterUuid, descent }
 }
 

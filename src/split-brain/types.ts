@@ -6,7 +6,7 @@ import type { IdentityChange, RecoveredNode, StoredIdentity } from './stored-ide
 export type View = {
   /** Monotonic time. */
   readonly nowMs: number
-  /** null until the cluster's first entry has been applied here. */
+  /** null until the cluster's first entry has been applied here, except on a node that is founding it alone. */
   readonly cluster: OwnCluster | null
   /** Every address at which another member may be listening. */
   readonly peerAddresses: readonly Address[]

@@ -1,22 +1,29 @@
 // An unused node yields to a working cluster whose member it would displace, as when a backup is restored on the one
-// machine that has failed. Yielding loses nothing, whereas serving would allocate that cluster's addresses again.
-import { isRunning } from './peers.js'
-import type { Sibling } from './siblings.js'
+// machine that has failed, or when a cluster's first node starts with an empty data directory and founds a new cluster.
+// Yielding loses nothing, whereas serving would allocate that cluster's addresses again.
+import { type Descent, isRunning } from './peers.js'
 import type { RecoveredNode } from './stored-identity.js'
 import type { Meeting } from './types.js'
+
+export type UnusedNode = {
+  readonly nodeId: number
+  readonly clusterUuid: string
+  /** null if the node founded its cluster, and so has no data from an older one. */
+  readonly descent: Descent | null
+}
 
 type Claimant = Meeting & { readonly peer: { readonly clusterUuid: string } }
 
 /** @returns a node of the cluster to which this node yields; null if there is none */
 export function findWorkingCluster(
-  own: Sibling,
+  own: UnusedNode,
   meetings: readonly Meeting[],
 ): RecoveredNode | null {
   const claimants = claimantsAmong(own, meetings)
   const peer = claimants.find(each => isRunning(each.peer))?.peer
   if (peer === undefined) return null
   const { clusterUuid, nodeId, raftAddress, apiAddress } = peer
-  const { formerId, highestId } = own.descent
+  const { formerId, highestId } = own.descent ?? { formerId: own.nodeId, highestId: own.nodeId }
   const ofCluster = claimants.filter(each => each.peer.clusterUuid === clusterUuid)
   // A node without a leader may have an outdated member list, and must not get a healthy member replaced.
   const calledIds = ofCluster
@@ -27,11 +34,12 @@ export function findWorkingCluster(
   // Adding the old ID gives each of several yielding nodes a different new one.
   const freeId = Math.max(highestId, ...usedIds, ...calledIds) + (replaces ?? formerId)
   const working = { apiAddress, freeId, ...(replaces !== undefined && { replaces }) }
-  return { clusterUuid, nodeId, raftAddress, working }
+  const node = { clusterUuid, nodeId, raftAddress, working }
+  return own.descent === null ? { ...node, yieldedAsFounder: true } : node
 }
 
 /** Whether such a cluster has no leader but may be about to elect one, because at least two of its nodes are up. */
-export function isElectionLikely(own: Sibling, meetings: readonly Meeting[]): boolean {
+export function isElectionLikely(own: UnusedNode, meetings: readonly Meeting[]): boolean {
   const peers = claimantsAmong(own, meetings).map(({ peer }) => peer)
   if (peers.some(isRunning)) return false
   const clusterUuids = peers
@@ -44,10 +52,9 @@ export function isElectionLikely(own: Sibling, meetings: readonly Meeting[]): bo
  * The nodes of clusters that dial this node as a member, and of the cluster from which its data came. The order does not
  * depend on who called last, so that the printed instructions stay the same.
  */
-function claimantsAmong(own: Sibling, meetings: readonly Meeting[]): Claimant[] {
-  if (!own.descent.isUnused) return []
+function claimantsAmong(own: UnusedNode, meetings: readonly Meeting[]): Claimant[] {
   const calling = meetings.filter(({ call }) => call !== null).map(({ peer }) => peer.clusterUuid)
-  const clusterUuids = new Set([...calling.sort(), own.descent.oldClusterUuid])
+  const clusterUuids = new Set([...calling.sort(), own.descent?.oldClusterUuid ?? null])
   return [...clusterUuids]
     .filter(clusterUuid => clusterUuid !== null && clusterUuid !== own.clusterUuid)
     .flatMap(clusterUuid =>

@@ -1,5 +1,7 @@
 // Which of several clusters that were made from one old cluster serves.
+import { mkdir } from 'node:fs/promises'
 import { createServer, type Server } from 'node:net'
+import { join } from 'node:path'
 import { findOwnPlace } from '../../src/node/own-place.js'
 import {
   DataDirectory,
@@ -84,6 +86,28 @@ t.test(
     t.notOk(await isUnusedAtStart(), 'that release has counted its start, and noted no write')
   },
 )
+
+t.test('only a node that founds its cluster alone starts out unused', async t => {
+  const root = t.testdir()
+  const isUnusedAfter = async (name: string, founders: readonly string[]): Promise<boolean> => {
+    const directory = await DataDirectory.open(join(root, name), { nodeId: 1 })
+    const members = founders.map((founder, index) => {
+      const dataUuid = founder === 'self' ? directory.identity.dataUuid : founder
+      return { nodeId: index + 1, raftAddress: '', apiAddress: '', dataUuid }
+    })
+    await directory.recordBootstrap(members)
+    const verdict = isUnused(directory.identity)
+    await directory.close()
+    return verdict
+  }
+  t.ok(await isUnusedAfter('alone', ['self']))
+  t.ok(await isUnusedAfter('alone', ['self']), 'also after a restart')
+  t.notOk(await isUnusedAfter('together', ['self', 'second', 'third']))
+  t.notOk(await isUnusedAfter('joined', ['first']))
+  await mkdir(join(root, 'existing'))
+  await replaceIdentity(join(root, 'existing'), { ...freshIdentity(1, 'old'), term: 1, vote: 0 })
+  t.notOk(await isUnusedAfter('existing', ['self']))
+})
 
 t.test('a node is at a former address only if it listens there', async t => {
   let calls = 0

@@ -1,11 +1,12 @@
 // A backup is restored on one machine or on all of them, or every node is recovered.
-import { readFileSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Test } from 'tap'
 import { Daemon, dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { killOnTeardown, startCluster } from './cluster-of-three.js'
+import { startCluster } from './cluster-of-three.js'
 import { allocate, call, createNetwork } from './http.js'
+import { followPrintedLines } from './printed-lines.js'
 import { runIpam } from './run-ipam.js'
 import { kill, named, start, textOf } from './two-clusters.js'
 import { until } from './until.js'
@@ -37,29 +38,6 @@ function untilYielded(node: Daemon, toId: number): Promise<unknown> {
   return until(`it has yielded to node ${toId}`, async () =>
     reason.test(await textOf(node, '/readyz')),
   )
-}
-
-/** Does what the node has printed last. @returns the node that this has started */
-async function followPrintedLines(t: Test, node: Daemon, change = 'add'): Promise<Daemon> {
-  await node.end('SIGTERM')
-  const printed = readFileSync(node.options.outputFile ?? '', 'utf8')
-  const [move, serve, add, ...rest] = (printed.split('stop this node, and run:').at(-1) ?? '')
-    .trim()
-    .split('\n')
-    .map(line => line.trim().split(' '))
-  t.match(
-    [move, serve, add, rest.length],
-    [['ipam', 'set-aside'], ['ipam', 'serve'], ['ipam', 'cluster', change], 0],
-  )
-  t.match(await runIpam(...(move?.slice(1) ?? [])), { code: 0 })
-  const joining = new Daemon({ ...node.options, args: serve?.slice(2, -1) ?? [] })
-  killOnTeardown(t, [joining])
-  joining.start()
-  t.match(await runIpam(...(add?.slice(1) ?? [])), {
-    code: 0,
-    text: change === 'add' ? /is a voting member/ : /has taken the place of node 3/,
-  })
-  return joining
 }
 
 async function becomeOneCluster(
@@ -147,7 +125,7 @@ t.test('restored beside its working cluster: it says how to replace the lost mem
   await until('the cluster reports it', async () =>
     /found a working cluster/.test(await textOf(one, '/api/v1/cluster/status')),
   )
-  const replacement = await followPrintedLines(t, three, 'replace')
+  const replacement = await followPrintedLines(t, three, 3)
   await replacement.ready()
   t.match(await allocate(replacement.url, request), { ip: '10.0.0.2' })
 })

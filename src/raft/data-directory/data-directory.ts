@@ -142,7 +142,11 @@ export class DataDirectory {
     await this.#update(identity => {
       const same = JSON.stringify(identity.bootstrap) === JSON.stringify(members)
       assert(identity.bootstrap === null || same, 'A cluster is formed only once.')
-      return { ...identity, bootstrap: members }
+      const recorded = { ...identity, bootstrap: members }
+      // A node that joins later records the same list, but its own directory is not in it.
+      const isAlone = members.every(({ dataUuid }) => dataUuid === identity.dataUuid)
+      const isFounding = identity.bootstrap === null && isAlone
+      return isFounding ? changeIdentity(recorded, { type: 'founded' }) : recorded
     })
   }
 

@@ -78,6 +78,7 @@ export function parseNodeIdentity(value: unknown): NodeIdentity | null {
     ...(isSecretReport(secrets) && { secrets }),
     ...(isNodeId(highestId) && { highestId }),
     ...(descent !== null && { descent }),
+    ...(value.isUnusedFounder === true && { isUnusedFounder: true }),
     ...(isUuidList(ignoredRecoveries) && { ignoredRecoveries }),
   }
 }

@@ -18,7 +18,7 @@ export function foreignNodeTrouble(foreign: ForeignNode): Attention {
   const { nodeId, raftAddress, clusterUuid, kind, isSibling, hasYielded } = foreign
   const node = `Node ${nodeId} at ${raftAddress}`
   if (hasYielded) {
-    const message = `${node} was restored or recovered, and serves nothing because it found a working cluster. To make it a member, run the commands that it has printed. See "Restored while the cluster is still running" in docs/operate/recover.md.`
+    const message = `${node} was restored, recovered or started with an empty data directory, and serves nothing because it found a working cluster. To make it a member, run the commands that it has printed. See "Restored while the cluster is still running" or "The first node has lost its data" in docs/operate/recover.md.`
     return { code: 'former-member', nodeId, message }
   }
   if (kind === 'stopped' && isSibling) {

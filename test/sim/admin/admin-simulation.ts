@@ -10,6 +10,8 @@ const MACHINES = ['A', 'B', 'C', 'D', 'E']
 /** Short sequences give short traces for simple bugs. */
 const STEP_COUNTS = [2, 4, 8, 12, 20]
 const PAUSE_SECONDS = [0, 1, 2, 4, 12, 20]
+/** Wiped nodes found new clusters in these seeds of every 20. The seeds that tests name for other bugs are not among them. */
+const FOUNDER_SEEDS = [10, 11, 12, 13, 14]
 
 export class AdminSimulation {
   readonly #world: World
@@ -27,7 +29,8 @@ export class AdminSimulation {
   async #simulate(): Promise<void> {
     const world = this.#world
     const commands = new Commands(world)
-    const mishaps = new Mishaps(world, commands)
+    const hasFounders = FOUNDER_SEEDS.includes(this.seed % 20)
+    const mishaps = new Mishaps(world, commands, hasFounders)
     this.#createMachines()
     commands.start(world.machines)
     await world.run(5)

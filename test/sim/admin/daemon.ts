@@ -262,6 +262,7 @@ export class Daemon {
 
 function reasonOf(cause: StopCause): string {
   if (cause.type === 'copy') return 'is refused as a copy'
+  if (cause.node.yieldedAsFounder) return 'yields as a founder'
   if (cause.node.working !== undefined) return 'yields to a working cluster'
   return cause.node.sibling === undefined ? 'is stopped by a recovery' : 'yields to a sibling'
 }

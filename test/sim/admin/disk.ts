@@ -94,6 +94,21 @@ export function joinedDisk(
   return { identity, log, term: lastEntry({ log }).term, ledBeside: [], resumedAgainst: [] }
 }
 
+/** The disk of a node that starts with an empty data directory and a configuration that lists only itself. */
+export function foundedDisk(world: World, nodeId: number, raftAddress: string): Disk {
+  const member = { nodeId, raftAddress, apiAddress: '', dataUuid: world.newName('disk') }
+  const cluster = {
+    clusterUuid: world.newName('founded'),
+    members: [member],
+    nonVoters: [],
+    removed: [],
+    writeCount: 0,
+    origin: null,
+  }
+  const disk = joinedDisk(member, [member], [{ term: 1, index: 1, hash: world.newHash(), cluster }])
+  return { ...disk, identity: changeIdentity(disk.identity, { type: 'founded' }) }
+}
+
 export function restoredDisk(world: World, backup: Disk, nodeId: number): Disk {
   const source = lastEntry(backup)
   const dataUuid = world.newName('disk')

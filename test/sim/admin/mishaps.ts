@@ -1,6 +1,6 @@
 // Draws the next step of a sequence: an accident, a client's write, or a command that may well be a mistake.
 import { type Commands, namesOf } from './commands.js'
-import { type Disk, lastEntry, restoredDisk } from './disk.js'
+import { type Disk, foundedDisk, lastEntry, restoredDisk } from './disk.js'
 import type { Machine, World } from './world.js'
 
 export const ADDRESSES = ['a:1', 'b:1', 'c:1', 'd:1', 'e:1', 'x:1', 'y:1']
@@ -12,7 +12,7 @@ export class Mishaps {
   readonly #images: { readonly machine: Machine; readonly disk: Disk; readonly atMs: number }[] = []
   readonly #steps: readonly ((machine: Machine) => void)[]
 
-  constructor(world: World, commands: Commands) {
+  constructor(world: World, commands: Commands, hasFounders: boolean) {
     this.#world = world
     this.#commands = commands
     const optional: ((machine: Machine) => void)[] = [
@@ -37,6 +37,7 @@ export class Mishaps {
     // Each seed leaves out some kinds of step, so that the others meet more often.
     this.#steps = [
       ...optional.filter(() => world.chance(0.6)),
+      ...(hasFounders ? [(machine: Machine) => this.#found(machine)] : []),
       () => commands.start(world.machines),
       () => this.#heal(),
       () => this.#write(),
@@ -71,6 +72,13 @@ export class Mishaps {
       this.#commands.note(kind, `${machine.name}, from entry ${index} of ${cluster.clusterUuid}`)
       this.#commands.install(machine, restoredDisk(world, backup.disk, nodeId))
     }
+  }
+
+  #found(machine: Machine): void {
+    const nodeId = machine.disk?.identity.nodeId ?? 1
+    machine.configuredAddress = machine.address
+    this.#commands.note('found a cluster', machine.name)
+    this.#commands.install(machine, foundedDisk(this.#world, nodeId, machine.address))
   }
 
   #recoverAfterOutage(survivor: Machine): void {

@@ -14,14 +14,21 @@ export const splitBrainMutations: readonly Mutation[] = [
     foundAt: 7,
     foundIn: 'admin',
     module: 'src/split-brain/transition',
-    edits: [{ find: '?? findBetterSibling(own, peers)', replace: '' }],
+    edits: [{ find: '?? sibling', replace: '' }],
   },
   {
     name: 'forget-the-first-write',
     foundAt: 64,
     foundIn: 'admin',
     module: 'src/split-brain/stored-identity',
-    edits: [{ find: "return without(identity, 'unusedAtStart')", replace: 'return identity' }],
+    edits: [{ find: "without(identity, 'unusedAtStart')", replace: 'identity' }],
+  },
+  {
+    name: 'found-beside-a-working-cluster',
+    foundAt: 11,
+    foundIn: 'admin',
+    module: 'src/split-brain/stored-identity',
+    edits: [{ find: "case 'founded':", replace: "case 'founded': return identity;" }],
   },
   {
     name: 'forget-a-leader-beside-a-recovery',
