@@ -1,5 +1,5 @@
 // What the service needs from this machine to let others join: its files, and a connection to the newcomer.
-import { connect } from 'node:net'
+import { connect, isIP } from 'node:net'
 import {
   type Config,
   certifiedHostOf,
@@ -49,7 +49,14 @@ function expectGreeting(address: string, line: string): Promise<string | null> {
       socket.destroy()
       resolve(why)
     }
-    const onTimeout = () => end(socket.connecting ? 'nothing answers' : SOMETHING_ELSE)
+    let isLookingUp = isIP(host) === 0
+    socket.once('lookup', () => {
+      isLookingUp = false
+    })
+    const onTimeout = (): void => {
+      if (isLookingUp) end('the lookup of its name times out')
+      else end(socket.connecting ? 'nothing answers' : SOMETHING_ELSE)
+    }
     const timer = setTimeout(onTimeout, GREETING_TIMEOUT_MS)
     let received = ''
     socket.on('data', text => {

@@ -44,6 +44,7 @@ import type { Sideline } from './split-brain-guard.js'
 import { guardWrites, serveNothing, startGuard } from './start-guard.js'
 import { startHealthJobs } from './start-health-jobs.js'
 import { startPriorityJob } from './start-member-jobs.js'
+import { describeUnresolvedPeers, peerLinksOf } from './unresolved-peers.js'
 import { upgradeHolders } from './versions.js'
 
 /** By then the members have called a newcomer that they know. */
@@ -164,7 +165,7 @@ function onReload(
 }
 
 function describeJoinWait({ bootstrap, transport }: ClusterConnection): string {
-  const wait = describeWait(bootstrap, false)
+  const wait = describeWait(bootstrap, false) + describeUnresolvedPeers(peerLinksOf(transport))
   const isRefused = transport instanceof WsTransport && transport.isSecretRefused
   return isRefused ? `${wait}; another node has a different secret_file` : wait
 }
@@ -320,6 +321,7 @@ function httpDependencies(
       store,
       clock: systemClock,
       findHealthierPeer: healthierPeers.find,
+      peerLinks: () => peerLinksOf(joining.transport),
       // `conflicts` detects that this node's disk was rolled back; `comparison`, that its state differs from others'.
       unavailableReason: () =>
         unavailable() ??

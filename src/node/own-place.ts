@@ -1,8 +1,9 @@
 // Tells whether a node runs at the address that a member of the old cluster had, or elsewhere, as in a drill.
-import { lookup } from 'node:dns/promises'
+import dns from 'node:dns'
 import { connect } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { setTimeout } from 'node:timers/promises'
+import { promisify } from 'node:util'
 import { type HostPort, isLoopbackHost, parseHostPort } from '../config/index.js'
 import type { PeerAddress, WsTransport } from '../raft/index.js'
 import type { Place } from '../split-brain/index.js'
@@ -30,7 +31,8 @@ async function checkPlace(member: PeerAddress, own: OwnPlace): Promise<Place> {
   const address = parseHostPort(raftAddress)
   if (address === null) return null
   const isConfigured = raftAddress === own.raftAddress
-  const found = await lookup(address.host, { all: true }).catch(() => null)
+  // `isolateLookups` replaces `dns.lookup`, but not the function in `dns/promises`.
+  const found = await promisify(dns.lookup)(address.host, { all: true }).catch(() => null)
   // After an outage, the name server may be the last to return.
   if (found === null) return isConfigured ? member : null
   const localIps = found.map(each => each.address).filter(isOfThisMachine)

@@ -1,8 +1,9 @@
 // The checks of /readyz, in the order in which an operator should investigate them.
 import type { ReadinessCheck } from '../http/index.js'
-import type { Clock, NodeId, Raft, RaftStatus } from '../raft/index.js'
+import type { Clock, NodeId, PeerLinkHealth, Raft, RaftStatus } from '../raft/index.js'
 import type { StoreView } from '../store/index.js'
 import { watchLeaderCommit } from './leader-commit.js'
+import { describeUnresolvedPeers } from './unresolved-peers.js'
 
 /** Grace period, so that an election does not make load balancers drop every node. Requests wait for the new leader. */
 const LEADERLESS_MS_MAX = 10_000
@@ -20,10 +21,12 @@ export type ReadinessDependencies = {
   readonly unavailableReason: () => string | null
   /** Another node that is ready and whose disk is not slow; null if none is known. */
   readonly findHealthierPeer: () => NodeId | null
+  /** Only used to explain why there is no leader. */
+  readonly peerLinks?: () => readonly PeerLinkHealth[]
 }
 
 export function readinessChecks(dependencies: ReadinessDependencies): ReadinessCheck[] {
-  const { raft, store, clock, unavailableReason, findHealthierPeer } = dependencies
+  const { raft, store, clock, unavailableReason, findHealthierPeer, peerLinks } = dependencies
   /** When a leader (possibly this node) was last known. Initially the startup time. */
   let leaderKnownAtMs = clock.monotonicMs()
   // A former leader's wait starts when it steps down, not at the last request to /readyz.
@@ -47,11 +50,12 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
           leaderKnownAtMs = nowMs
           return null
         }
+        const unresolved = describeUnresolvedPeers(peerLinks?.() ?? [])
         if (silentLeaderId !== undefined) {
           const silentMs = leaderHeardMs ?? 0
           // The grace period is used up, so an election must not make this node ready again.
           leaderKnownAtMs = nowMs - silentMs
-          return `the leader has not answered for ${Math.round(silentMs / 1000)} s: check that this node can connect to node ${silentLeaderId}`
+          return `the leader has not answered for ${Math.round(silentMs / 1000)} s: check that this node can connect to node ${silentLeaderId}${unresolved}`
         }
         const leaderlessMs = Math.min(
           leaderHeardMs ?? Number.POSITIVE_INFINITY,
@@ -60,7 +64,8 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
         if (caughtUp && leaderlessMs <= LEADERLESS_MS_MAX) return null
         const advice = leaderlessMs > LEADERLESS_MS_MAX ? noLeaderAdvice(status) : null
         if (advice !== null) return `no leader: ${advice}`
-        return caughtUp ? `no leader for ${Math.round(leaderlessMs / 1000)} s` : 'no leader yet'
+        const duration = caughtUp ? `for ${Math.round(leaderlessMs / 1000)} s` : 'yet'
+        return `no leader ${duration}${unresolved}`
       },
     },
     {

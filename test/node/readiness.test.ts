@@ -137,3 +137,20 @@ t.test('a former leader counts from when it stepped down, not from the last chec
   become('pre-candidate')
   t.same(failures(), ['no leader for 12 s'])
 })
+
+t.test('a node without a leader names the peers whose names do not resolve', async t => {
+  const status = { leaderId: 0, leaderHeardMs: null, leaderCommit: 0 }
+  const down = { outgoing: 'down', incoming: 'down', roundTripMs: null } as const
+  const checks = readinessChecks({
+    raft: raftWith(status),
+    store: { appliedIndex: () => 0 } as never,
+    clock: { monotonicMs: () => 0, after: noTimer } as never,
+    unavailableReason: () => null,
+    findHealthierPeer: () => null,
+    peerLinks: () => [
+      { ...down, nodeId: 2, failure: { code: 'refused', address: 'b:1', reason: 'refused' } },
+      { ...down, nodeId: 3, failure: { code: 'unknown-name', address: 'c:1', reason: 'silent' } },
+    ],
+  })
+  t.equal(checks[1]?.check(), 'no leader yet; node 3 (c:1): silent')
+})

@@ -287,3 +287,20 @@ t.test('two serving followers that have no address for each other need attention
     attention: [{ code: 'link-down' }, { code: 'link-down' }],
   })
 })
+
+t.test('a link that is down for its host name does not blame a firewall', async t => {
+  const messageFor = (code: string): string | undefined => {
+    const up = { outgoing: 'up', incoming: 'up', roundTripMs: 1 } as const
+    const failure = { code, address: 'ipam-3:5001', reason: 'the reason' }
+    const down = { ...up, outgoing: 'down', failure } as const
+    const reports = [1, 2, 3].map(from => {
+      const peers = [1, 2, 3].filter(to => to !== from)
+      const links = peers.map(to => ({ ...(from === 2 && to === 3 ? down : up), nodeId: to }))
+      const ownFacts = { ...facts, canServe: true, links }
+      return { nodeId: from, answers: true, facts: ownFacts, clockOffsetMs: 0, software }
+    })
+    return health({ more: { reports } }).attention[0]?.message
+  }
+  t.match(messageFor('unknown-name'), /check name resolution, .*ipam-3:5001: the reason/)
+  t.match(messageFor('timeout'), /check the firewalls/)
+})

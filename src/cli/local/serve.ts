@@ -72,13 +72,16 @@ async function serve(
   await confirmHoldDrop(config, file, io)
   const stop = stopSignal()
   // Imported lazily: other commands start four times faster without this module.
-  const { daemonOutput, keepSqliteFilesIn, openNode } = await import('../../node/index.js')
+  const { daemonOutput, isolateLookups, keepSqliteFilesIn, openNode } = await import(
+    '../../node/index.js'
+  )
   const { stdout, stderr, print } = daemonOutput(config)
   for (const warning of exposedSecretWarnings(values)) stderr(warning)
   await checkCertificates(config, { isStrict: false, warn: stderr })
   keepSqliteFilesIn(config.dataDirectory)
   // For webhooks, mail, LDAP, OpenID Connect and the keys of workloads.
   await checkAddressesByDefault()
+  isolateLookups()
   const nodeEnvironment = {
     abort: stop.signal,
     environment,

@@ -1,6 +1,6 @@
 // Sends one POST to a validated address, with a single deadline from DNS lookup to the end of the response. Redirects
 // are not followed, since nobody registered their target.
-import { lookup as resolve } from 'node:dns'
+import dns from 'node:dns'
 import { isIP, type LookupFunction } from 'node:net'
 import {
   DeadlineError,
@@ -88,7 +88,7 @@ function checkedUrl(text: string, policy: TargetPolicy): URL {
 /** A DNS lookup that returns only the addresses that the policy allows. */
 function lookupWith(policy: TargetPolicy): LookupFunction {
   return (hostname, options, done) => {
-    resolve(hostname, { ...options, all: true }, (error, found) => {
+    dns.lookup(hostname, { ...options, all: true }, (error, found) => {
       if (error !== null) return done(error, [])
       const allowed = found.filter(({ address }) => policy.allows(address))
       const [first] = allowed

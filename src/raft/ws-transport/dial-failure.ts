@@ -39,11 +39,19 @@ const ERROR_PATTERNS: readonly (readonly [RegExp, Code])[] = [
   [/^EPROTO$|SSL|TLS|CERT|^UNABLE_TO_|^INVALID_(CA|PURPOSE)$|certificate/, 'tls'],
 ]
 
+/** The name servers gave no answer, which says nothing about the peer or the firewalls in front of it. */
+export const LOOKUP_TIMEOUT: DialCause = {
+  code: 'unknown-name',
+  reason:
+    'the lookup of the host name times out or fails temporarily; check the DNS servers for that name',
+}
+
 export function dialCause(code: Code, detail?: string): DialCause {
   return { code, reason: detail === undefined ? REASONS[code] : `${REASONS[code]} (${detail})` }
 }
 
 export function causeOfError(error: NodeJS.ErrnoException): DialCause {
+  if (error.code === 'EAI_AGAIN') return LOOKUP_TIMEOUT
   // OpenSSL reports this when it reads plain text in place of a TLS record. A Raft port without TLS just closes.
   if (/wrong version number|packet length too long/.test(error.message))
     return dialCause('not-raft')

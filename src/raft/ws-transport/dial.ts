@@ -1,8 +1,16 @@
 // Dials one peer once: TCP, TLS where configured, WebSocket, handshake.
+import dns from 'node:dns'
+import type { LookupFunction } from 'node:net'
 import { WebSocket } from 'ws'
 import { addressCheckFor } from '../../lib/index.js'
 import type { PeerAddress } from '../ports.js'
-import { causeOfError, causeOfRefusal, type DialCause, dialCause } from './dial-failure.js'
+import {
+  causeOfError,
+  causeOfRefusal,
+  type DialCause,
+  dialCause,
+  LOOKUP_TIMEOUT,
+} from './dial-failure.js'
 import {
   type Channel,
   DialerHandshake,
@@ -38,7 +46,14 @@ export function dialPeer(
 ): () => void {
   const { limits, clock, keys, policy } = context
   const key = keys.main
-  const socket = openSocket(context, target)
+  let isLookingUp = false
+  const socket = openSocket(context, target, (hostname, options, done) => {
+    isLookingUp = true
+    dns.lookup(hostname, options, (error, address, family) => {
+      isLookingUp = false
+      done(error, address, family)
+    })
+  })
   let settled = false
   const settle = (callback: () => void) => {
     if (settled) return
@@ -49,7 +64,8 @@ export function dialPeer(
   const fail = (reason: string, cause = dialCause('other', reason)) =>
     settle(() => {
       socket.terminate()
-      callbacks.onFailed(reason, cause)
+      if (isLookingUp) callbacks.onFailed('the lookup of the host name timed out', LOOKUP_TIMEOUT)
+      else callbacks.onFailed(reason, cause)
     })
   const startDeadline = () =>
     clock.after(limits.handshakeMs, () => fail('the handshake took too long', dialCause('timeout')))
@@ -93,12 +109,17 @@ export function dialPeer(
   return () => settle(() => socket.terminate())
 }
 
-function openSocket({ limits, tls }: LinkContext, target: DialTarget): WebSocket {
+function openSocket(
+  { limits, tls }: LinkContext,
+  target: DialTarget,
+  lookup: LookupFunction,
+): WebSocket {
   const scheme = tls === null ? 'ws' : 'wss'
   // The types of ws have a wrong signature for this option, which it passes on to Node.
   const addressCheck: object = addressCheckFor(target.raftAddress.replace(/:\d+$/, ''))
   return new WebSocket(`${scheme}://${target.raftAddress}/`, {
     ...(tls === null ? {} : { ...secureContextOf(tls), ...addressCheck }),
+    lookup,
     perMessageDeflate: false,
     maxPayload: target.frameBytesMax,
     handshakeTimeout: limits.handshakeMs,

@@ -128,8 +128,11 @@ function describeFaults(
     const { nodeId } = report
     const targets = faults.filter(({ from }) => from === nodeId).map(({ to }) => to)
     if (targets.length === 0) return []
-    const causes = targets.map(to => causeSentence(connectionErrorFrom(report, to))).join('')
-    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. ${linkRequirements[code]}: check the firewalls and routes between them, and the log of node ${nodeId}.${causes}`
+    const errors = targets.map(to => connectionErrorFrom(report, to))
+    const causes = errors.map(causeSentence).join('')
+    const areNamesAtFault = errors.every(error => error?.code === 'unknown-name')
+    const suspects = areNamesAtFault ? 'name resolution' : 'the firewalls and routes between them'
+    const message = `Node ${nodeId} cannot connect to ${nodeList(targets)}. ${linkRequirements[code]}: check ${suspects}, and the log of node ${nodeId}.${causes}`
     return [{ code, nodeId, message }]
   })
 }

@@ -1,6 +1,7 @@
 // Tests the reasons that a transport gives for a peer to which it cannot connect.
+import dns from 'node:dns'
 import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
+import { type AddressInfo, createServer, type LookupFunction } from 'node:net'
 import type { Test } from 'tap'
 import { causeOfError } from '../../../src/raft/ws-transport/dial-failure.js'
 import { t } from '../../support/tap.js'
@@ -46,6 +47,26 @@ t.test('each wrong peer has its own reason, which a connection clears', async t 
 t.test('a silent port is a timeout', async t => {
   const one = await startNode(t, { nodeId: 1, limits: { handshakeMs: 30 } })
   t.has(await dialFailureAt(one, await portAnswering(t, '')), { code: 'timeout' })
+})
+
+t.test('a lookup that hangs is named as the cause, unlike one that has answered', async t => {
+  const builtIn = dns.lookup
+  t.teardown(() => Object.assign(dns, { lookup: builtIn }))
+  const lookup: LookupFunction = (hostname, options, done) => {
+    if (hostname !== 'silent.test') builtIn(HOST, options, done)
+  }
+  Object.assign(dns, { lookup })
+  const { transport } = await startNode(t, { nodeId: 1, limits: { handshakeMs: 30 } })
+  const port = await portAnswering(t, '')
+  transport.setPeers([
+    { nodeId: 2, raftAddress: `silent.test:${port}` },
+    { nodeId: 3, raftAddress: `known.test:${port}` },
+  ])
+  await until(() => transport.linkHealth.every(({ failure }) => failure !== undefined))
+  t.match(transport.linkHealth, [
+    { failure: { code: 'unknown-name', reason: /lookup of the host name times out/ } },
+    { failure: { code: 'timeout' } },
+  ])
 })
 
 t.test('errors that loopback cannot produce are recognised by their codes', async t => {
