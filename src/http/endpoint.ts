@@ -15,9 +15,11 @@ import {
   consistencyOf,
   consistencyParameters,
   noQuery,
+  type Query,
   type QueryParser,
 } from './request/query.js'
 import { applyRequestTimeout } from './request/request-headers.js'
+import { SafetyParameters } from './request/safety-parameters.js'
 import type { Shown } from './request/sent-back.js'
 import { answerOf, type Route } from './route.js'
 import { withFieldWarnings, withWarnings } from './warnings/warnings.js'
@@ -26,8 +28,9 @@ export class Endpoint {
   readonly metrics: RouteMetrics = new Map()
   /** The canonical path, as metrics and documentation name it. */
   readonly path: string
-  /** null: any query is accepted, as for probes and pages. */
-  readonly #parseQuery: QueryParser | null
+  readonly #parseQuery: QueryParser
+  /** null if the route is not a write. */
+  readonly #safety: SafetyParameters | null
   readonly #bodyCheck: Pick<BodyCheck, 'validate'> | null
   readonly #cidrs: NetworkCidrs | null
   /** Fields of the body that are secrets. */
@@ -48,7 +51,10 @@ export class Endpoint {
     // A route with a `reader` parses its own query and body. Otherwise they are validated against its schemas.
     const { reader } = route
     if (reader !== undefined) this.#parseQuery = reader.query
-    else this.#parseQuery = route.permission === 'open' ? null : compileQuery(querySchemaOf(route))
+    // Open routes, such as probes and pages, accept any query.
+    else if (route.permission === 'open') this.#parseQuery = () => noQuery
+    else this.#parseQuery = compileQuery(querySchemaOf(route))
+    this.#safety = SafetyParameters.of(route)
     if (route.body === null) this.#bodyCheck = null
     else if (reader === undefined) this.#bodyCheck = new BodyCheck(route.body, shown)
     else this.#bodyCheck = { validate: async (_call, requestBody) => reader.body(requestBody) }
@@ -71,12 +77,13 @@ export class Endpoint {
       if (authorization !== null) await authorization
       const url = call.request.url ?? ''
       const queryStart = url.indexOf('?')
-      const query = this.#parseQuery?.(queryStart < 0 ? '' : url.slice(queryStart + 1)) ?? noQuery
+      const search = queryStart < 0 ? '' : url.slice(queryStart + 1)
+      const query = this.#safety?.parseQuery(search, this.#parseQuery) ?? this.#parseQuery(search)
       if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
       const inPath = this.#cidrs?.replaceInPath(call, query)
       if (inPath) await inPath
-      const body =
-        this.#bodyCheck === null ? undefined : await this.#readBody(call, this.#bodyCheck)
+      const reading = this.#readBody(call, query)
+      const body = reading === null ? undefined : await reading
       const inFields = this.#cidrs?.replaceInFields(call, query, body)
       if (inFields) await inFields
       const answer = await answerOf(this.route, call, { query, body })
@@ -95,14 +102,26 @@ export class Endpoint {
     return authorize(call, this.route)
   }
 
-  async #readBody(call: Call, check: Pick<BodyCheck, 'validate'>): Promise<unknown> {
+  /** @returns null if there is nothing to wait for */
+  #readBody(call: Call, query: Query): Promise<unknown> | null {
+    if (this.#bodyCheck !== null) return this.#readValidBody(call, query, this.#bodyCheck)
+    return this.#safety?.checkUnreadBody(call.request, call.app.options.bodyBytesMax, query) ?? null
+  }
+
+  async #readValidBody(
+    call: Call,
+    query: Query,
+    check: Pick<BodyCheck, 'validate'>,
+  ): Promise<unknown> {
     let body = await readJson(call.request, call.app.options.bodyBytesMax)
     if (body === undefined) {
       if (!this.route.bodyOptional)
         throw new ApiError(400, 'body-missing', 'The request needs a JSON body.')
       body = {}
     }
-    return check.validate(call, body)
+    const valid = await check.validate(call, body)
+    this.#safety?.checkBody(body, query)
+    return valid
   }
 }
 

@@ -260,7 +260,7 @@ function responseOf(note: AnswerNote, schemas: Schemas): OpenApiResponse {
 
 function errorStatuses(route: Route, { statusOverrides, limits }: Surface): number[] {
   // The redirects of a sign-in can be refused; probes and documentation cannot.
-  if (route.permission === 'open' && route.body === null)
+  if (route.permission === 'open' && route.method === 'GET')
     return 303 in route.answers ? [400, 404, 500] : [500]
   const writeStatuses = route.method === 'GET' ? [] : [409, 413, 415, 422]
   const conditional = route.conditional === true ? [412] : []

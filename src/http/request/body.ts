@@ -17,12 +17,15 @@ export class ClientGone extends Error {
 
 /** @returns the parsed body, undefined when there is none. @throws ApiError 400, 413, 415; ClientGone */
 export function readJson(request: IncomingMessage, bytesMax: number): Promise<unknown> | undefined {
-  const length = request.headers['content-length']
-  if (length === undefined) {
-    if (request.headers['transfer-encoding'] === undefined) return undefined
-  } else if (length === '0') return undefined
+  if (!hasBody(request)) return undefined
   checkType(request)
+  checkEncoding(request)
   return readBytes(request, bytesMax).then(parse)
+}
+
+export function hasBody({ headers }: IncomingMessage): boolean {
+  const length = headers['content-length']
+  return length === undefined ? headers['transfer-encoding'] !== undefined : length !== '0'
 }
 
 function checkType(request: IncomingMessage): void {
@@ -33,6 +36,10 @@ function checkType(request: IncomingMessage): void {
       'unsupported-media-type',
       `The body must be JSON (Content-Type: application/json), not ${type === undefined ? 'of unstated type' : type.slice(0, 100)}.`,
     )
+}
+
+/** @throws ApiError 415 */
+export function checkEncoding(request: IncomingMessage): void {
   const encoding = request.headers['content-encoding']
   if (encoding !== undefined && encoding !== 'identity')
     throw new ApiError(
