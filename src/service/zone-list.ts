@@ -8,7 +8,7 @@ import {
   type Zone,
   type ZoneView,
 } from '../ledger/index.js'
-import { foldCase } from '../lib/index.js'
+import { foldCase, lazy } from '../lib/index.js'
 import type { Access } from './access.js'
 import { type SearchWord, searchTerms } from './search-terms.js'
 import { visitInSlices } from './time-slicer.js'
@@ -23,36 +23,55 @@ export type ZoneQuery = {
   /** By name, forward zones come first, and reverse zones follow in the order of their addresses. */
   readonly order: 'id' | 'name'
 }
-type ZoneTest = (zone: Zone) => boolean
+
+/** What the caller may see of a zone. Each part is computed at most once, however many words the search has. */
+type SearchedZone = {
+  readonly zone: Zone
+  readonly vrfName: string
+  readonly networks: () => readonly string[]
+  readonly cidrs: () => readonly Cidr[]
+}
+/** A test looks only at the one zone, so that all the work of a search happens within the time slices. */
+type ZoneTest = (zone: SearchedZone) => boolean
 
 /** The sort keys by zone id, for each load of the state. They stay valid because a zone cannot be renamed. */
 const orderKeys = new WeakMap<ZoneView, Map<number, string>>()
 
 export async function listZones(access: Access, query: ZoneQuery): Promise<readonly Zone[]> {
   const { ids, text, vrfId, isReverse, overlaps } = query
-  const tests = (text.match(/\S+/g) ?? []).map(word => wordTest(access, word))
-  if (ids !== null) tests.push(zone => ids.has(zone.id))
-  if (vrfId !== null) tests.push(zone => zone.vrfId === vrfId)
-  if (isReverse !== null) tests.push(zone => isReverseName(zone.name) === isReverse)
-  if (overlaps !== null) tests.push(overlapTest(access, overlaps))
+  const tests: ZoneTest[] = []
+  if (ids !== null) tests.push(({ zone }) => ids.has(zone.id))
+  if (vrfId !== null) tests.push(({ zone }) => zone.vrfId === vrfId)
+  if (isReverse !== null) tests.push(({ zone }) => isReverseName(zone.name) === isReverse)
+  if (overlaps !== null) tests.push(overlapTest(overlaps))
+  for (const word of new Set(foldCase(text).match(/\S+/g))) tests.push(wordTest(word))
   const found: Zone[] = []
   await visitInSlices(access, zonesSeenBy(access), zone => {
-    if (tests.every(test => test(zone))) found.push(zone)
+    const searched = searchedZone(access, zone)
+    if (tests.every(test => test(searched))) found.push(zone)
   })
   return query.order === 'name' ? sortedByName(access, found) : found
 }
 
-function wordTest(access: Access, typed: string): ZoneTest {
-  const text = foldCase(typed)
-  const cidr = cidrOfWord(searchTerms(typed).words[0])
-  const overlaps = cidr && overlapTest(access, cidr)
-  const vrfs = access.view.reads.vrfs().filter(({ name }) => foldCase(name).includes(text))
-  const vrfIds = new Set(vrfs.map(({ id }) => id))
-  return zone =>
-    `${zone.name}.`.includes(text) ||
-    vrfIds.has(zone.vrfId) ||
-    zoneNetworksSeenBy(access, zone).some(network => network.includes(text)) ||
-    (overlaps?.(zone) ?? false)
+function searchedZone(access: Access, zone: Zone): SearchedZone {
+  const networks = lazy(() => zoneNetworksSeenBy(access, zone))
+  return {
+    zone,
+    vrfName: foldCase(access.view.reads.vrf(zone.vrfId)?.name ?? ''),
+    networks,
+    cidrs: lazy(() => cidrsOfZone({ name: zone.name, networks: networks() })),
+  }
+}
+
+/** @param word in lower case */
+function wordTest(word: string): ZoneTest {
+  const cidr = cidrOfWord(searchTerms(word).words[0])
+  const overlaps = cidr && overlapTest(cidr)
+  return searched =>
+    `${searched.zone.name}.`.includes(word) ||
+    searched.vrfName.includes(word) ||
+    searched.networks().some(network => network.includes(word)) ||
+    (overlaps?.(searched) ?? false)
 }
 
 /** An address counts as a CIDR with the longest prefix. */
@@ -63,18 +82,8 @@ export function cidrOfWord(word: SearchWord | undefined): Cidr | null {
   return { family, first: value, prefixLength: addressBits(family) }
 }
 
-function overlapTest(access: Access, cidr: Cidr): ZoneTest {
-  const zones = access.view.reads.zones()
-  const reverseIds = new Set<number>()
-  // The zones further up count too. Otherwise, their absence would reveal a zone that the caller may not see.
-  for (const lowest of zones.reverseZonesOf(cidr))
-    for (let zone: Zone | null = lowest; zone && isReverseName(zone.name); zone = zones.above(zone))
-      reverseIds.add(zone.id)
-  return zone => {
-    if (zone.networks.length === 0) return reverseIds.has(zone.id)
-    const visible = cidrsOfZone({ name: zone.name, networks: zoneNetworksSeenBy(access, zone) })
-    return visible.some(own => cidrContains(own, cidr) || cidrContains(cidr, own))
-  }
+function overlapTest(cidr: Cidr): ZoneTest {
+  return ({ cidrs }) => cidrs().some(own => cidrContains(own, cidr) || cidrContains(cidr, own))
 }
 
 async function sortedByName(access: Access, zones: readonly Zone[]): Promise<Zone[]> {

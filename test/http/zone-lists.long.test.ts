@@ -1,10 +1,12 @@
 // Filters and pages of the list of zones, and pages of the names in a zone.
 
+import { ZoneTable } from '../../src/ledger/features/zones/zone-table.js'
 import { recordsOf } from '../../src/ledger/index.js'
 import { allocate, network } from '../ledger/world.js'
 import { zone } from '../ledger/zone-commands.js'
 import { t } from '../support/tap.js'
 import { type Ask, startScoped } from './scoped.js'
+import { countWork } from './work-counter.js'
 
 const CORP = 'corp.example'
 const LAB = 'lab.corp.example'
@@ -49,6 +51,31 @@ t.test('the list of zones has filters, an order and pages', async t => {
   t.strictSame(await namesOf(anna, 'zones?overlaps=10.1.0.1'), [LAB])
   for (const query of ['overlaps=10.2.0.1', 'q=10.2.'])
     t.strictSame(await namesOf(anna, `zones?${query}`), [], 'a hidden CIDR finds nothing')
+})
+
+t.test('a search looks at each visible zone once, however many words it has', async t => {
+  const { admin, anna, make, gateway, grant } = await startScoped(t)
+  await make('zones', { name: LAB, networks: ['10.1.0.0/16'] })
+  for (const name of [WIDE, `1.${WIDE}`, `2.1.${WIDE}`, `2.${WIDE}`]) gateway.apply(zone(name))
+  grant({ kind: 'zone', id: 1, cidr: null }, 'view')
+  t.strictSame(await namesOf(admin, 'zones?q=10.1.2.0/25&reverse=true'), [
+    WIDE,
+    `1.${WIDE}`,
+    `2.1.${WIDE}`,
+  ])
+  t.strictSame(await namesOf(admin, 'zones?q=10.1.3.0/24&reverse=true'), [WIDE, `1.${WIDE}`])
+
+  const scansOfAllZones = t.capture(ZoneTable.prototype, 'reverseZonesOf', () => [])
+  const work = countWork(t)
+  const stepsFor = async (words: readonly string[]): Promise<number> => {
+    work.steps = 0
+    t.strictSame(await namesOf(anna, `zones?q=${words.join('+')}`), [LAB])
+    return work.steps
+  }
+  const words = Array.from({ length: 10 }, (_, n) => `10.1.${n}.0/24`)
+  await stepsFor(words)
+  t.equal(await stepsFor(words), await stepsFor(words.slice(0, 1)))
+  t.same(scansOfAllZones(), [])
 })
 
 t.test('a list of zones that is long enough to be streamed is complete', async t => {
