@@ -136,6 +136,8 @@ type RouteMetadata = {
   readonly exampleId?: Example<string>
   /** OpenAPI links: operationId → its parameters, as expressions over this route's response. */
   readonly links?: { readonly [id: string]: { readonly [parameter: string]: string } }
+  /** Schemas that the route no longer uses. They stay in the OpenAPI document, because clients name types after them. */
+  readonly formerSchemas?: readonly TSchema[]
   readonly answers: { readonly [status: number]: AnswerNote }
 }
 

@@ -42,7 +42,7 @@ export function generateTypes(document: OpenApiDocument): { schemas: string[]; p
     })
     .sort()
   // A Set's iterator also visits what is added meanwhile, so this finds the schemas that schemas refer to.
-  const names = new Set(paths.flatMap(referencesIn))
+  const names = new Set([...paths.flatMap(referencesIn), ...formerSchemasOf(document)])
   const schemas: string[] = []
   for (const name of names) {
     const type = asReleased(name, typeOf(document.components.schemas[name] as Schema))
@@ -53,6 +53,12 @@ export function generateTypes(document: OpenApiDocument): { schemas: string[]; p
     schemas: schemas.sort(),
     paths: ["import type * as Api from './schemas.js'", 'export type Paths = {', ...paths, '}'],
   }
+}
+
+/** The schemas that no route uses any more. Programs may still use their types. */
+function formerSchemasOf(document: OpenApiDocument): string[] {
+  const used = new Set(JSON.stringify(document).match(/(?<=#\/components\/schemas\/)\w+/g))
+  return Object.keys(document.components.schemas).filter(name => !used.has(name))
 }
 
 /** Keeps the released types where the document now says it otherwise. */

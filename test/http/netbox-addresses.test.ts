@@ -207,3 +207,22 @@ t.test('addresses are listed in order across networks, and filtered by their fie
   t.same(await found('interface_id=4'), [])
   t.match((await ask('GET', `${IPS}?limit=1&brief=1`)).json, { count: 4 })
 })
+
+t.test('the filter vrf_id accepts the id of the default VRF, as a write does', async t => {
+  const { ask, create } = await start(t)
+  const blue = await create('ipam/vrfs/', { name: 'blue' })
+  await create(PREFIXES, { prefix: '10.30.0.0/24', vrf: blue.id })
+  await create(IPS, { address: '10.20.0.1/24', vrf: 1, dns_name: 'web' })
+  await create(IPS, { address: '10.30.0.1/24', vrf: blue.id, dns_name: 'web' })
+  for (const [query, address] of Object.entries({
+    'vrf_id=1': '10.20.0.1/24',
+    'vrf_id=null': '10.20.0.1/24',
+    'vrf_id=1&dns_name=web': '10.20.0.1/24',
+    'vrf_id__n=1': '10.30.0.1/24',
+    'vrf_id__gte=1': '10.30.0.1/24',
+  })) {
+    const { json } = await ask('GET', `${IPS}?${query}`)
+    t.same([json.count, addressesOf(json)], [1, [address]], query)
+  }
+  t.same(prefixesOf((await ask('GET', `${PREFIXES}?vrf_id=1`)).json), ['10.20.0.0/24'])
+})

@@ -8,4 +8,11 @@ export type Correction = {
   readonly reason: string
 }
 
-export const corrections: readonly Correction[] = []
+export const corrections: readonly Correction[] = [
+  {
+    release: '1.5.0',
+    step: /^GET \/api\/ipam\/(ip-addresses|prefixes|ip-ranges)\/\?vrf_id=1$/,
+    difference: /^body\.(count: 0 is|results: 0 items are) now /,
+    reason: "NetBox's lists were empty when they were filtered by the id of the default VRF.",
+  },
+]

@@ -74,6 +74,9 @@ function judgeApis(builds: Builds, visit: Visit): Promise<Part & { release: stri
       for (const route of routesOf(newDocuments)) old.unknown.add(route)
       for (const route of routesOf(documents)) old.unknown.delete(route)
 
+      noteSchemaNames(old, documents)
+      noteSchemaNames(now, newDocuments)
+
       await allEnded([
         fill(oldSite, documents[0]),
         fill(newSite, withIdsOf(newDocuments[0], documents[0])),
@@ -114,6 +117,14 @@ async function judgeLists(oldSite: Site, newSite: Site): Promise<Part> {
   const label = 'on the full node: '
   const findings = [...findingsOf(old, now, label), ...findingsOf(old, mixed, OLD_ON_NEW + label)]
   return { transcripts: [old], findings }
+}
+
+/** The types of `ipam/client` and of generated clients are named after the schemas. */
+function noteSchemaNames(transcript: Transcript, documents: readonly OpenApiDocument[]): void {
+  for (const { components } of documents) {
+    const names = Object.keys(components.schemas).map(name => [name, 'present'])
+    transcript.note('the schemas of an OpenAPI document', Object.fromEntries(names))
+  }
 }
 
 function routesOf(documents: readonly OpenApiDocument[]): string[] {

@@ -20,6 +20,9 @@ const REQUIRED_VALUES: Item = {
   country: 'India',
   reason: 'test',
 }
+/** The default VRF is a special case in most APIs, so each filter by VRF is tried with each way to name it. */
+const VRF_FILTER = /(^|_)vrf(_|$)/
+const DEFAULT_VRF_VALUES: readonly string[] = ['default', 'vrf-1', '1', 'null']
 /** For the paths that have no list of their own, and the lists that have the caller or its token. */
 const KNOWN_IDS: { readonly [list: string]: readonly string[] } = {
   '/api/v1/addresses': ['192.168.5.10', '192.168.5.100', '10.5.23.1'],
@@ -91,7 +94,7 @@ function withWrongTypes(body: object | null): object {
   return Object.fromEntries(Object.keys(body ?? {}).map(name => [name, [[]]]))
 }
 
-/** Reads with the first and last id of each list and an unknown one, and with each value of each choice and flag. */
+/** Reads with the first and last id of each list and an unknown one, with each value of each choice and flag, and with the default VRF. */
 export async function askReads(site: Site, operations: readonly Operation[]): Promise<void> {
   const lists = new Map<string, Item[]>()
   for (const operation of operations.filter(({ method }) => method === 'GET')) {
@@ -123,6 +126,8 @@ function choicesOf({ parameters }: Operation): [string, unknown][] {
     const { enum: values = [], type } = schema as { enum?: unknown[]; type?: string }
     if (place !== 'query' || name === 'level') return []
     if (name === 'limit') return [[name, 1]]
+    if (VRF_FILTER.test(name))
+      return DEFAULT_VRF_VALUES.map((value): [string, unknown] => [name, value])
     return (type === 'boolean' ? [true] : values).map((value): [string, unknown] => [name, value])
   })
 }

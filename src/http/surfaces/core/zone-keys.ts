@@ -133,6 +133,7 @@ const listZoneKeys = defineRoute({
   summary: "List a zone's keys for DNS updates",
   permission: 'read',
   reads: true,
+  formerSchemas: [ZoneKey.schema],
   answers: { 200: { description: 'Without their secrets.', schema: listOf(ListedZoneKey) } },
   handle: call => {
     const { id } = requireZone(call.access, call.param('name'))

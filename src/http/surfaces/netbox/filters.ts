@@ -16,6 +16,8 @@ export type Filter<Item> = {
   readonly read: (item: Item, context: Context) => Value | readonly Value[]
   /** Combines repeated parameters with AND instead of OR. */
   readonly requiresAll?: true
+  /** A value that a query may give instead of `null`, when it tests for equality. */
+  readonly nullAlias?: string
   /** A custom test for filters that are not plain comparisons, such as `contains=10.0.0.1`. @throws WrongValue */
   readonly matches?: (wanted: string, context: Context) => (item: Item) => boolean
 }
@@ -180,7 +182,7 @@ type ListTest = (value: Value | readonly Value[]) => boolean
 
 /** @returns null if the suffix is not supported */
 function valueTestOf(
-  { kind, requiresAll }: Pick<Filter<never>, 'kind' | 'requiresAll'>,
+  { kind, requiresAll, nullAlias }: Pick<Filter<never>, 'kind' | 'requiresAll' | 'nullAlias'>,
   suffix: string,
   wanted: readonly string[],
 ): ListTest | null {
@@ -195,7 +197,9 @@ function valueTestOf(
   const positiveSuffix = unnegatedSuffix ?? suffix
   const makeTest = Object.hasOwn(tests, positiveSuffix) ? tests[positiveSuffix] : undefined
   if (makeTest === undefined) return null
-  const conditions = wanted.map(text => (text === 'null' ? isNull : makeTest(text)))
+  const meansNull = (text: string) =>
+    text === 'null' || (positiveSuffix === '' && text === nullAlias)
+  const conditions = wanted.map(text => (meansNull(text) ? isNull : makeTest(text)))
   const isPositive = unnegatedSuffix === undefined
   if (requiresAll && isPositive) return value => conditions.every(test => asList(value).some(test))
   return value => conditions.some(test => asList(value).some(test)) === isPositive

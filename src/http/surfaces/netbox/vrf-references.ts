@@ -69,7 +69,11 @@ export function vrfText(id: number, { reads }: Context): string {
 }
 
 export const vrfFilters: FilterTable<{ readonly vrfId: number }> = {
-  vrf_id: byNumber(({ vrfId }) => (vrfId === DEFAULT_VRF_ID ? null : vrfId)),
+  /** A write accepts the id of the default VRF, so a filter finds the written object by that id too. */
+  vrf_id: {
+    ...byNumber(({ vrfId }) => (vrfId === DEFAULT_VRF_ID ? null : vrfId)),
+    nullAlias: String(DEFAULT_VRF_ID),
+  },
   /** As in NetBox, `vrf=` filters by route distinguisher. */
   vrf: byText(({ vrfId }, { reads }) => {
     const vrf = reads.vrf(vrfId)
