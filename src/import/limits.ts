@@ -11,6 +11,9 @@ export const ROWS_MAX = 1_100_000
 export const OTHER_ROWS_MAX = 100_000
 /** Of a longer range that a file only mentions, only the ends are kept. That refuses nothing. */
 export const MENTIONED_RANGE_MAX = 1024
+/** Reservations for the free parts of one cloud network, and for a whole listing. Exceeding them refuses nothing. */
+export const CLOUD_PARTS_MAX = 256
+export const CLOUD_RESERVATIONS_MAX = 10_000
 /** Rows per sheet, including trailing empty ones. */
 export const SHEET_ROWS_MAX = 200_000
 export const COLUMNS_MAX = 1000

@@ -98,6 +98,8 @@ export type NetworkItem = {
   readonly location: string | null
   /** How long a released address is held before reuse. */
   readonly holdHours?: number | null
+  /** Set only in cloud listings: the VRF for its VPC or VNet if that needs its own, or null if the file names none. */
+  readonly cloudVrf?: string | null
   readonly tags: readonly string[]
   readonly customFields: Fields
 } & Held &

@@ -1,5 +1,11 @@
 // Pages through the active reservations of all networks, by id or by expiry.
-import type { Cidr, LedgerRows, Network, Reservation } from '../ledger/index.js'
+import {
+  type Cidr,
+  type LedgerRows,
+  type Network,
+  networkRange,
+  type Reservation,
+} from '../ledger/index.js'
 import type { Database, Statement } from './open.js'
 import type { AddressReads, PageRequest } from './reads.js'
 import {
@@ -64,4 +70,17 @@ export function exactReservation(
       reservation => reservation.first === first && reservation.prefixLength === prefixLength,
     ) ?? null
   )
+}
+
+/** The lowest reservation that overlaps the CIDR. A reserved CIDR comes before the reserved addresses in it. */
+export function firstReservation(
+  rows: LedgerRows,
+  { vrfId, cidr, network }: CidrLocation,
+): Reservation | null {
+  const { first, last } = networkRange(cidr)
+  const [found = null] =
+    network === null
+      ? rows.reservationsOutside({ vrfId, family: cidr.family, first, last }, 1)
+      : rows.reservationsIn(network.id, first, last, 1)
+  return found
 }

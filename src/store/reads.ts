@@ -179,6 +179,8 @@ export interface AddressReads {
   keptIn(networkId: number, range: AddressRange): readonly Reservation[]
   /** Whether exactly this CIDR is reserved, inside a network or not. */
   exactReservation(vrfId: number, cidr: Cidr): Reservation | null
+  /** The lowest reservation that overlaps a CIDR which has no network inside it. */
+  firstReservation(vrfId: number, cidr: Cidr): Reservation | null
   /** Live claims, but no DHCP leases, that expire by `untilMs`, in (expiresMs, id) order. `after` is an exclusive cursor. */
   expiringLeasePage(
     untilMs: number,

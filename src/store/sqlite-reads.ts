@@ -27,7 +27,7 @@ import type {
   Vrf,
 } from '../ledger/index.js'
 import { isKept, KEPT_PER_NETWORK_MAX } from '../ledger/index.js'
-import { ActiveReservations, exactReservation } from './active-reservations.js'
+import { ActiveReservations, exactReservation, firstReservation } from './active-reservations.js'
 import { AlertPages } from './alert-pages.js'
 import { ClaimPages } from './claim-pages.js'
 import { DueReads } from './due-reads.js'
@@ -237,6 +237,11 @@ export class SqliteReads extends AlertPages implements Reads {
   exactReservation(vrfId: number, cidr: Cidr): Reservation | null {
     const network = this.networkAt(vrfId, { family: cidr.family, value: cidr.first })
     return exactReservation(this.#ledger.rows, { vrfId, cidr, network })
+  }
+
+  firstReservation(vrfId: number, cidr: Cidr): Reservation | null {
+    const network = this.networkAt(vrfId, { family: cidr.family, value: cidr.first })
+    return firstReservation(this.#ledger.rows, { vrfId, cidr, network })
   }
 
   reservation(id: number): Reservation | null {

@@ -7,7 +7,7 @@ import { parseImportFile } from './read.js'
 
 export type Example = readonly [name: string, file: string, rows: readonly string[]]
 
-/** What `nameFrom` does is tested with the plans of whole sites. */
+/** What `nameFrom` does is tested with the plans of whole sites, and `cloudVrf` with those of cloud listings. */
 const unlistedFields = new Set([
   'type',
   'ip',
@@ -17,6 +17,7 @@ const unlistedFields = new Set([
   'hasOwnMask',
   'hasZoneMask',
   'nameFrom',
+  'cloudVrf',
 ])
 
 export function summarizeRows(file: string | Buffer, choices: Partial<Choices> = {}): string[] {

@@ -84,6 +84,17 @@ export const planTemplates = {
   'row-inside-missing': 'its inside address {address} is missing',
   'row-no-such-vlan': 'that pool has no VLAN with its number',
   'row-region-alone': 'an import makes a region only together with its network',
+  'row-cloud-reserved': 'a cloud network uses it, so it is reserved in the VRF {vrf}',
+  'row-cloud-part-reserved':
+    'it is a free part of the cloud network {cidr}, so it is reserved in the VRF {vrf}',
+  'row-cloud-exists': 'the VRF {vrf} has a network with this CIDR, so no reservation is needed',
+  'row-cloud-taken': 'all of it is already reserved or in use in the VRF {vrf}',
+  'row-cloud-not-reserved':
+    'the cloud network cannot be reserved in the VRF {vrf}, so it may be allocated again there',
+  'row-cloud-too-many':
+    'some of it stays free in the VRF {vrf}, because it needs too many reservations; import the file again to reserve more',
+  'row-cloud-moved':
+    "it goes into the VRF {name}, because an earlier import reserved this cloud network's addresses in the VRF {vrf}",
   'row-tag-removed': 'the tag {tag} is removed',
   'row-clears': '{field}: empty instead of {stored}',
   'row-replaces': '{field}: {imported} instead of {stored}',

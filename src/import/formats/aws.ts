@@ -47,6 +47,7 @@ function readSubnet(
   const vpc = vpcOf(subnet)
   const fields = {
     vrf: hasSeveralVpcs ? vpc : null,
+    cloudVrf: vpc,
     description: name === null ? null : String(name),
     location: String(subnet.AvailabilityZone ?? subnet.ResourceRegion ?? '') || null,
     tags: awsTags.filter(({ Key }) => Key !== 'Name').map(({ Key, Value }) => `${Key}=${Value}`),

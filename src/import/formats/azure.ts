@@ -19,6 +19,7 @@ import {
 import { addNetwork, reserveForCloud } from './scopes.js'
 
 const READ_KEYS = /^(?:id|name|location|tags|properties|subnets|addressSpace|addressPrefix(?:es)?)$/
+const VNET_OF_SUBNET = /\/virtualNetworks\/([^/]+)\/subnets\//
 
 export const azureNetworks: TextFormat = {
   kind: 'azure',
@@ -36,7 +37,11 @@ export const azureNetworks: TextFormat = {
       const name = isNameShared
         ? `${vnet.resourceGroup ?? index + 1}/${vnet.name}`
         : stringIn(vnet.name)
-      const common = { vrf: hasOverlap ? name : null, location: stringIn(vnet.location) }
+      const common = {
+        vrf: hasOverlap ? name : null,
+        cloudVrf: VNET_OF_SUBNET.exec(stringIn(vnet.id) ?? '')?.[1] ?? name,
+        location: stringIn(vnet.location),
+      }
       for (const resource of [vnet, ...resourcesIn(vnet.subnets)])
         readResource(index + 1, resource, common, rows)
     }

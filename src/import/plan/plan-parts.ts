@@ -12,6 +12,7 @@ import {
   parseSteps,
   stepText,
 } from '../../ledger/index.js'
+import type { Clause } from '../clauses/clause.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { Repeats } from './repeats.js'
@@ -54,6 +55,8 @@ export class PlanParts {
   #stepParts: Uint8Array[] = []
   #stepBytes = 0
   readonly #repeats = new Repeats()
+  /** The `ifRefused` of each step that has one, by the index of its row. */
+  readonly #ifRefused = new Map<number, Clause>()
 
   /** @param clusterVersion every node must be able to read the parts */
   constructor(
@@ -121,6 +124,14 @@ export class PlanParts {
   /** The rows of the part that has this one. */
   rowsAround(index: number): ShownRow[] {
     return unpackRows(this.#rows[Math.floor(index / PART_ROWS)] as string)
+  }
+
+  /** What the row with this index says if the rehearsal refuses its step. */
+  correctionOfRefused(index: number, why: Clause): Correction {
+    const ifRefused = this.#ifRefused.get(index)
+    return ifRefused === undefined
+      ? { result: 'refused', reason: [why] }
+      : { result: 'left-out', reason: [ifRefused, why] }
   }
 
   /**
@@ -219,6 +230,7 @@ export class PlanParts {
 
   #addStep(row: number, step: Step): void {
     this.stepCount++
+    if (step.ifRefused !== undefined) this.#ifRefused.set(row, step.ifRefused)
     this.version = Math.max(this.version, importStepVersion(step.command))
     if (step.phase !== 'network' && step.phase !== 'tag') {
       this.#steps[step.phase].add({ row, command: step.command })

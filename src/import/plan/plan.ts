@@ -19,6 +19,8 @@ import { AddressPlanner } from './addresses.js'
 import { adoptionNotes } from './adoption-notes.js'
 import { CataloguePlanner } from './catalogue.js'
 import { CLIENT_NAME, ClientNames, type Spot } from './client-names.js'
+import { CloudReservations } from './cloud-networks.js'
+import { separateReservedClouds } from './cloud-vrfs.js'
 import { DynamicAddresses } from './dynamic-addresses.js'
 import { HolderPlanner } from './holders.js'
 import { HostNames } from './host-names.js'
@@ -71,13 +73,14 @@ type Keeping = { readonly mentioned: readonly Mentioned[]; found: readonly KeptA
  * @param keeping its `found` then gets the mentioned addresses that could be handed out
  */
 export function* makePlan(
-  rows: PackedRows,
+  fileRows: PackedRows,
   state: PlanningState,
   options: PlanOptions = defaultOptions,
   notes: Sentence[] = [],
   refusedNetworks = new RefusedNetworks(),
   keeping: Keeping = { mentioned: [], found: [] },
 ): Generator<PlannedRow | null> {
+  const rows = yield* separateReservedClouds(fileRows, state, options.vrf)
   const planner = new Planner(rows, state, options, refusedNetworks)
   const mentions = new Mentions(planner.addresses, keeping.mentioned)
   const vrfOf = ({ item }: ItemRow) => planner.vrfs.nameHere('vrf' in item ? item.vrf : null)
@@ -302,7 +305,7 @@ class Planner {
     }
   }
 
-  /** Allocates the routers that did not become a gateway and have no row. @returns the notes on the file */
+  /** Plans what has no row in the file, such as routers that did not become a gateway. @returns the notes on the file */
   *finish(): Generator<PlannedRow | null, Clause[]> {
     for (const { at, vrf, ip } of this.#facts.named.values()) {
       yield null
@@ -320,6 +323,7 @@ class Planner {
       const row = { ...parsed, item: named.item, notes: [clause('row-zone-came-first')] }
       yield* this.#site.planNamed({ at, parsed: row, vrf }, named)
     }
+    yield* new CloudReservations(this.#networks, this.vrfs).plan(this.rows)
     const surplus = yield* this.#surplus.finish()
     return [...this.vrfs.notes, ...this.implied.finish(), ...this.#facts.notes, ...surplus]
   }

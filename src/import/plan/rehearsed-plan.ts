@@ -119,7 +119,7 @@ function* rehearse(
       if (result === 'same') corrections.set(row, { result, reason: [] })
       else {
         const reason = word(surprise)
-        corrections.set(row, { result, reason: [reason] })
+        corrections.set(row, parts.correctionOfRefused(row, reason))
         const command = commands.get(row) as ImportCommand
         if (refused?.add(command, surprise.facet, reason)) isStale = true
         if (toKeep.length < OTHER_ROWS_MAX)

@@ -24,7 +24,7 @@ import type {
   Vrf,
   Zone,
 } from '../../ledger/index.js'
-import type { Sentence } from '../clauses/clause.js'
+import type { Clause, Sentence } from '../clauses/clause.js'
 import type { Place, RowType } from '../rows.js'
 
 /** What an import does with a row. `left-out`: skipped, which is not an error. `refused`: invalid or conflicting. */
@@ -37,6 +37,8 @@ export type Step = {
   /** Order within the phases of tags and networks, lowest first; default 0. */
   readonly rank?: number
   readonly command: ImportCommand
+  /** Marks a step that the file does not ask for. If the rehearsal refuses it, its row is `left-out` with this reason. */
+  readonly ifRefused?: Clause
 }
 
 export type FieldChange = {
@@ -129,6 +131,8 @@ export interface PlanningState {
   knownTags(): readonly { readonly tag: string; readonly title: string | null }[]
   /** The reservation of exactly that CIDR, unless a scan made it. */
   reservation(vrf: string, cidr: Cidr): Reservation | null
+  /** The lowest reservation that overlaps a CIDR which has no network inside it. */
+  firstReservation(vrf: string, cidr: Cidr): Reservation | null
   /** Whether a scan has reserved it, or an import keeps it. */
   isUnheld(vrf: string, address: Address): boolean
   /** What a new range from `from` to `last` would do to the reservations of earlier imports. */
@@ -136,6 +140,8 @@ export interface PlanningState {
   natInsideOf(allocation: Allocation): NatInside | null
   /** The network with exactly that CIDR. */
   network(vrf: string, cidr: string): Network | null
+  /** Whether a smaller network lies in the CIDR. */
+  hasNetworkInside(vrf: string, cidr: Cidr): boolean
   /** The most specific network containing the address. */
   networkAt(vrf: string, address: Address): Network | null
   /** As `networkAt`, but outside every network it is the hidden one, if there is one. */

@@ -196,6 +196,11 @@ export class ImportState implements PlanningState {
     return found !== null && isUnheld(found) ? null : found
   }
 
+  firstReservation(vrf: string, cidr: Cidr): Reservation | null {
+    const vrfId = this.vrfIdOf(vrf)
+    return vrfId === null ? null : this.view.reads.firstReservation(vrfId, cidr)
+  }
+
   isUnheld(vrf: string, { family, value: first }: Address): boolean {
     const vrfId = this.vrfIdOf(vrf)
     const cidr = { family, first, prefixLength: addressBits(family) }
@@ -228,6 +233,11 @@ export class ImportState implements PlanningState {
     return storedVrf === null || isFailure(cidr)
       ? { exact: null, containing: [], inside: [] }
       : reads.surroundings(storedVrf.id, cidr, insideMax)
+  }
+
+  hasNetworkInside(vrf: string, cidr: Cidr): boolean {
+    const vrfId = this.vrfIdOf(vrf)
+    return vrfId !== null && this.view.reads.surroundings(vrfId, cidr, 1).inside.length > 0
   }
 
   networkAt(vrf: string, address: Address): Network | null {

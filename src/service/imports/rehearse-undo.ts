@@ -4,6 +4,7 @@ import { NoRoomError } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import { roomToRehearse } from './disk-room.js'
+import { movedCloudReservations } from './moved-reservations.js'
 import { PLAN_VERSION, rehearsalTermsOf } from './rehearse.js'
 
 /** @throws Refused import-state, ServiceRefused no-room-for-import, or the signal's reason */
@@ -21,7 +22,10 @@ export async function rehearseUndo(
   try {
     const rehearsal = await service.internal.store.rehearse(terms, room, signal)
     await rehearsal.close()
-    return rehearsal.kept
+    const moved = await movedCloudReservations(access, stored)
+    return rehearsal.kept.filter(
+      ([row, why]) => why.code !== 'revision-mismatch' || !moved.has(row),
+    )
   } catch (error) {
     if (!(error instanceof NoRoomError)) throw error
     throw new ServiceRefused({ code: 'no-room-for-import', nodeId: service.cluster.nodeId })

@@ -70,6 +70,7 @@ export function scopedContents(sight: Sight): AddressReads {
         ? whole.exactReservation(vrfId, cidr)
         : null
     },
+    firstReservation: (vrfId, cidr) => rowIfShown(whole.firstReservation(vrfId, cidr)),
     expiringLeasePage: byExpiry((...page) => inScope().expiringLeasePage(...page)),
     expiringReservations: byExpiry((...page) => inScope().expiringReservations(...page)),
     activeReservations: page => byId(inScope().activeReservations, page),

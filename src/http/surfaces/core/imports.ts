@@ -11,6 +11,7 @@ import {
 } from '../../../ledger/index.js'
 import { IMPORT_BYTES_MAX } from '../../../lib/index.js'
 import {
+  cancelMovedCloudReservations,
   freeKept,
   isOwnOf,
   planImport,
@@ -226,12 +227,7 @@ const applyImport = defineRoute({
   permission: 'update',
   scoped: true,
   answers: acceptedAnswers,
-  handle: async call => {
-    await call.awaitRead()
-    const stored = call.view.reads.imports.import(call.param('id'))
-    if (stored !== null && isVisible(call, stored)) requireTargetsStillEmpty(call.access, stored)
-    return applyOrUndo(call, 'import.apply')
-  },
+  handle: call => applyOrUndo(call, 'import.apply'),
 })
 
 const undoImport = defineRoute({
@@ -266,6 +262,12 @@ const deleteImport = defineRoute({
 })
 
 async function applyOrUndo(call: Call, type: 'import.apply' | 'import.undo'): Promise<Answer> {
+  await call.awaitRead()
+  const stored = call.view.reads.imports.import(call.param('id'))
+  if (stored !== null && isVisible(call, stored)) {
+    if (type === 'import.apply') requireTargetsStillEmpty(call.access, stored)
+    else await cancelMovedCloudReservations(call.access, stored)
+  }
   const { headers } = await submit(call, { type, uid: call.param('id') }, {})
   return importAnswer(findImport(call), 202, headers)
 }
