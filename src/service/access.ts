@@ -26,6 +26,7 @@ import type { ChangePosition, Reads } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
 import type { OpenSink } from './changes/watch-hub.js'
 import { MemberWrites } from './hosts/member-writes.js'
+import { pinRestores } from './hosts/pin-restores.js'
 import { Refused, replayedFrom } from './refusals.js'
 import { refusalSeenBy } from './scope/refusals.js'
 import { Sight } from './scope/sight.js'
@@ -148,8 +149,10 @@ export class Access {
     version = 1,
   ): Promise<Outcome> {
     const writes = MemberWrites.ofCommand(this, command)
+    let proposed = command
     if (writes?.needsCheck(command)) {
       await this.read()
+      proposed = pinRestores(command, this.service.internal.store.reads)
       const isRetry = idempotency !== null && this.storedOutcome(idempotency) !== null
       const refusal = isRetry ? null : await writes.checkCommand(command)
       const { revision } = this
@@ -159,7 +162,7 @@ export class Access {
     const permission = this.#namedPermission()
     const [origin, principal] = [this.#origin(), this.#principal(permission)]
     const context = { origin, principal, idempotency, timeoutMs, version }
-    const outcome = this.#note(await this.service.internal.gateway.submit(command, context))
+    const outcome = this.#note(await this.service.internal.gateway.submit(proposed, context))
     // The cluster's version may have risen while the command was on its way. It does so only once.
     const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
     const isOutdated = isDenied && permission !== this.#namedPermission()
@@ -176,8 +179,16 @@ export class Access {
     const { store } = this.service.internal
     const effects = await store.preview(question, gone.signal).finally(unsubscribe)
     if ('refusal' in effects) throw new Refused(this.refusalAsSeen(effects.refusal))
+    await this.requireSafeForInventory(command)
     this.warn(effects.warnings)
     return effects
+  }
+
+  /** For previews: makes the checks that `submit` makes on a member's command. Call `read` first. @throws Refused */
+  async requireSafeForInventory(command: Command): Promise<void> {
+    const writes = MemberWrites.ofCommand(this, command)
+    const refusal = writes?.needsCheck(command) ? await writes.checkCommand(command) : null
+    if (refusal !== null) throw new Refused(refusal)
   }
 
   /** What the command would delete. Call `read` first. @throws Refused as the command would be */

@@ -1,37 +1,30 @@
-// Refuses the writes by which a member could steer Ansible: a custom field that is an Ansible setting, and a rename that
+// Refuses the writes by which a member could steer Ansible: a custom field that is an Ansible setting, and a change that
 // takes over another team's host. The checks run before a command is proposed, so they need no command version and
 // also apply under an upgrade hold.
 import {
-  type Allocation,
   type Command,
   type CustomFieldChanges,
   type CustomFields,
-  type ImportCommand,
   invalid,
-  isImportedLease,
-  keysOf,
-  parseAddress,
-  parseSteps,
   type Refusal,
   rolePermissions,
-  type TransactionStep,
 } from '../../ledger/index.js'
-import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { visitInSlices } from '../time-slicer.js'
-import { asNamesake, fullNameOf, HostNameRule, isLease, type Namesake } from './host-names.js'
+import type { View } from '../view.js'
+import { AddressForecast, addressIdOf, mayChangeName } from './address-forecast.js'
+import { hasStoredSteps, type Step, stepsOf } from './command-steps.js'
+import { TakeoverCheck } from './takeover-check.js'
 
 const SETTING_PREFIX = 'ansible_'
-/** How many addresses are read to check one rename. */
-const RENAME_ROWS_MAX = 500
+const CANNOT_SET =
+  'is an Ansible setting, which you can set only after an admin has defined this custom field for addresses'
+const CANNOT_RESTORE =
+  'is an Ansible setting that is not defined for addresses, so only an admin or manager can restore it'
 
-type Step = Command | TransactionStep | ImportCommand
+type RefusedStep = { readonly step: number; readonly refusal: Refusal }
 
 export class MemberWrites {
-  /** The host names that earlier steps of the command have set, by allocation id. */
-  readonly #newNames = new Map<number, string | null>()
-  #hasMoved = false
-
   private constructor(
     private readonly access: Access,
     private readonly userId: number,
@@ -60,154 +53,129 @@ export class MemberWrites {
   needsCheck(command: Step): boolean {
     if (command.type === 'bulk' || command.type === 'transaction')
       return command.steps.some(step => this.needsCheck(step))
-    if (command.type === 'import.apply' || command.type === 'allocation.move') return true
-    return settingsIn(command).length > 0 || this.#namingBy(command) !== null
+    if (hasStoredSteps(command) || settingsIn(addressFieldsIn(command)).length > 0) return true
+    return mayChangeName(command, this.#view.reads)
   }
 
   /** Call `access.read` first. */
   async checkCommand(command: Command): Promise<Refusal | null> {
-    const isBatch = command.type === 'bulk' || command.type === 'transaction'
-    let first: Refusal | null = null
-    let step = 0
-    await visitInSlices(this.access, this.#stepsOf(command), each => {
-      const refusal = first === null ? this.checkStep(each) : null
-      if (refusal !== null) first = isBatch ? { code: 'step-refused', step, refusal } : refusal
-      step += 1
-    })
-    return first
+    let refusal: Refusal | null = null
+    const findings = this.#findingsOf(command)
+    function* untilRefused(): Generator<null> {
+      refusal = yield* findings
+    }
+    await visitInSlices(this.access, untilRefused(), () => {})
+    return refusal
   }
 
+  /** For one row of an import. */
   checkStep(step: Step): Refusal | null {
-    return this.#checkSettings(step) ?? this.#checkName(step)
+    const checking = this.#checkTogether([step])
+    let next = checking.next()
+    while (!next.done) next = checking.next()
+    return next.value?.refusal ?? null
   }
 
   /** Unscoped, because the host that needs protection is usually hidden from the member. */
-  get #reads(): Reads {
-    return this.access.service.internal.store.reads
+  get #view(): View {
+    return this.access.service.internal.store
   }
 
-  *#stepsOf(command: Command): Generator<Step> {
-    if (command.type === 'bulk' || command.type === 'transaction') yield* command.steps
-    else if (command.type === 'import.apply') yield* this.#stepsOfImport(command.uid)
-    else yield command
-  }
-
-  /** The preview has checked them too, but it may be outdated or come from an earlier release. */
-  *#stepsOfImport(uid: string): Generator<Step> {
-    const stored = this.#reads.imports.import(uid)
-    if (stored?.userId !== this.userId || !['planned', 'stopped'].includes(stored.state)) return
-    const version = this.#reads.cluster()?.commandVersion ?? 1
-    for (let part = 0; part < stored.partCount; part++) {
-      const steps = this.#reads.imports.part(uid, part)?.steps ?? '[]'
-      for (const { command } of parseSteps(steps, version)) yield command
+  *#findingsOf(command: Command): Generator<null, Refusal | null> {
+    const steps = stepsOf(command, this.#view, this.userId)
+    // An import is not atomic, so any of its steps may be the last that takes effect.
+    const isImport = command.type === 'import.apply' || command.type === 'import.undo'
+    if (isImport) {
+      for (const step of steps) {
+        const refusal = step && this.checkStep(step)
+        if (refusal !== null) return refusal
+        yield null
+      }
+      return null
     }
+    const refused = yield* this.#checkTogether(steps)
+    if (refused === null) return null
+    const isBatch = command.type === 'bulk' || command.type === 'transaction'
+    return isBatch ? { code: 'step-refused', ...refused } : refused.refusal
   }
 
-  #checkSettings(step: Step): Refusal | null {
-    for (const [name, value] of settingsIn(step)) {
-      if (this.#reads.catalogue().customFieldNamed('ip', name) !== null) continue
-      // Forms and Terraform send unchanged values back.
-      if (this.#storedFieldsOf(step)?.[name] === value) continue
-      const reason =
-        'is an Ansible setting, which you can set only after an admin has defined this custom field for addresses'
-      return invalid(`custom_fields.${name}`, value, reason).refusal
+  /** Checks steps that apply atomically, by the state in which they leave each address. Yields where it may pause. */
+  *#checkTogether(steps: Iterable<Step | null>): Generator<null, RefusedStep | null> {
+    const forecast = new AddressForecast(this.#view)
+    let index = 0
+    for (const step of steps) {
+      yield null
+      if (step === null) continue
+      const refusal = this.#checkSettings(step) ?? this.#checkTarget(step, forecast)
+      if (refusal !== null) return { step: index, refusal }
+      yield* forecast.apply(step, index)
+      index += 1
+    }
+    const takeover = new TakeoverCheck(this.access, this.userId)
+    for (const change of forecast.changes()) {
+      yield null
+      const refusal =
+        this.#checkFields(change.returningFields, CANNOT_RESTORE) ?? (yield* takeover.check(change))
+      if (refusal === null) continue
+      // The refusal would reveal the name or a field of an address that the member may not see.
+      const { id } = change.before
+      const isHidden = this.access.view.reads.allocation(id) === null
+      return {
+        step: change.step,
+        refusal: isHidden ? { code: 'allocation-not-found', id } : refusal,
+      }
     }
     return null
   }
 
+  /** A step could guess the id that an earlier step will assign, and so escape the checks. */
+  #checkTarget(step: Step, forecast: AddressForecast): Refusal | null {
+    const { reads } = this.access.view
+    if (step.type === 'network.move' && reads.network(step.id) === null)
+      return { code: 'network-not-found', id: step.id }
+    const id = forecast.hasMoved ? addressIdOf(step) : null
+    return id !== null && reads.allocation(id) === null
+      ? { code: 'allocation-not-found', id }
+      : null
+  }
+
+  #checkSettings(step: Step): Refusal | null {
+    if (step.type === 'reservation.restore') {
+      const fields = this.#view.reads.reservation(step.id)?.details?.customFields
+      return this.#checkFields(fields, CANNOT_RESTORE)
+    }
+    // Forms and Terraform send unchanged values back.
+    const changed = settingsIn(addressFieldsIn(step)).filter(
+      ([name, value]) => this.#storedFieldsOf(step)?.[name] !== value,
+    )
+    return this.#checkFields(Object.fromEntries(changed), CANNOT_SET)
+  }
+
+  #checkFields(fields: CustomFieldChanges | undefined, reason: string): Refusal | null {
+    for (const [name, value] of settingsIn(fields))
+      if (this.#view.reads.catalogue().customFieldNamed('ip', name) === null)
+        return invalid(`custom_fields.${name}`, value, reason).refusal
+    return null
+  }
+
+  /** The values of an ended address do not count as stored, because setting them again would bring them back. */
   #storedFieldsOf(step: Step): CustomFields | undefined {
     const { reads } = this.access.view
-    if (step.type === 'allocation.update' || step.type === 'host.update')
-      return reads.allocation(step.id)?.details?.customFields
+    if (step.type === 'allocation.update' || step.type === 'host.update') {
+      const address = reads.allocation(step.id)
+      return address?.status === 'allocated' ? address.details?.customFields : undefined
+    }
     if (step.type === 'reservation.update' || step.type === 'reservation.convert')
       return reads.reservation(step.id)?.details?.customFields
     return undefined
   }
-
-  /** The existing address that may get a new full name: by a rename, by a move, or as a lease that becomes static. */
-  #namingBy(step: Step): { readonly id: number; readonly hostname?: string | null } | null {
-    if (step.type === 'allocation.move') return { id: step.id }
-    const isEdit = step.type === 'allocation.update' || step.type === 'host.update'
-    if (!isEdit && step.type !== 'allocation.renew') return null
-    if (isEdit && step.set.hostname !== undefined)
-      return { id: step.id, hostname: step.set.hostname }
-    const stored = this.#reads.allocation(step.id)
-    const mayBecomeStatic = stored !== null && (isEdit ? isImportedLease(stored) : isLease(stored))
-    return mayBecomeStatic ? { id: step.id } : null
-  }
-
-  /** `HostNameRule` goes by an address's age and creator, which these steps keep. New addresses need no check. */
-  #checkName(step: Step): Refusal | null {
-    const naming = this.#namingBy(step)
-    if (naming === null) return null
-    const { id } = naming
-    const before = this.access.view.reads.allocation(id)
-    // A step could guess the id that an earlier move will assign, and so escape this check.
-    if (before === null) return this.#hasMoved ? { code: 'allocation-not-found', id } : null
-    if (naming.hostname !== undefined) this.#newNames.set(id, naming.hostname)
-    const newName = this.#newNames.get(id)
-    const named = { ...before, hostname: newName === undefined ? before.hostname : newName }
-    if (step.type !== 'allocation.move')
-      return this.#checkTakeover(before, { ...named, details: null })
-    this.#hasMoved = true
-    const destination = destinationOf(step, before, this.access.view.reads)
-    return this.#checkTakeover(before, { ...named, ...destination, details: null })
-  }
-
-  #checkTakeover(before: Allocation, after: Allocation): Refusal | null {
-    const reads = this.#reads
-    const name = fullNameOf(after, reads)
-    const renamed = asNamesake(after, reads)
-    const wasHostHere = !isLease(before) && before.vrfId === after.vrfId
-    const hadName = wasHostHere && fullNameOf(before, reads) === name
-    if (name === null || hadName || renamed.isPublished) return null
-
-    const rule = new HostNameRule(this.access)
-    const { others, isComplete } = readNamesakes(name, after, reads)
-    if (!rule.representatives(name, [renamed, ...others]).includes(renamed)) return null
-    if (others.length > 0 && !rule.mayEdit(this.userId, rule.ownerAmong(others)))
-      return invalid('hostname', name, 'is the name of a host that you may not edit').refusal
-    const reason = `is used by more than ${RENAME_ROWS_MAX} addresses, so only an admin or manager can set it`
-    return isComplete ? null : invalid('hostname', name, reason).refusal
-  }
-}
-
-/** Where a move puts the address, as far as that decides its zone and VRF. It also becomes the newest address. */
-function destinationOf(
-  { ip, vrf, networkId, rangeId }: Command<'allocation.move'>,
-  before: Allocation,
-  reads: Reads,
-): Pick<Allocation, 'id' | 'vrfId' | 'first'> {
-  const range = rangeId === null ? null : reads.plan.range(rangeId)
-  const place = range ?? (networkId === null ? null : reads.network(networkId))
-  const address = ip === null || range !== null ? null : parseAddress(ip)
-  const namedVrf = vrf === null ? null : reads.vrfNamed(vrf)
-  return {
-    id: Number.MAX_SAFE_INTEGER,
-    vrfId: place?.vrfId ?? namedVrf?.id ?? before.vrfId,
-    first: address?.value ?? place?.first ?? before.first,
-  }
-}
-
-function readNamesakes(
-  name: string,
-  { id, vrfId }: Allocation,
-  reads: Reads,
-): { readonly others: readonly Namesake[]; readonly isComplete: boolean } {
-  const others: Namesake[] = []
-  let readCount = 0
-  for (const key of keysOf(name))
-    for (const other of reads.names.claimsNamed(key)) {
-      if (++readCount > RENAME_ROWS_MAX) return { others, isComplete: false }
-      const isOtherHost = other.id !== id && other.vrfId === vrfId && !isLease(other)
-      if (isOtherHost && fullNameOf(other, reads) === name) others.push(asNamesake(other, reads))
-    }
-  return { others, isComplete: true }
 }
 
 /** Removing a setting is always allowed. */
-function settingsIn(step: Step): [name: string, value: unknown][] {
-  return Object.entries(addressFieldsIn(step) ?? {}).filter(
+function settingsIn(
+  fields: CustomFieldChanges | undefined,
+): [string, CustomFieldChanges[string]][] {
+  return Object.entries(fields ?? {}).filter(
     ([name, value]) => name.startsWith(SETTING_PREFIX) && value !== null,
   )
 }

@@ -7,7 +7,7 @@ import { roomToRehearse } from './disk-room.js'
 import { movedCloudReservations } from './moved-reservations.js'
 import { PLAN_VERSION, rehearsalTermsOf } from './rehearse.js'
 
-/** @throws Refused import-state, ServiceRefused no-room-for-import, or the signal's reason */
+/** @throws Refused as the undo would be, ServiceRefused no-room-for-import, or the signal's reason */
 export async function rehearseUndo(
   access: Access,
   stored: Import,
@@ -17,6 +17,7 @@ export async function rehearseUndo(
   const { uid, state } = stored
   if (state === 'filling' || state === 'planned' || state === 'applying')
     throw new Refused({ code: 'import-state', uid, state })
+  await access.requireSafeForInventory({ type: 'import.undo', uid })
   const room = { bytesMax: await roomToRehearse(service, 0), growthBytes: importBytesOf(stored) }
   const terms = { ...rehearsalTermsOf(access, PLAN_VERSION), undoOf: uid }
   try {

@@ -41,7 +41,7 @@ export function reservationLocator(view: View): (reservation: NetChange) => numb
   }
 }
 
-function lookupOf(view: View): NetworkLookup {
+export function lookupOf(view: View): NetworkLookup {
   const { reads } = view
   const cache = new Map<number, readonly Change[] | null>()
   return {
