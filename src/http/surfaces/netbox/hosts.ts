@@ -28,12 +28,20 @@ export type Host = Allocation & {
 /** Ansible runs what looks like a template in a host's variables. */
 const TEMPLATE = /\{(?=[{%#])|#(?=jinja2:)/g
 
+/**
+ * Ansible would send the tasks for its own machine, such as those with `delegate_to: localhost`, to a host with one of
+ * these names. They are left out whoever created the address, because a member can also rename an admin's address.
+ * Full names are in lower case without a final dot, and Ansible's third spelling, `::1`, is never a full name.
+ */
+const CONTROL_MACHINE_NAMES: ReadonlySet<string> = new Set(['localhost', '127.0.0.1'])
+
 /** @returns null unless somebody gave this static address a name, so that a DHCP client cannot pose as a host */
 export function hostAt(address: Allocation, reads: Reads): Host | null {
   const name = isLease(address) ? null : fullNameOf(address, reads)
   if (name === null) return null
   // Ansible merges hosts of one name.
   const vrf = address.vrfId === DEFAULT_VRF_ID ? '' : `@${reads.vrf(address.vrfId)?.name}`
+  if (CONTROL_MACHINE_NAMES.has(name + vrf)) return null
   return { ...address, fullName: name, name: name + vrf, tags: withInheritedTags(address, reads) }
 }
 
