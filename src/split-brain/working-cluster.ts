@@ -20,7 +20,13 @@ export function findWorkingCluster(
   meetings: readonly Meeting[],
 ): RecoveredNode | null {
   const claimants = claimantsAmong(own, meetings)
-  const peer = claimants.find(each => isRunning(each.peer))?.peer
+  // A restored node may be the cure for a cluster without a quorum. A founder has no data, so it never is. It may even be
+  // the cause: a cluster of two voters has no leader once its first node has lost its data.
+  const isDialledWithoutQuorum = ({ peer, call }: Claimant): boolean =>
+    own.descent === null && call !== null && peer.activity === 'leaderless'
+  const claimant =
+    claimants.find(each => isRunning(each.peer)) ?? claimants.find(isDialledWithoutQuorum)
+  const peer = claimant?.peer
   if (peer === undefined) return null
   const { clusterUuid, nodeId, raftAddress, apiAddress } = peer
   const { formerId, highestId } = own.descent ?? { formerId: own.nodeId, highestId: own.nodeId }

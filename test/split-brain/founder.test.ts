@@ -81,11 +81,25 @@ t.test('a founder that serves yields until a client write or a second member', a
   t.same(grown.effects.at(-1), { type: 'store', change: { type: 'used' } })
 })
 
-t.test('a founder yields only to a cluster that has a leader and dials it', async t => {
+t.test('a founder yields only to a cluster that dials it, with or without a leader', async t => {
   const asked = start().send({ type: 'met', peer: member(2) })
   t.equal(asked.wait(3_000).state.phase, 'serving')
   const leaderless = (nodeId: number): Peer => member(nodeId, { activity: 'leaderless' })
-  t.equal(called(start(), leaderless(2)).wait(3_000).state.phase, 'serving')
+  t.equal(
+    start()
+      .send({ type: 'met', peer: leaderless(2) })
+      .wait(3_000).state.phase,
+    'serving',
+  )
+  t.equal(called(start(), member(2, { activity: 'stopped' })).wait(3_000).state.phase, 'serving')
+  const withoutQuorum = called(start(), leaderless(2)).wait(3_000)
+  t.equal(withoutQuorum.state.phase, 'refusing')
+  t.equal(withoutQuorum.state.identity.stoppedBy?.working?.replaces, undefined)
+  t.equal(
+    called(withoutQuorum).state.identity.stoppedBy?.working?.replaces,
+    1,
+    'a leader has returned',
+  )
   const electing = called(called(start(), leaderless(2)), leaderless(3)).wait(10_000)
   t.equal(electing.state.phase, 'checking')
   t.equal(called(electing).state.phase, 'refusing')

@@ -70,7 +70,7 @@ function untilSettled(node: Daemon): Promise<unknown> {
 
 function untilYielded(node: Daemon): Promise<unknown> {
   return until('it has yielded', async () =>
-    /empty data directory, but found a working cluster/.test(await textOf(node, '/readyz')),
+    /empty data directory, but found another cluster/.test(await textOf(node, '/readyz')),
   )
 }
 
@@ -85,7 +85,7 @@ t.test('a wiped founder never serves, and says how to replace the lost member', 
 
   await kill(founder)
   t.match(await runIpam('check', '--data-dir', dataDirectoryOf(founder)), {
-    text: /found a working cluster/,
+    text: /found another cluster/,
   })
   founder.start()
   await untilYielded(founder)
