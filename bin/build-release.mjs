@@ -49,7 +49,7 @@ function findRelease(wanted) {
 
 /** Reads the source text, because CI runs this script before the checkout is built. */
 function currentCommandVersion() {
-  const file = join(root, 'src', 'ledger', 'records', 'command-versions.ts')
+  const file = join(root, 'src', 'ledger', 'declarations', 'command-versions.ts')
   const match = readFileSync(file, 'utf8').match(/^export const COMMAND_VERSION = (\d+)/m)
   return match ? Number(match[1]) : fail(`${file} does not set COMMAND_VERSION to a number.`)
 }

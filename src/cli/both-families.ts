@@ -5,7 +5,7 @@ import { confinementNote } from './confinement.js'
 import { canAsk, saysYes } from './confirm.js'
 import type { ProcessIo } from './context.js'
 import { readAllocation, readOtherAddress, TwoAddressesError } from './host-names.js'
-import { formatCell, isHumanReadable, type Output } from './output.js'
+import { formatCell, isHumanReadable, type Output } from './output/output.js'
 import { familyOf } from './parse.js'
 
 export type BothOptions = { readonly both?: boolean }

@@ -14,44 +14,44 @@ export const networkCommands: readonly CommandEntry[] = [
   {
     name: 'network',
     description: 'manage networks (subnets), from which addresses are allocated',
-    load: async io => (await import('./commands/network.js')).networkCommand(io),
+    load: async io => (await import('./commands/networks/network.js')).networkCommand(io),
   },
   {
     name: 'allocate',
     description:
       'allocate the next free address, a specific address, a run of consecutive addresses or an aligned block',
-    load: async io => (await import('./commands/allocate.js')).allocateCommand(io),
+    load: async io => (await import('./commands/addresses/allocate.js')).allocateCommand(io),
   },
   {
     name: 'edit',
     description: 'change the details of an allocation or a reservation',
-    load: async io => (await import('./commands/edit.js')).editCommand(io),
+    load: async io => (await import('./commands/addresses/edit.js')).editCommand(io),
   },
   {
     name: 'move',
     description: 'renumber hosts: move them to another address, network or range',
-    load: async io => (await import('./commands/move.js')).moveCommand(io),
+    load: async io => (await import('./commands/addresses/move.js')).moveCommand(io),
   },
   {
     name: 'renew',
     description: 'set when an allocation or a reservation expires',
-    load: async io => (await import('./commands/edit.js')).renewCommand(io),
+    load: async io => (await import('./commands/addresses/edit.js')).renewCommand(io),
   },
   {
     name: 'release',
     description: 'release allocations, by id, address, host name or holder',
-    load: async io => (await import('./commands/release.js')).releaseCommand(io),
+    load: async io => (await import('./commands/addresses/release.js')).releaseCommand(io),
   },
   {
     name: 'list',
     description: 'list allocations',
-    load: async io => (await import('./commands/allocation.js')).listCommand(io),
+    load: async io => (await import('./commands/addresses/allocation.js')).listCommand(io),
   },
   {
     name: 'holder',
     description:
       'list holders: the names under which containers and pipelines allocate addresses, networks and numbers',
-    load: async io => (await import('./commands/holder.js')).holderCommand(io),
+    load: async io => (await import('./commands/addresses/holder.js')).holderCommand(io),
   },
   {
     name: 'search',
@@ -61,22 +61,22 @@ export const networkCommands: readonly CommandEntry[] = [
   {
     name: 'who',
     description: 'show who has an address, or who had it at a given time',
-    load: async io => (await import('./commands/who.js')).whoCommand(io),
+    load: async io => (await import('./commands/history/who.js')).whoCommand(io),
   },
   {
     name: 'history',
     description: 'show the audit log, or the history of an address, MAC or host name',
-    load: async io => (await import('./commands/history.js')).historyCommand(io),
+    load: async io => (await import('./commands/history/history.js')).historyCommand(io),
   },
   {
     name: 'undo',
     description: 'revert a change listed by ipam history',
-    load: async io => (await import('./commands/history.js')).undoCommand(io),
+    load: async io => (await import('./commands/history/history.js')).undoCommand(io),
   },
   {
     name: 'range',
     description: 'manage ranges: named parts of a network, such as for printers or DHCP',
-    load: async io => (await import('./commands/range.js')).rangeCommand(io),
+    load: async io => (await import('./commands/addresses/range.js')).rangeCommand(io),
   },
   {
     name: 'site',
@@ -86,44 +86,44 @@ export const networkCommands: readonly CommandEntry[] = [
   {
     name: 'vrf',
     description: 'manage VRFs (separate address spaces)',
-    load: async io => (await import('./commands/vrf.js')).vrfCommand(io),
+    load: async io => (await import('./commands/networks/vrf.js')).vrfCommand(io),
   },
   {
     name: 'zone',
     description: 'manage DNS zones, in which host names are published',
-    load: async io => (await import('./commands/zone.js')).zoneCommand(io),
+    load: async io => (await import('./commands/dns/zone.js')).zoneCommand(io),
   },
   {
     name: 'record',
     description: 'manage additional DNS records, such as CNAME and MX',
-    load: async io => (await import('./commands/record.js')).recordCommand(io),
+    load: async io => (await import('./commands/dns/record.js')).recordCommand(io),
   },
   {
     name: 'dhcp',
     description: 'manage DHCP scopes and leases, and troubleshoot clients',
-    load: async io => (await import('./commands/dhcp.js')).dhcpCommand(io),
+    load: async io => (await import('./commands/dhcp/dhcp.js')).dhcpCommand(io),
   },
   {
     name: 'scan',
     description:
       'discover the devices on a network, so that their addresses are not allocated to others',
-    load: async io => (await import('./commands/scan.js')).scanCommand(io),
+    load: async io => (await import('./commands/sightings/scan.js')).scanCommand(io),
   },
   {
     name: 'seen',
     description: 'review scan results: unknown devices, silent addresses and MAC mismatches',
-    load: async io => (await import('./commands/seen.js')).seenCommand(io),
+    load: async io => (await import('./commands/sightings/seen.js')).seenCommand(io),
   },
   {
     name: 'reservation',
     description: 'reserve addresses and CIDRs for later use',
-    load: async io => (await import('./commands/reservation.js')).reservationCommand(io),
+    load: async io => (await import('./commands/addresses/reservation.js')).reservationCommand(io),
   },
   {
     name: 'import',
     description:
       'import a spreadsheet, or migrate from another IPAM, a DHCP server or a DNS server',
-    load: async io => (await import('./commands/import.js')).importCommand(io),
+    load: async io => (await import('./commands/imports/import.js')).importCommand(io),
   },
   {
     name: 'export',
@@ -134,27 +134,27 @@ export const networkCommands: readonly CommandEntry[] = [
   {
     name: 'pool',
     description: 'manage address pools, from which aligned blocks are allocated',
-    load: async io => (await import('./commands/pool.js')).poolCommand(io),
+    load: async io => (await import('./commands/pools/pool.js')).poolCommand(io),
   },
   {
     name: 'rtrd',
     description: 'manage pools of route targets or route distinguishers',
-    load: async io => (await import('./commands/number-pool.js')).routeCommand(io),
+    load: async io => (await import('./commands/pools/number-pool.js')).routeCommand(io),
   },
   {
     name: 'vlan',
     description: 'manage VLANs',
-    load: async io => (await import('./commands/vlan.js')).vlanCommand(io),
+    load: async io => (await import('./commands/pools/vlan.js')).vlanCommand(io),
   },
   {
     name: 'number',
     description: 'manage pools of VLAN ids or AS numbers',
-    load: async io => (await import('./commands/number-pool.js')).numberCommand(io),
+    load: async io => (await import('./commands/pools/number-pool.js')).numberCommand(io),
   },
   {
     name: 'watch',
     description: 'print every change as it happens',
-    load: async io => (await import('./commands/watch.js')).watchCommand(io),
+    load: async io => (await import('./commands/history/watch.js')).watchCommand(io),
   },
   {
     name: 'webhook',
@@ -167,42 +167,42 @@ export const accountCommands: readonly CommandEntry[] = [
   {
     name: 'login',
     description: 'sign in, and save the server and token as a profile',
-    load: async io => (await import('./commands/login.js')).loginCommand(io),
+    load: async io => (await import('./commands/access/login.js')).loginCommand(io),
   },
   {
     name: 'logout',
     description: "revoke a profile's token and delete the profile",
-    load: async io => (await import('./commands/login.js')).logoutCommand(io),
+    load: async io => (await import('./commands/access/login.js')).logoutCommand(io),
   },
   {
     name: 'profile',
     description: 'list or switch the profiles saved by ipam login',
-    load: async io => (await import('./commands/login.js')).profileCommand(io),
+    load: async io => (await import('./commands/access/login.js')).profileCommand(io),
   },
   {
     name: 'user',
     description: 'manage users, service accounts and their roles',
-    load: async io => (await import('./commands/user.js')).userCommand(io),
+    load: async io => (await import('./commands/access/user.js')).userCommand(io),
   },
   {
     name: 'team',
     description: 'manage teams: users and groups that share grants',
-    load: async io => (await import('./commands/team.js')).teamCommand(io),
+    load: async io => (await import('./commands/access/team.js')).teamCommand(io),
   },
   {
     name: 'grant',
     description: 'manage permissions on a VRF, CIDR, number pool or zone',
-    load: async io => (await import('./commands/grant.js')).grantCommand(io),
+    load: async io => (await import('./commands/access/grant.js')).grantCommand(io),
   },
   {
     name: 'access',
     description: "show a user's effective permissions",
-    load: async io => (await import('./commands/grant.js')).accessCommand(io),
+    load: async io => (await import('./commands/access/grant.js')).accessCommand(io),
   },
   {
     name: 'token',
     description: 'manage API tokens, with which programs authenticate',
-    load: async io => (await import('./commands/token.js')).tokenCommand(io),
+    load: async io => (await import('./commands/access/token.js')).tokenCommand(io),
   },
 ]
 
@@ -215,7 +215,7 @@ export function operatorCommands(
       name: 'cluster',
       description: 'create a cluster, show its status and manage its nodes',
       load: async io => {
-        const cluster = (await import('./commands/cluster.js')).clusterCommand(io)
+        const cluster = (await import('./commands/cluster/cluster.js')).clusterCommand(io)
         for (const load of localClusterCommands) cluster.addCommand(await load(io))
         return cluster
       },
@@ -223,19 +223,19 @@ export function operatorCommands(
     {
       name: 'backup',
       description: 'back up all data to one file while the cluster is running',
-      load: async io => (await import('./commands/backup.js')).backupCommand(io),
+      load: async io => (await import('./commands/cluster/backup.js')).backupCommand(io),
     },
     {
       name: 'effects',
       description:
         'show or switch background jobs, such as lease expiry and audit log pruning (off after a restore)',
-      load: async io => (await import('./commands/effects.js')).effectsCommand(io),
+      load: async io => (await import('./commands/cluster/effects.js')).effectsCommand(io),
     },
     {
       name: 'clock',
       description:
         'show the cluster time, and handle leases that expired while all nodes were down',
-      load: async io => (await import('./commands/clock.js')).clockCommand(io),
+      load: async io => (await import('./commands/cluster/clock.js')).clockCommand(io),
     },
     {
       name: 'docker-plugin',

@@ -4,7 +4,7 @@ import { escapeControls } from '../lib/index.js'
 import { isUnknownParameter } from './api.js'
 import type { ProcessIo } from './context.js'
 import { CommandError, exitCodes } from './errors.js'
-import { type Output, show } from './output.js'
+import { type Output, show } from './output/output.js'
 
 export type ConfirmOptions = { readonly yes?: boolean; readonly dryRun?: boolean }
 
@@ -51,7 +51,7 @@ export async function askToGoOn(io: ProcessIo): Promise<void> {
 }
 
 export async function saysYes(io: ProcessIo, question: string): Promise<boolean> {
-  const { promptLine } = await import('./password.js')
+  const { promptLine } = await import('./connection/password.js')
   return /^y(es)?$/i.test(await promptLine(io, `${question} yes or no`, 'no'))
 }
 

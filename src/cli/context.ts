@@ -2,8 +2,8 @@
 import { type Command, Option } from 'commander'
 import type { Api, Client } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
-import { CommandClient } from './command-client.js'
 import { confinementNote } from './confinement.js'
+import { CommandClient } from './connection/command-client.js'
 import {
   type Connection,
   type ConnectionFlags,
@@ -11,13 +11,19 @@ import {
   DEFAULT_SERVER,
   splitServers,
   trustedCa,
-} from './connection.js'
+} from './connection/connection.js'
+import { renewMembers } from './connection/known-members.js'
+import type { LocalNode } from './connection/local-node.js'
+import { type Profile, pickProfile, readProfiles } from './connection/profiles.js'
 import { UsageError } from './errors.js'
-import { renewMembers } from './known-members.js'
-import type { LocalNode } from './local-node.js'
-import { type ColumnChoice, FORMATS, type Format, isHumanReadable, type Output } from './output.js'
-import { type Profile, pickProfile, readProfiles } from './profiles.js'
-import { paintFor } from './terminal.js'
+import {
+  type ColumnChoice,
+  FORMATS,
+  type Format,
+  isHumanReadable,
+  type Output,
+} from './output/output.js'
+import { paintFor } from './output/terminal.js'
 
 export type Environment = { readonly [name: string]: string | undefined }
 

@@ -2,7 +2,7 @@
 import { type Api, type Client, RefusedError } from '../client/index.js'
 import { foldCase } from '../lib/index.js'
 import { isUnknownPath } from './api.js'
-import { formatCell } from './output.js'
+import { formatCell } from './output/output.js'
 import { type Family, familyOf } from './parse.js'
 
 const PAGE_ROWS = 1000

@@ -1,6 +1,6 @@
 // The network settings that a person needs to configure a host: prefix length, gateway, VLAN and site.
 import type { Api } from '../client/index.js'
-import { isHumanReadable, type Output } from './output.js'
+import { isHumanReadable, type Output } from './output/output.js'
 
 /** Scripts parse the text that goes to a pipe or file, so only terminals get the settings. */
 export function showsHostNetwork(output: Output): boolean {

@@ -5,7 +5,7 @@ import type { Api } from '../client/index.js'
 import { type Client, RefusedError } from '../client/index.js'
 import { nullIfUnsupported } from './api.js'
 import { findHost, type HostFilter, isHostName } from './host-names.js'
-import { formatCell } from './output.js'
+import { formatCell } from './output/output.js'
 import { addressSpan } from './parse.js'
 
 /** @param name `net-1` or `10.0.0.0/24` @param vrf undefined = any VRF @throws RefusedError */

@@ -9,6 +9,7 @@ import {
   operatorCommands,
 } from './command-entries.js'
 import { confinementNote, seemsMissing } from './confinement.js'
+import { findLocalNode } from './connection/local-node.js'
 import { type ProcessIo, SHARED_GROUP, VALUE_FLAGS, withClientOptions } from './context.js'
 import { describeProgram } from './describe-program.js'
 import {
@@ -20,8 +21,7 @@ import {
 } from './errors.js'
 import { headingOf, inHelpOrder } from './help-groups.js'
 import { warnOfIgnoredOptions } from './ignored-options.js'
-import { findLocalNode } from './local-node.js'
-import { paintFor } from './terminal.js'
+import { paintFor } from './output/terminal.js'
 
 const MANUAL_HELP =
   '\nEach node serves the manual at /manual/, on the same port as the web console.'

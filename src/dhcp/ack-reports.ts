@@ -7,7 +7,7 @@ import {
   SIGHTINGS_PER_COMMAND,
 } from '../ledger/index.js'
 import { GatewayError } from '../service/index.js'
-import { ACTOR, type CommandDependencies } from './commands.js'
+import { ACTOR, type CommandDependencies } from './protocol/commands.js'
 import { REMEMBERED_MAX } from './recent-map.js'
 
 type Dependencies = CommandDependencies & {

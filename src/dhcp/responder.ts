@@ -4,12 +4,14 @@ import type { Registry } from 'prom-client'
 import { formatIpv4, isDhcpOn, type Network } from '../ledger/index.js'
 import type { Log } from '../lib/index.js'
 import type { DhcpDecision } from '../service/index.js'
-import { type CommandDependencies, Commands } from './commands.js'
-import type { Memory } from './decide-offer.js'
-import { factsOf, ruleNamesOf } from './decisions.js'
-import { Declines } from './declines.js'
-import { answerDiscover, type Parts } from './discover.js'
-import { Endings } from './endings.js'
+import { factsOf, ruleNamesOf } from './diagnostics/decision-log.js'
+import { reasons } from './diagnostics/reasons.js'
+import type { Prober } from './probing/prober.js'
+import { Probes } from './probing/probes.js'
+import { type CommandDependencies, Commands } from './protocol/commands.js'
+import type { Memory } from './protocol/decide-offer.js'
+import { Declines } from './protocol/declines.js'
+import { answerDiscover, type Parts } from './protocol/discover.js'
 import {
   type Decided,
   type Exchange,
@@ -21,16 +23,13 @@ import {
   servingAt,
   settingsOf,
   type Verdict,
-} from './exchange.js'
-import type { Arrival, DropReason } from './limits.js'
-import { Offers } from './offers.js'
-import { exchangeAbout, placeOf } from './places.js'
-import type { Prober } from './prober.js'
-import { Probes } from './probes.js'
-import { reasons } from './reasons.js'
-import { subOptionIn, subOptions } from './relay-options.js'
-import { answerRequest } from './requests.js'
-import { Spares } from './spares.js'
+} from './protocol/exchange.js'
+import { Offers } from './protocol/offers.js'
+import { Endings } from './protocol/release-and-decline.js'
+import { answerRequest } from './protocol/requests.js'
+import { exchangeAbout, placeOf } from './protocol/scope-selection.js'
+import { Spares } from './protocol/spare-leases.js'
+import type { Arrival, DropReason } from './transport/limits.js'
 import {
   BROADCAST,
   CLIENT_PORT,
@@ -39,7 +38,8 @@ import {
   type Reply,
   type Request,
   SERVER_PORT,
-} from './wire.js'
+} from './transport/message-codec.js'
+import { subOptionIn, subOptions } from './transport/relay-options.js'
 
 export type ResponderDependencies = CommandDependencies & {
   /** At most once for each `handle`. */

@@ -12,16 +12,13 @@ import {
   type Service,
 } from '../service/index.js'
 import { AckReports } from './ack-reports.js'
-import type { Memory } from './decide-offer.js'
-import { Decisions, ifOnWire } from './decisions.js'
-import { type Arrival, type DropReason, dropReasons, Limits } from './limits.js'
-import { type Port, Ports } from './ports.js'
-import { PingProber } from './prober.js'
-import { reasons } from './reasons.js'
+import { Decisions, ifOnWire } from './diagnostics/decision-log.js'
+import { type Cause, SilenceBudget, silenceOf } from './diagnostics/dropped-packets.js'
+import { reasons } from './diagnostics/reasons.js'
+import { PingProber } from './probing/prober.js'
+import type { Memory } from './protocol/decide-offer.js'
 import { type Answer, Responder } from './responder.js'
-import { type Cause, SilenceBudget, silenceOf } from './silences.js'
-import { deviceOf } from './sockets.js'
-import { STALL_MS, StallWatch } from './stall-watch.js'
+import { type Arrival, type DropReason, dropReasons, Limits } from './transport/limits.js'
 import {
   BROADCAST,
   type Heard,
@@ -29,7 +26,10 @@ import {
   type Request,
   readHeard,
   readRequest,
-} from './wire.js'
+} from './transport/message-codec.js'
+import { type Port, Ports } from './transport/ports.js'
+import { deviceOf } from './transport/sockets.js'
+import { STALL_MS, StallWatch } from './transport/stall-watch.js'
 
 export type DhcpOptions = {
   readonly interfaces: readonly string[]

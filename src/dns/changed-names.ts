@@ -8,7 +8,7 @@ import {
   type ZoneView,
 } from '../ledger/index.js'
 import { type Reads, type View, WHOLE_REVISION } from '../service/index.js'
-import { publisherOf } from './images.js'
+import { publisherOf } from './history-records.js'
 
 /** Names share slots by their hash, which bounds the memory. A clash only costs an answer that was still good. */
 const SLOTS = 1 << 17

@@ -1,10 +1,10 @@
 // Sends test webhooks and test mails. The node that gets the request sends them immediately, without retries.
 import type { Settings, Webhook } from '../ledger/index.js'
 import { softwareVersion } from '../lib/index.js'
-import { classifyMailFailure } from './mail-failure.js'
-import { routeOf } from './mail-route.js'
-import { senderOf } from './mail-text.js'
-import type { Mailer, MailServer } from './mail-transport.js'
+import { classifyMailFailure } from './mail/mail-failure.js'
+import { routeOf } from './mail/mail-route.js'
+import { senderOf } from './mail/mail-text.js'
+import type { Mailer, MailServer } from './mail/mail-transport.js'
 import { buildWebhookHeaders } from './webhooks/webhook-body.js'
 import type { WebhookTransport } from './webhooks/webhook-transport.js'
 

@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { ApiError } from './answer/api-error.js'
 import { isSendingFile } from './request/upload-timeout.js'
-import { coreSurface } from './surfaces/core/surface.js'
+import { coreSurface } from './surfaces/main/surface.js'
 
 type Refusal = readonly [status: number, phrase: string, reason: string, message: string]
 

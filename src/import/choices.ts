@@ -1,6 +1,6 @@
 // The user's choices for interpreting an ambiguous file.
-import type { DayOrder } from './date-cell.js'
-import type { ColumnMeaning } from './header-words.js'
+import type { DayOrder } from './cells/date-cell.js'
+import type { ColumnMeaning } from './tables/header-words.js'
 import type { Encoding } from './text.js'
 
 /** `field`: import as a custom field named after the column; `none`: skip. */

@@ -1,5 +1,6 @@
 // Reads files of other programs, and plans what an import would change.
-export type { Unread } from './accounts.js'
+
+export { type DayOrder, dayOrders } from './cells/date-cell.js'
 export { type CellCorrection, type Choices, type ColumnUse, noChoices } from './choices.js'
 export {
   type Clause,
@@ -10,16 +11,14 @@ export {
   uncoded,
 } from './clauses/clause.js'
 export { type Spans, sentenceFrom, spansOf } from './clauses/spans.js'
-export { type DayOrder, dayOrders } from './date-cell.js'
-export type { FileColumn } from './file-columns.js'
+export type { Unread } from './completeness/unread-addresses.js'
 export { routesIn } from './formats/dhcp/option-values.js'
-export { meaningNames } from './header-words.js'
 export { type Loss, lossKinds } from './loss.js'
 export { readOldServer } from './old-server.js'
 export { type ListPiece, packList, unpackList } from './packed-list.js'
-export { isCloudReservation } from './plan/cloud-networks.js'
-export { groupKept, type KeptGroup } from './plan/kept-groups.js'
-export type { KeptAddress } from './plan/mentions.js'
+export { groupKept, type KeptGroup } from './plan/addresses/kept-groups.js'
+export type { KeptAddress } from './plan/addresses/mentions.js'
+export { isCloudReservation } from './plan/networks/cloud-networks.js'
 export { makePlan } from './plan/plan.js'
 export { type Counts, PART_ROWS, PlanParts } from './plan/plan-parts.js'
 export {
@@ -45,5 +44,7 @@ export { type PackedDhcp, readInProcess } from './read-in-process.js'
 export { FileRefused } from './refusal.js'
 export type { AddressItem } from './rows.js'
 export { rowTypes } from './rows.js'
+export type { FileColumn } from './tables/file-columns.js'
+export { meaningNames } from './tables/header-words.js'
 export { encodings } from './text.js'
 export type { NameQuestion } from './wanted-names.js'

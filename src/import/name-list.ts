@@ -1,7 +1,7 @@
 // Names that one note lists, each once. A file may have any number of them, so only the first are kept.
 
+import { excerptOf } from './cells/fitting.js'
 import { type CodeWith, clause, type Sentence } from './clauses/clause.js'
-import { excerptOf } from './fitting.js'
 
 const NAMES_MAX = 100
 

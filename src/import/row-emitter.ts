@@ -1,13 +1,12 @@
 // Takes the rows and notes of one file from its reader.
 import { IMPORTED_TAG } from '../lib/index.js'
-import { Accounts } from './accounts.js'
+import { excerptOf, fitToStoredFields } from './cells/fitting.js'
 import type { Choices } from './choices.js'
 import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js'
-import { FileColumns } from './file-columns.js'
-import { excerptOf, fitToStoredFields } from './fitting.js'
+import { FileMentions } from './completeness/mentioned.js'
+import { Accounts } from './completeness/unread-addresses.js'
 import { OTHER_ROWS_MAX, ROWS_MAX } from './limits.js'
 import type { Loss } from './loss.js'
-import { FileMentions } from './mentioned.js'
 import { NameList } from './name-list.js'
 import { rowName, tooLarge } from './refusal.js'
 import {
@@ -22,6 +21,7 @@ import {
   type RowType,
   type SkippedRow,
 } from './rows.js'
+import { FileColumns } from './tables/file-columns.js'
 
 const NOTES_MAX = 100
 /** The reason given for skipping a lease when lease import is off. */

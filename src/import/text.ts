@@ -1,8 +1,8 @@
 // Decodes bytes to text, detecting the encoding by BOM, then by validity, then by heuristics for legacy encodings.
 import { isUtf8 } from 'node:buffer'
 import { stripVTControlCharacters } from 'node:util'
-import { FENCE, isDrawn } from './drawn.js'
 import { FileRefused } from './refusal.js'
+import { FENCE, isDrawn } from './tables/boxed-tables.js'
 
 export const encodings = [
   'utf-8',

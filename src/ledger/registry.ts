@@ -6,6 +6,13 @@ import { mayWrite, NOT_SIGNED_IN } from './core/access/principal.js'
 import { refuseByToken, rightsOfPrincipal } from './core/access/token-limits.js'
 import type { Command } from './core/commands.js'
 import type { CommandTable, Feature, KnownCommand } from './core/feature.js'
+import { type CommandDescription, type Need, versionOfFields } from './declarations/command.js'
+import {
+  ACCESS_VERSION,
+  COMMAND_VERSION,
+  DERIVED_PERMISSION_VERSION,
+  PRINCIPAL_VERSION,
+} from './declarations/command-versions.js'
 import { alerts } from './features/alerts/feature.js'
 import { allocations } from './features/allocations/feature.js'
 import { catalogue } from './features/catalogue/feature.js'
@@ -13,6 +20,7 @@ import { clock } from './features/clock/feature.js'
 import { cluster } from './features/cluster/feature.js'
 import { deletion } from './features/deletion/feature.js'
 import { dhcp } from './features/dhcp/feature.js'
+import { zones } from './features/dns/feature.js'
 import { failures } from './features/failures/feature.js'
 import { holders } from './features/holders/feature.js'
 import { identity } from './features/identity/feature.js'
@@ -32,14 +40,6 @@ import type { TransactionStep } from './features/transactions/commands.js'
 import { transactions } from './features/transactions/feature.js'
 import { upkeep } from './features/upkeep/feature.js'
 import { webhooks } from './features/webhooks/feature.js'
-import { zones } from './features/zones/feature.js'
-import { type CommandDescription, type Need, versionOfFields } from './records/command.js'
-import {
-  ACCESS_VERSION,
-  COMMAND_VERSION,
-  DERIVED_PERMISSION_VERSION,
-  PRINCIPAL_VERSION,
-} from './records/command-versions.js'
 
 const features = [
   cluster,

@@ -1,27 +1,28 @@
 // Small helpers shared by at least two modules.
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
-export {
-  authorityFault,
-  fingerprintOf,
-  issueCertificate,
-  JOIN_SERVER_NAME,
-  type KeyedCertificate,
-  makeAuthority,
-} from './authority.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
-export { hasCaughtUp } from './catch-up.js'
+export { hasCaughtUp } from './cluster/catch-up.js'
 export {
-  CERTIFICATE_WARNING_MS,
-  type CertificateEnd,
-  certificateEndWords,
-  isCertificateEnd,
-} from './certificate-end.js'
+  decodeJoinToken,
+  encodeJoinToken,
+  JOIN_SECRET_BYTES,
+  type JoinToken,
+} from './cluster/join-token.js'
+export { lastHoldWarning, mayHaveLastHold } from './cluster/last-hold.js'
+export { MEMBERS_FILE, memberUrl, votersFirst } from './cluster/member-url.js'
+export { nodeList } from './cluster/node-list.js'
+export type { Release } from './cluster/releases.js'
+export { oldestWayBack, RELEASES } from './cluster/releases.js'
+export type { MemberSecrets, SecretReport } from './cluster/secret-report.js'
 export {
-  type CertificateFault,
-  peerCertificateFault,
-  serverCertificateFault,
-} from './certificate-fault.js'
+  acceptsSecret,
+  canLink,
+  isSecretReport,
+  lacksSecretInUse,
+  SECRET_REFUSAL_LENGTH_MAX,
+} from './cluster/secret-report.js'
+export type { SliceCursor, SliceProgress, SliceResult, StateSlice } from './cluster/state-slice.js'
 export { commaSeparated } from './comma-separated.js'
 export type { Deferred } from './deferred.js'
 export { deferred } from './deferred.js'
@@ -35,24 +36,24 @@ export {
   namesIn,
   type OptionSpelling,
   textOf,
-} from './dhcp-options/option-bytes.js'
+} from './dhcp/options/option-bytes.js'
 export {
   codeOfOption,
   TIMER_OPTIONS,
   whyNotCode,
-} from './dhcp-options/option-codes.js'
+} from './dhcp/options/option-codes.js'
 export {
   layOutOptions,
   optionSizeOf,
   type SizedOption,
   spareRoomOf,
-} from './dhcp-options/option-layout.js'
+} from './dhcp/options/option-layout.js'
 export {
   type OptionDefinition,
   type OptionType,
   standardOption,
   usualOption,
-} from './dhcp-options/option-table.js'
+} from './dhcp/options/option-table.js'
 export {
   type GivenOption,
   OPTION_TYPES,
@@ -61,7 +62,66 @@ export {
   readOption,
   shownOption,
   timerIn,
-} from './dhcp-options/option-texts.js'
+} from './dhcp/options/option-texts.js'
+export {
+  type Boot,
+  type BootChoice,
+  bootAfter,
+  bootFor,
+  bootToRestore,
+  HTTP_CLIENT,
+  isBootUrl,
+  NO_BOOT,
+  storedBoot,
+} from './dhcp/settings/boot.js'
+export {
+  DHCP_LEASE_SECONDS,
+  DHCP_LIST_MAX,
+  LONG_LEASE_SECONDS_MAX,
+  leaseTimeText,
+  NO_ROUTER,
+  parseSeconds,
+  SETTINGS_VERSION,
+} from './dhcp/settings/forms.js'
+export {
+  checkedHost,
+  type HostSettings,
+  hostFrom,
+  hostSettings,
+  withHostSettings,
+} from './dhcp/settings/host-settings.js'
+export {
+  checkedRules,
+  type DhcpRule,
+  RULES_CHARACTERS_MAX,
+  RULES_MAX,
+  ruleSettingsOf,
+  rules as ruleForm,
+  settingsOfRule,
+} from './dhcp/settings/rule-form.js'
+export {
+  bytesOfText,
+  PATTERN_KEYS,
+  type PatternKey,
+  patternKeys,
+  patternOf,
+  type RuleMatch,
+  readPattern,
+} from './dhcp/settings/rule-match.js'
+export {
+  hasShape,
+  type SettingChecks,
+  type SettingShape,
+  STORED_OPTION,
+} from './dhcp/settings/setting.js'
+export {
+  isAsIfAbsent,
+  type ScopeSetting,
+  type ScopeValues,
+  scopeFrom,
+  scopeSettings,
+  settingIn,
+} from './dhcp/settings/table.js'
 export { type ExportFormat, exportFormats } from './export-formats.js'
 export { type Failure, isFailure } from './failure.js'
 export { FastHistogram, type HistogramSeries } from './fast-histogram.js'
@@ -85,13 +145,6 @@ export {
   withoutSecrets,
   ZONE_INCLUDE_MARKS,
 } from './includes/syntax.js'
-export {
-  decodeJoinToken,
-  encodeJoinToken,
-  JOIN_SECRET_BYTES,
-  type JoinToken,
-} from './join-token.js'
-export { lastHoldWarning, mayHaveLastHold } from './last-hold.js'
 export { lazy } from './lazy.js'
 export type { Log } from './log.js'
 export {
@@ -108,7 +161,6 @@ export {
   rdIn,
   searchableValues,
 } from './markers.js'
-export { MEMBERS_FILE, memberUrl, votersFirst } from './member-url.js'
 export {
   ASN_MAX,
   type HiddenPool,
@@ -121,7 +173,6 @@ export {
   storedFieldsOf,
   VID_MAX,
 } from './netbox-fields.js'
-export { nodeList } from './node-list.js'
 export { omitUndefined } from './omit-undefined.js'
 export { orAborted } from './or-aborted.js'
 export { isMissingFile, pathExists } from './path-exists.js'
@@ -139,80 +190,9 @@ export {
 export { storedReason } from './reasons/stored-reason.js'
 export { addressFaults } from './reasons/templates.js'
 export { releaseBytes } from './release-bytes.js'
-export type { Release } from './releases.js'
-export { oldestWayBack, RELEASES } from './releases.js'
 export { roughDuration } from './rough-duration.js'
-export {
-  type Boot,
-  type BootChoice,
-  bootAfter,
-  bootFor,
-  bootToRestore,
-  HTTP_CLIENT,
-  isBootUrl,
-  NO_BOOT,
-  storedBoot,
-} from './scope-settings/boot.js'
-export {
-  DHCP_LEASE_SECONDS,
-  DHCP_LIST_MAX,
-  LONG_LEASE_SECONDS_MAX,
-  leaseTimeText,
-  NO_ROUTER,
-  parseSeconds,
-  SETTINGS_VERSION,
-} from './scope-settings/forms.js'
-export {
-  checkedHost,
-  type HostSettings,
-  hostFrom,
-  hostSettings,
-  withHostSettings,
-} from './scope-settings/host-settings.js'
-export {
-  checkedRules,
-  type DhcpRule,
-  RULES_CHARACTERS_MAX,
-  RULES_MAX,
-  ruleSettingsOf,
-  rules as ruleForm,
-  settingsOfRule,
-} from './scope-settings/rule-form.js'
-export {
-  bytesOfText,
-  PATTERN_KEYS,
-  type PatternKey,
-  patternKeys,
-  patternOf,
-  type RuleMatch,
-  readPattern,
-} from './scope-settings/rule-match.js'
-export {
-  hasShape,
-  type SettingChecks,
-  type SettingShape,
-  STORED_OPTION,
-} from './scope-settings/setting.js'
-export {
-  isAsIfAbsent,
-  type ScopeSetting,
-  type ScopeValues,
-  scopeFrom,
-  scopeSettings,
-  settingIn,
-} from './scope-settings/table.js'
-export type { MemberSecrets, SecretReport } from './secret-report.js'
-export {
-  acceptsSecret,
-  canLink,
-  isSecretReport,
-  lacksSecretInUse,
-  SECRET_REFUSAL_LENGTH_MAX,
-} from './secret-report.js'
-export { addressCheckFor, checkAddressesByDefault } from './server-address.js'
 export { shellWord } from './shell-word.js'
 export { firstAtOrAfter } from './sorted.js'
-export type { SliceCursor, SliceProgress, SliceResult, StateSlice } from './state-slice.js'
 export {
   DEFAULT_STATUS,
   type EntryKey,
@@ -228,7 +208,27 @@ export {
 } from './tag-fields.js'
 export { fillTemplate, type Placeholders } from './template.js'
 export { timestamp } from './timestamp.js'
-export { issuedCertificateFault, unpermittedHosts } from './trial-certificate.js'
+export {
+  authorityFault,
+  fingerprintOf,
+  issueCertificate,
+  JOIN_SERVER_NAME,
+  type KeyedCertificate,
+  makeAuthority,
+} from './tls/authority.js'
+export {
+  CERTIFICATE_WARNING_MS,
+  type CertificateEnd,
+  certificateEndWords,
+  isCertificateEnd,
+} from './tls/certificate-end.js'
+export {
+  type CertificateFault,
+  peerCertificateFault,
+  serverCertificateFault,
+} from './tls/certificate-fault.js'
+export { addressCheckFor, checkAddressesByDefault } from './tls/server-address.js'
+export { issuedCertificateFault, unpermittedHosts } from './tls/trial-certificate.js'
 export { deliveryUuid, idFromUuid, type UuidKind, uuidFromId } from './uuids.js'
 export { valueAt } from './value-at.js'
 export { programCommit, programRoot, softwareVersion } from './version.js'

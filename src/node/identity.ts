@@ -20,8 +20,8 @@ import { systemClock } from '../raft/index.js'
 import type { IdentityTools } from '../service/index.js'
 import { fetchKeys } from './fetch-keys.js'
 import type { NodeEnvironment } from './node-resources.js'
-import { readOrCreateOwnSecret, readOwnSecret } from './own-secret.js'
 import type { NodeSecrets } from './secrets/node-secrets.js'
+import { readOrCreateOwnSecret, readOwnSecret } from './secrets/own-secret.js'
 
 /** @param secrets which the sealer then follows */
 export async function createIdentityTools(

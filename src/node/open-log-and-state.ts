@@ -16,8 +16,8 @@ import {
 } from '../raft/index.js'
 import { Store, type StoreDependencies } from '../store/index.js'
 import type { CleanupStack } from './cleanup-stack.js'
+import { assertKnownVersion } from './cluster/versions.js'
 import { removeLeftovers } from './temporary-files.js'
-import { assertKnownVersion } from './versions.js'
 
 export type NodeLog = {
   readonly directory: DataDirectory

@@ -8,44 +8,44 @@ import { deferred, softwareVersion } from '../lib/index.js'
 import { createLogger, createRegistry } from '../observe/index.js'
 import { type BootstrapMember, type Log, systemClock, WsTransport } from '../raft/index.js'
 import { Service } from '../service/index.js'
-import { admissionOf } from './admission.js'
 import { CleanupStack } from './cleanup-stack.js'
+import { admissionOf } from './cluster/admission.js'
 import {
   type ClusterConnection,
   createClusterConnection,
   describeWait,
   rejectOnFinalRefusal,
   unlessAborted,
-} from './cluster-connection.js'
-import { createTestDeliveries } from './delivery-transports.js'
-import { startDhcpReport } from './dhcp-report.js'
-import { watchHealthierPeers } from './healthier-peers.js'
+} from './cluster/cluster-connection.js'
+import { describeUnresolvedPeers, peerLinksOf } from './cluster/unresolved-peers.js'
+import { upgradeHolders } from './cluster/versions.js'
+import { startDhcpReport } from './dhcp/dhcp-report.js'
+import { watchHealthierPeers } from './health/healthier-peers.js'
+import { onceReady } from './health/once-ready.js'
+import { canServe, firstFailure, readinessChecks } from './health/readiness.js'
+import { ReadinessReport } from './health/readiness-report.js'
 import {
   checkFirstPassword,
   createIdentityTools,
   createWorkloads,
   firstAdminPasswordReader,
 } from './identity.js'
-import { startJobs } from './jobs.js'
-import { openCertificates } from './node-certificates.js'
-import { ruleFailureCounter } from './node-metrics.js'
+import { createTestDeliveries } from './jobs/delivery-transports.js'
+import { startJobs } from './jobs/jobs.js'
+import { startHealthJobs } from './jobs/start-health-jobs.js'
+import { startPriorityJob } from './jobs/start-member-jobs.js'
+import { ruleFailureCounter } from './metrics/node-metrics.js'
+import { addScopeGauges } from './metrics/scope-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'
-import { onceReady } from './once-ready.js'
 import { type NodeState, openLog, openState } from './open-log-and-state.js'
 import { httpOptions, serviceOptions } from './options.js'
-import { deleteCopyOfSecret } from './own-secret.js'
-import { canServe, firstFailure, readinessChecks } from './readiness.js'
-import { ReadinessReport } from './readiness-report.js'
 import { startMember, versionViewOf } from './running-member.js'
-import { addScopeGauges } from './scope-metrics.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
+import { deleteCopyOfSecret } from './secrets/own-secret.js'
 import { followSecretFiles } from './secrets/secret-reloader.js'
-import type { Sideline } from './split-brain-guard.js'
-import { guardWrites, serveNothing, startGuard } from './start-guard.js'
-import { startHealthJobs } from './start-health-jobs.js'
-import { startPriorityJob } from './start-member-jobs.js'
-import { describeUnresolvedPeers, peerLinksOf } from './unresolved-peers.js'
-import { upgradeHolders } from './versions.js'
+import type { Sideline } from './split-brain/split-brain-guard.js'
+import { guardWrites, serveNothing, startGuard } from './split-brain/start-guard.js'
+import { openCertificates } from './tls/node-certificates.js'
 
 /** By then the members have called a newcomer that they know. */
 const USUAL_WAIT_MS = 15_000

@@ -12,25 +12,29 @@ import {
   WsSnapshotStreams,
   WsTransport,
 } from '../raft/index.js'
-import { addCertificateGauge } from './certificate-warnings.js'
-import { createDhcpDesk } from './dhcp-desk.js'
-import { type DivergenceMonitor, startDivergenceMonitor } from './divergence-monitor.js'
-import { proposeGenesis } from './genesis.js'
-import { createHistoryConflictHandler } from './history-conflict.js'
-import { machineFacts } from './machine-facts.js'
-import { keepMembersFile } from './members-file.js'
-import { addNodeGauges, raftMetrics } from './node-metrics.js'
+import { proposeGenesis } from './cluster/genesis.js'
+import { machineFacts } from './cluster/machine-facts.js'
+import { keepMembersFile } from './cluster/members-file.js'
+import { startPeerSearch } from './cluster/peer-search.js'
+import { signInFacts } from './cluster/sign-in-facts.js'
+import { SnapshotGate } from './cluster/snapshot-gate.js'
+import { logFinalUpgrade, noteHold } from './cluster/upgrade-hold.js'
+import { type VersionView, versionLimit } from './cluster/versions.js'
+import { createDhcpDesk } from './dhcp/dhcp-desk.js'
+import { type DivergenceMonitor, startDivergenceMonitor } from './health/divergence-monitor.js'
+import { createHistoryConflictHandler } from './health/history-conflict.js'
+import { type SelfCheck, startSelfCheck } from './health/self-check.js'
+import { addNodeGauges, raftMetrics } from './metrics/node-metrics.js'
+import {
+  addLinkHealthMetrics,
+  addOtherClusterGauge,
+  addPeerMetrics,
+} from './metrics/peer-metrics.js'
 import type { NodeResources, RunningMember } from './node-resources.js'
 import { coreOptions, driverOptions, gatewayOptions } from './options.js'
-import { addLinkHealthMetrics, addOtherClusterGauge, addPeerMetrics } from './peer-metrics.js'
-import { startPeerSearch } from './peer-search.js'
 import { SecretWatch } from './secrets/secret-watch.js'
-import { type SelfCheck, startSelfCheck } from './self-check.js'
-import { signInFacts } from './sign-in-facts.js'
-import { SnapshotGate } from './snapshot-gate.js'
-import { reportToGuard } from './start-guard.js'
-import { logFinalUpgrade, noteHold } from './upgrade-hold.js'
-import { type VersionView, versionLimit } from './versions.js'
+import { reportToGuard } from './split-brain/start-guard.js'
+import { addCertificateGauge } from './tls/certificate-warnings.js'
 
 /**
  * From here on the node votes, and may lead.

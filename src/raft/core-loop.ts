@@ -14,11 +14,11 @@ import type {
   Write,
 } from './core/index.js'
 import type { CoreLoopDependencies, CoreLoopEvents } from './core-loop-ports.js'
+import type { SeenConflicts } from './disk-rollback/history-watch.js'
 import { DiskWatch } from './disk-watch.js'
 import type { RaftDriverOptions, RaftStatus } from './driver.js'
 import { EarlyElections } from './early-elections.js'
 import { EntryClock } from './entry-clock.js'
-import type { SeenConflicts } from './history/history-watch.js'
 import { LeaderContact } from './leader-contact.js'
 import { LedgerClock } from './ledger-clock.js'
 import { LogWriter } from './log-writer.js'

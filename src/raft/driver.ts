@@ -1,6 +1,6 @@
 // Raft's public interface, implemented by raft-driver.ts.
 import type { Index, MembershipChange, NodeId, RaftNodeStatus, Role, Term } from './core/index.js'
-import type { SeenConflicts } from './history/history-watch.js'
+import type { SeenConflicts } from './disk-rollback/history-watch.js'
 
 export type RaftDriverOptions = {
   readonly nodeId: NodeId

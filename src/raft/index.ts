@@ -1,7 +1,7 @@
 // Raft: the replicated log, elections, members, snapshots.
-export { ClusterBootstrap } from './beginning/cluster-bootstrap.js'
-export type { AddressBook } from './beginning/cluster-policy.js'
-export { createPeerPolicy } from './beginning/cluster-policy.js'
+export { ClusterBootstrap } from './bootstrap/cluster-bootstrap.js'
+export type { AddressBook } from './bootstrap/cluster-policy.js'
+export { createPeerPolicy } from './bootstrap/cluster-policy.js'
 export type {
   Entry,
   HardState,
@@ -47,9 +47,9 @@ export {
 } from './data-directory/new-cluster-files.js'
 export type { StartupState, VoteRefusalCode } from './data-directory/verify-start.js'
 export { logCompactedTo, RefusalToVote, verifyLogAtStartup } from './data-directory/verify-start.js'
+export type { HistoryConflict } from './disk-rollback/conflict.js'
 export type { Raft, RaftDriverOptions, RaftStatus, RoleStatus } from './driver.js'
 export { RaftError } from './driver.js'
-export type { HistoryConflict } from './history/conflict.js'
 export type { ClockReading } from './ledger-clock.js'
 export { CLOCK_STEP_MS, downtimeMsOf } from './ledger-clock.js'
 export type { LogDamageCode } from './level-log-store/errors.js'

@@ -24,16 +24,16 @@ import {
 } from '../ledger/index.js'
 import type { ChangePosition, Reads } from '../store/index.js'
 import { FinderBusyError } from '../store/index.js'
-import type { OpenSink } from './changes/watch-hub.js'
-import { MemberWrites } from './hosts/member-writes.js'
-import { pinRestores } from './hosts/pin-restores.js'
+import { isSessionOver } from './access/stored-password.js'
+import { MemberWrites } from './addresses/hosts/member-writes.js'
+import { pinRestores } from './addresses/hosts/pin-restores.js'
+import type { OpenSink } from './history/changes/watch-hub.js'
 import { Refused, replayedFrom } from './refusals.js'
-import { refusalSeenBy } from './scope/refusals.js'
-import { Sight } from './scope/sight.js'
-import { scopedView } from './scope/view.js'
 import type { Service } from './service.js'
-import { isSessionOver } from './stored-password.js'
 import type { View } from './view.js'
+import { refusalSeenBy } from './visibility/refusals.js'
+import { scopedView } from './visibility/view.js'
+import { Sight } from './visibility/visibility.js'
 
 /** The holder of a valid token. */
 export type Caller = Authenticated

@@ -58,6 +58,25 @@ export {
   systemDiskSpace,
 } from '../store/index.js'
 export {
+  beginOidcSignIn,
+  finishOidcSignIn,
+  OIDC_FLOW_SECONDS,
+  oidcLabel,
+  openOidcFlow,
+} from './access/oidc-sign-in.js'
+export { isOwnOf, requireManage } from './access/own-things.js'
+export { refusedSignIn } from './access/provider-sign-in.js'
+export { rateLimitAddress } from './access/rate-limit-address.js'
+export {
+  callerOfToken,
+  checkPassword,
+  issueToken,
+  signIn,
+  type TokenFault,
+  usesStoredPassword,
+} from './access/sign-in.js'
+export { dependsOnProvider } from './access/stored-password.js'
+export {
   type Access,
   AS_IT_IS,
   type Caller,
@@ -70,21 +89,51 @@ export {
   freeRangesOf,
   isConflict,
   occupantPages,
-} from './addresses.js'
-export { allPages } from './all-pages.js'
+} from './addresses/addresses.js'
+export { factNames } from './addresses/fact-names.js'
+export { gatewayHostOf, gatewayNameSteps, namingStep } from './addresses/gateway-names.js'
 export {
-  allocationsAfter,
-  type FilterTerm,
-  findCandidates,
-  readCandidates,
-  type TermGroups,
-  tagCountsIn,
-} from './candidates.js'
-export { startPosition, WHOLE_REVISION } from './changes/position.js'
-export { changeSeenBy, isForEveryone } from './changes/readers.js'
-export type { WatchEnd, WatchSink } from './changes/watcher.js'
-export { resolvePairs } from './copy/places.js'
-export { planCopy, requireTargetsStillEmpty } from './copy/plan-copy.js'
+  asNamesake,
+  fullNameOf,
+  HostNameRule,
+  isLease,
+  type Namesake,
+} from './addresses/hosts/host-names.js'
+export { namesakeReadings } from './addresses/hosts/namesake-reading.js'
+export {
+  areOneDevice,
+  newNameBudget,
+  otherAddressOf,
+  otherFamilyNamesakesOf,
+  otherFamilyNetworksOf,
+} from './addresses/other-family.js'
+export { allPages } from './all-pages.js'
+export { correctAddresses, votingField } from './cluster/addition.js'
+export { type Attention, attentionCodes, attentionSeverities } from './cluster/attention.js'
+export { memberChangeBlockedReason, NO_THIRD_NODE } from './cluster/blockers.js'
+export {
+  awaitRemoval,
+  awaitVoting,
+  requireLiveQuorum,
+  requirePromotable,
+  requireRemainingVoter,
+  transferLeadership,
+} from './cluster/checks.js'
+export { type ConnectionError, connectionErrorOf } from './cluster/connection-error.js'
+export { examineCluster, tryLeaderView } from './cluster/examine.js'
+export {
+  type Health,
+  healthOf,
+  type MemberReport,
+} from './cluster/health.js'
+export { invitesVoter, prepareInvitations } from './cluster/invitations.js'
+export { admit, type Welcome } from './cluster/joining.js'
+export type { Link as NodeLink } from './cluster/links.js'
+export { nonVoterIdsOf } from './cluster/non-voters.js'
+export type { SecretChange } from './cluster/secret-change.js'
+export { secretChangeOf, secretNames, secretSteps } from './cluster/secret-change.js'
+export type { Upgrade } from './cluster/upgrade.js'
+export { describeHold, upgradeOf, warnOfLastHold } from './cluster/upgrade.js'
 export {
   type DecisionQuestion,
   type DhcpDecision,
@@ -94,7 +143,7 @@ export {
   matcherOf,
   NO_MAC,
   plainHostname,
-} from './dhcp-decisions.js'
+} from './dhcp/dhcp-decisions.js'
 export {
   answeringAt,
   answeringNetwork,
@@ -111,31 +160,38 @@ export {
   supposedWires,
   type UnsentOption,
   unsentReasons,
-} from './dhcp-explanation.js'
+} from './dhcp/dhcp-explanation.js'
 export {
   answeringIdAt,
   isScopeServed,
   notServedCodes,
   type Serving,
   servingOf,
-} from './dhcp-serving.js'
+} from './dhcp/dhcp-serving.js'
+export { type DhcpReads, supposedReads } from './dhcp/take-over/supposed-reads.js'
+export { previewTakeOver, withoutTheirRanges } from './dhcp/take-over/take-over.js'
+export { type TakenWire, wiresToTakeOver } from './dhcp/take-over/wires.js'
+export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './dns/left-out-records.js'
+export { keyWithSecret, newKeySecret, otherZonesOfKey, standingOfKey } from './dns/zone-keys.js'
+export { cidrOfWord, listZones } from './dns/zone-list.js'
+export { type PublishedName, readPublishedNames, readSortedNames } from './dns/zone-names.js'
+export {
+  requireZone,
+  zoneNetworksSeenBy,
+  zoneSeenBy,
+  zonesSeenBy,
+} from './dns/zones.js'
 export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-list.js'
 export { scanExportEntries } from './exports/entries.js'
 export { labelHistoryOf, type NameHistory, tagHistoryOf } from './exports/former-tags.js'
 export { networksOverlapping } from './exports/narrowing.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
-export { factNames } from './fact-names.js'
-export {
-  countDataPoints,
-  FORECAST_DAYS,
-  type Forecast,
-  forecastOf,
-  forecastOfNetwork,
-  POINTS_MIN,
-} from './forecast.js'
-export { gatewayHostOf, gatewayNameSteps, namingStep } from './gateway-names.js'
-export { asNamesake, fullNameOf, HostNameRule, isLease, type Namesake } from './hosts/host-names.js'
-export { namesakeReadings } from './hosts/namesake-reading.js'
+export { startPosition, WHOLE_REVISION } from './history/changes/position.js'
+export { changeSeenBy, isForEveryone } from './history/changes/readers.js'
+export type { WatchEnd, WatchSink } from './history/changes/watcher.js'
+export { undoRevision } from './history/undo/undo.js'
+export { canRestoreDeletions, readUndoOffers } from './history/undo/undo-offers.js'
+export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './history/who-had.js'
 export { freeKept } from './imports/free-kept.js'
 export { cancelMovedCloudReservations } from './imports/moved-reservations.js'
 export { readNameAddresses } from './imports/name-addresses.js'
@@ -150,56 +206,17 @@ export {
 } from './imports/store-plan.js'
 export { itemsOfList, lengthOfList } from './imports/stored-list.js'
 export { StoredLosses } from './imports/stored-losses.js'
+export { resolvePairs } from './networks/copy/places.js'
+export { planCopy, requireTargetsStillEmpty } from './networks/copy/plan-copy.js'
 export {
-  hasAllLabels,
-  inheritedValues,
-  type Labelled,
-  listingWithLabels,
-  withInheritedTags,
-} from './labels.js'
-export { LEFT_OUT_SHOWN_MAX, leftOutRecordsOf } from './left-out-records.js'
-export { correctAddresses, votingField } from './members/addition.js'
-export { type Attention, attentionCodes, attentionSeverities } from './members/attention.js'
-export { memberChangeBlockedReason, NO_THIRD_NODE } from './members/blockers.js'
-export {
-  awaitRemoval,
-  awaitVoting,
-  requireLiveQuorum,
-  requirePromotable,
-  requireRemainingVoter,
-  transferLeadership,
-} from './members/checks.js'
-export { type ConnectionError, connectionErrorOf } from './members/connection-error.js'
-export { examineCluster, tryLeaderView } from './members/examine.js'
-export {
-  type Health,
-  healthOf,
-  type MemberReport,
-} from './members/health.js'
-export { invitesVoter, prepareInvitations } from './members/invitations.js'
-export { admit, type Welcome } from './members/joining.js'
-export type { Link as NodeLink } from './members/links.js'
-export { nonVoterIdsOf } from './members/non-voters.js'
-export type { SecretChange } from './members/secret-change.js'
-export { secretChangeOf, secretNames, secretSteps } from './members/secret-change.js'
-export type { Upgrade } from './members/upgrade.js'
-export { describeHold, upgradeOf, warnOfLastHold } from './members/upgrade.js'
-export {
-  beginOidcSignIn,
-  finishOidcSignIn,
-  OIDC_FLOW_SECONDS,
-  oidcLabel,
-  openOidcFlow,
-} from './oidc-sign-in.js'
+  countDataPoints,
+  FORECAST_DAYS,
+  type Forecast,
+  forecastOf,
+  forecastOfNetwork,
+  POINTS_MIN,
+} from './networks/forecast.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
-export {
-  areOneDevice,
-  newNameBudget,
-  otherAddressOf,
-  otherFamilyNamesakesOf,
-  otherFamilyNetworksOf,
-} from './other-family.js'
-export { isOwnOf, requireManage } from './own-things.js'
 export { type IsOutdated, planAndRetry } from './plan-and-retry.js'
 export type {
   Admission,
@@ -211,8 +228,6 @@ export type {
   SecretFacts,
   ServiceClock,
 } from './ports.js'
-export { refusedSignIn } from './provider-sign-in.js'
-export { rateLimitAddress } from './rate-limit-address.js'
 export { NOBODY, type Reading, ReadQueue } from './read-queue.js'
 export {
   expectResult,
@@ -225,19 +240,27 @@ export {
 } from './refusals.js'
 export { requireVersion } from './require-version.js'
 export {
+  allocationsAfter,
+  type FilterTerm,
+  findCandidates,
+  readCandidates,
+  type TermGroups,
+  tagCountsIn,
+} from './search/candidates.js'
+export {
   matchesRecord,
   matchesTerms,
   type Searchable,
   searchableNetwork,
   searchableRange,
-} from './search-matcher.js'
+} from './search/search-matcher.js'
 export {
   indexTerms,
   onlyWord,
   type SearchTerms,
   type SearchWord,
   searchTerms,
-} from './search-terms.js'
+} from './search/search-terms.js'
 export { Service } from './service.js'
 export {
   actionsFor,
@@ -253,14 +276,12 @@ export {
 } from './sightings/findings.js'
 export { reportSightings } from './sightings/report.js'
 export {
-  callerOfToken,
-  checkPassword,
-  issueToken,
-  signIn,
-  type TokenFault,
-  usesStoredPassword,
-} from './sign-in.js'
-export { poolsOfSite } from './site-pools.js'
+  hasAllLabels,
+  inheritedValues,
+  type Labelled,
+  listingWithLabels,
+  withInheritedTags,
+} from './sites/labels.js'
 export {
   readSiteOverview,
   type SiteNetwork,
@@ -271,22 +292,7 @@ export {
 export { type PlannedRename, planSiteRename } from './sites/rename.js'
 export { planSiteRenameUndo, siteRenameAt } from './sites/rename-history.js'
 export { type RenameSummary, readRenameSummary, summaryOfPlan } from './sites/rename-summary.js'
+export { poolsOfSite } from './sites/site-pools.js'
 export { sortInSlices } from './sort-in-slices.js'
-export { dependsOnProvider } from './stored-password.js'
-export { type DhcpReads, supposedReads } from './take-over/supposed-reads.js'
-export { previewTakeOver, withoutTheirRanges } from './take-over/take-over.js'
-export { type TakenWire, wiresToTakeOver } from './take-over/wires.js'
 export { networksOf, TimeSlicer, upToLimit, visitInSlices } from './time-slicer.js'
-export { undoRevision } from './undo/undo.js'
-export { canRestoreDeletions, readUndoOffers } from './undo/undo-offers.js'
 export type { View } from './view.js'
-export { historyStartMs, type PastOccupant, type Tenure, whoHad } from './who-had.js'
-export { keyWithSecret, newKeySecret, otherZonesOfKey, standingOfKey } from './zone-keys.js'
-export { cidrOfWord, listZones } from './zone-list.js'
-export { type PublishedName, readPublishedNames, readSortedNames } from './zone-names.js'
-export {
-  requireZone,
-  zoneNetworksSeenBy,
-  zoneSeenBy,
-  zonesSeenBy,
-} from './zones.js'

@@ -12,7 +12,7 @@ import type {
 import type { GatewayView } from '../gateway/index.js'
 import type { Log, MemberSecrets } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
-import type { DhcpDesk } from './dhcp-decisions.js'
+import type { DhcpDesk } from './dhcp/dhcp-decisions.js'
 
 export type ServiceClock = {
   /** Monotonic milliseconds. */

@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { GatewayError } from '../gateway/index.js'
 import { type Access, AS_IT_IS, LINEARIZABLE } from './access.js'
-import { peerTimeoutMs } from './members/peer-timeout.js'
+import { peerTimeoutMs } from './cluster/peer-timeout.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
 

@@ -2,15 +2,15 @@
 
 import type { WorkloadRefusal } from '../auth/index.js'
 import type { Outcome, Refusal, Result } from '../ledger/index.js'
-import type { WatchRefusal } from './changes/watch-hub.js'
-import type { GatewayNameRefusal } from './gateway-names.js'
+import type { SignInRefusal } from './access/sign-in.js'
+import type { GatewayNameRefusal } from './addresses/gateway-names.js'
+import type { MemberRefusal } from './cluster/checks.js'
+import type { JoinRefusal } from './cluster/joining.js'
+import type { WatchRefusal } from './history/changes/watch-hub.js'
+import type { UndoRefusal } from './history/undo/undo.js'
 import type { ImportRefusal } from './imports/store-plan.js'
-import type { MemberRefusal } from './members/checks.js'
-import type { JoinRefusal } from './members/joining.js'
 import type { SightingRefusal } from './sightings/actions.js'
-import type { SignInRefusal } from './sign-in.js'
 import type { SiteRefusal } from './sites/rename.js'
-import type { UndoRefusal } from './undo/undo.js'
 
 /** The ledger refused a command, or would refuse this caller. */
 export class Refused extends Error {

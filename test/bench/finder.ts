@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { addressToBytes, type Command } from '../../src/ledger/index.js'
-import { listedLabel } from '../../src/service/labels.js'
+import { listedLabel } from '../../src/service/sites/labels.js'
 import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import {
   type AddressQuery,

@@ -2,7 +2,7 @@
 // recorded with the first release; `RECORD=all npm run record` takes in what was added, unless something broke.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PASSWORD, startOffice } from '../http/office.js'
+import { PASSWORD, startOffice } from '../http/subnet/office.js'
 import { ipam } from '../support/command-line.js'
 import { projectRoot } from '../support/processes.js'
 import { isRecordingRelease } from '../support/recording.js'

@@ -1,7 +1,7 @@
 // A responder on a real store, without sockets. It has 10.1.0.11 in 10.1.0.0/24, whose range is .100 to .199.
 import type { Test } from 'tap'
 import { Responder } from '../../src/dhcp/responder.js'
-import { type Request, readRequest } from '../../src/dhcp/wire.js'
+import { type Request, readRequest } from '../../src/dhcp/transport/message-codec.js'
 import {
   type AllocationFacts,
   type ClusterIdentity,
@@ -13,8 +13,8 @@ import type { DhcpDecision, Reads } from '../../src/service/index.js'
 import { createSubnet } from '../store/sample-commands.js'
 import { createAllocation } from '../store/support.js'
 import { StoreGateway } from '../support/store-gateway.js'
-import { FakeProber } from './fake-prober.js'
 import { type Message, numberOf, packet, readReply, textOf } from './messages.js'
+import { FakeProber } from './probing/fake-prober.js'
 
 export const US = '10.1.0.11'
 export const BROADCAST = '255.255.255.255:68'

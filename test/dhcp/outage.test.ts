@@ -1,6 +1,6 @@
 // What clients and operators are told when an outage has kept a scope's leases.
 
-import { describeClock } from '../../src/cli/commands/clock.js'
+import { describeClock } from '../../src/cli/commands/cluster/clock.js'
 import { t } from '../support/tap.js'
 import { openDesk } from './desk.js'
 

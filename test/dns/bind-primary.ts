@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { until } from '../system/until.js'
 import { ask } from './ask.js'
 import type { DnsAddress } from './nodes.js'
-import { KEY_BODY } from './update-client.js'
+import { KEY_BODY } from './update/update-client.js'
 
 /** The zone begins with what one of ours has. @returns a function that stops it */
 export async function startBindPrimary(

@@ -14,7 +14,7 @@ import { until } from '../system/until.js'
 import { dig, needs } from './dig.js'
 import { create, createCorpZone, type DnsAddress, startDnsNodes } from './nodes.js'
 import { missing, startSecondary } from './secondaries.js'
-import { editZone } from './transfer-client.js'
+import { editZone } from './transfer/transfer-client.js'
 
 const PROGRAMS = ['BIND', 'Knot', 'NSD'] as const
 const skip = needs('dig', 'named-checkzone').skip || PROGRAMS.map(missing).find(Boolean) || false

@@ -18,7 +18,7 @@ import {
   startDnsNodes,
 } from './nodes.js'
 import { missing, type Program, type Setup, startSecondary } from './secondaries.js'
-import { editZone } from './transfer-client.js'
+import { editZone } from './transfer/transfer-client.js'
 
 const KEY = { name: 'ipam', secret: Buffer.alloc(32, 1).toString('base64') }
 const WRONG_KEY = { name: 'wrong', secret: Buffer.alloc(32, 2).toString('base64') }

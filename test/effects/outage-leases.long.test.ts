@@ -5,7 +5,7 @@ import { lease, promise, serve, withMac } from '../ledger/dhcp-commands.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, release } from '../ledger/world.js'
 import { t } from '../support/tap.js'
-import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from './clock-world.js'
+import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from './cluster/clock-world.js'
 
 const [LEASED, STATIC, HELD] = ['10.0.0.100', '10.0.0.5', '10.0.0.6']
 

@@ -2,8 +2,8 @@
 import fc from 'fast-check'
 import type { Test } from 'tap'
 import { type Cidr, networkRange, parseCidr } from '../../src/ledger/index.js'
-import { PASSWORD } from '../http/office.js'
-import { type Ask, inDefault, startScoped } from '../http/scoped.js'
+import { type Ask, inDefault, startScoped } from '../http/access/scoped.js'
+import { PASSWORD } from '../http/subnet/office.js'
 import { t } from '../support/tap.js'
 
 const LIST = 'export?format=list'

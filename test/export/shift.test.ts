@@ -1,7 +1,7 @@
 // Addresses are shifted as numbers, wherever they stand, and what cannot be shifted is named.
 import { Shift, shiftSettings } from '../../src/export/index.js'
 import { type CustomFields, fieldsOfRules, rulesOfFields } from '../../src/ledger/index.js'
-import { cidrOf } from '../../src/service/copy/places.js'
+import { cidrOf } from '../../src/service/networks/copy/places.js'
 import { t } from '../support/tap.js'
 
 const shift = new Shift(

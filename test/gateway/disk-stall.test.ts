@@ -1,6 +1,6 @@
 // Tests a node whose disk hangs: its clients are refused quickly, so that they can try another node.
 
-import { readinessChecks } from '../../src/node/readiness.js'
+import { readinessChecks } from '../../src/node/health/readiness.js'
 import {
   allocate,
   allocationOf,

@@ -2,7 +2,7 @@
 // number, which counts its starts. A restored node reuses a number and would get old outcomes for new commands, so it
 // must detect the rollback from its own commands in the log. It then records a conflict of type 'forgot'.
 
-import { readinessChecks } from '../../src/node/readiness.js'
+import { readinessChecks } from '../../src/node/health/readiness.js'
 import {
   allocate,
   allocationOf,

@@ -1,6 +1,6 @@
 // Tag definitions and custom fields in the `/api` endpoints (the "office" API).
 import { t } from '../support/tap.js'
-import { startOffice, statusAndCode } from './office.js'
+import { startOffice, statusAndCode } from './subnet/office.js'
 
 const TAGS = '/api/tags'
 const FIELDS = '/api/custom-fields'

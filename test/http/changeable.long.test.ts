@@ -1,6 +1,6 @@
 // What the console asks before it shows a member a button or a form.
 import { t } from '../support/tap.js'
-import { inDefault, listed, startScoped } from './scoped.js'
+import { inDefault, listed, startScoped } from './access/scoped.js'
 
 t.test('the rows that are called changeable are those that a change is accepted for', async t => {
   const { office, gateway, admin, anna, make, grant } = await startScoped(t, 'view')

@@ -2,7 +2,7 @@
 
 import { defaultHttpOptions } from '../../src/http/index.js'
 import { t } from '../support/tap.js'
-import { startIpam } from './ipam.js'
+import { startIpam } from './region/ipam.js'
 
 const PATH = '/api/v1/webhooks'
 const url = 'http://127.0.0.1:9/hook'

@@ -1,6 +1,6 @@
 // Validation of dates and timestamps, in every query parameter and body field that takes one.
 import { t } from '../support/tap.js'
-import { startIpam } from './ipam.js'
+import { startIpam } from './region/ipam.js'
 
 const IMPOSSIBLE = { day: '2027-02-30', time: '2027-02-30T00:00:00Z' }
 const PAST = '2020-01-01T00:00:00Z'

@@ -1,6 +1,6 @@
 // Deleting sites and networks over HTTP: previews, retries, and what a member may see and do.
 import { t } from '../support/tap.js'
-import { listed, startScoped } from './scoped.js'
+import { listed, startScoped } from './access/scoped.js'
 
 t.test('deletion', async t => {
   const { admin, anna, make } = await startScoped(t, 'manage')

@@ -1,7 +1,7 @@
 // What scans have reserved, in undo, export, import and alerts.
 import type { Test } from 'tap'
 import { type Command, formatIpv4 } from '../../src/ledger/index.js'
-import { mayBeUndone } from '../../src/service/undo/steps.js'
+import { mayBeUndone } from '../../src/service/history/undo/steps.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, network, release } from '../ledger/world.js'
 import { startImportServer } from '../support/import-server.js'

@@ -14,7 +14,7 @@ import {
   systemRandom,
   VerifiedTokens,
 } from '../../src/auth/index.js'
-import { Decisions } from '../../src/dhcp/decisions.js'
+import { Decisions } from '../../src/dhcp/diagnostics/decision-log.js'
 import { explainOffer } from '../../src/dhcp/index.js'
 import type { Responder } from '../../src/dhcp/responder.js'
 import {
@@ -32,7 +32,7 @@ import {
   type ServiceOptions,
 } from '../../src/service/index.js'
 import { openGateway, type StoreGateway } from '../support/store-gateway.js'
-import { OpenApiValidator } from './openapi-validator.js'
+import { OpenApiValidator } from './contract/openapi-validator.js'
 
 export type Reply = {
   readonly status: number

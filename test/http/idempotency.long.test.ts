@@ -5,7 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Test } from 'tap'
 import type { OpenApiDocument } from '../../src/http/operations/openapi.js'
-import { inventoryStubRoutes } from '../../src/http/surfaces/netbox/inventory-stubs.js'
+import { inventoryStubRoutes } from '../../src/http/surfaces/netbox/inventory/inventory-stubs.js'
 import { netboxSurface } from '../../src/http/surfaces/netbox/surface.js'
 import {
   ADMIN,
@@ -16,7 +16,7 @@ import {
 } from '../support/api-examples.js'
 import { t } from '../support/tap.js'
 import { until } from '../system/until.js'
-import { netboxAvailable, netboxBodies } from './netbox-bodies.js'
+import { netboxAvailable, netboxBodies } from './netbox/netbox-bodies.js'
 
 type Reasons = { readonly [route: string]: string }
 

@@ -1,7 +1,7 @@
 // Tenant, site and role that networks and addresses inherit: shown, filtered by, and allocated from.
 import type { Test } from 'tap'
 import { t } from '../support/tap.js'
-import { type Ask, inDefault, listed, startScoped } from './scoped.js'
+import { type Ask, inDefault, listed, startScoped } from './access/scoped.js'
 
 /** net-2 is Munich, with the guests' net-3 in it. net-4 is Berlin. */
 async function start(t: Test) {

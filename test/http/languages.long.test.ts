@@ -2,7 +2,7 @@
 
 import { languageOf } from '../../src/http/request/language.js'
 import { t } from '../support/tap.js'
-import { startOffice, statusAndCode } from './office.js'
+import { startOffice, statusAndCode } from './subnet/office.js'
 
 t.test("the client's preferred language is chosen, otherwise the server's locale", t => {
   for (const [header, locale, language] of [

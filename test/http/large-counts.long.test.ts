@@ -3,10 +3,10 @@
 import { isLosslessNumber, parse } from 'lossless-json'
 import { Client } from '../../src/client/index.js'
 import { t } from '../support/tap.js'
+import { OpenApiValidator } from './contract/openapi-validator.js'
+import { routes } from './contract/recorded-answers-world.js'
 import { startHarness } from './harness.js'
-import { startIpam } from './ipam.js'
-import { OpenApiValidator } from './openapi-validator.js'
-import { routes } from './recorded-answers-world.js'
+import { startIpam } from './region/ipam.js'
 
 const plan: readonly (readonly [path: string, body: object])[] = [
   ['networks', { cidr: '2001:db8::/32' }],

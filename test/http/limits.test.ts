@@ -9,10 +9,10 @@ import { type LimitStatus, WindowCounters } from '../../src/http/limits/windows.
 import { defaultHttpOptions } from '../../src/http/options.js'
 import { defineRoute } from '../../src/http/route.js'
 import type { Surface } from '../../src/http/surface.js'
-import { coreSurface } from '../../src/http/surfaces/core/surface.js'
-import { officeSurface } from '../../src/http/surfaces/office/surface.js'
+import { coreSurface } from '../../src/http/surfaces/main/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
-import { rateLimitAddress } from '../../src/service/rate-limit-address.js'
+import { officeSurface } from '../../src/http/surfaces/subnet/surface.js'
+import { rateLimitAddress } from '../../src/service/access/rate-limit-address.js'
 import { t } from '../support/tap.js'
 
 /** The window length. Long, so that the rate-limiter library's real timers never end a window during a test. */

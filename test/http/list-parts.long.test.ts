@@ -1,6 +1,6 @@
 // The parameters with which the console reads parts of the tree and of long lists.
 import { t } from '../support/tap.js'
-import { listed, startScoped } from './scoped.js'
+import { listed, startScoped } from './access/scoped.js'
 
 t.test('a part of the tree has the selected networks and their ancestors', async t => {
   const { admin, make } = await startScoped(t)

@@ -12,7 +12,7 @@ import { allocate, HOUR_MS, network, numberPool, release, restore } from '../led
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { Harness } from './harness.js'
-import { startOffice } from './office.js'
+import { startOffice } from './subnet/office.js'
 
 const LEASED = '10.0.0.100'
 const RUN_IN_RANGE = { first: '10.0.0.210', last: '10.0.0.219' }

@@ -2,8 +2,8 @@
 
 import { singleDocuments } from '../../src/http/operations/documents.js'
 import { t } from '../support/tap.js'
+import { routes } from './contract/recorded-answers-world.js'
 import { startMixedPlan } from './mixed-plan.js'
-import { routes } from './recorded-answers-world.js'
 
 /** A stream never ends, and the documents have such CIDRs as examples. */
 const notRead = [

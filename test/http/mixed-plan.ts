@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { Test } from 'tap'
 import { type Command, DEFAULT_VRF_ID } from '../../src/ledger/index.js'
 import { expectResult } from '../../src/service/index.js'
-import { startIpam } from './ipam.js'
+import { startIpam } from './region/ipam.js'
 
 const plain = { description: null, tags: [] } as const
 

@@ -1,7 +1,7 @@
 // Forms and API clients send fields without a value. An empty filter is ignored, and null for an optional field is
 // the same as omitting it.
 import { t } from '../support/tap.js'
-import { startIpam } from './ipam.js'
+import { startIpam } from './region/ipam.js'
 
 t.test('every filter of every list may be empty', async t => {
   const ipam = await startIpam(t)

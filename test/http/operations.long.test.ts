@@ -6,8 +6,8 @@ import { goDuration, timestamp } from '../../src/http/answer/timestamps.js'
 import { isLoopback } from '../../src/http/index.js'
 import type { Json, OpenApiDocument } from '../../src/http/operations/openapi.js'
 import { t } from '../support/tap.js'
+import { numberFormats } from './contract/openapi-validator.js'
 import { harnessStarter } from './harness.js'
-import { numberFormats } from './openapi-validator.js'
 
 const start = harnessStarter()
 

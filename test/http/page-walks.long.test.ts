@@ -2,7 +2,7 @@
 
 import { StablePagination } from '../../src/http/lists/stable-pagination.js'
 import { t } from '../support/tap.js'
-import { type IpamHarness, startIpam } from './ipam.js'
+import { type IpamHarness, startIpam } from './region/ipam.js'
 
 type Row = { readonly [field: string]: string | number }
 

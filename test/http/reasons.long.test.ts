@@ -9,7 +9,7 @@ import {
 } from '../../src/lib/index.js'
 import { reasonTemplates } from '../../src/lib/reasons/templates.js'
 import { t } from '../support/tap.js'
-import { startOffice } from './office.js'
+import { startOffice } from './subnet/office.js'
 
 t.test('every reason is found again by its stored text', async t => {
   for (const [code, template] of Object.entries(reasonTemplates)) {

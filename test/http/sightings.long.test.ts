@@ -1,7 +1,7 @@
 // Sightings over HTTP: reports, verdicts and their actions, and what a confined caller learns.
 import type { Test } from 'tap'
 import { t } from '../support/tap.js'
-import { inDefault, listed, startScoped } from './scoped.js'
+import { inDefault, listed, startScoped } from './access/scoped.js'
 
 const SEEN = 'networks/net-3/sightings'
 const HOUR_MS = 3_600_000

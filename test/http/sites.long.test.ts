@@ -3,7 +3,7 @@ import type { Test } from 'tap'
 import { SITE_RENAME_OBJECTS_MAX } from '../../src/ledger/index.js'
 import { allocate } from '../ledger/world.js'
 import { t } from '../support/tap.js'
-import { type Ask, inDefault, listed, startScoped } from './scoped.js'
+import { type Ask, inDefault, listed, startScoped } from './access/scoped.js'
 
 /** anna manages Bonn, which is net-2 with net-3 in it. net-4 is Rome. */
 async function start(t: Test) {

@@ -1,7 +1,7 @@
 // `/api/v1` accepts any text as a tag or device type. The stricter `/ipam` API, and `/api`, must still be able to read,
 // search, keep and remove such values.
 import { t } from '../support/tap.js'
-import { startIpam } from './ipam.js'
+import { startIpam } from './region/ipam.js'
 
 const tags = ['ü/ü', 'a b=1+1', 'x,y', 'env=prod']
 /** The same tags as `/ipam` shows them. */

@@ -1,14 +1,14 @@
 // Tests the compact forms in which a preview holds its rows, each against the plain form that it stands for.
 
 import { parse } from 'csv-parse/sync'
-import { AddressSet } from '../../src/import/address-set.js'
 import { clause, uncoded } from '../../src/import/clauses/clause.js'
-import { CsvRecords } from '../../src/import/csv-records.js'
+import { AddressSet } from '../../src/import/completeness/address-set.js'
 import { PackedRows, RowPacker } from '../../src/import/packed-rows.js'
-import { AddressIndex } from '../../src/import/plan/address-index.js'
+import { AddressIndex } from '../../src/import/plan/addresses/address-index.js'
 import { packRows, reasonOf, type ShownRow, unpackRows } from '../../src/import/plan/shown-rows.js'
 import { emptyAddress, emptyNetwork, type Item, type ParsedRow } from '../../src/import/rows.js'
-import { readDelimitedText } from '../../src/import/separated.js'
+import { CsvRecords } from '../../src/import/tables/csv-records.js'
+import { readDelimitedText } from '../../src/import/tables/separated.js'
 import { SHORT_IMPORT_VERSION } from '../../src/ledger/index.js'
 import { releaseBytes } from '../../src/lib/release-bytes.js'
 import { t } from '../support/tap.js'

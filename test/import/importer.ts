@@ -4,8 +4,8 @@ import type { PlanOptions } from '../../src/import/index.js'
 import type { Command } from '../../src/ledger/index.js'
 import { Harness } from '../http/harness.js'
 import { StoreGateway } from '../support/store-gateway.js'
+import { type Preview, previewOn } from './plan/rehearsed.js'
 import { parseImportFile } from './read.js'
-import { type Preview, previewOn } from './rehearsed.js'
 
 export type { Preview }
 export type Entry = { readonly [field: string]: unknown }

@@ -1,7 +1,7 @@
 // Names in place of addresses are looked up in what the caller sees of the ledger.
 
 import { IMPORTED_TAG } from '../../src/lib/index.js'
-import { type Ask, startScoped } from '../http/scoped.js'
+import { type Ask, startScoped } from '../http/access/scoped.js'
 import { t } from '../support/tap.js'
 
 /** What each name means to an administrator, and to anna. */

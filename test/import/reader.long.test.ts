@@ -7,7 +7,7 @@ import { english } from '../../src/import/clauses/clause.js'
 import { READING_CAPS } from '../../src/import/limits.js'
 import { readInProcess } from '../../src/import/read-in-process.js'
 import type { ParsedRow } from '../../src/import/rows.js'
-import { checkUnpacked } from '../../src/import/unpacked-size.js'
+import { checkUnpacked } from '../../src/import/tables/unpacked-size.js'
 import { t } from '../support/tap.js'
 import { parseImportFile } from './read.js'
 

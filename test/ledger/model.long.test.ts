@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { Reservation } from '../../src/ledger/core/claims/reservation.js'
 import { allocationImage } from '../../src/ledger/core/history/images.js'
+import { imageOf } from '../../src/ledger/declarations/record.js'
 import {
   asNetwork,
   type Change,
@@ -12,7 +13,6 @@ import {
   Range,
   type Request,
 } from '../../src/ledger/index.js'
-import { imageOf } from '../../src/ledger/records/record.js'
 import { isDeep, runs, testSeed } from '../support/depth.js'
 import { foundSeedsOf } from '../support/found-seeds.js'
 import { t } from '../support/tap.js'

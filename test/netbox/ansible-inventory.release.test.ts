@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { startScoped } from '../http/scoped.js'
+import { startScoped } from '../http/access/scoped.js'
 import { t } from '../support/tap.js'
 
 /** Installed by Debian's package `ansible`. */

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type NetBoxHarness, startNetBox } from '../http/netbox.js'
+import { type NetBoxHarness, startNetBox } from '../http/netbox/netbox.js'
 import { t } from '../support/tap.js'
 
 /** Installed by Debian's package `ansible`. */

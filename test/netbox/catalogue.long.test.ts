@@ -1,7 +1,7 @@
 // Tests sign-in, tags, tenants and VLANs with the real pynetbox client. The assertions are in catalogue.py.
 
-import { startNetBox } from '../http/netbox.js'
-import { PASSWORD } from '../http/office.js'
+import { startNetBox } from '../http/netbox/netbox.js'
+import { PASSWORD } from '../http/subnet/office.js'
 import { t } from '../support/tap.js'
 import { pynetboxSkipReason, runPython } from './python.js'
 

@@ -1,6 +1,6 @@
 // The real pynetbox client with a narrowed token. The assertions are in narrowed.py.
 
-import { AccessWorld } from '../http/access-world.js'
+import { AccessWorld } from '../http/access/access-world.js'
 import { t } from '../support/tap.js'
 import { pynetboxSkipReason, runPython } from './python.js'
 

@@ -1,6 +1,6 @@
 // Runs a typical script with the real pynetbox client. The assertions are in calls.py.
 
-import { startNetBox } from '../http/netbox.js'
+import { startNetBox } from '../http/netbox/netbox.js'
 import { t } from '../support/tap.js'
 import { pynetboxSkipReason, runPython } from './python.js'
 

@@ -2,7 +2,7 @@
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type * as ClientModule from '../../src/client/client.js'
-import { askEachKindOfStep } from '../http/recorded-answers-permissions.js'
+import { askEachKindOfStep } from '../http/contract/recorded-answers-permissions.js'
 import { documentOf } from './output.js'
 import type { Site } from './site.js'
 

@@ -2,7 +2,7 @@
 // the name for something else.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { NAME_FIELDS } from '../../src/ledger/core/names/name-fields.js'
+import { NAME_FIELDS } from '../../src/ledger/core/dns/name-fields.js'
 import { scopeSettings } from '../../src/lib/index.js'
 import { builtInDetails, builtInFields } from '../../src/lib/markers.js'
 import { projectRoot } from '../support/processes.js'

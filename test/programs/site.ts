@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import type { Reply } from '../http/recorded-answers-world.js'
+import type { Reply } from '../http/contract/recorded-answers-world.js'
 import { ADMIN } from '../support/api-examples.js'
 import { type Daemon, makeCluster } from '../support/processes.js'
 import { signIn } from '../system/signed-in.js'

@@ -14,7 +14,11 @@ const ALLOWED: readonly (Skip & { readonly why: string })[] = [
     reason: 'DHCP_SLOW is not set',
     why: 'Real clients wait for minutes before they renew.',
   },
-  { file: 'import/every-cell.long', reason: 'the sample files are not available', why: OUTSIDE },
+  {
+    file: 'import/completeness/every-cell.long',
+    reason: 'the sample files are not available',
+    why: OUTSIDE,
+  },
   { file: 'import/samples', reason: 'the sample files are not available', why: OUTSIDE },
   {
     file: 'raft/core/conformance',

@@ -30,7 +30,7 @@ export const GROUPS: readonly Group[] = [
   {
     name: 'smoke',
     tier: 'long',
-    pattern: /^(web\/|netbox\/|dhcp\/clients|dns\/(secondaries|update-owners))/,
+    pattern: /^(web\/|netbox\/|dhcp\/clients|dns\/(secondaries|update\/update-owners))/,
     cpuMinutesMax: 6,
   },
   { name: 'integration', tier: 'long', cpuMinutesMax: 20 },

@@ -52,13 +52,13 @@ const readers: { readonly [path: string]: readonly Reader[] } = {
   'lists/capped-file.ts': [text => codesIn(text, /'(file-[\w-]+)'/g, 413)],
   'malformed-request.ts': [text => errorsIn(text, /\[\s*(\d+),\s*'[^']+',\s*'([\w-]+)'/g)],
   'request/ids.ts': [text => codesIn(text, /^ {2}(\w+): '\w+-',$/gm, 404, '-not-found')],
-  'surfaces/core/imports.ts': [
+  'surfaces/main/imports/imports.ts': [
     () => codesIn(textsIn('src/import', 'refusal.ts').get('refusal.ts') ?? '', /\| '(.+)'/g, 422),
   ],
-  'surfaces/core/transactions.ts': [passesOn],
-  'surfaces/ipam/lookup.ts': [text => codesIn(text, /^ {2}(\w+): '\w+',$/gm, 404, '-not-found')],
+  'surfaces/main/transactions/transactions.ts': [passesOn],
+  'surfaces/region/lookup.ts': [text => codesIn(text, /^ {2}(\w+): '\w+',$/gm, 404, '-not-found')],
   'surfaces/netbox/refusal-errors.ts': [passesOn],
-  'surfaces/office/ips-writes.ts': [
+  'surfaces/subnet/addresses/ips-writes.ts': [
     text => codesIn(text, /releaseError\(\s*address,\s*'([\w-]+)'/g, 422),
   ],
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN } from '../../src/auth/password-rules.js'
 import { WORKBOOK_CAPS } from '../../src/export/workbook.js'
 import { defaultHttpOptions as http, PAGE_LIMIT_MAX } from '../../src/http/options.js'
-import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/ipam/reservation-schemas.js'
+import { EXPIRES_DAYS_MAX } from '../../src/http/surfaces/region/reservations/reservation-schemas.js'
 import {
   CELLS_MAX,
   DHCP_SETTINGS_MAX,
@@ -14,9 +14,15 @@ import {
   ROWS_MAX,
 } from '../../src/import/limits.js'
 import { HOLD_HOURS_MAX } from '../../src/ledger/core/checks.js'
+import {
+  BULK_STEPS_MAX,
+  COMMAND_ROWS_MAX,
+  TRANSACTION_ROWS_MAX,
+} from '../../src/ledger/declarations/limits.js'
 import * as catalogue from '../../src/ledger/features/catalogue/commands.js'
 import { MEMBERS_MAX, REMOVED_MEMBERS_MAX } from '../../src/ledger/features/cluster/commands.js'
 import { INVITATIONS_MAX } from '../../src/ledger/features/cluster/invitations.js'
+import { ZONES_MAX } from '../../src/ledger/features/dns/entities.js'
 import * as identity from '../../src/ledger/features/identity/commands.js'
 import { IMPORTS_MAX } from '../../src/ledger/features/imports/commands.js'
 import * as jobs from '../../src/ledger/features/jobs/commands.js'
@@ -24,12 +30,6 @@ import { VRFS_MAX } from '../../src/ledger/features/networks/vrfs.js'
 import * as personal from '../../src/ledger/features/personal/commands.js'
 import * as regions from '../../src/ledger/features/regions/commands.js'
 import * as webhooks from '../../src/ledger/features/webhooks/commands.js'
-import { ZONES_MAX } from '../../src/ledger/features/zones/entities.js'
-import {
-  BULK_STEPS_MAX,
-  COMMAND_ROWS_MAX,
-  TRANSACTION_ROWS_MAX,
-} from '../../src/ledger/records/limits.js'
 import { IMPORT_BYTES_MAX } from '../../src/lib/import-size.js'
 import * as includes from '../../src/lib/includes/expansion.js'
 import { PDF_CAPS } from '../../src/reports/pdf.js'

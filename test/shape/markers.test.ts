@@ -12,7 +12,7 @@ const spellings = [
   /(?:[fF]ields|values)\??(?:\.rd\b|\.?\['rd'\])/,
 ]
 /** The console is built apart, a migration never changes, and a search has a parameter `ip_range`. */
-const exempt = /^(?:web|client\/types|store\/migrations)\/|^http\/surfaces\/ipam\/search/
+const exempt = /^(?:web|client\/types|store\/migrations)\/|^http\/surfaces\/region\/search/
 
 t.test('each marker is spelled in one module', async t => {
   const root = join(programRoot ?? '', 'src')

@@ -77,7 +77,7 @@ export const arrows: { readonly [room: string]: readonly string[] } = {
  * The floors of the ledger, lowest first; what is in none of them is on top. Values are imported downwards only, and
  * between features in no circle.
  */
-export const ledgerFloors: readonly string[] = ['records', 'space', 'core', 'features']
+export const ledgerFloors: readonly string[] = ['declarations', 'space', 'core', 'features']
 
 /** The files that put the APIs of src/http/surfaces together, and alone may import from them. */
 export const aboveSurfaces = /^src\/http\/(server|malformed-request|operations\/surface)\.ts$/

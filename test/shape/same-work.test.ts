@@ -40,7 +40,7 @@ const rules: readonly Rule[] = [
     name: 'chance comes from a fixed seed',
     isBrokenBy: code => CHANCE.test(code),
     exceptions: {
-      'import/preview-true.long.test.ts': 'only with PREVIEW_SECONDS',
+      'import/plan/preview-true.long.test.ts': 'only with PREVIEW_SECONDS',
       'shape/rooms.ts': 'names it as forbidden',
       'support/processes.ts': 'chooses ports, which other processes must not choose too',
     },
@@ -53,10 +53,10 @@ const rules: readonly Rule[] = [
     exceptions: {
       'dhcp/crowd.release.test.ts': 'a flood must outlast the election timeout',
       'dhcp/restore/judge.long.test.ts': 'only with RESTORE_SECONDS',
-      'dns/updates-fuzz.release.test.ts': 'only with IPAM_FUZZ_MINUTES',
+      'dns/update/updates-fuzz.release.test.ts': 'only with IPAM_FUZZ_MINUTES',
       'export/properties/run.ts': 'only with EXPORT_SECONDS or PREVIEW_SECONDS',
-      'http/conflict-check.long.test.ts': 'stands for work of one millisecond',
-      'import/every-cell.long.test.ts': 'only with CELL_SECONDS',
+      'http/subnet/conflict-check.long.test.ts': 'stands for work of one millisecond',
+      'import/completeness/every-cell.long.test.ts': 'only with CELL_SECONDS',
       'support/processes.ts': 'waits for a node, and fails when the time is over',
       'system/until.ts': 'waits for a condition, and fails when the time is over',
     },

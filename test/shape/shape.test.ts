@@ -94,13 +94,13 @@ const violations: readonly { path: string; text: string; finding: RegExp }[] = [
     finding: /imports a value from above/,
   },
   {
-    path: 'src/http/surfaces/core/planted.ts',
-    text: "import type { Tag } from '../office/catalogue-schemas.js'",
+    path: 'src/http/surfaces/main/planted.ts',
+    text: "import type { Tag } from '../subnet/catalogue-schemas.js'",
     finding: /belongs to one API/,
   },
   {
     path: 'src/http/resources/planted.ts',
-    text: "export { Tag } from '../surfaces/office/catalogue-schemas.js'",
+    text: "export { Tag } from '../surfaces/subnet/catalogue-schemas.js'",
     finding: /belongs to one API/,
   },
   { path: 'src/utils/planted.ts', text: '', finding: /belongs to no room/ },

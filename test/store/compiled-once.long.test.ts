@@ -9,8 +9,8 @@ import { withOpaqueParameters } from '../../src/store/opaque-parameters.js'
 import { connect, type Database, DRIVER } from '../../src/store/open.js'
 import { projectRoot } from '../support/processes.js'
 import { t } from '../support/tap.js'
-import { retryWhileBusy } from './finder/retry-while-busy.js'
-import { variedCommands } from './finder/varied-commands.js'
+import { retryWhileBusy } from './search-index/retry-while-busy.js'
+import { variedCommands } from './search-index/varied-commands.js'
 import { EntryMaker, membership, neverAborted, silentLog, temporaryDirectory } from './support.js'
 
 const canCompile = process.platform === 'linux' && spawnSync('cc', ['-v']).status === 0

@@ -8,7 +8,7 @@ import { lease, serve } from '../ledger/dhcp-commands.js'
 import { range } from '../ledger/range-commands.js'
 import { allocate, GENESIS, network, release, renew } from '../ledger/world.js'
 import { t } from '../support/tap.js'
-import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
+import { dataDirectoryAfter, STATE_FILE } from './check/damaged-state.js'
 
 t.test('1,000 renewals write no history, and the state passes the check', async t => {
   const leases = [1, 2, 3].map(n => lease(n, `10.0.0.${n}`, { hostname: `pc-${n}` }))

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { readOfflineState, resetStateForNewCluster } from '../../src/store/index.js'
 import { GENESIS } from '../ledger/world.js'
 import { t } from '../support/tap.js'
-import { dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
+import { dataDirectoryAfter, STATE_FILE } from './check/damaged-state.js'
 
 for (const action of ['cluster.restored', 'cluster.recovered'] as const)
   t.test(`invitations are stored, and void after ${action}`, async t => {

@@ -8,7 +8,7 @@ import { misplaceAllocations, repairAllocations } from '../support/golden-chapte
 import { GoldenScript } from '../support/golden-script.js'
 import { createVrf, misplacing, move, repair } from '../support/misplaced.js'
 import { t } from '../support/tap.js'
-import { assertDamageFound, dataDirectoryAfter } from './damaged-state.js'
+import { assertDamageFound, dataDirectoryAfter } from './check/damaged-state.js'
 import { EntryMaker, genesis, neverAborted, openStore } from './support.js'
 
 const anyRevision = { ifRevision: null }

@@ -8,7 +8,7 @@ import { type Database, openDatabase } from '../../src/store/open.js'
 import { ChangePacker } from '../../src/store/tables/change-packer.js'
 import { readState } from '../../src/store/tables/state-row.js'
 import { t } from '../support/tap.js'
-import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './damaged-state.js'
+import { assertDamageFound, dataDirectoryAfter, STATE_FILE } from './check/damaged-state.js'
 import {
   createAllocation,
   createNetwork,

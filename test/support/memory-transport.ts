@@ -1,6 +1,6 @@
 // A network in memory: seeded delays and losses, cuts in one direction or both, and processes that come and go.
 import type { Message, NodeId } from '../../src/raft/core/index.js'
-import { isReport } from '../../src/raft/history/report.js'
+import { isReport } from '../../src/raft/disk-rollback/report.js'
 import type { PeerAddress, Transport, TransportHandlers } from '../../src/raft/ports.js'
 import { LINK_LIMITS } from '../../src/raft/ws-transport/limits.js'
 import type { SimProcess } from './sim-clock.js'

@@ -1,7 +1,7 @@
 // The lines of the manual's page on changing the secret and the CA, and the sealed values that must outlast them.
 import { userInfo } from 'node:os'
 import type { Test } from 'tap'
-import { KEY_BODY, sendUpdate, signed, updateOf } from '../dns/update-client.js'
+import { KEY_BODY, sendUpdate, signed, updateOf } from '../dns/update/update-client.js'
 import { MailServer } from '../support/mail-server.js'
 import { freePorts } from '../support/processes.js'
 import { WebhookReceiver } from '../support/webhook-receiver.js'

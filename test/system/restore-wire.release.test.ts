@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { create, createCorpZone, metricOf, startDnsNodes } from '../dns/nodes.js'
-import { editZone, serialOf, transfer, transferRequest } from '../dns/transfer-client.js'
+import { editZone, serialOf, transfer, transferRequest } from '../dns/transfer/transfer-client.js'
 import { dataDirectoryOf } from '../support/processes.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from './cluster-of-three.js'

@@ -15,7 +15,7 @@ import { until } from '../system/until.js'
 import { BrowserFixture, noBrowser } from './world.js'
 
 const TIMEOUT_MS = 120_000
-/** The first so many; API_PAGE_EXAMPLES=1000 covers all. test/http/api-examples.long.test.ts always runs them all. */
+/** The first so many; API_PAGE_EXAMPLES=1000 covers all. test/http/contract/api-examples.long.test.ts always runs them all. */
 const EXAMPLE_COUNT = Number(process.env.API_PAGE_EXAMPLES ?? 6)
 const MS_PER_EXAMPLE_MAX = 15_000
 t.setTimeout(EXAMPLE_COUNT * MS_PER_EXAMPLE_MAX + 600_000)

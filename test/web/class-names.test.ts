@@ -7,15 +7,19 @@ import { t } from '../support/tap.js'
 type Sheets = { readonly [file: string]: string }
 
 /** Its classes, such as `quiet`, are meant to be added to anything. */
-const HELPERS = join('look', 'base.css')
+const HELPERS = join('ui', 'base.css')
 /** It enlarges the parts of other sheets. */
-const TOUCH = join('look', 'touch.css')
+const TOUCH = join('ui', 'touch.css')
 
 function readSheets(): Sheets {
   const directory = join(projectRoot(), 'src', 'web')
   const files = readdirSync(directory)
     .filter(name => name !== 'node_modules' && !name.includes('.'))
-    .flatMap(folder => readdirSync(join(directory, folder)).map(name => join(folder, name)))
+    .flatMap(folder =>
+      readdirSync(join(directory, folder), { recursive: true, encoding: 'utf8' }).map(name =>
+        join(folder, name),
+      ),
+    )
     .filter(file => file.endsWith('.css'))
   return Object.fromEntries(files.map(file => [file, readFileSync(join(directory, file), 'utf8')]))
 }

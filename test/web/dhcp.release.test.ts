@@ -2,7 +2,7 @@
 // ledger's command, without any DHCP traffic.
 import type { Page } from 'playwright-core'
 import { Harness } from '../http/harness.js'
-import { rotateKey } from '../http/office.js'
+import { rotateKey } from '../http/subnet/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'

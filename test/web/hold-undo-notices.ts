@@ -2,7 +2,7 @@
 // `page.clock` would also stop the timers that refresh the page, so only the notice's timer is held.
 import type { BrowserContext } from 'playwright-core'
 
-/** The delay in src/web/look/Notice.tsx, by which its timer is recognised. */
+/** The delay in src/web/ui/Notice.tsx, by which its timer is recognised. */
 const NOTICE_DISPLAY_MS = 8_000
 
 /** Keeps each notice that offers Undo open for `holdMs`, unless it is closed or replaced. */

@@ -20,7 +20,7 @@ const defaults = {
 }
 
 t.test('full networks are flagged as nearly full, but point-to-point links are not', async t => {
-  const { readNetwork } = await importWebModule<TreeModule>('networks/tree.ts')
+  const { readNetwork } = await importWebModule<TreeModule>('networks/tree/tree.ts')
   const { isNearlyFull } = await importWebModule<StripModule>('networks/usage-bar.ts')
   const cases: readonly [Usage, boolean][] = [
     [{ cidr: '10.0.0.0/32', used: 1, free: 0 }, false],
@@ -39,7 +39,7 @@ t.test('full networks are flagged as nearly full, but point-to-point links are n
 })
 
 t.test('the filter ignores case and Unicode normalization', async t => {
-  const { readNetwork, matcherOf } = await importWebModule<TreeModule>('networks/tree.ts')
+  const { readNetwork, matcherOf } = await importWebModule<TreeModule>('networks/tree/tree.ts')
   const network = { ...defaults, cidr: '10.0.0.0/24', used: 0, free: 254 }
   for (const [name, filter] of [
     ['Caf\u00e9', 'cafe\u0301'],

@@ -2,7 +2,7 @@
 // runs in this process, so that a day can pass between two reports.
 import type { Page } from 'playwright-core'
 import { Harness } from '../http/harness.js'
-import { rotateKey } from '../http/office.js'
+import { rotateKey } from '../http/subnet/office.js'
 import { StoreGateway } from '../support/store-gateway.js'
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'

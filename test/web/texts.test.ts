@@ -57,7 +57,7 @@ t.test('every translation fits its English text, and a release has them all', as
 
 t.test('a text that a language lacks is English, with the plural forms of English', async t => {
   type Translate = (texts: Texts, language: string, key: string, values: object) => string
-  const { translate } = await importWebModule<{ translate: Translate }>('look/i18n.ts')
+  const { translate } = await importWebModule<{ translate: Translate }>('ui/i18n.ts')
   const format = { n: 1 }
   t.equal(translate({}, 'zh', 'nKeptFreed', format), 'One address was freed.')
   t.equal(translate({ freeKept: 'Freigeben' }, 'de', 'freeKept', format), 'Freigeben')

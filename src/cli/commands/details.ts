@@ -5,8 +5,8 @@ import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
 import { clusterNowMs } from '../cluster-time.js'
 import { UsageError } from '../errors.js'
+import { time } from '../output/times.js'
 import { gatheredList, positiveNumber, textOrNull } from '../parse.js'
-import { time } from '../times.js'
 
 const HOUR_MS = 3_600_000
 

@@ -1,11 +1,11 @@
 // ipam __names KIND: prints existing names, one per line. Used only by the completion scripts.
 import { Argument, Command } from 'commander'
 import type { Client } from '../../client/index.js'
+import { readProfiles } from '../connection/profiles.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { type NameKind, nameKinds } from '../named-argument.js'
-import { readProfiles } from '../profiles.js'
-import { listTokens } from './tokens-api.js'
-import { readVlans } from './vlan-lookup.js'
+import { listTokens } from './access/tokens-api.js'
+import { readVlans } from './pools/vlan-lookup.js'
 
 /** More candidates than this are useless for tab completion. */
 const LIMIT = 1000

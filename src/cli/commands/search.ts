@@ -3,8 +3,8 @@
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../client/index.js'
 import { contextOf, type ProcessIo, withListOptions } from '../context.js'
-import { type Column, isHumanReadable, showList } from '../output.js'
-import { localTime } from '../times.js'
+import { type Column, isHumanReadable, showList } from '../output/output.js'
+import { localTime } from '../output/times.js'
 
 /** The server's maximum number of results. */
 const LIMIT = 100

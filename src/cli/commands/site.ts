@@ -6,10 +6,17 @@ import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../co
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { named } from '../named-argument.js'
-import { type Column, formatCell, formatFields, type Output, show, showList } from '../output.js'
+import {
+  type Column,
+  formatCell,
+  formatFields,
+  type Output,
+  show,
+  showList,
+} from '../output/output.js'
+import { table } from '../output/table.js'
 import { nonEmpty } from '../parse.js'
-import { table } from '../table.js'
-import { deleteSiteCommand } from './deletion.js'
+import { deleteSiteCommand } from './networks/deletion.js'
 
 const PATH = '/api/v1/sites'
 

@@ -5,7 +5,7 @@ import { programCommit, softwareVersion } from '../../lib/index.js'
 import type { VersionAnswer } from '../api.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../context.js'
 import { describeProgram, withCommit } from '../describe-program.js'
-import { show } from '../output.js'
+import { show } from '../output/output.js'
 
 export function versionCommand(io: ProcessIo): Command {
   const command = withClientOptions(new Command('version'))

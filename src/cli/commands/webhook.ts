@@ -5,7 +5,7 @@ import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { named } from '../named-argument.js'
-import { type Column, formatCell, show, showList } from '../output.js'
+import { type Column, formatCell, show, showList } from '../output/output.js'
 import { commaSeparated, textOrNull } from '../parse.js'
 import { requireChange } from './details.js'
 

@@ -15,7 +15,7 @@ import {
 } from '../../ledger/index.js'
 import { valueAt } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
-import { publisherOf, recordOf } from '../images.js'
+import { publisherOf, recordOf } from '../history-records.js'
 import type { ResourceRecord } from '../wire.js'
 import type { Difference } from './difference.js'
 

@@ -4,8 +4,8 @@ import type { Log } from '../../lib/index.js'
 import { type Access, AS_IT_IS, NOBODY, type Service } from '../../service/index.js'
 import type { Asker } from '../asker.js'
 import { encodeReply, nsOf, type Query, type Reply, type ResourceRecord, soaOf } from '../wire.js'
+import { Turns } from './concurrency-limit.js'
 import { readDifference, revisionOfSerial } from './difference.js'
-import { Turns } from './turns.js'
 import { WholeFirst } from './whole-first.js'
 
 export const transferKinds = ['full', 'incremental', 'soa', 'refused', 'failed'] as const

@@ -135,7 +135,7 @@ export const errorFieldSchemas = {
 
 export const listOf = <Item extends TSchema>(item: Item) => Type.Array(item)
 
-/** An enum schema for one of the state machine's lists of names (src/ledger/records/names.ts). */
+/** An enum schema for one of the state machine's lists of names (src/ledger/declarations/names.ts). */
 export const enumSchemaOf = <Name extends string>(
   list: NameCodes<Name>,
   notes: { readonly description?: string } = {},

@@ -1,6 +1,6 @@
 // A list typed in a text editor: on each line an address or network, a dash or an equals sign, then a name.
-import { SheetRows } from '../sheet-rows.js'
-import { readTables } from '../tables.js'
+import { SheetRows } from '../tables/sheet-rows.js'
+import { readTables } from '../tables/tables.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 /** `10.0.0.5 - web`, `* 10.0.0.5: web`, `10.0.0.0/24 => office`; not `10.0.0.5 - 10.0.0.9`, which is a range. */

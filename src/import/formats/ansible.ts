@@ -1,7 +1,7 @@
 // An Ansible inventory in INI form. A host's groups become a tag.
-import { readAddress } from '../address-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { excerptOf } from '../cells/fitting.js'
 import { clause } from '../clauses/clause.js'
-import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 

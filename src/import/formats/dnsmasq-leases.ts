@@ -1,8 +1,8 @@
 // dnsmasq's lease file: expiry, MAC (or IAID for IPv6), address, name and client id.
-import { readAddress } from '../address-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { excerptOf } from '../cells/fitting.js'
+import { readMac } from '../cells/mac-cell.js'
 import { uncoded } from '../clauses/clause.js'
-import { excerptOf } from '../fitting.js'
-import { readMac } from '../mac-cell.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 import { heldBy } from './lease-holder.js'
 

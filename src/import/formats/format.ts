@@ -1,8 +1,8 @@
 // Interfaces for detecting and reading formats other than plain tables. `read` adds what it finds to `rows`.
 
 import type { RowEmitter } from '../row-emitter.js'
-import { isEmptyRow, type SheetRow } from '../sheet.js'
-import type { SheetRows } from '../sheet-rows.js'
+import { isEmptyRow, type SheetRow } from '../tables/sheet.js'
+import type { SheetRows } from '../tables/sheet-rows.js'
 
 export type TextFormat = {
   /** The format's name, as reported to the user. */

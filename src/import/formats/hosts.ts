@@ -1,10 +1,10 @@
 // /etc/hosts: an address, blanks, then names.
-import { readAddress, readAddresses } from '../address-cell.js'
-import { cidrOf } from '../cidr-cell.js'
+import { readAddress, readAddresses } from '../cells/address-cell.js'
+import { cidrOf } from '../cells/cidr-cell.js'
+import { excerptOf } from '../cells/fitting.js'
+import { statusFromHostname } from '../cells/status-words.js'
 import { clause, uncoded } from '../clauses/clause.js'
-import { excerptOf } from '../fitting.js'
-import { meaningOf } from '../header-words.js'
-import { statusFromHostname } from '../status-words.js'
+import { meaningOf } from '../tables/header-words.js'
 import type { TextFormat } from './format.js'
 
 const LOCAL_ADDRESS = /^(?:127\.|0\.0\.0\.0$|255\.255\.255\.255$|::1$|::$|f[ef]\w\w:)/i

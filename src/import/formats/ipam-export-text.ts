@@ -1,13 +1,13 @@
 // Reads our own CSV or JSON as it was written. Other text is tidied before its format is detected, which would change
 // the texts in it, or take a line of a description for another format.
 import { isUtf8 } from 'node:buffer'
-import { CsvRecords } from '../csv-records.js'
 import { ROWS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import type { RowEmitter } from '../row-emitter.js'
+import { CsvRecords } from '../tables/csv-records.js'
 import { commentsOf } from './formats.js'
 import { ownJson, ownTable } from './ipam-export.js'
-import { netboxApi } from './netbox.js'
+import { netboxApi } from './netbox/netbox.js'
 
 const CSV_HEADER = /^entry,(?:\w+,)*(?:vrf|pool|color|applies_to)[\w,]*\r?\n/
 const START_BYTES = 1000

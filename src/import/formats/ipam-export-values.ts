@@ -1,10 +1,10 @@
 // Reads single values of our own export.
 import { type NumberKind, numberKinds, parseMac } from '../../ledger/index.js'
-import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../cidr-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { cidrOf } from '../cells/cidr-cell.js'
+import { readDateCell } from '../cells/date-cell.js'
+import { excerptOf } from '../cells/fitting.js'
 import { type CodeWith, clause, english, type Sentence, uncoded } from '../clauses/clause.js'
-import { readDateCell } from '../date-cell.js'
-import { excerptOf } from '../fitting.js'
 import type { Fields } from '../rows.js'
 
 /** Reads a field of one record. @returns null if it is empty */

@@ -1,14 +1,14 @@
 // Generic JSON, as any API might return: each list of objects is read as a table.
 
 import { clause } from '../clauses/clause.js'
-import { type ColumnMeaning, keyMeanings, meaningOf } from '../header-words.js'
 import { COLUMNS_MAX, SHEETS_MAX } from '../limits.js'
 import type { NameList } from '../name-list.js'
 import { FileRefused, tooLarge } from '../refusal.js'
 import type { RowEmitter } from '../row-emitter.js'
-import type { Cell, Sheet } from '../sheet.js'
-import { SheetRows } from '../sheet-rows.js'
-import { readTables } from '../tables.js'
+import { type ColumnMeaning, keyMeanings, meaningOf } from '../tables/header-words.js'
+import type { Cell, Sheet } from '../tables/sheet.js'
+import { SheetRows } from '../tables/sheet-rows.js'
+import { readTables } from '../tables/tables.js'
 import type { TextFormat } from './format.js'
 import { isFilled, isObject, type JsonObject, parseJson } from './json-values.js'
 

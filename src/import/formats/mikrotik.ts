@@ -1,12 +1,12 @@
 // The script that `/export` prints on MikroTik RouterOS.
 import { isUtf8 } from 'node:buffer'
-import { readAddress, readAddresses } from '../address-cell.js'
-import { cidrOf } from '../cidr-cell.js'
+import { readAddress, readAddresses } from '../cells/address-cell.js'
+import { cidrOf } from '../cells/cidr-cell.js'
+import { excerptOf } from '../cells/fitting.js'
+import { readMac } from '../cells/mac-cell.js'
+import { readVlan } from '../cells/vlan-cell.js'
 import { clause, uncoded } from '../clauses/clause.js'
-import { excerptOf } from '../fitting.js'
-import { readMac } from '../mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
-import { readVlan } from '../vlan-cell.js'
 import { numberedLines, type TextFormat } from './format.js'
 import { addDynamicRange, addNetwork, addReservation, DELEGATION, endsOfPool } from './scopes.js'
 

@@ -1,8 +1,8 @@
 // ARP and neighbor tables: `arp -a` on Linux, macOS and Windows, `arp -n`, `ip neigh`, and Cisco's `show ip arp`.
-import { readAddress } from '../address-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { excerptOf } from '../cells/fitting.js'
+import { readMac } from '../cells/mac-cell.js'
 import { uncoded } from '../clauses/clause.js'
-import { excerptOf } from '../fitting.js'
-import { readMac } from '../mac-cell.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'
 
 const IP = '(?<ip>[0-9a-f]{1,4}[.:][0-9a-f.:]{1,40})'

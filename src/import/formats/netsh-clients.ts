@@ -1,7 +1,7 @@
 // Windows DHCP lease listings: `netsh dhcp server … scope … show clients 1` and `show reservedip`.
-import { readAddress } from '../address-cell.js'
-import { type DayOrder, inferDayOrder, readDateCell } from '../date-cell.js'
-import { readMac } from '../mac-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { type DayOrder, inferDayOrder, readDateCell } from '../cells/date-cell.js'
+import { readMac } from '../cells/mac-cell.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { TextFormat } from './format.js'
 

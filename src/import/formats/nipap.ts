@@ -1,10 +1,10 @@
 // NIPAP's export-csv.py: no header row. The columns are VRF, prefix, type, node (the host name), order id, customer
 // and description.
-import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../cidr-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { cidrOf } from '../cells/cidr-cell.js'
+import { normalizeWord } from '../cells/words.js'
 import { uncoded } from '../clauses/clause.js'
-import { type SheetRow, textOf } from '../sheet.js'
-import { normalizeWord } from '../words.js'
+import { type SheetRow, textOf } from '../tables/sheet.js'
 import { findHeaderRow, type TableFormat } from './format.js'
 
 const types: ReadonlySet<string> = new Set(['reservation', 'assignment', 'host'])

@@ -1,7 +1,7 @@
 // nmap scan results; imports the hosts that responded.
-import { readAddress } from '../address-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { readMac } from '../cells/mac-cell.js'
 import { uncoded } from '../clauses/clause.js'
-import { readMac } from '../mac-cell.js'
 import { numberedLines, type TextFormat } from './format.js'
 import { parseXml } from './xml.js'
 

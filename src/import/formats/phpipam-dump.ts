@@ -1,13 +1,13 @@
 // phpIPAM's SQL dump. It also holds users and passwords: only the tables named here are read.
 // A `Record` is one table row, and its `row` is its line number in the dump.
 import { formatAddress } from '../../ledger/index.js'
-import { cidrOf } from '../cidr-cell.js'
+import { cidrOf } from '../cells/cidr-cell.js'
+import { statusOf } from '../cells/status-words.js'
+import { readVlan } from '../cells/vlan-cell.js'
 import { uncoded } from '../clauses/clause.js'
 import { NameList } from '../name-list.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields } from '../rows.js'
-import { statusOf } from '../status-words.js'
-import { readVlan } from '../vlan-cell.js'
 import type { TextFormat } from './format.js'
 import { type Record, tablesOf } from './sql.js'
 

@@ -9,10 +9,10 @@ import {
   usableRange,
 } from '../../ledger/index.js'
 import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
-import { readAddress } from '../address-cell.js'
-import { cidrOf } from '../cidr-cell.js'
+import { readAddress } from '../cells/address-cell.js'
+import { cidrOf } from '../cells/cidr-cell.js'
+import { excerptOf } from '../cells/fitting.js'
 import { clause, uncoded } from '../clauses/clause.js'
-import { excerptOf } from '../fitting.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields, NetworkItem, RangeItem } from '../rows.js'
 

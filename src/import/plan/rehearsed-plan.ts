@@ -1,14 +1,14 @@
 // Makes a plan whose verdicts are those of the ledger: it plans, has the steps rehearsed, and corrects the rows.
 import type { ImportCommand, Refusal, Surprise } from '../../ledger/index.js'
 import type { Clause, Sentence } from '../clauses/clause.js'
+import type { Mentioned } from '../completeness/mentioned.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
-import type { Mentioned } from '../mentioned.js'
 import type { PackedRows } from '../packed-rows.js'
-import { addressesOfRefused, planKept } from './kept-plan.js'
-import type { KeptAddress } from './mentions.js'
+import { addressesOfRefused, planKept } from './addresses/kept-plan.js'
+import type { KeptAddress } from './addresses/mentions.js'
+import { RefusedNetworks } from './networks/refused-networks.js'
 import { makePlan } from './plan.js'
 import { type Correction, PART_ROWS, PlanParts } from './plan-parts.js'
-import { RefusedNetworks } from './refused-networks.js'
 import type { ShownRow } from './shown-rows.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 

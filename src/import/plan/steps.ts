@@ -18,7 +18,7 @@ import type {
   ReservationItem,
   ReservedCidrItem,
 } from '../rows.js'
-import type { NewNetwork } from './networks.js'
+import type { NewNetwork } from './networks/networks.js'
 import type { Step } from './types.js'
 
 export type Where = Pick<

@@ -1,16 +1,24 @@
 // An allocation's attributes ("facts") besides name, description and tags, shared by all create and update commands.
 
-import { byValue, since } from '../records/command.js'
+import { byValue, since } from '../declarations/command.js'
 import {
   HOLDER_VERSION,
   HOST_VERSION,
   NAME_SOURCE_VERSION,
   PROMISE_VERSION,
   TTL_RIGHTS_VERSION,
-} from '../records/command-versions.js'
-import { count, customFieldChanges, flag, maybe, oneOf, text, texts } from '../records/field.js'
-import { nameSources } from '../records/names.js'
-import { changes, type ValueOf } from '../records/record.js'
+} from '../declarations/command-versions.js'
+import {
+  count,
+  customFieldChanges,
+  flag,
+  maybe,
+  oneOf,
+  text,
+  texts,
+} from '../declarations/field.js'
+import { nameSources } from '../declarations/names.js'
+import { changes, type ValueOf } from '../declarations/record.js'
 import { hostFacts } from './region-facts.js'
 
 /** Removing a custom field, by null, needs command version 7. */

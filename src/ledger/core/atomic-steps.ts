@@ -1,6 +1,6 @@
 // Applies several commands atomically in one log entry.
 
-import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../records/limits.js'
+import { BULK_STEPS_MAX, COMMAND_ROWS_MAX } from '../declarations/limits.js'
 import { refuseUngranted } from './access/command-scopes.js'
 import type { CommandContext } from './command-context.js'
 import type { StepCommand } from './commands.js'

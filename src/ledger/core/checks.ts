@@ -1,8 +1,8 @@
 // Checks shared by several rules. Each returns a refusal, or null if it passes.
 
 import { because } from '../../lib/index.js'
-import { TIME_MS_MAX } from '../records/iso-time.js'
-import { utf8Bytes } from '../records/utf8-bytes.js'
+import { TIME_MS_MAX } from '../declarations/iso-time.js'
+import { utf8Bytes } from '../declarations/utf8-bytes.js'
 import { type Address, parseAddress } from '../space/address/address-text.js'
 import { explainInvalidAddress } from '../space/address/explain-address.js'
 import { invalid, type Refused, refuse } from './decision.js'

@@ -1,18 +1,18 @@
 // The context for applying one command: the state it can read and write, and the history it records.
 // A "claim" is an allocation, and a `Change` is one record in the history.
 
-import type { Catalogue } from '../features/catalogue/catalogue.js'
-import type { TagUses } from '../features/catalogue/tag-uses.js'
-import type { ChangeAction, EntityKind } from '../features/kinds.js'
-import type { CountryTable } from '../features/regions/country-table.js'
-import type { ZoneTable } from '../features/zones/zone-table.js'
 import {
   ACCESS_VERSION,
   CLUSTER_ROLLBACK_VERSION,
   PROMISE_VERSION,
-} from '../records/command-versions.js'
-import type { Image } from '../records/image.js'
-import { TRANSACTION_ROWS_MAX } from '../records/limits.js'
+} from '../declarations/command-versions.js'
+import type { Image } from '../declarations/image.js'
+import { TRANSACTION_ROWS_MAX } from '../declarations/limits.js'
+import type { Catalogue } from '../features/catalogue/catalogue.js'
+import type { TagUses } from '../features/catalogue/tag-uses.js'
+import type { ZoneTable } from '../features/dns/zone-table.js'
+import type { ChangeAction, EntityKind } from '../features/kinds.js'
+import type { CountryTable } from '../features/regions/country-table.js'
 import type { EndedClaim } from '../space/free-space/block-choice.js'
 import type { AddressSpace } from '../space/networks/address-space.js'
 import type { VrfTable } from '../space/networks/vrf-table.js'
@@ -25,10 +25,10 @@ import type { Rights } from './access/rights.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
 import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
+import type { Namesakes } from './dns/name-cache.js'
 import type { Allocation, Origin } from './entities.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
-import type { Namesakes } from './names/namesakes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
 import { indexRecord, indexZone, type ReferenceIndex } from './references/reference-index.js'
 import type { Taken } from './taken.js'

@@ -4,8 +4,8 @@
 // `ifRevision`, unless null, refuses the command if the entity is at another revision. "The entry" is the log entry.
 // A "claim" is an allocation of addresses or of a number.
 
+import type { AnyCommandOf, Step } from '../declarations/command.js'
 import type { Descriptions } from '../features/descriptions.js'
-import type { AnyCommandOf, Step } from '../records/command.js'
 import type { Principal } from './access/identity.js'
 import type { Origin } from './entities.js'
 

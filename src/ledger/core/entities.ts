@@ -19,8 +19,8 @@ import {
   text,
   texts,
   time,
-} from '../records/field.js'
-import type { NameOf } from '../records/name-codes.js'
+} from '../declarations/field.js'
+import type { NameOf } from '../declarations/name-codes.js'
 import {
   type allocationKinds,
   allocationStatuses,
@@ -29,8 +29,8 @@ import {
   numberKinds,
   routeFormats,
   strategies,
-} from '../records/names.js'
-import { inlinedRecord, listOf, part, type RecordOf, record } from '../records/record.js'
+} from '../declarations/names.js'
+import { inlinedRecord, listOf, part, type RecordOf, record } from '../declarations/record.js'
 import { formatAddress } from '../space/address/address-text.js'
 import { formatCidr } from '../space/address/cidr-text.js'
 import type { Family } from '../space/address/family.js'

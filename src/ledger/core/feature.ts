@@ -1,6 +1,6 @@
 // What a feature gives the ledger: its commands, and for each the rule and what a grant must allow.
 
-import type { CommandDescription, CommandOf } from '../records/command.js'
+import type { CommandDescription, CommandOf } from '../declarations/command.js'
 import type { Scoped } from './access/command-scopes.js'
 import type { CommandContext } from './command-context.js'
 import type { Command } from './commands.js'

@@ -1,7 +1,7 @@
 // Ownership checks. A user's items appear not to exist to others, except that admins may revoke or delete them.
 
+import { PROMISE_VERSION } from '../declarations/command-versions.js'
 import type { PersonalRefusal } from '../features/personal/outcomes.js'
-import { PROMISE_VERSION } from '../records/command-versions.js'
 import { rolePermissions } from './access/identity.js'
 import type { CommandContext } from './command-context.js'
 import { type Refused, refuse } from './decision.js'

@@ -1,5 +1,5 @@
 // What happens when the cluster's command version rises.
-import { PROMISE_VERSION } from '../records/command-versions.js'
+import { PROMISE_VERSION } from '../declarations/command-versions.js'
 import type { CommandContext } from './command-context.js'
 import type { Decision } from './decision.js'
 import { unrecordedAcks } from './dhcp/dhcp-guards.js'

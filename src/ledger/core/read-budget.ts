@@ -1,5 +1,5 @@
 // What one command may read without changing it. Its steps share the budget, or a transaction would multiply it.
-import { PROMISE_VERSION } from '../records/command-versions.js'
+import { PROMISE_VERSION } from '../declarations/command-versions.js'
 import type { CommandContext } from './command-context.js'
 
 /** For each purpose. More would stall the log. */

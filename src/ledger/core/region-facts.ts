@@ -1,7 +1,7 @@
 // What makes a network a region, and the attributes that only the `/ipam` API gives a host.
-import { historyAs, maybe, number, oneOf, text, time } from '../records/field.js'
-import { regionStatuses } from '../records/names.js'
-import { type RecordOf, record } from '../records/record.js'
+import { historyAs, maybe, number, oneOf, text, time } from '../declarations/field.js'
+import { regionStatuses } from '../declarations/names.js'
+import { type RecordOf, record } from '../declarations/record.js'
 
 /**
  * Makes a 10.X.Y.0/24 network in the default VRF a region. It uses the network's tags and description. `historyAs`

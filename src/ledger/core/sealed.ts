@@ -1,4 +1,4 @@
-import { byValue, type Versioned } from '../records/command.js'
+import { byValue, type Versioned } from '../declarations/command.js'
 
 /** The number is the format version. */
 export const SEALED_PREFIX = 'sealed.1.'

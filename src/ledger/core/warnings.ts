@@ -2,14 +2,14 @@
 // and stored for retries; src/http/warnings has the sentences.
 
 import type { MoveWarning } from '../features/allocations/moving.js'
+import type { UpdateWarning } from '../features/dns/updates/entities.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
-import type { UpdateWarning } from '../features/zones/updates/entities.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { KeptWarning } from './claims/kept-in-range.js'
 import type { HostWarning } from './dhcp/host-warnings.js'
 import type { PromiseWarning } from './dhcp/promises.js'
 import type { ScopeWarning } from './dhcp/scope.js'
-import type { NameWarning } from './names/published.js'
+import type { NameWarning } from './dns/published.js'
 
 export type PlanWarning =
   | { readonly code: 'vlan-ids-shared'; readonly pool: string; readonly other: string }

@@ -7,6 +7,7 @@ import type { clockCommands } from './clock/commands.js'
 import type { memberCommands } from './cluster/commands.js'
 import type { deletionCommands } from './deletion/commands.js'
 import type { dhcpCommands } from './dhcp/commands.js'
+import type { zoneCommands } from './dns/commands.js'
 import type { failureCommands } from './failures/commands.js'
 import type { holderCommands } from './holders/commands.js'
 import type { identityCommands } from './identity/commands.js'
@@ -25,7 +26,6 @@ import type { accessCommands } from './teams/commands.js'
 import type { transactionCommands } from './transactions/commands.js'
 import type { sealingCommands, upkeepCommands } from './upkeep/commands.js'
 import type { webhookCommands } from './webhooks/commands.js'
-import type { zoneCommands } from './zones/commands.js'
 
 export type Descriptions = typeof alertCommands &
   typeof allocationCommands &

@@ -6,9 +6,11 @@ import { CustomField, Settings, Tag } from '../core/catalogue/entities.js'
 import { Range } from '../core/claims/range.js'
 import { Reservation } from '../core/claims/reservation.js'
 import { Network, NumberPool, OutsideNetwork, Vrf } from '../core/entities.js'
-import type { RecordDescription, RecordOf, WithoutSecrets } from '../records/record.js'
-import type { RecordRows } from '../records/rows.js'
+import type { RecordDescription, RecordOf, WithoutSecrets } from '../declarations/record.js'
+import type { RecordRows } from '../declarations/rows.js'
 import { Alert } from './alerts/entities.js'
+import { DnsRecord, Zone } from './dns/entities.js'
+import { ZoneKey } from './dns/updates/entities.js'
 import { Import, ImportPart } from './imports/entities.js'
 import { TagJob } from './jobs/entities.js'
 import {
@@ -21,8 +23,6 @@ import {
 import { Comment, Country } from './regions/entities.js'
 import { Scan } from './sightings/entities.js'
 import { DeliveryAttempt, Webhook } from './webhooks/entities.js'
-import { DnsRecord, Zone } from './zones/entities.js'
-import { ZoneKey } from './zones/updates/entities.js'
 
 /**
  * The entity kinds that need only generic storage, keyed by table name: `rows.tags.save(tag)`. A row's primary key is

@@ -33,7 +33,7 @@ import {
 } from '../../ledger/index.js'
 import { type Reads, rangeOfOccupant } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { occupantPages } from '../addresses.js'
+import { occupantPages } from '../addresses/addresses.js'
 import { allPages } from '../all-pages.js'
 import { TimeSlicer } from '../time-slicer.js'
 import { HostMacs } from './host-macs.js'

@@ -3,8 +3,8 @@ import type { Entry } from '../../export/index.js'
 import { type Allocation, keysOf, macsOf, PUBLISHERS_MAX } from '../../ledger/index.js'
 import { valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
-import { fullNameOf, type HostNameRule, isLease } from '../hosts/host-names.js'
-import { otherAddressAmong } from '../other-family.js'
+import { fullNameOf, type HostNameRule, isLease } from '../addresses/hosts/host-names.js'
+import { otherAddressAmong } from '../addresses/other-family.js'
 
 /** The ids of the addresses with one host name, by their full name. null if there are too many to form hosts. */
 type NameIndex = ReadonlyMap<string | null, readonly number[]> | null

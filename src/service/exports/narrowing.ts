@@ -13,9 +13,9 @@ import {
 import { tagValue, valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { findCandidates, tagCountsIn } from '../candidates.js'
-import { networksWithin } from '../scope/sight.js'
+import { findCandidates, tagCountsIn } from '../search/candidates.js'
 import { visitInSlices } from '../time-slicer.js'
+import { networksWithin } from '../visibility/visibility.js'
 import { byAddress, contains, type ExportSelection, type Start } from './selection.js'
 
 /** These bound the work that is done without a pause. Beyond them, the export scans. */

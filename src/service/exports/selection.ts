@@ -9,8 +9,8 @@ import {
   type Zone,
 } from '../../ledger/index.js'
 import type { Occupant } from '../../store/index.js'
-import type { TermGroups } from '../candidates.js'
-import type { HostNameRule } from '../hosts/host-names.js'
+import type { HostNameRule } from '../addresses/hosts/host-names.js'
+import type { TermGroups } from '../search/candidates.js'
 
 export type ExportFilter = {
   /** What every matching allocation meets. A label is always a group of its own. */

@@ -3,7 +3,7 @@
 import { GatewayError, type NodeFacts } from '../../gateway/index.js'
 import { importBytesOf, isBeingUploaded } from '../../ledger/index.js'
 import { systemDiskSpace } from '../../store/index.js'
-import { BACKLOG_MS, peerTimeoutMs } from '../members/peer-timeout.js'
+import { BACKLOG_MS, peerTimeoutMs } from '../cluster/peer-timeout.js'
 import { ServiceRefused } from '../refusals.js'
 import type { Service } from '../service.js'
 

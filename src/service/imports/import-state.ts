@@ -51,11 +51,11 @@ import {
 } from '../../ledger/index.js'
 import { entryKeyOf, isFailure } from '../../lib/index.js'
 import { type Occupant, rangeOfOccupant, type Surroundings } from '../../store/index.js'
-import { occupantPages } from '../addresses.js'
+import { occupantPages } from '../addresses/addresses.js'
 import { allPages } from '../all-pages.js'
+import { networkIdsOf, zoneNetworksSeenBy, zonesSeenBy } from '../dns/zones.js'
 import { natInsideOf } from '../exports/nat.js'
 import type { View } from '../view.js'
-import { networkIdsOf, zoneNetworksSeenBy, zonesSeenBy } from '../zones.js'
 
 /** Does not cache `view.reads`, as a snapshot may replace the state between event loop turns. */
 export class ImportState implements PlanningState {

@@ -12,8 +12,8 @@ import {
 import { IMPORTED_TAG, valueAt } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
+import { zonesSeenBy } from '../dns/zones.js'
 import { visitInSlices } from '../time-slicer.js'
-import { zonesSeenBy } from '../zones.js'
 
 const CNAMES_MAX = 8
 /** As many as a DHCP option holds. */

@@ -8,7 +8,7 @@ import {
 import type { RehearsalTerms, Surprise } from '../../ledger/index.js'
 import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { MemberWrites } from '../hosts/member-writes.js'
+import { MemberWrites } from '../addresses/hosts/member-writes.js'
 import { visitInSlices } from '../time-slicer.js'
 import { roomToRehearse } from './disk-room.js'
 import { ImportState } from './import-state.js'

@@ -16,7 +16,7 @@ import {
 } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { occupantPages } from '../addresses.js'
+import { occupantPages } from '../addresses/addresses.js'
 import { visitInSlices } from '../time-slicer.js'
 
 const SIGHTINGS_PER_READ = 128

@@ -7,8 +7,8 @@ import {
   placeOfNetwork,
   SIGHTINGS_PER_COMMAND,
 } from '../../ledger/index.js'
+import { requireManage } from '../access/own-things.js'
 import type { Access } from '../access.js'
-import { requireManage } from '../own-things.js'
 import { expectResult, Refused, resultOf } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
 

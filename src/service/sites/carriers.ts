@@ -11,7 +11,7 @@ import {
 } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
-import { occupantPages } from '../addresses.js'
+import { occupantPages } from '../addresses/addresses.js'
 import { allPages } from '../all-pages.js'
 
 export type Candidate = {

@@ -18,9 +18,9 @@ import { tagValue } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
-import { poolsOfSite } from '../site-pools.js'
 import { sortInSlices } from '../sort-in-slices.js'
 import { visitInSlices } from '../time-slicer.js'
+import { poolsOfSite } from './site-pools.js'
 
 /** `depth` counts the networks of the same site that contain it. */
 export type SiteNetwork = { readonly network: Network; readonly depth: number }

@@ -2,8 +2,8 @@
 import type { Change } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Access } from '../access.js'
+import { retainedChangesOf } from '../history/undo/reads.js'
 import { ServiceRefused } from '../refusals.js'
-import { retainedChangesOf } from '../undo/reads.js'
 import { carrierKey, type PlannedRename, planSiteRename } from './rename.js'
 
 /** The event is the last change of its revision, so pruning removes it last. It is not limited to the caller's scope. */

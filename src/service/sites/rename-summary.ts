@@ -2,8 +2,8 @@
 import { tagsIn } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Access } from '../access.js'
+import { retainedChangesOf } from '../history/undo/reads.js'
 import { ServiceRefused } from '../refusals.js'
-import { retainedChangesOf } from '../undo/reads.js'
 import type { PlannedRename } from './rename.js'
 
 /** `value` is what follows `site=` in the tag. */

@@ -1,4 +1,4 @@
-// Encodes and decodes "described" commands: those defined by a declarative field list (src/ledger/records/command.ts).
+// Encodes and decodes "described" commands: those defined by a declarative field list (src/ledger/declarations/command.ts).
 // The encoding is the numeric code of the command's type, then the fields in order. `specialPackers` encodes the few
 // values that take several fields.
 import { type Command, commandTable, type RecordDescription } from '../../ledger/index.js'

@@ -6,7 +6,7 @@ import type {
   NumberKind,
   NumberPool,
 } from '../../ledger/index.js'
-import type { AllocationFilter } from '../reads.js'
+import type { AllocationFilter } from '../reads/reads.js'
 import type { ScanRow, ScanSource } from './scan-source.js'
 import type { CountedSlice, Scans } from './scans.js'
 import type { StateHash } from './state-hash.js'

@@ -1,8 +1,8 @@
 // The page queries, and those that have no index and so must stay off the main thread.
 import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import { PageQueries } from '../page-queries.js'
-import type { PageRequest } from '../reads.js'
+import { PageQueries } from '../reads/page-queries.js'
+import type { PageRequest } from '../reads/reads.js'
 import { readMisplacedClaims } from '../tables/misplaced-claims.js'
 import { type ZonePart, zoneParts } from './zone-parts.js'
 

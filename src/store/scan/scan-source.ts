@@ -7,7 +7,7 @@ import type {
   NumberPool,
 } from '../../ledger/index.js'
 import { assert, unreachable } from '../../lib/index.js'
-import type { AllocationFilter, PageRequest } from '../reads.js'
+import type { AllocationFilter, PageRequest } from '../reads/reads.js'
 import type { ScanQueries } from './scan-queries.js'
 import type { ZonePart } from './zone-parts.js'
 

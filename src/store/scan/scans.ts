@@ -6,7 +6,7 @@ import type {
   NumberKind,
   NumberPool,
 } from '../../ledger/index.js'
-import type { AllocationFilter } from '../reads.js'
+import type { AllocationFilter } from '../reads/reads.js'
 import type { ZonePart } from './zone-parts.js'
 
 /** A slice of a list, with the whole list's row count. All slices come from one transaction. */

@@ -118,7 +118,7 @@ const liveTables = tables.filter(table => table !== HISTORY && !slicedTables.inc
 
 /**
  * Runs in the caller's read transaction and yields after every page. Without a slice, it hashes everything. If you change
- * the hash of a slice within a schema, raise `SLICED_HASH_VERSION` in src/effects/comparison-frames.ts.
+ * the hash of a slice within a schema, raise `SLICED_HASH_VERSION` in src/effects/cluster/comparison-frames.ts.
  * A session holds the outcomes of the commands that one node sent since it started. They are hashed by sequence number
  * rather than by row, because how they are split into rows depends on each node's batch boundaries.
  */

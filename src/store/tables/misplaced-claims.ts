@@ -2,7 +2,7 @@
 // allocation that was restored after its network had moved kept the old VRF.
 import type { Allocation } from '../../ledger/index.js'
 import type { Database } from '../open.js'
-import type { PageRequest } from '../reads.js'
+import type { PageRequest } from '../reads/reads.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 
 /** The VRF of a claim's network, as SQL; NULL if the network was deleted. */

@@ -2,8 +2,8 @@
 import './access.css'
 import type { ReactNode } from 'react'
 import type { Grant } from '../api/types'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import {
   type Filter,
   holderText,

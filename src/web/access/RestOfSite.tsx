@@ -1,12 +1,12 @@
 // Offers what else a site has when one of its networks is granted: the other family, and its VLAN pools.
 import type { ReactNode } from 'react'
 import type { Scope } from '../api/types'
-import { t } from '../look/i18n'
 import { parseBlock } from '../networks/cidr'
-import type { Network } from '../networks/tree'
-import { useNetworkAround } from '../networks/tree-query'
+import type { Network } from '../networks/tree/tree'
+import { useNetworkAround } from '../networks/tree/tree-query'
 import { CheckboxField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
+import { t } from '../ui/i18n'
 import { scopeText } from './grants'
 
 const FIELD = 'further_scope'

@@ -2,12 +2,12 @@
 import { type ReactNode, useState } from 'react'
 import type { Level, Scope } from '../api/types'
 import { useZones } from '../dns/zones'
-import { t } from '../look/i18n'
 import { useVrfs } from '../networks/choices'
 import { ChoiceSearch } from '../parts/ChoiceSearch'
 import { Field, type FieldReader, SelectField } from '../parts/Form'
 import { hasWords, useSearchText } from '../parts/search-text'
 import { useNumberPools } from '../pools/useNumberPools'
+import { t } from '../ui/i18n'
 import { scopeText } from './grants'
 
 const levelMeanings = {

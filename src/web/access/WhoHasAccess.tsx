@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { FormPopover } from '../look/FormPopover'
-import { t } from '../look/i18n'
-import type { Network } from '../networks/tree'
+import type { Network } from '../networks/tree/tree'
+import { FormPopover } from '../ui/FormPopover'
+import { t } from '../ui/i18n'
 import { GrantsOf } from './GrantLines'
 
 /** For admins: a network's button that lists the grants which cover it. */

@@ -3,9 +3,9 @@ import { useQuery } from '@tanstack/react-query'
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Grant, Scope } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { useWholeList } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export const grantsKey = ['grants']
 

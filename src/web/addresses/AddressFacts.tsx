@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { now } from '../api/clock'
 import type { Allocation, Api, CustomValues, TakenAddress } from '../api/types'
-import { exactTime, formatRelativeTime, t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { exactTime, formatRelativeTime, t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { rangeOf } from './actions'
 import { endsSoon } from './taken'
 

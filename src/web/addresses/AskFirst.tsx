@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { FormPopover } from '../look/FormPopover'
 import { type FieldReader, Form } from '../parts/Form'
+import { FormPopover } from '../ui/FormPopover'
 
 type Props = {
   readonly label: string

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import type { Allocation, Api } from '../api/types'
-import { splitList } from '../look/Form'
-import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { changedValues } from '../parts/customValues'
 import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
+import { splitList } from '../ui/Form'
+import { type TextKey, t } from '../ui/i18n'
 import { updateDetails } from './actions'
 import { updateBoth, useOtherAddress } from './other-address'
 

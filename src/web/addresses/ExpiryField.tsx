@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { now } from '../api/clock'
-import { t } from '../look/i18n'
 import { Field, SelectField } from '../parts/Form'
+import { t } from '../ui/i18n'
 import { durations, hoursUntil, localMinute } from './durations'
 
 const EXACT = 'exact'

@@ -1,11 +1,11 @@
 // Chooses a network of the other family, from which the host also gets an address.
 
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import type { Network } from '../networks/tree'
-import { useNetwork } from '../networks/tree-query'
+import type { Network } from '../networks/tree/tree'
+import { useNetwork } from '../networks/tree/tree-query'
 import { useHostNetworks } from '../networks/useHostNetworks'
 import { SelectField } from '../parts/Form'
+import { t } from '../ui/i18n'
 
 type Props = {
   readonly network: Network

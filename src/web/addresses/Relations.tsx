@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { pageOf } from '../dns/zones'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { liveQueryKey, useData } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { Fact } from './AddressFacts'
 
 type Props = { readonly vrf: string; readonly ip: string }

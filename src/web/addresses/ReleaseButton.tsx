@@ -1,9 +1,9 @@
 // Releases one address at a click. If its host has one of the other family, it asks whether that goes too.
 import type { ReactNode } from 'react'
 import type { Allocation } from '../api/types'
-import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { CheckboxField } from '../parts/Form'
+import { t } from '../ui/i18n'
 import { AskFirst } from './AskFirst'
 import { release } from './actions'
 import { releaseBoth, useOtherAddress } from './other-address'

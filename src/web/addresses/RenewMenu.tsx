@@ -1,9 +1,9 @@
 import { Button, Menu } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { FormPopover } from '../look/FormPopover'
-import { t } from '../look/i18n'
-import { showError } from '../look/Notice'
 import { Form } from '../parts/Form'
+import { FormPopover } from '../ui/FormPopover'
+import { t } from '../ui/i18n'
+import { showError } from '../ui/Notice'
 import { durations } from './durations'
 import { chosenHours, ExactExpiryField } from './ExpiryField'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { TextKey } from '../look/i18n'
+import type { TextKey } from '../ui/i18n'
 import type { AddressState, Occupant } from './taken'
 
 /** The translation key for each state of an address. `held`: released, but not yet reusable. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 export type View = 'grid' | 'list' | 'seen'
 type Props = { readonly view: View; readonly onView: (view: View) => void }

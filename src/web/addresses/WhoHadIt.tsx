@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { now } from '../api/clock'
 import type { Api } from '../api/types'
-import { exactTime, t } from '../look/i18n'
+import { exactTime, t } from '../ui/i18n'
 import { Fact } from './AddressFacts'
 import { localMinute } from './durations'
 

@@ -3,10 +3,10 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Allocation, Api } from '../api/types'
-import { copy } from '../look/copy'
-import { formatRelativeTime, t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { previousValues } from '../parts/customValues'
+import { copy } from '../ui/copy'
+import { formatRelativeTime, t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 import { hoursUntil } from './durations'
 
 type Target = { readonly network_id: string; readonly ip: string }

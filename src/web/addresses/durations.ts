@@ -1,5 +1,5 @@
 import { now } from '../api/clock'
-import type { TextKey } from '../look/i18n'
+import type { TextKey } from '../ui/i18n'
 
 const DAY_HOURS = 24
 

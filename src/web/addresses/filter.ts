@@ -1,6 +1,6 @@
 // Filters a network's addresses by state and text. A "holder" is whatever occupies an address.
 import { now } from '../api/clock'
-import { normalizeForSearch } from '../look/normalize'
+import { normalizeForSearch } from '../ui/normalize'
 import { type AddressState, type Occupant, SOON_MS } from './taken'
 
 const MINUTE_MS = 60_000

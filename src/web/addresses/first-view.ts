@@ -1,5 +1,5 @@
 // How a network's page opens, unless its URL says otherwise.
-import type { Network, TreeNode } from '../networks/tree'
+import type { Network, TreeNode } from '../networks/tree/tree'
 import type { View } from './ViewSwitch'
 
 /** The longest prefix that is more likely to be divided than to hold hosts. */

@@ -3,9 +3,9 @@ import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Allocation } from '../api/types'
 import { openWarnings, type Warning } from '../api/warnings'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
-import { navigate } from '../look/route'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
+import { navigate } from '../ui/route'
 import { withViewParams } from './useViewParams'
 
 export type Destination =

@@ -1,9 +1,9 @@
 // The address of the other family that belongs to the same host, and what is done to both at once.
 import { call } from '../api/call'
 import type { Allocation, Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { liveQueryKey, useData } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 import type { Step } from './actions'
 import { refreshAll, undoRevision } from './move'
 

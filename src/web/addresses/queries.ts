@@ -5,10 +5,10 @@ import { useMemo } from 'react'
 import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { formatAddress } from '../networks/cidr'
-import type { Network, TreeNode } from '../networks/tree'
-import { networkTreeKey } from '../networks/tree-query'
+import type { Network, TreeNode } from '../networks/tree/tree'
+import { networkTreeKey } from '../networks/tree/tree-query'
 import { useData } from '../parts/useData'
-import type { NamedRange } from './ranges'
+import type { NamedRange } from './ranges/ranges'
 import { type Occupant, parseOccupant, TakenIndex } from './taken'
 
 /** Addresses per request. */

@@ -2,8 +2,8 @@
 
 import { call } from '../api/call'
 import type { Api } from '../api/types'
-import { formatRelativeTime, t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
+import { formatRelativeTime, t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 import { type AllocationFields, applyBulk, refresh, type Step } from './actions'
 
 type NewReservation = Omit<Api.ReserveStep, 'network_id'>

@@ -3,8 +3,8 @@
 import { now } from '../api/clock'
 import type { TakenAddress, TakenState } from '../api/types'
 import { formatAddress, parseAddress, widthOf } from '../networks/cidr'
-import type { Network, TreeNode } from '../networks/tree'
-import type { NamedRange } from './ranges'
+import type { Network, TreeNode } from '../networks/tree/tree'
+import type { NamedRange } from './ranges/ranges'
 
 /** `soon` is a used address that expires soon, `lease` one that DHCP gave out; `edge` is the network or broadcast address. */
 export type AddressState = TakenState | 'free' | 'soon' | 'lease' | 'edge'

@@ -2,9 +2,9 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useDeferredValue, useMemo } from 'react'
 import { call } from '../api/call'
-import type { TreeNode } from '../networks/tree'
+import type { TreeNode } from '../networks/tree/tree'
 import { filterPredicate } from './filter'
-import { type NamedRange, type Span, spanOf } from './ranges'
+import { type NamedRange, type Span, spanOf } from './ranges/ranges'
 import { type AddressState, holderOf, type Occupant, parseOccupant } from './taken'
 
 const PAGE_ROWS = 500

@@ -4,8 +4,8 @@ import { useCallback, useMemo, useState } from 'react'
 import { call } from '../api/call'
 import type { NetworkAddresses } from '../api/types'
 import { formatAddress, parseAddress } from '../networks/cidr'
-import { gapsOf, type Network, type TreeNode } from '../networks/tree'
-import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './lines'
+import { gapsOf, type Network, type TreeNode } from '../networks/tree/tree'
+import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './grid/lines'
 
 type Pages = {
   /** Sorted start addresses of the pages to show. */

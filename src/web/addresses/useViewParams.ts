@@ -1,5 +1,5 @@
 // The filter and view (grid, list or seen) of a network's addresses. They are in the URL, so reloads and links keep them.
-import { useQueryParam } from '../look/route'
+import { useQueryParam } from '../ui/route'
 import { stateNames } from './States'
 import type { AddressState } from './taken'
 import type { View } from './ViewSwitch'

@@ -1,6 +1,6 @@
 // Reads an error response of any of the node's APIs, and words it in the user's language.
 import type { ErrorTexts, Failure, Fields } from '../errors/word-error'
-import { type Language, t } from '../look/i18n'
+import { type Language, t } from '../ui/i18n'
 
 /** An error response, with a message for the user. */
 export class Refusal extends Error {

@@ -1,7 +1,7 @@
 // The current user and their permissions, used to hide actions that would be refused.
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { askForSignIn, call, pendingSignIn } from './call'
 import { queryClient } from './client'
 import type { Permission, Session } from './types'

@@ -1,10 +1,10 @@
 // The steps that add a node to a cluster made by hand, filled in with its id and address.
 import { type ReactNode, useState } from 'react'
 import { useSession } from '../api/session'
-import { t } from '../look/i18n'
-import { navigate } from '../look/route'
 import { Field, Form } from '../parts/Form'
 import { Snippet } from '../parts/Snippet'
+import { t } from '../ui/i18n'
+import { navigate } from '../ui/route'
 import { addMember, type NewNode, replaceMember } from './membership'
 import type { Member, Status } from './status'
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
 import { useSentences } from '../errors/useSentences'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { isFromNonVoter, type Status } from './status'
 
 export function Attention({ status }: { readonly status: Status }): ReactNode {

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
 import { useHasPermission, useSession } from '../api/session'
-import { numberOrText } from '../look/Form'
-import { t } from '../look/i18n'
 import { Field, Form } from '../parts/Form'
 import { changeSettings, useSystemSettings } from '../settings/system'
+import { numberOrText } from '../ui/Form'
+import { t } from '../ui/i18n'
 
 /** Shows and edits how many days nightly backups are kept. The `ipam-backup` program reads this setting. */
 export function BackupDays(): ReactNode {

@@ -1,8 +1,8 @@
 // When the last backup was made and whether it was checked, and how to get one.
 import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
-import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { Snippet } from '../parts/Snippet'
+import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { BackupDays } from './BackupDays'
 import { DownloadBackup } from './DownloadBackup'
 import type { Status } from './status'

@@ -1,8 +1,8 @@
 // The buttons that download a backup, with the download's progress or why it failed.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
 import { backupFileName, download, downloadBackup } from './download'
 import type { Status } from './status'
 

@@ -1,9 +1,9 @@
 // Makes invitations, and shows the line to paste on each new machine until it is used.
 import { type ReactNode, useState } from 'react'
 import { useSession } from '../api/session'
-import { t } from '../look/i18n'
 import { Form } from '../parts/Form'
 import { Snippet } from '../parts/Snippet'
+import { t } from '../ui/i18n'
 import { FlagsHint } from './FlagsHint'
 import { type Invitation, type Invited, invite, useInvitations } from './invitations'
 import type { Member, Status } from './status'

@@ -1,8 +1,8 @@
 // Shows the progress of a membership change step by step, and the resulting fault tolerance.
 import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
-import { t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
+import { t } from '../ui/i18n'
 import { cancelRemoval, removeMember } from './membership'
 import {
   hasPendingChange,

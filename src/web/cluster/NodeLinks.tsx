@@ -1,7 +1,7 @@
 // The connection from each node to each other node, with its round-trip time.
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
 import { type Column, List } from '../parts/List'
+import { t } from '../ui/i18n'
 import { milliseconds } from './columns'
 import { isNonVoter, type Member, type Status } from './status'
 

@@ -1,8 +1,8 @@
 // The invitations with which a machine can still join.
 import type { ReactNode } from 'react'
-import { exactTime, formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { type Column, List } from '../parts/List'
+import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { type Invitation, revokeInvitation, useInvitations } from './invitations'
 import type { Status } from './status'
 

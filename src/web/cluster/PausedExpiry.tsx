@@ -5,10 +5,10 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { useHasPermission } from '../api/session'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
 import { useData } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 /** "Effects" are the leader's background tasks, such as lease expiry and webhooks. They are off after a restore. */
 const effectsKey = ['effects']

@@ -1,7 +1,7 @@
 // Says that a command met a bug in the server, and what is left over from it.
 import type { ReactNode } from 'react'
 import { now } from '../api/clock'
-import { formatTimeOrDay, t } from '../look/i18n'
+import { formatTimeOrDay, t } from '../ui/i18n'
 import type { Status } from './status'
 
 /** The cluster remembers its last failure for ever, but it is news only for a week. */

@@ -1,6 +1,6 @@
 // Leads through a change of the cluster's secret: the step that is safe next, and where it is still to do.
 import type { ReactNode } from 'react'
-import { exactTime, t } from '../look/i18n'
+import { exactTime, t } from '../ui/i18n'
 import { isFromNonVoter, type Status } from './status'
 
 type Change = NonNullable<Status['secret_change']>

@@ -1,6 +1,6 @@
 // Which nodes hold an upgrade, and how far back the cluster can still go.
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import type { Member, Status } from './status'
 
 export function UpgradeHold({ status: { upgrade } }: { readonly status: Status }): ReactNode {

@@ -1,10 +1,10 @@
 // Promotes a non-voting node or demotes a voter, after a confirmation that states the effect on fault tolerance.
 import { type ReactNode, useState } from 'react'
 import { Refusal } from '../api/call'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { Confirm } from '../parts/Confirm'
 import { ConfirmByName } from '../parts/ConfirmByName'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 import { demoteMember, promoteMember } from './membership'
 import {
   describeVotersWithout,

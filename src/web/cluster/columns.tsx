@@ -1,8 +1,8 @@
 // The columns of the cluster page's node table.
 import type { ReactNode } from 'react'
-import { formatAge, formatCount, t, tenths } from '../look/i18n'
-import { Link } from '../look/Link'
 import type { Column } from '../parts/List'
+import { formatAge, formatCount, t, tenths } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { hasTrouble, isJoining, isNonVoter, isOutdated, type Member, type Status } from './status'
 
 /** The CSS class that highlights a cell in amber. */

@@ -5,7 +5,7 @@ import { refusalOf } from '../api/refusal'
 import { linkTo } from '../api/request'
 import { makeStore } from '../api/store'
 import { collectWarnings } from '../api/warnings'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { statusKey } from './status'
 
 type Failure = {

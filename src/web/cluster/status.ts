@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 export type Member = Api.Member
 export type Status = Api.ClusterStatus

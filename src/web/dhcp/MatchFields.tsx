@@ -1,9 +1,9 @@
 // The conditions of a rule. There are many kinds, so only those in use have a field.
 import { ActionIcon, Button, Menu } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
 import { LinesField, SelectField } from '../parts/Form'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
 import { exampleOf, isFlag, labelOfKey, type MatchKey, matchKeys, type Rule } from './rules'
 
 const ROWS_MAX = 6

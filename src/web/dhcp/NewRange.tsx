@@ -1,11 +1,11 @@
 // The range that the form of a scope or a rule makes on the way.
 import type { ReactNode } from 'react'
 import { refresh } from '../addresses/actions'
-import { type NamedRange, spanOf } from '../addresses/ranges'
+import { type NamedRange, spanOf } from '../addresses/ranges/ranges'
 import { call, Refusal } from '../api/call'
-import { t } from '../look/i18n'
-import type { Network } from '../networks/tree'
+import type { Network } from '../networks/tree/tree'
 import { Field, type FieldReader } from '../parts/Form'
+import { t } from '../ui/i18n'
 
 type Ends = { readonly first: string; readonly last: string }
 

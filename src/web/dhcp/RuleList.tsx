@@ -2,11 +2,11 @@
 import { ActionIcon, Button } from '@mantine/core'
 import { type ReactNode, useRef } from 'react'
 import { AskFirst } from '../addresses/AskFirst'
-import { formatSpan, type NamedRange } from '../addresses/ranges'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
-import { showError, showNotice } from '../look/Notice'
-import type { Network } from '../networks/tree'
+import { formatSpan, type NamedRange } from '../addresses/ranges/ranges'
+import type { Network } from '../networks/tree/tree'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
+import { showError, showNotice } from '../ui/Notice'
 import {
   effectLines,
   matchLines,

@@ -1,7 +1,7 @@
 import { createContext, type ReactNode, useContext } from 'react'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
-import type { Network, Row } from '../networks/tree'
+import type { Network, Row } from '../networks/tree/tree'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { depthIn, panelOf, type Scope, useFreshScopes } from './scopes'
 import { isUnserved } from './troubles'
 

@@ -1,11 +1,11 @@
 // Chooses a network that has a DHCP scope.
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/i18n'
 import { CHOICES_MAX, choiceText } from '../networks/network-choices'
-import { matcherOf, networksIn } from '../networks/tree'
-import { useNetworks, useTreeSearch } from '../networks/tree-query'
+import { matcherOf, networksIn } from '../networks/tree/tree'
+import { useNetworks, useTreeSearch } from '../networks/tree/tree-query'
 import { ChoiceSearch } from '../parts/ChoiceSearch'
 import { SelectField } from '../parts/Form'
+import { t } from '../ui/i18n'
 import { useScopes } from './scopes'
 
 type Props = {

@@ -1,7 +1,7 @@
 // The DHCP settings of a scope, a rule or a static address, as the entries of a description list.
 import type { ReactNode } from 'react'
 import { Fact } from '../addresses/AddressFacts'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { formatLeaseTime } from './scope'
 import { bootKinds, NONE, type Settings, textsOf } from './settings'
 

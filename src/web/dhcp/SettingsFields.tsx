@@ -1,7 +1,7 @@
 // The fields for the DHCP settings that scopes and static addresses share.
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
 import { Field, type FieldReader, LinesField, openIfWrong, SelectField } from '../parts/Form'
+import { t } from '../ui/i18n'
 import { formatLeaseTime } from './scope'
 import {
   bootKinds,

@@ -1,7 +1,7 @@
 // Whose clients the networks of a take-over would answer besides their own.
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 /** A node that is not upgraded yet lists none. */
 type Props = { readonly wires: readonly Api.DhcpTakenWire[] | undefined }

@@ -1,8 +1,8 @@
 // Reads a rule from its form. A text cannot hold every value, such as a pattern that ends in a space, so whatever
 // was not touched is sent as it came.
 import { Refusal } from '../api/call'
-import { numberOrText } from '../look/Form'
 import type { FieldReader } from '../parts/Form'
+import { numberOrText } from '../ui/Form'
 import { isFlag, type MatchKey, matchKeys, type Rule } from './rules'
 import { hostSettingsOfForm } from './SettingsFields'
 import { NONE, textsOf } from './settings'

@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Body } from '../api/request'
-import { type TextKey, t } from '../look/i18n'
+import { type TextKey, t } from '../ui/i18n'
 import { settingLines } from './SettingsFacts'
 import type { Scope } from './scopes'
 

@@ -14,10 +14,10 @@ import {
 } from '../api/refresh-rules'
 import type { Query } from '../api/request'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { parseBlock } from '../networks/cidr'
-import type { Network } from '../networks/tree'
+import type { Network } from '../networks/tree/tree'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export type Scope = Api.DhcpScope
 export type Decisions = Api.DhcpDecisions

@@ -1,4 +1,4 @@
-import type { TextKey } from '../look/i18n'
+import type { TextKey } from '../ui/i18n'
 import type { Scope } from './scopes'
 
 /** A scope that is switched off is not meant to be served. */

@@ -1,6 +1,6 @@
 // Asks before a form takes the last range from the clients that no rule matches.
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { type Division, leavesOthersOut } from './open-ranges'
 
 type Question = {

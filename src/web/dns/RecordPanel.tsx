@@ -1,10 +1,10 @@
 // The form that adds or edits a record.
 import { Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { numberOrText } from '../look/Form'
-import { t } from '../look/i18n'
 import { Field, type FieldReader, Form, LinesField, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
+import { numberOrText } from '../ui/Form'
+import { t } from '../ui/i18n'
 import { examplesIn, OTHER_TYPE } from './record-types'
 import {
   changeRecord,

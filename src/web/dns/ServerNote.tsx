@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
 import { Snippet } from '../parts/Snippet'
+import { t } from '../ui/i18n'
 
 type Props = {
   /** Where this node answers, such as "10.0.0.1:53" or "[::1]:5300". */

@@ -1,8 +1,5 @@
 // The forms that add and edit a zone. A name and networks suffice, so the rest is folded away.
 import { type ReactNode, useState } from 'react'
-import { numberOrText } from '../look/Form'
-import { t } from '../look/i18n'
-import { navigate } from '../look/route'
 import { useVrfs } from '../networks/choices'
 import { Confirm } from '../parts/Confirm'
 import {
@@ -15,6 +12,9 @@ import {
   SelectField,
 } from '../parts/Form'
 import { Panel } from '../parts/Page'
+import { numberOrText } from '../ui/Form'
+import { t } from '../ui/i18n'
+import { navigate } from '../ui/route'
 import { changeZone, createZone, deleteZone, pageOf, type Zone, type ZoneFields } from './zones'
 
 const NETWORK_LINES_MAX = 10

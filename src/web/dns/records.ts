@@ -2,7 +2,7 @@
 import { call, callForRevision } from '../api/call'
 import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { report } from './zones'
 
 export type DnsRecord = Api.DnsRecord

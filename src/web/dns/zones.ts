@@ -6,11 +6,11 @@ import { queryClient } from '../api/client'
 import { isAddressChange, isNumberChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { hasWords } from '../parts/search-text'
 import { liveQueryKey, useItem, usePart } from '../parts/useData'
 import { usePagedList } from '../parts/usePagedList'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export type Zone = Api.Zone
 /** As typed: the node checks the values. */

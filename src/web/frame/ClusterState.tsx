@@ -5,7 +5,7 @@ import { queryClient } from '../api/client'
 import { useHasPermission, useSession } from '../api/session'
 import { isNonVoter, readStatus, statusKey } from '../cluster/status'
 import { useHasStopped } from '../dhcp/useHasStopped'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 const POLL_MS = 5_000
 

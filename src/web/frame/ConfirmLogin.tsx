@@ -2,11 +2,11 @@
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { useSession } from '../api/session'
-import { t } from '../look/i18n'
-import { navigate, useLocation } from '../look/route'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
 import { RequireSignIn } from '../parts/RequireSignIn'
+import { t } from '../ui/i18n'
+import { navigate, useLocation } from '../ui/route'
 
 export function ConfirmLogin(): ReactNode {
   const { query } = useLocation()

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { connectionProblem, hasNoMajority } from '../api/call'
 import { useSession } from '../api/session'
 import { useScopes } from '../dhcp/scopes'
-import { t } from '../look/i18n'
-import { RetryButton, useUnshownFailure } from '../look/Loading'
+import { t } from '../ui/i18n'
+import { RetryButton, useUnshownFailure } from '../ui/Loading'
 
 /** Says why the page may be out of date: the node is unreachable, the cluster cannot serve it, or a read has failed. */
 export function ConnectionBanner(): ReactNode {

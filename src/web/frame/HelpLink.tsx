@@ -1,8 +1,8 @@
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useReducer } from 'react'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
-import { useLocation } from '../look/route'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
+import { useLocation } from '../ui/route'
 import { manualLink, manualPageOf } from './manual-pages'
 
 /** Opens the manual's page for the current screen in a new tab, so that unsaved input is kept. */

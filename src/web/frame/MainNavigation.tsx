@@ -1,11 +1,11 @@
 import { Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useSession } from '../api/session'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
-import { navigate, useLocation } from '../look/route'
-import { useScreen } from '../look/screen'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
+import { navigate, useLocation } from '../ui/route'
+import { useScreen } from '../ui/screen'
 import { mayOpen, routeOf, routes } from './pages'
 
 /** How many tabs fit on each screen in the wordiest language. */

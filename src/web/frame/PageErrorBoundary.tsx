@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { Component, type ReactNode } from 'react'
 import { call } from '../api/call'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 const STORAGE_KEY = 'ipam.reloaded'
 /** Minimum time between automatic reloads, to avoid a reload loop. */

@@ -4,8 +4,8 @@ import { askForSignIn } from '../api/call'
 import { queryClient } from '../api/client'
 import { apiBase } from '../api/request'
 import { signOut, useSession } from '../api/session'
-import { Icon } from '../look/Icon'
-import { chooseLanguage, type Language, languages, t, useLanguage } from '../look/i18n'
+import { Icon } from '../ui/Icon'
+import { chooseLanguage, type Language, languages, t, useLanguage } from '../ui/i18n'
 
 /** The user menu: sign in or out, language, API documentation and version. */
 export function PersonMenu(): ReactNode {

@@ -5,9 +5,9 @@ import { askForSignIn, pendingSignIn } from '../api/call'
 import { queryClient } from '../api/client'
 import { loadWording } from '../api/refusal'
 import { signIn, useSession } from '../api/session'
-import { FormButtons, textOf, useSubmit } from '../look/Form'
-import { t } from '../look/i18n'
-import { navigate } from '../look/route'
+import { FormButtons, textOf, useSubmit } from '../ui/Form'
+import { t } from '../ui/i18n'
+import { navigate } from '../ui/route'
 
 /** Why the sign-in at the identity provider has just failed. It is taken out of the URL, so that a reload forgets it. */
 let failureCode = takeFailureCode()

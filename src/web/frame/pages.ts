@@ -3,10 +3,10 @@ import { type ComponentType, lazy } from 'react'
 import { may } from '../api/rights'
 import { hasPermission } from '../api/session'
 import type { Session } from '../api/types'
-import type { IconName } from '../look/Icon'
-import type { TextKey } from '../look/i18n'
-import type { PageProps } from '../look/route'
 import { NetworksPage } from '../networks/NetworksPage'
+import type { IconName } from '../ui/Icon'
+import type { TextKey } from '../ui/i18n'
+import type { PageProps } from '../ui/route'
 
 type Route = {
   /** The first path segment after /ui/. */
@@ -84,7 +84,7 @@ export const routes: readonly Route[] = [
     to: 'import',
     name: 'importExport',
     isFor: session => may(session, 'manage'),
-    Page: lazyPage(async () => (await import('../import/ImportPage')).ImportPage),
+    Page: lazyPage(async () => (await import('../imports/ImportPage')).ImportPage),
   },
   {
     to: 'cluster',
@@ -114,7 +114,7 @@ const unlistedRoutes: readonly Route[] = [
     to: 'places',
     name: 'place',
     isFor: readsAll,
-    Page: lazyPage(async () => (await import('../places/PlacesPage')).PlacesPage),
+    Page: lazyPage(async () => (await import('../regions/PlacesPage')).PlacesPage),
   },
 ]
 

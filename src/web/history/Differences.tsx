@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { nameOfRange } from '../addresses/ranges'
+import { nameOfRange } from '../addresses/ranges/ranges'
 import { formatLeaseTime } from '../dhcp/scope'
 import { bootKinds } from '../dhcp/settings'
-import { formatRelativeTime, type TextKey, t } from '../look/i18n'
-import { useNetwork } from '../networks/tree-query'
+import { useNetwork } from '../networks/tree/tree-query'
 import { useData } from '../parts/useData'
+import { formatRelativeTime, type TextKey, t } from '../ui/i18n'
 import { type Difference, differencesOf, type Entry } from './entry'
 import { ruleDifferences } from './rule-differences'
 

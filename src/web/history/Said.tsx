@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { fontClassOf } from './entry'
 import type { Sentence } from './sentence'
 

@@ -1,6 +1,6 @@
 // History files nodes, invitations, the clock and background jobs under the cluster; their values tell them apart.
 import { formatLeaseTime } from '../dhcp/scope'
-import { formatTimeOrDay, type TextKey, t } from '../look/i18n'
+import { formatTimeOrDay, type TextKey, t } from '../ui/i18n'
 import { asText, type Entry, renamesSite } from './entry'
 import type { Words } from './sentence'
 

@@ -2,7 +2,7 @@
 import type { Api } from '../api/types'
 import { withRuleNames } from '../dhcp/imported-rules'
 import { isDeclined, isHostField } from '../dhcp/scope'
-import { type TextKey, t } from '../look/i18n'
+import { type TextKey, t } from '../ui/i18n'
 
 export type Values = Readonly<Record<string, unknown>>
 export type Entry = Api.OfficeAuditEntry

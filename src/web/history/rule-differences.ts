@@ -1,6 +1,6 @@
 // What differs between two lists of DHCP rules, in words.
 import { effectLines, matchLines, type Rule, VALUES_SHOWN_MAX } from '../dhcp/rules'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import type { Difference } from './entry'
 
 type Lines = ReadonlyMap<string, readonly string[]>

@@ -1,6 +1,6 @@
 // What a user did, as Overview and History say it after the user's name.
 import { holderText, levelNames, scopeText } from '../access/grants'
-import { type TextKey, t } from '../look/i18n'
+import { type TextKey, t } from '../ui/i18n'
 import { clusterWordsOf } from './cluster-words'
 import {
   actionLabelOf,

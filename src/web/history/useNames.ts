@@ -1,7 +1,7 @@
 // History stores some things only by id: whom and what a grant is for, a number's pool, where an address went.
 import { useQueries } from '@tanstack/react-query'
 import { readPart } from '../api/older-node'
-import { useNetworks } from '../networks/tree-query'
+import { useNetworks } from '../networks/tree/tree-query'
 import { readWholeList } from '../parts/useData'
 import type { Entry, EntryGroup, Values } from './entry'
 

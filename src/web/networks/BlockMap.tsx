@@ -1,13 +1,13 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
-import { FormPopover } from '../look/FormPopover'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { FormPopover } from '../ui/FormPopover'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { layoutBlockMap, type MapTile } from './block-map-layout'
 import { CreateInGapForm } from './CreateInGapForm'
-import type { Gap } from './gaps'
-import type { Network, TreeNode } from './tree'
+import type { Gap } from './tree/gaps'
+import type { Network, TreeNode } from './tree/tree'
 import { gradientOf } from './usage-bar'
 
 /** The fewest grid columns that fit a full CIDR label. */

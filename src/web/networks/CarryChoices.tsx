@@ -3,7 +3,7 @@ import { Checkbox } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { holderText, levelNames } from '../access/grants'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { shortList } from './short-list'
 
 const kinds = ['zones', 'grants'] as const

@@ -1,13 +1,13 @@
 import { Checkbox, TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
-import { FormButtons, useSubmit } from '../look/Form'
-import { t } from '../look/i18n'
-import { navigate } from '../look/route'
+import { FormButtons, useSubmit } from '../ui/Form'
+import { t } from '../ui/i18n'
+import { navigate } from '../ui/route'
 import { type DeletionMode, deleteAsPreviewed, deletionOf } from './actions'
 import { Effects } from './Effects'
 import { shortList } from './short-list'
-import type { Network } from './tree'
-import { useBranch } from './tree-query'
+import type { Network } from './tree/tree'
+import { useBranch } from './tree/tree-query'
 import { useDryRun } from './useDryRun'
 
 type Props = { readonly network: Network; readonly onClose: () => void }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { contentsText } from './contents-text'
 import { vlanText } from './form-values'
 import { shortList } from './short-list'

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { WarningText } from '../look/Warnings'
+import { t } from '../ui/i18n'
+import { WarningText } from '../ui/Warnings'
 import { contentsText } from './contents-text'
 import { DeletedContents } from './DeletedContents'
 import { Impact } from './Impact'
 import { shortList } from './short-list'
-import type { Network } from './tree'
+import type { Network } from './tree/tree'
 
 type Props = {
   readonly effects: Api.DryRun

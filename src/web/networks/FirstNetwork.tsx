@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { useCreationScopes } from './choices'
 import { NewNetworkForm } from './NewNetworkForm'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { childCountOf, type TreeNode } from './tree'
+import { t } from '../ui/i18n'
+import { childCountOf, type TreeNode } from './tree/tree'
 import { gradientOf, isNearlyFull, percentText } from './usage-bar'
 
 const CRITICAL_PERCENT = 95

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { holderText, levelNames } from '../access/grants'
 import type { Api, Level } from '../api/types'
-import { type TextKey, t } from '../look/i18n'
+import { type TextKey, t } from '../ui/i18n'
 import { shortList } from './short-list'
 
 type Access = NonNullable<Api.DryRun['access']>['gain']

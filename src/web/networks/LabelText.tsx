@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { sitePath } from '../sites/sites'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 
 type Props = {
   readonly name: string | undefined

@@ -2,9 +2,9 @@
 
 import { type ReactNode, useId, useState } from 'react'
 import type { CustomValues } from '../api/types'
-import { type TextKey, t } from '../look/i18n'
 import { CustomFields } from '../parts/CustomFields'
 import { CheckboxField, Field, openIfWrong, SelectField } from '../parts/Form'
+import { type TextKey, t } from '../ui/i18n'
 import type { Texts } from './form-values'
 import { LabelSuggestions } from './LabelSuggestions'
 import { namedLabelKeys, statuses, statusText } from './labels'

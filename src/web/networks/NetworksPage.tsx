@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { Loading } from '../look/Loading'
+import { t } from '../ui/i18n'
+import { Loading } from '../ui/Loading'
 import { FirstNetwork } from './FirstNetwork'
-import { NetworkTree } from './NetworkTree'
-import { SampleData } from './SampleData'
-import { useOpenTree } from './useOpenTree'
+import { SampleData } from './sample/SampleData'
+import { NetworkTree } from './tree/NetworkTree'
+import { useOpenTree } from './tree/useOpenTree'
 
 export function NetworksPage(): ReactNode {
   const tree = useOpenTree()

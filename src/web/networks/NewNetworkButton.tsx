@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
-import { FormPopover } from '../look/FormPopover'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
-import { useScreen } from '../look/screen'
+import { FormPopover } from '../ui/FormPopover'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
+import { useScreen } from '../ui/screen'
 import { NewNetworkForm } from './NewNetworkForm'
 
 export function NewNetworkButton(): ReactNode {

@@ -1,8 +1,8 @@
 // Suggests VLANs, and offers to link a network to the only VLAN that has the number in its form.
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
 import { CheckboxField } from '../parts/Form'
 import { useSearchText } from '../parts/search-text'
+import { t } from '../ui/i18n'
 import { useVlans } from './choices'
 import { vlanSearchOf, vlanText } from './form-values'
 import { CHOICES_MAX } from './network-choices'

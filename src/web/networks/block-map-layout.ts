@@ -1,8 +1,8 @@
 // Lays out child networks to scale on a 16×16 grid, like a floor plan. A `TreeNode` is a network with its children, and
 // a `Gap` is a free range between them. Every `end` is exclusive.
 import { formatAddress, largestBlockLength, sizeOf, type Version } from './cidr'
-import { type Gap, gapsOf } from './gaps'
-import type { TreeNode } from './tree'
+import { type Gap, gapsOf } from './tree/gaps'
+import type { TreeNode } from './tree/tree'
 
 const COLUMNS = 16
 const CELL_COUNT = 256n

@@ -4,7 +4,7 @@ import { grantsAt } from '../api/rights'
 import { hasPermission, useSession } from '../api/session'
 import type { Api, Scope } from '../api/types'
 import { liveQueryKey, useData, usePart } from '../parts/useData'
-import { networkTreeKey } from './tree-query'
+import { networkTreeKey } from './tree/tree-query'
 
 export type Vlan = Pick<Api.NumberClaim, 'id' | 'value' | 'name' | 'pool_name'>
 

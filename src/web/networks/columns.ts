@@ -1,6 +1,6 @@
 // The optional columns of the network tree and their widths. `place` is a network's location.
-import type { TextKey } from '../look/i18n'
-import type { NetworkTreeData } from './tree'
+import type { TextKey } from '../ui/i18n'
+import type { NetworkTreeData } from './tree/tree'
 
 export const columns = {
   free: { title: 'free', width: '92px', isNumber: true },

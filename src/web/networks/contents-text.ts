@@ -1,4 +1,4 @@
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 const kinds = [
   'allocations',

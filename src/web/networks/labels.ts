@@ -1,5 +1,5 @@
 // A network's tenant, site, role and status.
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 /** The labels that have a name as well as a slug. */
 export const namedLabelKeys = ['tenant', 'site', 'role'] as const

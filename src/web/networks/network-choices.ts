@@ -1,5 +1,5 @@
 // How a network is named wherever it is chosen or listed away from the tree. Every site has an "Office".
-import { childCountOf, type Network, type NetworkTreeData, type TreeNode } from './tree'
+import { childCountOf, type Network, type NetworkTreeData, type TreeNode } from './tree/tree'
 
 /** A picker lists this many choices, and finds the others by a search. */
 export const CHOICES_MAX = 50

@@ -1,7 +1,7 @@
 // Draws a network's address range as a bar, dark where taken. Uses one CSS gradient instead of DOM elements.
 
-import { childBlocksOf } from './gaps'
-import { childCountOf, type TreeNode } from './tree'
+import { childBlocksOf } from './tree/gaps'
+import { childCountOf, type TreeNode } from './tree/tree'
 
 /** Colour intensity of a nearly empty segment, in per cent. */
 const INTENSITY_MIN = 14

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { call } from '../api/call'
 import type { Api, CustomValues } from '../api/types'
-import { networkTreeKey } from './tree-query'
+import { networkTreeKey } from './tree/tree-query'
 
 const noValues: CustomValues = {}
 

@@ -5,8 +5,8 @@ import { useSession } from '../api/session'
 import { ChoiceSearch } from '../parts/ChoiceSearch'
 import type { Version } from './cidr'
 import { CHOICES_MAX, choiceText, networksForHosts } from './network-choices'
-import { matcherOf, type Network } from './tree'
-import { useNetwork, useTreeSearch } from './tree-query'
+import { matcherOf, type Network } from './tree/tree'
+import { useNetwork, useTreeSearch } from './tree/tree-query'
 
 type Wanted = {
   /** undefined while it is not yet known. */

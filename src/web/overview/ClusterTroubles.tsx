@@ -3,8 +3,8 @@ import type { Api } from '../api/types'
 import { isFromNonVoter, type Status } from '../cluster/status'
 import { useWaitText } from '../cluster/useWaitText'
 import { useSentences } from '../errors/useSentences'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 
 /** What needs attention in the cluster. Each item leads to the page where it is cured. */
 export function ClusterTroubles({ status }: { readonly status: Status }): ReactNode {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { nameWithSite } from '../networks/network-choices'
 import { useTruncated } from '../parts/useTruncated'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import type { NearlyFullNetwork } from './figures'
 import { VrfMark } from './VrfMark'
 

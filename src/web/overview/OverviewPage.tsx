@@ -6,11 +6,11 @@ import { useReadsAll, useSession } from '../api/session'
 import { useStatus } from '../cluster/status'
 import { useFreshScopes } from '../dhcp/scopes'
 import { isTroubled, scopeTroubles } from '../dhcp/troubles'
-import { t } from '../look/i18n'
-import { Loading } from '../look/Loading'
-import { useTreePart } from '../networks/tree-query'
-import { useUnreadNotifications } from '../places/notices'
-import { useSeenCounts } from '../seen/sightings'
+import { useTreePart } from '../networks/tree/tree-query'
+import { useUnreadNotifications } from '../regions/notices'
+import { useSeenCounts } from '../sightings/sightings'
+import { t } from '../ui/i18n'
+import { Loading } from '../ui/Loading'
 import { ClusterTroubles } from './ClusterTroubles'
 import { Conflicts } from './Conflicts'
 import { LeasesEnding, ReservationsEnding } from './EndingNext'
@@ -94,7 +94,7 @@ export function OverviewPage(): ReactNode {
 }
 
 const UnreadNotifications = lazy(async () => ({
-  default: (await import('../places/UnreadNotifications')).UnreadNotifications,
+  default: (await import('../regions/UnreadNotifications')).UnreadNotifications,
 }))
 
 /** The user's notifications. Loaded lazily, because most users have none. */

@@ -5,8 +5,8 @@ import { newestOptions } from '../history/newest'
 import { Said } from '../history/Said'
 import { type Sentence, sentenceOf } from '../history/sentence'
 import { type LookUp, useNames } from '../history/useNames'
-import { exactTime, formatTimeOrDay, isToday, t } from '../look/i18n'
-import { Link } from '../look/Link'
+import { exactTime, formatTimeOrDay, isToday, t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 
 const CHANGES_MAX = 200
 const LINES_MAX = 20

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { useTruncated } from '../parts/useTruncated'
-import type { Counts } from '../seen/sightings'
-import { VerdictLinks } from '../seen/Verdicts'
+import type { Counts } from '../sightings/sightings'
+import { VerdictLinks } from '../sightings/Verdicts'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { VrfMark } from './VrfMark'
 
 const SHOWN_MAX = 6

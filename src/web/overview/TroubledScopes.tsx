@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { NotServed, OutageReason, Probing, Room, Unsure } from '../dhcp/ScopeState'
 import { panelOf, type Scope } from '../dhcp/scopes'
 import { countScopes, isUnserved, outagesOf } from '../dhcp/troubles'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { nameWithSite } from '../networks/network-choices'
-import { useNetworks } from '../networks/tree-query'
+import { useNetworks } from '../networks/tree/tree-query'
 import { useTruncated } from '../parts/useTruncated'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 
 const SHOWN_MAX = 12
 /** Fewer, so that one outage does not push the other troubles off the screen. */

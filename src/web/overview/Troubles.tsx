@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type TextKey, t } from '../look/i18n'
+import { type TextKey, t } from '../ui/i18n'
 
 export type Trouble = {
   /** Element id of the list to scroll to. */

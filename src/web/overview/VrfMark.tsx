@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useNetwork } from '../networks/tree-query'
+import { useNetwork } from '../networks/tree/tree-query'
 
 /** The network's VRF, unless it is the default one: the same address may be listed for several. */
 export function VrfMark({ networkId }: { readonly networkId: string | null }): ReactNode {

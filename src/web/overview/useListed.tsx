@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
 import { useTruncated } from '../parts/useTruncated'
+import { t } from '../ui/i18n'
 import type { Page } from './figures'
 
 /** As `useTruncated`, for the first page of a list: once all of it is shown, says so if the node has more. */

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { showError } from '../look/Notice'
-import { useFocusBack } from '../look/useFocusBack'
+import { showError } from '../ui/Notice'
+import { useFocusBack } from '../ui/useFocusBack'
 
 type Props = {
   /** The action to run on click. */

@@ -1,6 +1,6 @@
 import { TextInput } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 type Props = {
   readonly text: string

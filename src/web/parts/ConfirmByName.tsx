@@ -1,7 +1,7 @@
 // Confirms an irreversible action by having the user type the item's name.
 import type { ReactNode } from 'react'
 import { Refusal } from '../api/call'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { Confirm, type ConfirmProps } from './Confirm'
 import { Field } from './Form'
 

@@ -7,7 +7,7 @@ import {
   type TextInputProps,
 } from '@mantine/core'
 import { type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
-import { FormButtons, textOf, useSubmit } from '../look/Form'
+import { FormButtons, textOf, useSubmit } from '../ui/Form'
 import { FieldErrorContext, fieldErrorOf } from './field-error'
 
 /** Returns the trimmed value of the named field. */

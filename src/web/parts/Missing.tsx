@@ -1,8 +1,8 @@
 // What a URL names, but the node does not have.
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
-import { navigate } from '../look/route'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
+import { navigate } from '../ui/route'
 import { GrantsNote } from './GrantsNote'
 import { Panel } from './Page'
 

@@ -2,8 +2,8 @@
 import './parts.css'
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
 
 type Props = {
   readonly title: string

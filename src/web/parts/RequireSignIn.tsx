@@ -4,7 +4,7 @@ import { askForSignIn } from '../api/call'
 import { queryClient } from '../api/client'
 import { useSession } from '../api/session'
 import { manualLink } from '../frame/manual-pages'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 import { SummaryPage } from './Page'
 import { Snippet } from './Snippet'
 

@@ -1,8 +1,8 @@
 import { ActionIcon } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
-import { copy } from '../look/copy'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
+import { copy } from '../ui/copy'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
 
 type Props = {
   readonly text: string

@@ -1,6 +1,6 @@
 // Turns what is typed into a filter field into the parameter `q`.
 
-import { normalizeForSearch } from '../look/normalize'
+import { normalizeForSearch } from '../ui/normalize'
 import { useDebounced } from './useDebounced'
 
 const SEARCH_DELAY_MS = 200

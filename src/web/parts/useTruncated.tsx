@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/i18n'
+import { t } from '../ui/i18n'
 
 /** Returns the first `max` items and a button that reveals the rest. */
 export function useTruncated<T>(

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/i18n'
-import { navigate } from '../look/route'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
+import { t } from '../ui/i18n'
+import { navigate } from '../ui/route'
 import {
   changePool,
   deletePool,

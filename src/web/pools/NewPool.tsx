@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
-import { numberOrText } from '../look/Form'
-import { t } from '../look/i18n'
-import { currentLocation, navigate } from '../look/route'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
+import { numberOrText } from '../ui/Form'
+import { t } from '../ui/i18n'
+import { currentLocation, navigate } from '../ui/route'
 import { createPool, kindNames, type NumberKind, strategiesFor } from './pools'
 import { SharingQuestion } from './SharingQuestion'
 

@@ -1,8 +1,8 @@
 // Asks whether a new VLAN pool shares its ids with the pools that it overlaps.
 import type { ReactNode } from 'react'
-import { t } from '../look/i18n'
 import { SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
+import { t } from '../ui/i18n'
 import { poolsKey } from './pools'
 
 type Props = { readonly first: number; readonly last: number }

@@ -1,8 +1,8 @@
 import { type ReactNode, type Ref, useState } from 'react'
 import { durations } from '../addresses/durations'
-import { t } from '../look/i18n'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
+import { t } from '../ui/i18n'
 import { allocate, type IpPool, type NumberPool, poolsKey } from './pools'
 
 type Props = {

@@ -7,10 +7,10 @@ import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Entered } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
-import { copy } from '../look/copy'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { liveQueryKey } from '../parts/useData'
+import { copy } from '../ui/copy'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export type IpPool = Api.IpPool
 export type Strategy = keyof typeof strategyNames

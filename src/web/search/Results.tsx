@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Swatch } from '../addresses/States'
-import { Icon } from '../look/Icon'
-import { t } from '../look/i18n'
+import { Icon } from '../ui/Icon'
+import { t } from '../ui/i18n'
 import type { Result } from './find'
 
 type Props = {

@@ -5,7 +5,7 @@ import { call, callPage, Refusal, type Total } from '../api/call'
 import { may } from '../api/rights'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
-import { formatTimeOrDay, t } from '../look/i18n'
+import { formatTimeOrDay, t } from '../ui/i18n'
 
 type SearchHit = Api.SearchResult
 

@@ -1,10 +1,6 @@
 // Lists the user's public links (shares); admins see everyone's. `pageOf` gives the URL that a link's visitors open.
 import type { ReactNode } from 'react'
 import { useHasPermission } from '../api/session'
-import { exactTime, formatRelativeTime, t } from '../look/i18n'
-import { Link } from '../look/Link'
-import { Loading } from '../look/Loading'
-import { navigate } from '../look/route'
 import { Confirm } from '../parts/Confirm'
 import { type Column, List } from '../parts/List'
 import { MissingPanel } from '../parts/Missing'
@@ -12,6 +8,10 @@ import { Panel, SummaryPage } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
 import { useAllPages } from '../parts/useAllPages'
 import { linksKey, type PublicLink, pageOf, revokeLink } from '../sharing/links'
+import { exactTime, formatRelativeTime, t } from '../ui/i18n'
+import { Link } from '../ui/Link'
+import { Loading } from '../ui/Loading'
+import { navigate } from '../ui/route'
 import type { SectionProps } from './SettingsPage'
 
 export function Links({ selectedId, sections }: SectionProps): ReactNode {

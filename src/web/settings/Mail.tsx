@@ -1,11 +1,11 @@
 // Mail settings: the SMTP server and the recipient of alerts.
 import type { ReactNode } from 'react'
-import { numberOrText } from '../look/Form'
-import { type TextKey, t } from '../look/i18n'
-import { showError, showNotice } from '../look/Notice'
 import { ActionButton } from '../parts/ActionButton'
 import { Field, type FieldReader, Form } from '../parts/Form'
 import { SummaryPage } from '../parts/Page'
+import { numberOrText } from '../ui/Form'
+import { type TextKey, t } from '../ui/i18n'
+import { showError, showNotice } from '../ui/Notice'
 import type { SectionProps } from './SettingsPage'
 import { changeSettings, type SystemSettings, sendTestMail, useSystemSettings } from './system'
 

@@ -3,11 +3,11 @@ import { createGrant, holderText } from '../access/grants'
 import { RestOfSite, readFurtherScopes } from '../access/RestOfSite'
 import { readScope, ScopeFields } from '../access/ScopeFields'
 import type { Level, Scope } from '../api/types'
-import { t } from '../look/i18n'
-import { useLocation } from '../look/route'
 import { CheckboxField, Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { useData, useWholeList } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { useLocation } from '../ui/route'
 import { teams } from './Teams'
 
 /** The URL may name the `user` or `team`, and the `vrf` and `cidr`. */

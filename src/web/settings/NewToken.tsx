@@ -4,10 +4,10 @@ import { readScope, ScopeFields } from '../access/ScopeFields'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { now } from '../api/clock'
-import { type TextKey, t } from '../look/i18n'
 import { Field, type FieldReader, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
+import { type TextKey, t } from '../ui/i18n'
 import { ansibleSnippet, curlSnippet, pythonSnippet, terraformSnippet } from './snippets'
 
 export const tokensKey = ['tokens']

@@ -2,15 +2,15 @@ import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { GrantSection } from '../access/GrantLines'
 import { useGrantsOfUser } from '../access/grants'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
-import { navigate } from '../look/route'
 import { ActionButton } from '../parts/ActionButton'
 import { Confirm } from '../parts/Confirm'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { Field, Form, SelectField } from '../parts/Form'
 import { Panel } from '../parts/Page'
 import { Snippet } from '../parts/Snippet'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
+import { navigate } from '../ui/route'
 import {
   changeUser,
   createServiceAccount,

@@ -1,9 +1,9 @@
 // The form fields of both kinds of webhook, and the request bodies that they make.
 import type { ReactNode } from 'react'
-import { splitList } from '../look/Form'
-import { t } from '../look/i18n'
 import { CheckboxField, Field, type FieldReader, SelectField } from '../parts/Form'
 import { useData } from '../parts/useData'
+import { splitList } from '../ui/Form'
+import { t } from '../ui/i18n'
 import type { Settings, Webhook, WebhookKind } from './webhook-api'
 
 const regionEvents = [

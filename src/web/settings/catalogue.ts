@@ -1,8 +1,8 @@
 // Shared create, update and delete actions, each with undo, for tags, custom fields, VRFs and teams.
 import { queryClient } from '../api/client'
 import type { Entered } from '../api/request'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export type Entry = { readonly id: number | string }
 

@@ -3,8 +3,8 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export type Role = Api.User['role']
 export type User = Api.User

@@ -4,9 +4,9 @@ import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Entered } from '../api/request'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { useData } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export type SystemSettings = Api.SystemConfig
 

@@ -5,10 +5,10 @@ import { queryClient } from '../api/client'
 import type { Entered } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
 import { useAllPages } from '../parts/useAllPages'
 import { useWholeList } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 export const webhookPaths = { changes: '/api/v1/webhooks', regions: '/ipam/webhooks' } as const
 export type WebhookKind = keyof typeof webhookPaths

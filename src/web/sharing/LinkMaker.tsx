@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
-import { formatRelativeTime, t } from '../look/i18n'
 import { ActionButton } from '../parts/ActionButton'
 import { Snippet } from '../parts/Snippet'
+import { formatRelativeTime, t } from '../ui/i18n'
 import { createLink, type PublicLink, pageOf, type Shared } from './links'
 
 type Props = { readonly type: Shared; readonly id: string; readonly name: string }

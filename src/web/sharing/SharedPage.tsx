@@ -5,9 +5,9 @@ import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { ConnectionBanner } from '../frame/ConnectionBanner'
-import { t } from '../look/i18n'
-import { Loading } from '../look/Loading'
 import { isMissing } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { Loading } from '../ui/Loading'
 
 export function SharedPage({ token }: { readonly token: string }): ReactNode {
   const { data, error } = useQuery({

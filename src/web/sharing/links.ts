@@ -3,8 +3,8 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
 
 /** The types of resource that can be shared. */
 export type Shared = 'country' | 'region' | 'host'

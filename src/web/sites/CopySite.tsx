@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
-import { t } from '../look/i18n'
 import { CopyForm } from '../networks/CopyNetwork'
 import { SelectField } from '../parts/Form'
+import { t } from '../ui/i18n'
 import type { SiteFormProps } from './sites'
 
 /** Asks for a target for each outermost network of the site. One copy covers one VRF. */

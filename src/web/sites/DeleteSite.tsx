@@ -1,13 +1,13 @@
 import { Checkbox, TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { Request } from '../api/request'
-import { FormButtons, useSubmit } from '../look/Form'
-import { t } from '../look/i18n'
-import { navigate } from '../look/route'
 import { deleteAsPreviewed } from '../networks/actions'
 import { contentsText } from '../networks/contents-text'
 import { Effects } from '../networks/Effects'
 import { useDryRun } from '../networks/useDryRun'
+import { FormButtons, useSubmit } from '../ui/Form'
+import { t } from '../ui/i18n'
+import { navigate } from '../ui/route'
 import type { SiteFormProps } from './sites'
 
 /** Shows at once what would be deleted, or why it cannot be. Addresses in use need a separate confirmation. */

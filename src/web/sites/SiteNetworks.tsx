@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { panelOf } from '../dhcp/scopes'
-import { t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { LEVEL_WIDTH } from '../networks/columns'
 import { type Column, List } from '../parts/List'
 import { PAGE_SIZE } from '../parts/usePagedList'
 import { useTruncated } from '../parts/useTruncated'
+import { t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { UsageBar } from './UsageBar'
 
 type Row = Api.Site['networks'][number]

@@ -2,9 +2,9 @@
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { exportUrl } from '../api/request'
-import { copy } from '../look/copy'
-import { t } from '../look/i18n'
-import { showError, showNotice } from '../look/Notice'
+import { copy } from '../ui/copy'
+import { t } from '../ui/i18n'
+import { showError, showNotice } from '../ui/Notice'
 import type { View } from './view'
 
 /** A list has no leases, holds or reservations. */

@@ -2,11 +2,11 @@
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useEffect, useState } from 'react'
 import { stateNames } from '../addresses/States'
-import { t } from '../look/i18n'
-import { useScreen } from '../look/screen'
 import { useKnownLabels } from '../networks/choices'
 import { SelectField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { useScreen } from '../ui/screen'
 import { changeView, filterNames, type View } from './view'
 
 const TYPING_MS = 200

@@ -2,9 +2,9 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { useChangeable } from '../api/rights'
-import { t } from '../look/i18n'
-import { useScreen } from '../look/screen'
-import { SelectAllBox, SelectBox } from '../many/SelectBox'
+import { SelectAllBox, SelectBox } from '../bulk/SelectBox'
+import { t } from '../ui/i18n'
+import { useScreen } from '../ui/screen'
 import { addressText, type Column, type Row } from './columns'
 import { changeView } from './view'
 

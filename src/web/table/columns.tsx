@@ -3,15 +3,15 @@
 import { Fragment, type ReactNode } from 'react'
 import { stateNames } from '../addresses/States'
 import type { Api } from '../api/types'
-import { exactTime, formatRelativeTime, type TextKey, t } from '../look/i18n'
-import { Link } from '../look/Link'
 import { useKnownLabels } from '../networks/choices'
 import { parseAddress } from '../networks/cidr'
 import { LabelText } from '../networks/LabelText'
-import { useNetwork } from '../networks/tree-query'
+import { useNetwork } from '../networks/tree/tree-query'
 import { PREFIX } from '../parts/customValues'
-import type { Counts } from '../seen/sightings'
-import { VerdictAt } from '../seen/Verdicts'
+import type { Counts } from '../sightings/sightings'
+import { VerdictAt } from '../sightings/Verdicts'
+import { exactTime, formatRelativeTime, type TextKey, t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 
 export type Row = Api.ListedAddress
 

@@ -1,6 +1,6 @@
 // What the table shows: filter, sort and columns. It lives in the URL, under the names of the API's parameters.
 import { withoutEmpty } from '../api/request'
-import { currentLocation, navigate, useLocation } from '../look/route'
+import { currentLocation, navigate, useLocation } from '../ui/route'
 
 export const filterNames = [
   'q',

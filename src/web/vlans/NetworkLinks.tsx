@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Link } from '../look/Link'
+import { Link } from '../ui/Link'
 import type { VlanNetworks } from './vlans'
 
 export function NetworkLinks({ networks }: { readonly networks: VlanNetworks }): ReactNode {

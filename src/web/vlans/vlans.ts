@@ -3,11 +3,11 @@ import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
 import type { Api } from '../api/types'
-import { t } from '../look/i18n'
-import { showNotice } from '../look/Notice'
-import { normalizeForSearch } from '../look/normalize'
 import { PAGE_SIZE } from '../parts/usePagedList'
 import { poolsKey } from '../pools/pools'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
+import { normalizeForSearch } from '../ui/normalize'
 
 export type Vlan = Api.NumberClaim
 export type VlanNetworks = NonNullable<Vlan['networks']>

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { Agent, type IncomingMessage, request } from 'node:http'
 import { Sealer, systemRandom } from '../../../src/auth/index.js'
 import { Harness } from '../../http/harness.js'
-import { OfficeHarness, rotateKey } from '../../http/office.js'
+import { OfficeHarness, rotateKey } from '../../http/subnet/office.js'
 import { generateCompany, type Site, type SiteSize } from '../../support/company.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 

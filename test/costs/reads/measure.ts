@@ -1,7 +1,7 @@
 // Measures every GET route in a small and a large company, and prints the measurements as JSON. An argument limits it
 // to the paths that match that regular expression.
 import type { Route } from '../../../src/http/route.js'
-import { routes } from '../../http/recorded-answers-world.js'
+import { routes } from '../../http/contract/recorded-answers-world.js'
 import { disableBackgroundWork } from './background-work.js'
 import { CALLERS, type Caller, CompanyServer } from './company-server.js'
 import { UNMEASURED } from './exceptions.js'

@@ -1,7 +1,7 @@
 // Values for the parameters of the GET routes. Where possible they select something at one site, so that the response
 // has the same size in both companies.
 import { uuidFromId } from '../../../src/lib/index.js'
-import { routes } from '../../http/recorded-answers-world.js'
+import { routes } from '../../http/contract/recorded-answers-world.js'
 import type { CompanyServer } from './company-server.js'
 
 type Values = { readonly [name: string]: string | number }

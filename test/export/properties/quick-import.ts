@@ -3,8 +3,8 @@
 import { noChoices } from '../../../src/import/choices.js'
 import type { PlanOptions, ShownRow } from '../../../src/import/index.js'
 import type { ImportExceptions } from '../../../src/ledger/index.js'
+import { type Preview, previewOn } from '../../import/plan/rehearsed.js'
 import { parseImportFile } from '../../import/read.js'
-import { type Preview, previewOn } from '../../import/rehearsed.js'
 import type { TestNode } from './test-node.js'
 
 export type Row = Pick<ShownRow, 'row' | 'type' | 'value' | 'result' | 'reason'>

@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeBackup } from '../../../src/backup/index.js'
-import { restoreDirectory } from '../../../src/node/restore-directory.js'
+import { restoreDirectory } from '../../../src/node/offline/restore-directory.js'
 import {
   checkState,
   checkStateFile,

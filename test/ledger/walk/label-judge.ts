@@ -2,11 +2,10 @@
 // real search index, which follows the episode through its moves, splits and merges.
 import { deepStrictEqual } from 'node:assert'
 import { tagValue } from '../../../src/lib/index.js'
-import { inheritedValues, listedLabel } from '../../../src/service/labels.js'
-import { scopedFinderScope } from '../../../src/service/scope/finder.js'
-import { Sight } from '../../../src/service/scope/sight.js'
-import { scopedView } from '../../../src/service/scope/view.js'
-import { FinderEngine } from '../../../src/store/finder/finder-engine.js'
+import { inheritedValues, listedLabel } from '../../../src/service/sites/labels.js'
+import { scopedFinderScope } from '../../../src/service/visibility/finder.js'
+import { scopedView } from '../../../src/service/visibility/view.js'
+import { Sight } from '../../../src/service/visibility/visibility.js'
 import type {
   ListingPage,
   ListingQuery,
@@ -15,6 +14,7 @@ import type {
   StoreView,
 } from '../../../src/store/index.js'
 import type { Database } from '../../../src/store/open.js'
+import { FinderEngine } from '../../../src/store/search-index/finder-engine.js'
 import { inheritedLabel } from '../slow-choice.js'
 import { ALL } from './plan-checks.js'
 

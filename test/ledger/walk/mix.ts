@@ -11,11 +11,11 @@ import {
   UNCORRECTED_TIME,
   type User,
 } from '../../../src/ledger/index.js'
+import { reservationLocator } from '../../../src/service/history/undo/reads.js'
+import { undoReshaping } from '../../../src/service/history/undo/reshaping.js'
+import { type NetChange, undoStepsOf } from '../../../src/service/history/undo/steps.js'
+import { namer } from '../../../src/service/history/undo/zones.js'
 import { ServiceRefused, type View } from '../../../src/service/index.js'
-import { reservationLocator } from '../../../src/service/undo/reads.js'
-import { undoReshaping } from '../../../src/service/undo/reshaping.js'
-import { type NetChange, undoStepsOf } from '../../../src/service/undo/steps.js'
-import { namer } from '../../../src/service/undo/zones.js'
 import { deviceStory, type Scene } from './device-stories.js'
 import { hasPromises, served, statics } from './dhcp-generators.js'
 import type { Draw } from './draw.js'

@@ -1,8 +1,8 @@
 // Raft reduced to its outcome: a voter that is linked to a quorum leads, and its entries commit at once. Rolled-back
 // disks and diverged histories are detected by the production judge.
 import { unknownAddressOf } from '../../../src/ledger/index.js'
-import { judge } from '../../../src/raft/history/judge.js'
-import { NO_ENTRY } from '../../../src/raft/history/report.js'
+import { judge } from '../../../src/raft/disk-rollback/check-report.js'
+import { NO_ENTRY } from '../../../src/raft/disk-rollback/report.js'
 import type { Daemon } from './daemon.js'
 import { type ClusterState, lastEntry, votersOf } from './disk.js'
 

@@ -1,7 +1,7 @@
 // One process. It passes events to the production transition function, and carries out the effects in the world.
 import type { NodeIdentity } from '../../../src/raft/index.js'
 import type { PeerRefusal } from '../../../src/raft/ws-transport/peer-policy.js'
-import { foreignNodeTrouble } from '../../../src/service/members/strangers.js'
+import { foreignNodeTrouble } from '../../../src/service/cluster/foreign-nodes.js'
 import {
   type Address,
   changeIdentity,

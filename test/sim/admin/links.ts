@@ -1,5 +1,5 @@
 // The peer connections of one process. A handshake takes no time, and runs the production checks in their real order.
-import { checkPeerMembership } from '../../../src/raft/beginning/cluster-policy.js'
+import { checkPeerMembership } from '../../../src/raft/bootstrap/cluster-policy.js'
 import type { NodeIdentity, PeerAddress } from '../../../src/raft/index.js'
 import { CopyGuard } from '../../../src/raft/ws-transport/copy-guard.js'
 import {

@@ -5,7 +5,7 @@ import {
   formatAddress,
   isDhcpLease,
 } from '../../../src/ledger/index.js'
-import { type ClockWorld, MINUTE_MS } from '../../effects/clock-world.js'
+import { type ClockWorld, MINUTE_MS } from '../../effects/cluster/clock-world.js'
 import { setScope } from '../../ledger/dhcp-scopes.js'
 import { allocate, release, renew, restore } from '../../ledger/world.js'
 import type { AckWatch } from './ack-watch.js'

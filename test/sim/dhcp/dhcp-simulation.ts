@@ -1,6 +1,6 @@
 // More DHCP clients than addresses, served by three nodes whose clocks are wrong, whose links are cut, and which are
 // frozen, killed or all switched off. Some clients have static addresses, and an administrator changes things.
-import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from '../../effects/clock-world.js'
+import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from '../../effects/cluster/clock-world.js'
 import { range } from '../../ledger/range-commands.js'
 import { seededRandom } from '../../support/sim-clock.js'
 import type { SeedReport } from '../report.js'

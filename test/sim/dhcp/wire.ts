@@ -1,7 +1,7 @@
 // Carries DHCP messages between clients and the nodes' responders. It loses, delays and repeats them.
 import { Responder } from '../../../src/dhcp/responder.js'
-import { STALL_MS } from '../../../src/dhcp/stall-watch.js'
-import { codes, type Request } from '../../../src/dhcp/wire.js'
+import { codes, type Request } from '../../../src/dhcp/transport/message-codec.js'
+import { STALL_MS } from '../../../src/dhcp/transport/stall-watch.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { type Command, formatIpv4, parseIpv4 } from '../../../src/ledger/index.js'
 import type { GatewayCluster, GatewayNode } from '../../support/gateway-cluster.js'

@@ -233,7 +233,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'promote-a-learner-that-is-behind',
     foundAt: 2,
-    module: 'src/effects/member-job',
+    module: 'src/effects/cluster/member-job',
     edits: [{ find: 'active && match > 0 && lastIndex - match <= lagMax', replace: 'active' }],
   },
   {
@@ -357,7 +357,7 @@ export const mutations: readonly Mutation[] = [
     name: 'forget-what-others-have-told',
     foundAt: 1,
     foundIn: 'put-back',
-    module: 'src/raft/history/history-watch',
+    module: 'src/raft/disk-rollback/history-watch',
     edits: [
       {
         find: 'if (report.applied.index > peer.applied.index) peer.applied = report.applied',
@@ -381,7 +381,7 @@ export const mutations: readonly Mutation[] = [
     name: 'hold-an-old-history-against-nobody',
     foundAt: 4,
     foundIn: 'put-back',
-    module: 'src/raft/history/judge',
+    module: 'src/raft/disk-rollback/check-report',
     edits: [
       {
         find: "lacksCommitted(report, own) || historyDiffers(report, own) ? 'another-history' : 'sound'",
@@ -400,13 +400,13 @@ export const mutations: readonly Mutation[] = [
     name: 'heed-a-late-release',
     foundAt: 3,
     foundIn: 'dhcp',
-    module: 'src/dhcp/endings',
+    module: 'src/dhcp/protocol/release-and-decline',
     edits: [{ find: 'if (arrival.mayHaveWaited)', replace: 'if (false)' }],
   },
   {
     name: 'suspect-who-was-power-cut',
     foundAt: 1,
-    module: 'src/raft/history/history-watch',
+    module: 'src/raft/disk-rollback/history-watch',
     edits: [{ find: 'term: core.durableTerm', replace: 'term: core.status().term + 1' }],
   },
   {

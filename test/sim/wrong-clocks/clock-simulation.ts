@@ -1,6 +1,6 @@
 // A simulation of wrong clocks: they jump forward and back on one, two or all nodes, and processes are paused or
 // machines suspended for minutes. Leases must last as long as requested regardless.
-import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from '../../effects/clock-world.js'
+import { ClockWorld, DAY_MS, HOUR_MS, MINUTE_MS } from '../../effects/cluster/clock-world.js'
 import type { GatewayNode } from '../../support/gateway-cluster.js'
 import { seededRandom } from '../../support/sim-clock.js'
 import type { SeedReport } from '../report.js'

@@ -1,5 +1,5 @@
 // Checks leases against the simulation's true time, whatever the nodes' clocks say: none may end early or too late.
-import { type ClockWorld, MINUTE_MS } from '../../effects/clock-world.js'
+import { type ClockWorld, MINUTE_MS } from '../../effects/cluster/clock-world.js'
 import type { GatewayNode } from '../../support/gateway-cluster.js'
 
 type Lease = { readonly id: number; readonly fromMs: number; readonly forMs: number }

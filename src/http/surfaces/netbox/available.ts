@@ -13,18 +13,9 @@ import {
 import { ApiError } from '../../answer/api-error.js'
 import type { Call } from '../../call.js'
 import type { Answer, Route } from '../../route.js'
-import type { Body } from './bodies.js'
-import { maskOf, maskToKeep } from './claims.js'
-import { commonFields } from './common-fields.js'
-import { type Context, contextOf } from './context.js'
-import { WrongFields } from './errors.js'
-import { wholeNumber } from './fields.js'
-import { addressFields, addressKind, createAddressCommand } from './ip-addresses.js'
-import { rangeKind } from './ip-ranges.js'
-import type { AnyKind } from './object-kind.js'
-import { pathId, type RouteHandler, schemasOf } from './object-routes.js'
-import { createPrefixCommand, prefixFields, prefixKind } from './prefixes.js'
-import { rawQueryReader, readListQuery, searchParamsOf } from './query.js'
+import { maskOf, maskToKeep } from './addresses/claims.js'
+import { addressFields, addressKind, createAddressCommand } from './addresses/ip-addresses.js'
+import { rangeKind } from './addresses/ip-ranges.js'
 import {
   displayName,
   type IpRange,
@@ -32,9 +23,18 @@ import {
   isRun,
   openingOf,
   whyClosed,
-} from './range-items.js'
+} from './addresses/range-items.js'
+import type { Body } from './bodies.js'
+import { commonFields } from './common-fields.js'
+import { type Context, contextOf } from './context.js'
+import { WrongFields } from './errors.js'
+import { wholeNumber } from './fields.js'
+import { rawQueryReader, readListQuery, searchParamsOf } from './lists/query.js'
+import { createPrefixCommand, prefixFields, prefixKind } from './networks/prefixes.js'
+import { presentVrf } from './networks/vrf-references.js'
+import type { AnyKind } from './object-kind.js'
+import { pathId, type RouteHandler, schemasOf } from './object-routes.js'
 import { NO_SPACE_MESSAGE } from './refusal-errors.js'
-import { presentVrf } from './vrf-references.js'
 import { createWithCommand, requireObject } from './writes.js'
 
 const PREFIX_LENGTH_MAX = 128

@@ -16,7 +16,7 @@ import type { Context } from './context.js'
 import { changedDetails, storedFieldFilters, storedFieldValues, userDetails } from './details.js'
 import { WrongFields, WrongValue } from './errors.js'
 import { type Field, type FieldTable, text } from './fields.js'
-import { byText, type FilterTable } from './filters.js'
+import { byText, type FilterTable } from './lists/filters.js'
 import { type AnyKind, defineKind } from './object-kind.js'
 
 const NAME_CHARACTERS_MAX = 100

@@ -21,8 +21,8 @@ import {
   textOrNull,
   wholeNumber,
 } from './fields.js'
-import { absentFilters, byText } from './filters.js'
-import { NO_GROUPS_MESSAGE } from './inventory-stubs.js'
+import { NO_GROUPS_MESSAGE } from './inventory/inventory-stubs.js'
+import { absentFilters, byText } from './lists/filters.js'
 import { objectRoutes } from './object-routes.js'
 import {
   DEFAULT_TAG_COLOR,

@@ -15,7 +15,7 @@ import {
 import { isFailure } from '../../../lib/index.js'
 import { WrongValue } from './errors.js'
 import { type Field, readOnlyField } from './fields.js'
-import { byPredicate, type Filter } from './filters.js'
+import { byPredicate, type Filter } from './lists/filters.js'
 
 /** An address with a prefix length, such as 10.20.0.7/24. */
 export type AddressWithMask = Address & { readonly prefixLength: number }

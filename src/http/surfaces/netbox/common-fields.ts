@@ -17,9 +17,9 @@ import {
   type Filter,
   type FilterTable,
   matcher,
-} from './filters.js'
+} from './lists/filters.js'
+import type { ListQuery } from './lists/query.js'
 import type { ShownKind, StoredObject } from './object-kind.js'
-import type { ListQuery } from './query.js'
 import { plainEntries, presentPlainTags, slugsOf, tagListField } from './tag-references.js'
 
 const DESCRIPTION_CHARACTERS_MAX = 4096

@@ -28,8 +28,8 @@ import {
   text,
   wholeNumber,
 } from './fields.js'
-import { byFlag, byNumber, byText } from './filters.js'
-import { NO_CHOICE_SETS_MESSAGE } from './inventory-stubs.js'
+import { NO_CHOICE_SETS_MESSAGE } from './inventory/inventory-stubs.js'
+import { byFlag, byNumber, byText } from './lists/filters.js'
 import { defineKind, type InputOf } from './object-kind.js'
 import { objectRoutes } from './object-routes.js'
 

@@ -4,7 +4,7 @@
 import type { CustomFields, DetailChanges, Details } from '../../../ledger/index.js'
 import { type StoredFieldDefaults, storedFieldChanges, tagsAfter } from '../../../lib/index.js'
 import { mergeBuiltInFields } from './built-in-fields.js'
-import { byFlag, byNumber, byText, type Filter, type FilterTable } from './filters.js'
+import { byFlag, byNumber, byText, type Filter, type FilterTable } from './lists/filters.js'
 
 type Input = {
   readonly tags?: readonly string[] | undefined

@@ -5,7 +5,7 @@ import { openApiDocument } from '../../operations/openapi.js'
 import type { Route } from '../../route.js'
 import type { Surface } from '../../surface.js'
 import { contextOf } from './context.js'
-import { rawQueryReader } from './query.js'
+import { rawQueryReader } from './lists/query.js'
 
 const apiDescription =
   "Existing NetBox clients work unchanged: give them this server's address and one of its tokens."

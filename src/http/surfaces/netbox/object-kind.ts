@@ -12,9 +12,9 @@ import type { CommonFields } from './common-fields.js'
 import type { Context } from './context.js'
 import type { FieldErrors } from './errors.js'
 import type { FieldTable, ParsedBody } from './fields.js'
-import type { FilterTable } from './filters.js'
-import type { Page, Window } from './lists.js'
-import type { ListQuery } from './query.js'
+import type { FilterTable } from './lists/filters.js'
+import type { Page, Window } from './lists/lists.js'
+import type { ListQuery } from './lists/query.js'
 
 /** The minimum that a stored object has. */
 export type StoredObject = { readonly id: number; readonly revision: number }

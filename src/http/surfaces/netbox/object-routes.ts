@@ -9,8 +9,7 @@ import { contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { notFound } from './errors.js'
 import { type FieldTable, labelOf, optionsOf } from './fields.js'
-import { answerList, presentSelectedFields } from './lists.js'
-import type { AnyKind, ShownKind } from './object-kind.js'
+import { answerList, presentSelectedFields } from './lists/lists.js'
 import {
   listQuerySchema,
   rawQueryReader,
@@ -18,7 +17,8 @@ import {
   readListQuery,
   searchParamsOf,
   selectionSchema,
-} from './query.js'
+} from './lists/query.js'
+import type { AnyKind, ShownKind } from './object-kind.js'
 import { create, remove, requireObject, update, type WriteRequest } from './writes.js'
 
 export type RouteHandler = (

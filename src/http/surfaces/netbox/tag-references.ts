@@ -13,7 +13,7 @@ import {
 import { type Context, urlOf } from './context.js'
 import { WrongValue } from './errors.js'
 import { choice, type Field, readOnlyField } from './fields.js'
-import { absentFilters, byNumber, byText, type FilterTable } from './filters.js'
+import { absentFilters, byNumber, byText, type FilterTable } from './lists/filters.js'
 
 const TAG_PATH = 'extras/tags'
 /** NetBox's default tag color. */

@@ -12,7 +12,7 @@ import { cidrOf, singleAddressOf } from './cidr-fields.js'
 import { type Context, contextOf, urlOf } from './context.js'
 import { notFound, WrongFields } from './errors.js'
 import { flag, listOfTexts, type ParsedBody } from './fields.js'
-import { rawQueryReader } from './query.js'
+import { rawQueryReader } from './lists/query.js'
 import { expiryField } from './times.js'
 
 const PATH = 'users/tokens'

@@ -21,9 +21,9 @@ import { type Context, contextOf } from './context.js'
 import { entityTag } from './entity-tag.js'
 import { invalidBody, notFound } from './errors.js'
 import type { FieldTable } from './fields.js'
-import { presentSelectedFields } from './lists.js'
+import { presentSelectedFields } from './lists/lists.js'
+import { readFieldSelection, searchParamsOf } from './lists/query.js'
 import type { AnyKind, StoredObject } from './object-kind.js'
-import { readFieldSelection, searchParamsOf } from './query.js'
 import { submitPlanned } from './submission.js'
 
 /** A write request. `id` comes from the path, and is null for creates and bulk requests. */

@@ -8,16 +8,16 @@ import {
   readHostTerms,
 } from '../../../ledger/index.js'
 import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText, NO_ROUTER } from '../../../lib/index.js'
+import { FIELD_VALUE_MAX } from '../../cells/fitting.js'
 import { clause } from '../../clauses/clause.js'
-import { FIELD_VALUE_MAX } from '../../fitting.js'
 import type { Fields } from '../../rows.js'
 import { bootClients, carryBoot, FILE, isBootKey } from './carry-boot.js'
 import { loseUnfit } from './carry-size.js'
 import { isShownBy } from './conditions.js'
-import type { Given } from './grants.js'
 import type { Lose } from './losses.js'
 import { addressesIn, hexOf, namesIn, routesIn, textOf } from './option-values.js'
 import { isSameValue, type Setting, type Settings, type Source, winnerOf } from './settings.js'
+import type { Given } from './split-settings.js'
 
 export type Carried = { readonly gateway: string | null; readonly customFields: Fields }
 export type Place = {

@@ -2,7 +2,7 @@
 import { isIPv4 } from 'node:net'
 import { routeBytesOf } from '../../../ledger/index.js'
 import { encodeWords, hexOf, type OptionSpelling, type OptionType } from '../../../lib/index.js'
-import { cidrOf } from '../../cidr-cell.js'
+import { cidrOf } from '../../cells/cidr-cell.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 
 export { addressesIn, hexOf, hexOfAddress, namesIn, textOf } from '../../../lib/index.js'

@@ -1,6 +1,6 @@
 // Which addresses of a subnet a rule can name: the pieces of each pool, and those of hosts that have no MAC.
 import { RULES_MAX } from '../../../lib/index.js'
-import { contains } from '../../cidr-cell.js'
+import { contains } from '../../cells/cidr-cell.js'
 import { asHoles, piecesOf, type RawRange } from '../scopes.js'
 import { ROUTER } from './carry.js'
 import type { Pin, Pool } from './carry-pools.js'

@@ -6,7 +6,6 @@ import { bootClients, isBootKey, lacksServer, misfitsOf } from './carry-boot.js'
 import type { Workshop } from './carry-denials.js'
 import type { Admission, Pool } from './carry-pools.js'
 import { allOf, type Condition, givenStatic, isShownBy } from './conditions.js'
-import { type Given, type Grant, type Split, split } from './grants.js'
 import type { Lose } from './losses.js'
 import {
   isBar,
@@ -18,6 +17,7 @@ import {
   setting,
   winnerOf,
 } from './settings.js'
+import { type Given, type Grant, type Split, split } from './split-settings.js'
 
 type Key = Setting['key']
 type Plan = {

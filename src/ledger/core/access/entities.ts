@@ -10,10 +10,10 @@ import {
   text,
   texts,
   time,
-} from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { levels, scopeKinds } from '../../records/names.js'
-import { listOf, part, type RecordOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { levels, scopeKinds } from '../../declarations/names.js'
+import { listOf, part, type RecordOf, record } from '../../declarations/record.js'
 
 /** Each includes those before it. */
 export type Level = NameOf<typeof levels>

@@ -14,11 +14,11 @@ import {
   text,
   texts,
   time,
-} from '../../records/field.js'
-import { isoTime } from '../../records/iso-time.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { type permissions, roles, themes } from '../../records/names.js'
-import { part, type RecordOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { isoTime } from '../../declarations/iso-time.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { type permissions, roles, themes } from '../../declarations/names.js'
+import { part, type RecordOf, record } from '../../declarations/record.js'
 import { type Grant, Narrowing, type Team } from './entities.js'
 
 /** Most privileged first. `rolePermissions` defines what each may do. */

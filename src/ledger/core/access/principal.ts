@@ -1,9 +1,9 @@
 // Checks authorization again when a command is applied. The node that took the request may have missed a deactivation,
 // password change or token revocation earlier in the log.
 
+import type { Need } from '../../declarations/command.js'
+import { ACCESS_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
 import type { IdentityRefusal } from '../../features/identity/outcomes.js'
-import type { Need } from '../../records/command.js'
-import { ACCESS_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
 import type { CommandContext } from '../command-context.js'
 import type { Request } from '../commands.js'
 import type { Origin } from '../entities.js'

@@ -2,7 +2,7 @@
 // costs one look-up for each prefix length in use, however many grants there are.
 
 import { valueAt } from '../../../lib/index.js'
-import { levels } from '../../records/names.js'
+import { levels } from '../../declarations/names.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, hostBits, lastAddress } from '../../space/address/range.js'
 import { type Grant, isAtLeast, type Level, type Narrowing, type Scope } from './entities.js'

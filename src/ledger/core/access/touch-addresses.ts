@@ -1,7 +1,7 @@
 // What it touches to take or change an address, for the grant checks of several features.
 import { isFailure } from '../../../lib/index.js'
+import type { CustomFieldChanges, CustomFields } from '../../declarations/image.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
-import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'

@@ -5,13 +5,13 @@ import {
   LONG_SETTINGS_VERSION,
   MODEL_VERSION,
   RECORD_VERSION,
-} from '../../records/command-versions.js'
-import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
+} from '../../declarations/command-versions.js'
+import type { CustomFieldChanges, CustomFields } from '../../declarations/image.js'
 import { checkLine, checkText } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused } from '../decision.js'
 import { isDhcpField } from '../dhcp/dhcp-fields.js'
-import { checkNameField, NAME_FIELDS } from '../names/name-fields.js'
+import { checkNameField, NAME_FIELDS } from '../dns/name-fields.js'
 import type { CustomField, FieldEntity } from './entities.js'
 import { compilePattern } from './pattern.js'
 

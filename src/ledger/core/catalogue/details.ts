@@ -1,7 +1,7 @@
 // Extra attributes of VRFs, tags, custom fields, numbers and number pools.
 
-import { since } from '../../records/command.js'
-import { DETAILS_VERSION } from '../../records/command-versions.js'
+import { since } from '../../declarations/command.js'
+import { DETAILS_VERSION } from '../../declarations/command-versions.js'
 import {
   addedLater,
   customFieldChanges,
@@ -9,9 +9,9 @@ import {
   maybe,
   text,
   texts,
-} from '../../records/field.js'
-import type { CustomFields } from '../../records/image.js'
-import { changes, part, type RecordOf, record, type ValueOf } from '../../records/record.js'
+} from '../../declarations/field.js'
+import type { CustomFields } from '../../declarations/image.js'
+import { changes, part, type RecordOf, record, type ValueOf } from '../../declarations/record.js'
 
 export const Details = record({
   /** Display name; null means the name is shown. */

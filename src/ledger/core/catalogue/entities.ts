@@ -10,10 +10,10 @@ import {
   text,
   texts,
   time,
-} from '../../records/field.js'
-import { NameCodes, type NameOf } from '../../records/name-codes.js'
-import { fieldEntities, fieldTypes } from '../../records/names.js'
-import { type RecordOf, record, type WithoutSecrets } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { NameCodes, type NameOf } from '../../declarations/name-codes.js'
+import { fieldEntities, fieldTypes } from '../../declarations/names.js'
+import { type RecordOf, record, type WithoutSecrets } from '../../declarations/record.js'
 import { details } from './details.js'
 
 /**

@@ -4,7 +4,7 @@ import {
   HIDDEN_PARENT_VERSION,
   INHERIT_VERSION,
   WIDE_FILTER_VERSION,
-} from '../../records/command-versions.js'
+} from '../../declarations/command-versions.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { Level } from '../access/entities.js'

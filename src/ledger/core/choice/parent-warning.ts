@@ -1,6 +1,7 @@
 // Warns when a filter takes a host's address from a network that seems to exist only to group its subnets.
+
+import { PARENT_WARNING_VERSION } from '../../declarations/command-versions.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
-import { PARENT_WARNING_VERSION } from '../../records/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { warnOnce } from '../claims/allocation-warnings.js'

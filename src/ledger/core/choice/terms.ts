@@ -1,7 +1,7 @@
 // What a command gives in place of one network, and what it may be told.
-import { maybe, number, numbers, oneOf, text, texts } from '../../records/field.js'
-import { families } from '../../records/names.js'
-import { part, type RecordOf, record } from '../../records/record.js'
+import { maybe, number, numbers, oneOf, text, texts } from '../../declarations/field.js'
+import { families } from '../../declarations/names.js'
+import { part, type RecordOf, record } from '../../declarations/record.js'
 
 /** Every node waits while one command examines them. */
 export const NETWORKS_EXAMINED_MAX = 1024

@@ -1,7 +1,7 @@
 // Checks that an address belongs directly to a network, and finds who holds a taken address.
 
 import { assert, becauseIt, type Reason } from '../../../lib/index.js'
-import { isoTimeOrNull } from '../../records/iso-time.js'
+import { isoTimeOrNull } from '../../declarations/iso-time.js'
 import { type Address, formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, type HostCidr, networkRange, usableRange } from '../../space/address/range.js'

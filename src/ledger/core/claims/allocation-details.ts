@@ -2,7 +2,7 @@
 // "Facts" are these attributes as the client supplied them.
 
 import { because, isFailure, type Writable } from '../../../lib/index.js'
-import type { CustomFields } from '../../records/image.js'
+import type { CustomFields } from '../../declarations/image.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import {
   type AllocationFacts,

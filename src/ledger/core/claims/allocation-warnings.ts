@@ -1,7 +1,7 @@
 // Warns of an allocation that is allowed, but probably not what the plan intends.
 
 import { fieldRoleOf, statusOf } from '../../../lib/index.js'
-import { CHOICE_VERSION } from '../../records/command-versions.js'
+import { CHOICE_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { missingRequiredFields } from '../catalogue/custom-values.js'
 import type { CommandContext } from '../command-context.js'

@@ -2,13 +2,13 @@
 // An allocation is "live" until it is released or expires; its addresses may then stay on hold for a while.
 
 import { assert, isFailure } from '../../../lib/index.js'
+import { PROMISE_VERSION } from '../../declarations/command-versions.js'
+import { TIME_MS_MAX } from '../../declarations/iso-time.js'
 import type {
   ReleaseAllocationCommand,
   UpdateAllocationCommand,
 } from '../../features/allocations/commands.js'
 import type { ChangeAction } from '../../features/kinds.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
-import { TIME_MS_MAX } from '../../records/iso-time.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { childrenIn } from '../../space/networks/network-node.js'
 import { readTags } from '../catalogue/tags.js'
@@ -32,12 +32,12 @@ import { warnOfHost } from '../dhcp/host-warnings.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import { checkMayMarkAsScope } from '../dhcp/scope-marks.js'
 import { checkMayBeStatic } from '../dhcp/shared-macs.js'
+import { publishName } from '../dns/answer-warnings.js'
+import { withNameIfFree } from '../dns/lease-names.js'
+import { withNameSource } from '../dns/name-source.js'
+import { decideAddressRecord, decidePublication } from '../dns/published-names.js'
+import { warnIfTtlCapped, withTtlRights } from '../dns/ttl-rights.js'
 import type { Allocation } from '../entities.js'
-import { publishName } from '../names/answer-warnings.js'
-import { withNameIfFree } from '../names/lease-names.js'
-import { withNameSource } from '../names/name-source.js'
-import { decideAddressRecord, decidePublication } from '../names/published-names.js'
-import { warnIfTtlCapped, withTtlRights } from '../names/ttl-rights.js'
 import { changesNothing } from '../no-change.js'
 import { warnOfReferencesLeft } from '../references/reference-warnings.js'
 import {

@@ -1,7 +1,7 @@
 // What rules that read or change an expiry time must observe while the clock is being corrected.
 
+import { TIME_MS_MAX } from '../../declarations/iso-time.js'
 import type { ClusterTime, Expiry } from '../../features/clock/entities.js'
-import { TIME_MS_MAX } from '../../records/iso-time.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
 

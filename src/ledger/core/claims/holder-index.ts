@@ -1,7 +1,7 @@
 // Keeps the index of holders in step with history, and looks things up in it.
 
-import type { Image } from '../../records/image.js'
-import { holderKinds } from '../../records/names.js'
+import type { Image } from '../../declarations/image.js'
+import { holderKinds } from '../../declarations/names.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
 import type { Change } from '../history/change.js'

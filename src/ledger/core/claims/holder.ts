@@ -1,8 +1,8 @@
 // A holder is a name that an allocation, a network or a number carries, so that its caller can ask for it again.
 
-import { count, oneOf, text } from '../../records/field.js'
-import { holderKinds } from '../../records/names.js'
-import { type RecordOf, record } from '../../records/record.js'
+import { count, oneOf, text } from '../../declarations/field.js'
+import { holderKinds } from '../../declarations/names.js'
+import { type RecordOf, record } from '../../declarations/record.js'
 import type { Allocation } from '../entities.js'
 
 export const HOLDER_BYTES_MAX = 512

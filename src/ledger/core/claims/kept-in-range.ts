@@ -1,13 +1,13 @@
 // Decides which import reservations survive when a range or DHCP pool covers them. A single address is probably a
 // device's, so it stays reserved. A mentioned range probably describes the very range that is being created.
 
-import { MENTION_ORIGIN_VERSION } from '../../records/command-versions.js'
+import { MENTION_ORIGIN_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
 import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'
-import { endKept, keptIn } from './kept.js'
+import { endKept, keptIn } from './import-reservations.js'
 import { rangeText } from './range.js'
 import type { Reservation } from './reservation.js'
 

@@ -1,7 +1,7 @@
 // NetBox's API marks the runs that it makes as IP ranges, with the custom field `ip_range`. Such a run and a range never
 // overlap, whichever comes first. Any other run is an ordinary allocation, which a range may contain.
 import { isMarkedRange } from '../../../lib/index.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION } from '../../declarations/command-versions.js'
 import type { AddressRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'

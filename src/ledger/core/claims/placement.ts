@@ -41,7 +41,7 @@ import {
   reservationAt,
   unheldAt,
 } from './address-holders.js'
-import { keptIn, lowestTaken } from './kept.js'
+import { keptIn, lowestTaken } from './import-reservations.js'
 import { nodeForAddress } from './outside.js'
 import { namedRange } from './range-places.js'
 import type { Reservation } from './reservation.js'

@@ -1,8 +1,8 @@
 // Where ranges lie: their free addresses, what they stand in the way of, and how they follow their addresses.
 
+import { imageOf } from '../../declarations/record.js'
 import type { ChangeAction } from '../../features/kinds.js'
 import type { NamedRange } from '../../features/ranges/outcomes.js'
-import { imageOf } from '../../records/record.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { type AddressRange, type Cidr, lastAddress } from '../../space/address/range.js'
 import { intersectRanges, type NetworkNode } from '../../space/networks/network-node.js'

@@ -11,9 +11,9 @@ import {
   text,
   texts,
   time,
-} from '../../records/field.js'
-import { families } from '../../records/names.js'
-import { type RecordOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { families } from '../../declarations/names.js'
+import { type RecordOf, record } from '../../declarations/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
 import type { AddressRange } from '../../space/address/range.js'

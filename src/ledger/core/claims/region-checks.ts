@@ -8,9 +8,9 @@ import { regionOf } from '../../space/networks/region-table.js'
 import { checkLine } from '../checks.js'
 import type { CommandContext } from '../command-context.js'
 import { invalid, type Refused, refuse } from '../decision.js'
+import { advanceSerials } from '../dns/zone-serials.js'
 import type { Allocation } from '../entities.js'
 import { allocationImage } from '../history/images.js'
-import { advanceSerials } from '../names/zone-serials.js'
 
 /** In code points. */
 const NAME_CHARACTERS_MAX = 100

@@ -2,8 +2,8 @@
 // `noteExpiryChange` reports each changed expiry time (an "end") to the code that shifts such times after a clock correction.
 
 import { assert } from '../../../lib/index.js'
+import { imageOf } from '../../declarations/record.js'
 import type { ChangeAction } from '../../features/kinds.js'
-import { imageOf } from '../../records/record.js'
 import { type Cidr, isSingleAddress, networkRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { CommandContext } from '../command-context.js'

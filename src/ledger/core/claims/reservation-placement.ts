@@ -1,7 +1,7 @@
 // Checks where a reservation may go. It must not overlap anything taken, except that one holder may reserve both a CIDR
 // and addresses inside it, in either order.
 
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import {
@@ -25,7 +25,7 @@ import {
   isHeldByCaller,
   reservationHolderOf,
 } from './address-holders.js'
-import { isKept, keptIn } from './kept.js'
+import { isKept, keptIn } from './import-reservations.js'
 import type { Reservation } from './reservation.js'
 import { reservationText } from './reservation-text.js'
 

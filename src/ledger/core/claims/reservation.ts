@@ -15,10 +15,10 @@ import {
   text,
   texts,
   time,
-} from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { families, mentionKinds, reservationStatuses } from '../../records/names.js'
-import { part, type RecordOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { families, mentionKinds, reservationStatuses } from '../../declarations/names.js'
+import { part, type RecordOf, record } from '../../declarations/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'

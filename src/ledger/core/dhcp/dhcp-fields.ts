@@ -14,8 +14,8 @@ import {
   scopeSettings,
   settingIn,
 } from '../../../lib/index.js'
-import { COMMAND_VERSION, DHCP_VERSION } from '../../records/command-versions.js'
-import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
+import { COMMAND_VERSION, DHCP_VERSION } from '../../declarations/command-versions.js'
+import type { CustomFieldChanges, CustomFields } from '../../declarations/image.js'
 import type { AddressRange } from '../../space/address/range.js'
 import { RANGES_MAX, type Range } from '../claims/range.js'
 import type { Refused } from '../decision.js'

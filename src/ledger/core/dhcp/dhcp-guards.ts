@@ -6,8 +6,8 @@ import {
   HOST_VERSION,
   OUTAGE_VERSION,
   PROMISE_VERSION,
-} from '../../records/command-versions.js'
-import { isoTime } from '../../records/iso-time.js'
+} from '../../declarations/command-versions.js'
+import { isoTime } from '../../declarations/iso-time.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'

@@ -1,7 +1,7 @@
 // What may surprise somebody who has DHCP serve a range or a network.
 
 import { SETTINGS_VERSION, settingsOfRule, withHostSettings } from '../../../lib/index.js'
-import { HINT_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
 import type { AddressRange } from '../../space/address/range.js'

@@ -11,12 +11,12 @@ import {
   scopeFrom,
   settingsOfRule,
 } from '../../../lib/index.js'
-import { COMMAND_VERSION, DOMAIN_TEXT_VERSION } from '../../records/command-versions.js'
+import { COMMAND_VERSION, DOMAIN_TEXT_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress, parseAddress } from '../../space/address/address-text.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange } from '../../space/address/range.js'
 import { invalid, type Refused } from '../decision.js'
-import { dnsNameOf } from '../names/names.js'
+import { dnsNameOf } from '../dns/names.js'
 import type { DhcpScope } from './scope.js'
 
 /** Of several wrong settings these are named first, as old logs must give the same refusals. */

@@ -7,7 +7,7 @@ import {
   hostSettings,
   isFailure,
 } from '../../../lib/index.js'
-import { HOST_VERSION } from '../../records/command-versions.js'
+import { HOST_VERSION } from '../../declarations/command-versions.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import type { AllocationFacts } from '../allocation-facts.js'
 import { invalid, type Refused } from '../decision.js'

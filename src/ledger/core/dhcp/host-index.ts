@@ -1,6 +1,6 @@
 // Keeps the indexes of hosts' further MACs and servers in step with history, so that no rule can forget them.
 
-import type { Image } from '../../records/image.js'
+import type { Image } from '../../declarations/image.js'
 import type { CommandContext } from '../command-context.js'
 import type { Change } from '../history/change.js'
 import { hostSettingsOfImage, serversOf } from './host.js'

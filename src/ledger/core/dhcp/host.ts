@@ -1,7 +1,7 @@
 // What a static address may have beyond its MAC: DHCP settings of its own, and further MACs of the same device.
 
 import type { HostSettings } from '../../../lib/index.js'
-import type { CustomFields, Image } from '../../records/image.js'
+import type { CustomFields, Image } from '../../declarations/image.js'
 import type { AllocationDetails } from '../entities.js'
 import { serversIn } from '../references/servers.js'
 import { hostOfFields } from './dhcp-fields.js'

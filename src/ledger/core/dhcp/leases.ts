@@ -1,7 +1,7 @@
 // What a DHCP lease is, and which addresses are a client's own. The server and the rules both ask here.
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { type AddressRange, rangeContains } from '../../space/address/range.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'

@@ -1,7 +1,7 @@
 // A lease may last a year. What bounds the harm of a wrong clock stays at a week, except where longer ones were given.
 
 import { LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
-import { HOST_VERSION } from '../../records/command-versions.js'
+import { HOST_VERSION } from '../../declarations/command-versions.js'
 import type { CommandContext } from '../command-context.js'
 import { DHCP_LEASE_SECONDS, leaseMsOf } from './scope.js'
 

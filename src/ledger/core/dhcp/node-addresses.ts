@@ -1,6 +1,6 @@
 // The addresses of the cluster's own nodes, as far as the ledger knows them. It does not look names up.
 
-import { HINT_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION } from '../../declarations/command-versions.js'
 import { type Address, formatAddress, parseAddress } from '../../space/address/address-text.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import type { CommandContext } from '../command-context.js'

@@ -1,7 +1,7 @@
 // Addresses that are free in the ledger but may be in use, so that "next free" passes over them: where DHCP serves,
 // those of nodes, routers and servers; and after a restore, the ranges that may have lost leases.
 
-import { HINT_VERSION, HOST_SERVERS_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, HOST_SERVERS_VERSION } from '../../declarations/command-versions.js'
 import { formatIpv4, parseIpv4 } from '../../space/address/ipv4-text.js'
 import { type AddressRange, rangeContains } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'

@@ -2,7 +2,7 @@
 // A static address keeps one for each MAC that was acknowledged, so that it stays taken however its allocation ends.
 // A lease that took such an address from its hold keeps those of the device's other MACs.
 
-import { HINT_VERSION, HOST_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, HOST_VERSION } from '../../declarations/command-versions.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation } from '../entities.js'

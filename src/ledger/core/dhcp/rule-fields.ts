@@ -2,7 +2,7 @@
 // their addresses there, since their ids mean nothing in another ledger.
 
 import { type DhcpRule, hasShape, isFailure, ruleForm } from '../../../lib/index.js'
-import type { CustomFields } from '../../records/image.js'
+import type { CustomFields } from '../../declarations/image.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
 import type { AddressRange } from '../../space/address/range.js'

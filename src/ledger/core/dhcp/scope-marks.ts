@@ -1,7 +1,7 @@
 // A take-over opens each run that is tagged as another server's scope. To open a run takes the level `manage`.
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { WISH_VERSION } from '../../records/command-versions.js'
+import { WISH_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'

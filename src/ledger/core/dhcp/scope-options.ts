@@ -12,7 +12,7 @@ import {
   TIMER_OPTIONS,
   usualOption,
 } from '../../../lib/index.js'
-import { OVERLOAD_VERSION } from '../../records/command-versions.js'
+import { OVERLOAD_VERSION } from '../../declarations/command-versions.js'
 import { formatIpv4 } from '../../space/address/ipv4-text.js'
 import type { Network } from '../entities.js'
 import { type DhcpScope, routeBytesOf } from './scope.js'

@@ -11,7 +11,7 @@ import {
   scopeSettings,
   settingsOfRule,
 } from '../../../lib/index.js'
-import { since } from '../../records/command.js'
+import { since } from '../../declarations/command.js'
 import {
   type Field,
   flag,
@@ -22,9 +22,9 @@ import {
   optional,
   text,
   texts,
-} from '../../records/field.js'
-import type { Image } from '../../records/image.js'
-import { listOf, part, type RecordDescription } from '../../records/record.js'
+} from '../../declarations/field.js'
+import type { Image } from '../../declarations/image.js'
+import { listOf, part, type RecordDescription } from '../../declarations/record.js'
 
 export { DHCP_LEASE_SECONDS, DHCP_LIST_MAX, NO_BOOT } from '../../../lib/index.js'
 

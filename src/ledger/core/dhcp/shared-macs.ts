@@ -1,6 +1,6 @@
 // Devices behind a repeater have one MAC and several leases. A static address for that MAC would go to them all.
 
-import { HINT_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { holdersOf } from '../claims/holder.js'
 import type { CommandContext } from '../command-context.js'

@@ -1,7 +1,7 @@
 // Callers do not probe, so they get no address that an unsure scope may have leased.
 
-import { OUTAGE_VERSION } from '../../records/command-versions.js'
-import { isoTime } from '../../records/iso-time.js'
+import { OUTAGE_VERSION } from '../../declarations/command-versions.js'
+import { isoTime } from '../../declarations/iso-time.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { type AddressRange, networkRange } from '../../space/address/range.js'

@@ -1,7 +1,7 @@
 // What it touches to name a place on a scope's wire, be it in the scope or in the field that a take-over reads.
 
 import { isFailure } from '../../../lib/index.js'
-import { WISH_VERSION } from '../../records/command-versions.js'
+import { WISH_VERSION } from '../../declarations/command-versions.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'

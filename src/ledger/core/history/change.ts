@@ -1,6 +1,7 @@
 // One record of history.
+
+import type { Image } from '../../declarations/image.js'
 import type { ChangeAction, EntityKind } from '../../features/kinds.js'
-import type { Image } from '../../records/image.js'
 import type { Origin } from '../entities.js'
 
 /** One history record, identified by (revision, n). n is its zero-based index within the log entry. */

@@ -1,9 +1,9 @@
 // History images (JSON snapshots with `/api/v1` field names), written by hand; other entities get theirs from their
 // field declarations. Stored history is kept for years, so fields may be added but never renamed.
 
-import type { Image } from '../../records/image.js'
-import { isoTime, isoTimeOrNull } from '../../records/iso-time.js'
-import { imageOf } from '../../records/record.js'
+import type { Image } from '../../declarations/image.js'
+import { isoTime, isoTimeOrNull } from '../../declarations/iso-time.js'
+import { imageOf } from '../../declarations/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { formatNumber } from '../../space/numbers/number-format.js'

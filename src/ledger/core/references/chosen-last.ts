@@ -1,6 +1,6 @@
 // The order in which single addresses are chosen: the unreferenced ones first, and then the referenced ones.
 
-import { REFERENCE_VERSION } from '../../records/command-versions.js'
+import { REFERENCE_VERSION } from '../../declarations/command-versions.js'
 import type { Address } from '../../space/address/address-text.js'
 import type { AddressRange } from '../../space/address/range.js'
 import type { FreeSpace } from '../../space/free-space/free-space.js'

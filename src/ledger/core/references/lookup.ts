@@ -1,6 +1,6 @@
 // Answers "what refers to this address?": A and AAAA records, and the DHCP settings of scopes, rules and hosts.
 
-import type { DnsRecord } from '../../features/zones/entities.js'
+import type { DnsRecord } from '../../features/dns/entities.js'
 import { type Address, formatAddress } from '../../space/address/address-text.js'
 import { type Place, placeOfNetwork } from '../access/places.js'
 import { placeOf } from '../access/touch-targets.js'

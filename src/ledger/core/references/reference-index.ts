@@ -1,7 +1,7 @@
 // Tracks in memory which addresses the plan refers to. No rule updates it directly, so none can forget to: records and
 // hosts follow the history, and scopes follow the address space.
 
-import type { Image } from '../../records/image.js'
+import type { Image } from '../../declarations/image.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { ScopeObserver } from '../../space/networks/scoped-networks.js'
 import type { UndoList } from '../../space/undo-list.js'

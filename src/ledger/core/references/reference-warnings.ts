@@ -1,14 +1,14 @@
 // Warns that a DNS record or DHCP setting refers to an address that a host takes or leaves.
 
-import type { DnsRecord } from '../../features/zones/entities.js'
-import { DNS_WARNING_VERSION, REFERENCE_VERSION } from '../../records/command-versions.js'
+import { DNS_WARNING_VERSION, REFERENCE_VERSION } from '../../declarations/command-versions.js'
+import type { DnsRecord } from '../../features/dns/entities.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { CommandContext } from '../command-context.js'
 import type { Equipment } from '../dhcp/scope.js'
+import { fqdnOf, NAMESAKES_MAX } from '../dns/published.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
-import { fqdnOf, NAMESAKES_MAX } from '../names/published.js'
 import { READS_MAX, readsSpent, spendReads } from '../read-budget.js'
 import { WARNINGS_MAX } from '../warnings.js'
 import { isVisible, type Reference, referencesTo } from './lookup.js'

@@ -5,7 +5,7 @@ import { because } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, refuse } from '../../core/decision.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { forgetLostLeases } from '../dhcp/dhcp-resume.js'
 import type { ChangeAction } from '../kinds.js'
 import {

@@ -1,9 +1,9 @@
 // Alert commands, proposed by the leader. A review only lists what to check, and the state machine decides which alerts
 // to raise. What the state cannot tell, such as who answers, the leader reports.
-import { type AnyCommandOf, command } from '../../records/command.js'
-import { count, number, numbers, oneOf } from '../../records/field.js'
-import { severities } from '../../records/names.js'
-import { listOf, record } from '../../records/record.js'
+import { type AnyCommandOf, command } from '../../declarations/command.js'
+import { count, number, numbers, oneOf } from '../../declarations/field.js'
+import { severities } from '../../declarations/names.js'
+import { listOf, record } from '../../declarations/record.js'
 import { troubleFields } from './entities.js'
 
 /** The most networks and allocations, combined, in one review. */

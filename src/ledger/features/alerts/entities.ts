@@ -1,10 +1,10 @@
 // Alerts: a network is filling up or has no free address, a lease is about to expire, an address has several MACs, a
 // DHCP scope may turn clients away, webhooks have stopped, or the cluster needs attention.
 
-import { count, historyAs, maybe, number, oneOf, text, time } from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { alertKinds, severities } from '../../records/names.js'
-import { part, type RecordOf, record } from '../../records/record.js'
+import { count, historyAs, maybe, number, oneOf, text, time } from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { alertKinds, severities } from '../../declarations/names.js'
+import { part, type RecordOf, record } from '../../declarations/record.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 
 export type AlertKind = NameOf<typeof alertKinds>

@@ -3,15 +3,15 @@
 import type { AllocationFacts } from '../../core/allocation-facts.js'
 import { allocationFacts, factFields } from '../../core/allocation-facts.js'
 import { NetworkChoice } from '../../core/choice/terms.js'
-import { byValue, command, PLAIN, packedByHand, plain, since } from '../../records/command.js'
+import { byValue, command, PLAIN, packedByHand, plain, since } from '../../declarations/command.js'
 import {
   CHOICE_VERSION,
   HOLDER_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
-} from '../../records/command-versions.js'
-import { ids, maybe, number, optional, text, texts } from '../../records/field.js'
-import { changes, part, type ValueOf } from '../../records/record.js'
+} from '../../declarations/command-versions.js'
+import { ids, maybe, number, optional, text, texts } from '../../declarations/field.js'
+import { changes, part, type ValueOf } from '../../declarations/record.js'
 
 export type CreateAllocationCommand = {
   readonly type: 'allocation.create'

@@ -3,7 +3,7 @@
 import { isFailure } from '../../../lib/index.js'
 import type { Network, Vrf } from '../../core/entities.js'
 import type { Change } from '../../core/history/change.js'
-import type { Image } from '../../records/image.js'
+import type { Image } from '../../declarations/image.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
 import { addressBits } from '../../space/address/family.js'

@@ -5,7 +5,7 @@ import { recordAllocationChange } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, refuse } from '../../core/decision.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 
 /**
  * Skips the ids that need no move, since anything may have happened after the leader found them. Only rows change: the

@@ -8,8 +8,8 @@ import {
 import { definedEntities, valueLimits } from '../../core/catalogue/entities.js'
 import type { Command } from '../../core/commands.js'
 import { secretField } from '../../core/sealed.js'
-import { type AnyCommandOf, byValue, command } from '../../records/command.js'
-import { MODEL_VERSION, SITE_RENAME_VERSION } from '../../records/command-versions.js'
+import { type AnyCommandOf, byValue, command } from '../../declarations/command.js'
+import { MODEL_VERSION, SITE_RENAME_VERSION } from '../../declarations/command-versions.js'
 import {
   count,
   flag,
@@ -20,10 +20,10 @@ import {
   optional,
   text,
   texts,
-} from '../../records/field.js'
-import { NameCodes, type NameOf } from '../../records/name-codes.js'
-import { fieldEntities, fieldTypes } from '../../records/names.js'
-import { changes, listOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { NameCodes, type NameOf } from '../../declarations/name-codes.js'
+import { fieldEntities, fieldTypes } from '../../declarations/names.js'
+import { changes, listOf, record } from '../../declarations/record.js'
 
 export const TAGS_MAX = 10_000
 /** For all entity types together. */

@@ -10,9 +10,9 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
-import { MODEL_VERSION } from '../../records/command-versions.js'
-import { fieldEntities } from '../../records/names.js'
-import { imageOf } from '../../records/record.js'
+import { MODEL_VERSION } from '../../declarations/command-versions.js'
+import { fieldEntities } from '../../declarations/names.js'
+import { imageOf } from '../../declarations/record.js'
 import { CUSTOM_FIELDS_MAX, FIELD_OPTIONS_MAX } from './commands.js'
 
 /** In code points. */

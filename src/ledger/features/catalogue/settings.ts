@@ -14,7 +14,7 @@ import {
 } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
 import { isSealed, sealedLength } from '../../core/sealed.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { parseAddress } from '../../space/address/address-text.js'
 
 const PORT_MAX = 65_535

@@ -9,8 +9,8 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
-import { IMPORT_EDIT_VERSION } from '../../records/command-versions.js'
-import { imageOf } from '../../records/record.js'
+import { IMPORT_EDIT_VERSION } from '../../declarations/command-versions.js'
+import { imageOf } from '../../declarations/record.js'
 import { TAGS_MAX } from './commands.js'
 
 /** In code points. */

@@ -2,7 +2,7 @@
 // starts.
 
 import type { LoadedClaims } from '../../core/ports.js'
-import type { Image } from '../../records/image.js'
+import type { Image } from '../../declarations/image.js'
 import type { UndoList } from '../../space/undo-list.js'
 import type { EntityKind } from '../kinds.js'
 

@@ -1,9 +1,9 @@
 // Commands that correct cluster time, the replicated clock by which leases expire.
 // The leader proposes them; an operator may also request `clock.settle`.
-import { type AnyCommandOf, command, since } from '../../records/command.js'
-import { OUTAGE_VERSION } from '../../records/command-versions.js'
-import { flag, number, oneOf, optional } from '../../records/field.js'
-import { clockCorrectionReasons } from '../../records/names.js'
+import { type AnyCommandOf, command, since } from '../../declarations/command.js'
+import { OUTAGE_VERSION } from '../../declarations/command-versions.js'
+import { flag, number, oneOf, optional } from '../../declarations/field.js'
+import { clockCorrectionReasons } from '../../declarations/names.js'
 
 export const clockCommands = {
   /**

@@ -6,7 +6,7 @@ import { type Decision, done, invalid } from '../../core/decision.js'
 import { Vrf } from '../../core/entities.js'
 import { clusterImage } from '../../core/history/images.js'
 import type { ClusterIdentity } from '../../core/ports.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import type { GenesisCommand, SwitchEffectsCommand } from './commands.js'
 /** Creates the cluster's identity and default VRF. Does nothing if they exist. */

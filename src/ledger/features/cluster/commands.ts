@@ -6,10 +6,10 @@ import {
   packedByHand,
   plain,
   since,
-} from '../../records/command.js'
-import { NON_VOTER_VERSION } from '../../records/command-versions.js'
-import { count, flag, maybe, number, optional, text, texts } from '../../records/field.js'
-import { changes } from '../../records/record.js'
+} from '../../declarations/command.js'
+import { NON_VOTER_VERSION } from '../../declarations/command-versions.js'
+import { count, flag, maybe, number, optional, text, texts } from '../../declarations/field.js'
+import { changes } from '../../declarations/record.js'
 
 /** The most nodes that the address book may list. */
 export const MEMBERS_MAX = 64

@@ -1,8 +1,8 @@
 // Commands that delete a site or a network with its contents, and that undo the deletion of networks.
 import type { Command } from '../../core/commands.js'
-import { command } from '../../records/command.js'
-import { DELETION_VERSION } from '../../records/command-versions.js'
-import { flag, maybe, number, text } from '../../records/field.js'
+import { command } from '../../declarations/command.js'
+import { DELETION_VERSION } from '../../declarations/command-versions.js'
+import { flag, maybe, number, text } from '../../declarations/field.js'
 
 /** The token of a preview. The command is refused if it would delete other objects than that preview listed. */
 const ifContents = maybe(text)

@@ -1,7 +1,7 @@
 // A network with its contents, and the grants that it takes to delete or restore them.
 import { placeOfNetwork } from '../../core/access/places.js'
 import { type Guarded, refuseTouches, type Touch } from '../../core/access/touch.js'
-import { isKept } from '../../core/claims/kept.js'
+import { isKept } from '../../core/claims/import-reservations.js'
 import type { Range } from '../../core/claims/range.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'

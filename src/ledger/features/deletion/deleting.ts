@@ -7,7 +7,7 @@ import { endReservationAsCancelled } from '../../core/claims/reservation-life.js
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, done } from '../../core/decision.js'
 import { warnOfReferencesLeft } from '../../core/references/reference-warnings.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { dropNetwork } from '../networks/networks.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'

@@ -11,7 +11,7 @@ import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import {

@@ -1,9 +1,18 @@
 // Commands and refusals of DHCP.
 
 import { DhcpScope } from '../../core/dhcp/scope.js'
-import { command, since } from '../../records/command.js'
-import { count, flag, maybe, number, numbers, optional, text, texts } from '../../records/field.js'
-import { part } from '../../records/record.js'
+import { command, since } from '../../declarations/command.js'
+import {
+  count,
+  flag,
+  maybe,
+  number,
+  numbers,
+  optional,
+  text,
+  texts,
+} from '../../declarations/field.js'
+import { part } from '../../declarations/record.js'
 import type { ScopeObstacle } from '../networks/outcomes.js'
 import type { NamedRange } from '../ranges/outcomes.js'
 

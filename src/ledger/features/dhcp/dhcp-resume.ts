@@ -9,7 +9,7 @@ import { scopesOf } from '../../core/dhcp/served.js'
 import { type LostLeases, type LostRange, unsureUntilMs } from '../../core/dhcp/unsure.js'
 import { lostRanges, lostRangesOf } from '../../core/dhcp/unsure-ranges.js'
 import type { Network } from '../../core/entities.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
 

@@ -4,7 +4,7 @@ import { because } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, refuse } from '../../core/decision.js'
-import { MANY_RELAYS_VERSION } from '../../records/command-versions.js'
+import { MANY_RELAYS_VERSION } from '../../declarations/command-versions.js'
 import { parseAddress } from '../../space/address/address-text.js'
 
 const ADDRESSES_MAX = 256

@@ -12,7 +12,7 @@ import { isHint } from '../../core/dhcp/hints.js'
 import { equipmentOf, isServer } from '../../core/dhcp/served.js'
 import { unsureUntilMs } from '../../core/dhcp/unsure.js'
 import type { Allocation, Network } from '../../core/entities.js'
-import { HINT_VERSION, PROMISE_VERSION } from '../../records/command-versions.js'
+import { HINT_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
 import type { Address } from '../../space/address/address-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 

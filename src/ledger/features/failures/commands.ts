@@ -1,6 +1,6 @@
 // Proposed by the leader when one of its jobs has met a bug in a rule, so that the job's other work goes on.
-import { command } from '../../records/command.js'
-import { count, oneOf, text } from '../../records/field.js'
+import { command } from '../../declarations/command.js'
+import { count, oneOf, text } from '../../declarations/field.js'
 import { setAsideKinds } from './entities.js'
 
 export const failureCommands = {

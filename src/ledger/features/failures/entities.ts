@@ -1,5 +1,5 @@
 // What the cluster remembers of commands that met a bug in their rule.
-import { NameCodes, type NameOf } from '../../records/name-codes.js'
+import { NameCodes, type NameOf } from '../../declarations/name-codes.js'
 
 /** The last command that was refused with `internal-error`. */
 export type RuleFailure = {

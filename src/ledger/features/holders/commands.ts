@@ -1,6 +1,6 @@
 // Commands that let go of holders. Each covers what the caller may release; a network stands for its inner ones too.
-import { command } from '../../records/command.js'
-import { maybe, number, numbers, text, texts } from '../../records/field.js'
+import { command } from '../../declarations/command.js'
+import { maybe, number, numbers, text, texts } from '../../declarations/field.js'
 
 export const holderCommands = {
   /** null does not narrow. `pool` names a number pool or an address pool. */

@@ -5,8 +5,8 @@ import type { IdentityView } from '../../core/access/identities.js'
 import type { Permission, Principal } from '../../core/access/identity.js'
 import { ProviderIdentity } from '../../core/access/identity.js'
 import { secretField } from '../../core/sealed.js'
-import { type AnyCommandOf, byValue, command, since } from '../../records/command.js'
-import { ACCESS_VERSION } from '../../records/command-versions.js'
+import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
+import { ACCESS_VERSION } from '../../declarations/command-versions.js'
 import {
   count,
   flag,
@@ -17,9 +17,9 @@ import {
   optional,
   text,
   texts,
-} from '../../records/field.js'
-import { roles, themes } from '../../records/names.js'
-import { changes, part } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { roles, themes } from '../../declarations/names.js'
+import { changes, part } from '../../declarations/record.js'
 
 export const USERS_MAX = 10_000
 export const API_TOKENS_OF_USER_MAX = 50

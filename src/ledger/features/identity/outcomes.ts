@@ -1,5 +1,5 @@
 // Results and refusals for identity commands.
-import type { Need } from '../../records/command.js'
+import type { Need } from '../../declarations/command.js'
 
 export type IdentityRefusal =
   | { readonly code: 'user-not-found'; readonly id: number }

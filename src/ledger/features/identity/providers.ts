@@ -7,7 +7,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
-import { TIME_MS_MAX } from '../../records/iso-time.js'
+import { TIME_MS_MAX } from '../../declarations/iso-time.js'
 import { checkGroups } from '../teams/teams.js'
 import { addUser, freeUsername, refuseLastAdmin, replaceUser } from './users.js'
 

@@ -1,6 +1,6 @@
 // Commands for importing a file. The planned changes ("steps") are uploaded in parts, then applied by the leader.
-import { type AnyCommandOf, command } from '../../records/command.js'
-import { count, maybe, text } from '../../records/field.js'
+import { type AnyCommandOf, command } from '../../declarations/command.js'
+import { count, maybe, text } from '../../declarations/field.js'
 import type { Import } from './entities.js'
 
 /** The most parts per import, and the most steps per part. */

@@ -1,10 +1,18 @@
 // An import stores the changes planned from a file, and their results. On request, the leader applies it part by part.
 
 import { Narrowing } from '../../core/access/entities.js'
-import { addedLater, count, maybe, notInHistory, oneOf, text, time } from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { importStates } from '../../records/names.js'
-import { part, type RecordOf, record } from '../../records/record.js'
+import {
+  addedLater,
+  count,
+  maybe,
+  notInHistory,
+  oneOf,
+  text,
+  time,
+} from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { importStates } from '../../declarations/names.js'
+import { part, type RecordOf, record } from '../../declarations/record.js'
 
 /**
  * `filling`: some parts are still missing.

@@ -14,7 +14,7 @@ import {
   PROMISE_VERSION,
   UNDO_DEPENDENTS_VERSION,
   WISH_VERSION,
-} from '../../records/command-versions.js'
+} from '../../declarations/command-versions.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
 import { runImportStep } from './import-steps.js'

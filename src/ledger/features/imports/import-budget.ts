@@ -2,7 +2,7 @@
 import { isFailure } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
-import { PROMISE_VERSION } from '../../records/command-versions.js'
+import { PROMISE_VERSION } from '../../declarations/command-versions.js'
 import {
   IMPORTS_BYTES_MAX,
   importBytesOf,

@@ -8,7 +8,7 @@ import { type Decision, invalid, type Refused } from '../../core/decision.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { servingNode } from '../../core/dhcp/served.js'
 import { claimText } from '../../core/history/images.js'
-import { isoTime } from '../../records/iso-time.js'
+import { isoTime } from '../../declarations/iso-time.js'
 import { insideIdOf } from './import-claims.js'
 import { type ClaimEditStep, type EditStep, editTypes } from './steps.js'
 

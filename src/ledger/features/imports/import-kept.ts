@@ -3,7 +3,7 @@
 import { IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
 import { reservationAt } from '../../core/claims/address-holders.js'
-import { isKept, keep, keeperOf } from '../../core/claims/kept.js'
+import { isKept, keep, keeperOf } from '../../core/claims/import-reservations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'

@@ -8,7 +8,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { isAdmin, isShownToToken, tokenOf, tokenOfRun } from '../../core/ownership.js'
-import { PREVIEW_LIMIT_VERSION } from '../../records/command-versions.js'
+import { PREVIEW_LIMIT_VERSION } from '../../declarations/command-versions.js'
 import {
   ABOUT_BYTES_MAX,
   IMPORT_PARTS_MAX,

@@ -1,7 +1,7 @@
 // How a part of an import stores its steps and its undo records: as JSON arrays, whose commonest items have a short
 // form from `SHORT_IMPORT_VERSION` on. Both forms may stand side by side, and the long one is read for ever.
 import { assert, type Writable } from '../../../lib/index.js'
-import { SHORT_IMPORT_VERSION } from '../../records/command-versions.js'
+import { SHORT_IMPORT_VERSION } from '../../declarations/command-versions.js'
 import type { ClaimStep, ImportStep, RowUndoRecord } from './steps.js'
 
 /** A step that takes one address. null is a field that the step lacks. */

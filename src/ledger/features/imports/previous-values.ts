@@ -9,21 +9,21 @@ import { NO_RESERVATION_DETAILS } from '../../core/claims/reservation-details.js
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { isClientNamed } from '../../core/dhcp/leases.js'
+import { isUnpublished } from '../../core/dns/published.js'
 import type { Allocation, Network } from '../../core/entities.js'
-import { isUnpublished } from '../../core/names/published.js'
 import {
   IMPORT_EDIT_VERSION,
   MODEL_VERSION,
   PROMISE_VERSION,
   TTL_RIGHTS_VERSION,
-} from '../../records/command-versions.js'
-import type { CustomFieldChanges, CustomFields } from '../../records/image.js'
+} from '../../declarations/command-versions.js'
+import type { CustomFieldChanges, CustomFields } from '../../declarations/image.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { parseNumber } from '../../space/numbers/number-format.js'
 import type { UpdateAllocationCommand } from '../allocations/commands.js'
+import { formatSecondary } from '../dns/entities.js'
 import { vlanOf } from '../networks/vlan-links.js'
-import { formatSecondary } from '../zones/entities.js'
 import type { ClaimEditStep, EditStep, ImportCommand } from './steps.js'
 
 /** The command that would restore the entity's current state; null if the step creates a new one. */

@@ -1,5 +1,5 @@
 // The storage interface for imports.
-import type { RecordRows } from '../../records/rows.js'
+import type { RecordRows } from '../../declarations/rows.js'
 import type { Import, ImportPart } from './entities.js'
 
 export interface ImportRows {

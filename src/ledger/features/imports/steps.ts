@@ -22,12 +22,12 @@ import {
   RECORD_VERSION,
   TTL_RIGHTS_VERSION,
   ZONE_VERSION,
-} from '../../records/command-versions.js'
-import type { CustomFields } from '../../records/image.js'
-import { FIRST_RECORD_TYPES } from '../../records/record-types.js'
+} from '../../declarations/command-versions.js'
+import type { CustomFields } from '../../declarations/image.js'
+import { FIRST_RECORD_TYPES } from '../../declarations/record-types.js'
 import type { CreateAllocationCommand, UpdateAllocationCommand } from '../allocations/commands.js'
+import type { DnsRecord } from '../dns/entities.js'
 import type { ReservationChanges } from '../reservations/commands.js'
-import type { DnsRecord } from '../zones/entities.js'
 
 /** Allocates in the most specific network containing the address, which an earlier step may have created. */
 export type ClaimStep = Pick<CreateAllocationCommand, 'type' | 'place' | 'facts'> & {

@@ -1,7 +1,7 @@
 // Bulk tagging commands.
-import { type AnyCommandOf, command } from '../../records/command.js'
-import { count, number } from '../../records/field.js'
-import { listOf } from '../../records/record.js'
+import { type AnyCommandOf, command } from '../../declarations/command.js'
+import { count, number } from '../../declarations/field.js'
+import { listOf } from '../../declarations/record.js'
 import { TagItem, tagOperationFields } from './entities.js'
 
 /** The most items that are tagged immediately. More need a background job. */

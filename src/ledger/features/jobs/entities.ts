@@ -11,10 +11,10 @@ import {
   texts,
   textsOrNulls,
   time,
-} from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { commentedTypes, tagOperations } from '../../records/names.js'
-import { listOf, type RecordOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { commentedTypes, tagOperations } from '../../declarations/names.js'
+import { listOf, type RecordOf, record } from '../../declarations/record.js'
 
 export type TagOperation = NameOf<typeof tagOperations>
 

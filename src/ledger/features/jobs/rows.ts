@@ -1,5 +1,5 @@
 // The storage interface for jobs, which tag many regions or hosts in the background.
-import type { RecordRows } from '../../records/rows.js'
+import type { RecordRows } from '../../declarations/rows.js'
 import type { TagJob } from './entities.js'
 
 export interface JobRows extends RecordRows<TagJob> {

@@ -3,7 +3,7 @@
 // have the same gateway, and takes it over from the parent.
 // Ranges move like claims. Without a parent, it adopts what was outside all networks.
 
-import { isKept } from '../../core/claims/kept.js'
+import { isKept } from '../../core/claims/import-reservations.js'
 import { RANGES_MAX, type Range } from '../../core/claims/range.js'
 import { checkRangeCount, moveRange, rangeInTheWay } from '../../core/claims/range-places.js'
 import { recordAllocationChange } from '../../core/claims/region-checks.js'
@@ -17,8 +17,8 @@ import { checkNotServed } from '../../core/dhcp/dhcp-guards.js'
 import { type Allocation, Network } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import type { ClaimStretch } from '../../core/ports.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
-import { imageOf } from '../../records/record.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
+import { imageOf } from '../../declarations/record.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import {

@@ -5,14 +5,14 @@
 import { removableFields } from '../../core/allocation-facts.js'
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
 import { NetworkChoice } from '../../core/choice/terms.js'
-import { byValue, command, since } from '../../records/command.js'
+import { byValue, command, since } from '../../declarations/command.js'
 import {
   CARRY_VERSION,
   CHOICE_VERSION,
   HOLDER_VERSION,
   LINK_LOCAL_VERSION,
   MODEL_VERSION,
-} from '../../records/command-versions.js'
+} from '../../declarations/command-versions.js'
 import {
   count,
   customFields,
@@ -23,8 +23,8 @@ import {
   optional,
   text,
   texts,
-} from '../../records/field.js'
-import { changes, inlinedRecord, part, type RecordOf, record } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { changes, inlinedRecord, part, type RecordOf, record } from '../../declarations/record.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { isLinkLocal } from '../../space/address/link-local.js'
 

@@ -1,6 +1,6 @@
 // A gateway that is given as `first` or `last`, for a network whose addresses the caller does not know yet.
 import type { CommandContext } from '../../core/command-context.js'
-import { GATEWAY_END_VERSION } from '../../records/command-versions.js'
+import { GATEWAY_END_VERSION } from '../../declarations/command-versions.js'
 import { type Address, formatAddress } from '../../space/address/address-text.js'
 import { usableRange } from '../../space/address/range.js'
 

@@ -1,10 +1,10 @@
 // Commands that resize, split, merge or move networks while keeping their contents.
 // `count` is a non-negative integer, and `maybe` allows null.
 
-import { type AnyCommandOf, command, since } from '../../records/command.js'
-import { CARRY_VERSION } from '../../records/command-versions.js'
-import { count, enumCodeList, ids, maybe, optional, text } from '../../records/field.js'
-import { carriedKinds } from '../../records/names.js'
+import { type AnyCommandOf, command, since } from '../../declarations/command.js'
+import { CARRY_VERSION } from '../../declarations/command-versions.js'
+import { count, enumCodeList, ids, maybe, optional, text } from '../../declarations/field.js'
+import { carriedKinds } from '../../declarations/names.js'
 
 export const SPLIT_PARTS_MAX = 256
 

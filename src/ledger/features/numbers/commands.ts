@@ -1,15 +1,15 @@
 // Commands for number pools and their numbers.
 
 import { createDetailsField, detailChanges } from '../../core/catalogue/details.js'
-import { command, since } from '../../records/command.js'
+import { command, since } from '../../declarations/command.js'
 import {
   HOLDER_VERSION,
   MODEL_VERSION,
   VLAN_DOMAIN_VERSION,
-} from '../../records/command-versions.js'
-import { flag, maybe, number, oneOf, optional, text } from '../../records/field.js'
-import { numberKinds, routeFormats } from '../../records/names.js'
-import { changes } from '../../records/record.js'
+} from '../../declarations/command-versions.js'
+import { flag, maybe, number, oneOf, optional, text } from '../../declarations/field.js'
+import { numberKinds, routeFormats } from '../../declarations/names.js'
+import { changes } from '../../declarations/record.js'
 
 const target = { name: text, ifRevision: maybe(number) }
 /** Refuses if a network is in a VLAN that would go; otherwise it keeps the bare number. */

@@ -3,7 +3,7 @@ import { assert } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import type { NumberPool } from '../../core/entities.js'
-import { VLAN_DOMAIN_VERSION } from '../../records/command-versions.js'
+import { VLAN_DOMAIN_VERSION } from '../../declarations/command-versions.js'
 
 type Taken = { readonly number: number; readonly text: string; readonly holderPoolId: number }
 

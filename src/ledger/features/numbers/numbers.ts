@@ -13,7 +13,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from '../../core
 import type { NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
 import { changesNothing } from '../../core/no-change.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatNumber, isReserved, parseNumber } from '../../space/numbers/number-format.js'
 import { saveNetwork } from '../networks/networks.js'
 import { checkVlansUnused, lowestFreeNumber, networksInVlan } from '../networks/vlan-links.js'

@@ -3,7 +3,7 @@ import { checkName } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import type { NumberPool } from '../../core/entities.js'
-import { VLAN_DOMAIN_VERSION } from '../../records/command-versions.js'
+import { VLAN_DOMAIN_VERSION } from '../../declarations/command-versions.js'
 import { numberTaken } from './number-taken.js'
 
 /** Whether the pool can go to another domain with the VLANs that it has. */

@@ -1,14 +1,23 @@
 // Commands for per-user items: share links, preferences, saved filters, notifications and notification rules.
 // Other users cannot see them, but admins may revoke and delete them.
-import { type AnyCommandOf, command } from '../../records/command.js'
-import { count, enumNameList, flag, ids, maybe, number, oneOf, text } from '../../records/field.js'
+import { type AnyCommandOf, command } from '../../declarations/command.js'
+import {
+  count,
+  enumNameList,
+  flag,
+  ids,
+  maybe,
+  number,
+  oneOf,
+  text,
+} from '../../declarations/field.js'
 import {
   notificationChannels,
   notificationSeverities,
   resourceTypes,
   watchedTypes,
-} from '../../records/names.js'
-import { changes, listOf, record } from '../../records/record.js'
+} from '../../declarations/names.js'
+import { changes, listOf, record } from '../../declarations/record.js'
 import { Crossing } from './entities.js'
 
 // The limits on the number of shares, filters, rules and notifications apply per user.

@@ -16,16 +16,16 @@ import {
   secret,
   text,
   time,
-} from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
+} from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
 import {
   notificationChannels,
   notificationSeverities,
   resourceTypes,
   watchedTypes,
-} from '../../records/names.js'
-import { type RecordOf, record, type WithoutSecrets } from '../../records/record.js'
-import { utf8Bytes } from '../../records/utf8-bytes.js'
+} from '../../declarations/names.js'
+import { type RecordOf, record, type WithoutSecrets } from '../../declarations/record.js'
+import { utf8Bytes } from '../../declarations/utf8-bytes.js'
 
 /** A public link to one resource, read-only. */
 export const Share = record({

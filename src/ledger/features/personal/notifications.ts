@@ -5,7 +5,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done } from '../../core/decision.js'
 import { findAsOwnerOrAdmin, findOwn } from '../../core/ownership.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { NOTIFICATIONS_MAX } from './commands.js'
 import { Notification } from './entities.js'
 

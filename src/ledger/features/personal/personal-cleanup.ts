@@ -4,7 +4,7 @@ import { checkRowsMax } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 
 /** Deletes one batch (a `slice`). `more` is set if it reached the row limit; the next command deletes the rest. */
 export function tidyPersonal(context: CommandContext, command: Command<'personal.tidy'>): Decision {

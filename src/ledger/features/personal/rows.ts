@@ -1,5 +1,5 @@
 // The storage interface for per-user items. Lists are returned in id order.
-import type { RecordRows } from '../../records/rows.js'
+import type { RecordRows } from '../../declarations/rows.js'
 import type { Crossing, Notification, NotificationRule, SavedFilter, Share } from './entities.js'
 
 export interface PersonalRows {

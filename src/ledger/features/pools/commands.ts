@@ -1,8 +1,8 @@
-import { command, since } from '../../records/command.js'
-import { HOLDER_VERSION } from '../../records/command-versions.js'
-import { maybe, number, oneOf, optional, text } from '../../records/field.js'
-import { strategies } from '../../records/names.js'
-import { changes } from '../../records/record.js'
+import { command, since } from '../../declarations/command.js'
+import { HOLDER_VERSION } from '../../declarations/command-versions.js'
+import { maybe, number, oneOf, optional, text } from '../../declarations/field.js'
+import { strategies } from '../../declarations/names.js'
+import { changes } from '../../declarations/record.js'
 
 const target = { name: text, ifRevision: maybe(number) }
 

@@ -21,8 +21,8 @@ import {
   type PoolFacet,
 } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
-import { imageOf } from '../../records/record.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
+import { imageOf } from '../../declarations/record.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'

@@ -1,7 +1,15 @@
 // Commands for ranges.
-import { command } from '../../records/command.js'
-import { count, customFieldChanges, flag, maybe, number, text, texts } from '../../records/field.js'
-import { changes } from '../../records/record.js'
+import { command } from '../../declarations/command.js'
+import {
+  count,
+  customFieldChanges,
+  flag,
+  maybe,
+  number,
+  text,
+  texts,
+} from '../../declarations/field.js'
+import { changes } from '../../declarations/record.js'
 
 const target = { id: count, ifRevision: maybe(number) }
 const rangeDetails = {

@@ -1,10 +1,10 @@
 // Commands for the `/ipam` API. A region is a 10.X.Y.0/24 network, a country is a range of X values, and a host is an
 // address allocated in a region.
 import { allocationFacts, factFields } from '../../core/allocation-facts.js'
-import { type AnyCommandOf, command } from '../../records/command.js'
-import { count, field, flag, maybe, number, oneOf, text, texts } from '../../records/field.js'
-import { commentedTypes, regionStatuses } from '../../records/names.js'
-import { changes, inlinedRecord, type RecordOf, record } from '../../records/record.js'
+import { type AnyCommandOf, command } from '../../declarations/command.js'
+import { count, field, flag, maybe, number, oneOf, text, texts } from '../../declarations/field.js'
+import { commentedTypes, regionStatuses } from '../../declarations/names.js'
+import { changes, inlinedRecord, type RecordOf, record } from '../../declarations/record.js'
 
 export const COUNTRIES_MAX = 256
 export const HOSTS_OF_BATCH_MAX = 100

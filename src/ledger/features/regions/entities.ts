@@ -1,10 +1,14 @@
 // The entities of `/ipam`: countries (ranges of X in 10.X.Y.Z), regions (10.X.Y.0/24 networks with extra attributes)
 // and comments. A region's country is derived from X, never stored.
 
-import { count, maybe, number, oneOf, text, time } from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { commentedTypes, type regionStatuses, type resourceTypes } from '../../records/names.js'
-import { type RecordOf, record } from '../../records/record.js'
+import { count, maybe, number, oneOf, text, time } from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import {
+  commentedTypes,
+  type regionStatuses,
+  type resourceTypes,
+} from '../../declarations/names.js'
+import { type RecordOf, record } from '../../declarations/record.js'
 
 /** Countries can be edited. Until the first edit, the built-in list (`defaultCountries`) applies. */
 export const Country = record({

@@ -12,7 +12,7 @@ import { answer, type Decision, invalid, type Refused, refuse } from '../../core
 import { Network } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
 import type { RegionFacet } from '../../core/region-facts.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { formatCidr, parseCidr } from '../../space/address/cidr-text.js'
 import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'

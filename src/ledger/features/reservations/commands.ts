@@ -1,12 +1,12 @@
 // Commands for reservations, which set an address or CIDR aside so that only their holder can allocate it.
 import type { AllocationFacts } from '../../core/allocation-facts.js'
-import { type AnyCommandOf, byValue, command, since } from '../../records/command.js'
+import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
 import {
   HOLDER_VERSION,
   KEPT_VERSION,
   MENTION_ORIGIN_VERSION,
   MODEL_VERSION,
-} from '../../records/command-versions.js'
+} from '../../declarations/command-versions.js'
 import {
   count,
   customFieldChanges,
@@ -17,9 +17,9 @@ import {
   optional,
   text,
   texts,
-} from '../../records/field.js'
-import { mentionKinds } from '../../records/names.js'
-import { changes, type ValueOf } from '../../records/record.js'
+} from '../../declarations/field.js'
+import { mentionKinds } from '../../declarations/names.js'
+import { changes, type ValueOf } from '../../declarations/record.js'
 import type { RegionFacts } from '../regions/commands.js'
 
 /** Names a reservation. With `ifRevision`, the command is refused unless the reservation is at that revision. */

@@ -8,7 +8,7 @@ import {
   isOpenToCaller,
   reservationAt,
 } from '../../core/claims/address-holders.js'
-import { endKept, keep } from '../../core/claims/kept.js'
+import { endKept, keep } from '../../core/claims/import-reservations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { changeReservationDetails, warnIfNotServed } from '../../core/claims/reservation-details.js'
 import {
@@ -30,7 +30,7 @@ import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { changesNothing } from '../../core/no-change.js'
 import { isAdmin } from '../../core/ownership.js'
 import { resolveVrfCidr } from '../../core/vrf-cidr.js'
-import { TIME_MS_MAX } from '../../records/iso-time.js'
+import { TIME_MS_MAX } from '../../declarations/iso-time.js'
 import type { Address } from '../../space/address/address-text.js'
 import { addressBits } from '../../space/address/family.js'
 import { isSingleAddress, networkRange } from '../../space/address/range.js'

@@ -1,8 +1,8 @@
 // Commands for sightings, and their result.
-import { command } from '../../records/command.js'
-import { count, maybe, oneOf, text, texts } from '../../records/field.js'
-import { sightingSources } from '../../records/names.js'
-import { listOf, record } from '../../records/record.js'
+import { command } from '../../declarations/command.js'
+import { count, maybe, oneOf, text, texts } from '../../declarations/field.js'
+import { sightingSources } from '../../declarations/names.js'
+import { listOf, record } from '../../declarations/record.js'
 
 /** For the sightings and the scanned CIDRs of one command, and for a slice. */
 export const SIGHTINGS_PER_COMMAND = 250

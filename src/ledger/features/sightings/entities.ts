@@ -1,10 +1,10 @@
 // What scanners and DHCP servers saw on the wire. These rows have no history.
 
 import type { Span } from '../../core/access/places.js'
-import { address, count, maybe, oneOf, text, time } from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { families, sightingSources } from '../../records/names.js'
-import { type RecordOf, record } from '../../records/record.js'
+import { address, count, maybe, oneOf, text, time } from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { families, sightingSources } from '../../declarations/names.js'
+import { type RecordOf, record } from '../../declarations/record.js'
 import type { Address } from '../../space/address/address-text.js'
 
 export type SightingSource = NameOf<typeof sightingSources>

@@ -1,9 +1,9 @@
 // Commands for teams and grants.
 
 import { grantTerms } from '../../core/access/entities.js'
-import { command } from '../../records/command.js'
-import { count, maybe, number, numbers, text, texts } from '../../records/field.js'
-import { changes } from '../../records/record.js'
+import { command } from '../../declarations/command.js'
+import { count, maybe, number, numbers, text, texts } from '../../declarations/field.js'
+import { changes } from '../../declarations/record.js'
 
 /** Deleting a user changes each of their teams, and history must have room for that in one entry. */
 export const TEAMS_MAX = 2000

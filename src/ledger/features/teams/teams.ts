@@ -8,7 +8,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { changesNothing } from '../../core/no-change.js'
-import { imageOf } from '../../records/record.js'
+import { imageOf } from '../../declarations/record.js'
 import { GROUPS_MAX, TEAMS_MAX } from './commands.js'
 
 /** Also the limit of a group's name, which may be a distinguished name of LDAP. */

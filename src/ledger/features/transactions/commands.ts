@@ -1,5 +1,5 @@
 import type { StepCommand } from '../../core/commands.js'
-import { type CommandDescription, packedByHand, plain } from '../../records/command.js'
+import { type CommandDescription, packedByHand, plain } from '../../declarations/command.js'
 import type {
   CreateAllocationCommand,
   ReleaseAllocationCommand,

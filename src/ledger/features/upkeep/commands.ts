@@ -1,6 +1,6 @@
-import { command, PLAIN, packedByHand, plain, since } from '../../records/command.js'
-import { number, oneOf, text } from '../../records/field.js'
-import { secretKinds } from '../../records/names.js'
+import { command, PLAIN, packedByHand, plain, since } from '../../declarations/command.js'
+import { number, oneOf, text } from '../../declarations/field.js'
+import { secretKinds } from '../../declarations/names.js'
 
 /**
  * Proposed by the leader. Deletes a batch of the oldest history and idempotency records that exceed an age or count

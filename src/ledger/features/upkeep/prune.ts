@@ -4,8 +4,8 @@
 import { checkRetentionLimit, checkRowsMax } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { answer, type Decision } from '../../core/decision.js'
-import { isoTime } from '../../records/iso-time.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { isoTime } from '../../declarations/iso-time.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import type { PruneCommand } from './commands.js'
 import { pruneEnded } from './prune-ended.js'
 

@@ -3,8 +3,8 @@
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done } from '../../core/decision.js'
-import { saveZone } from '../../core/names/zone-serials.js'
-import { saveZoneKey } from '../zones/updates/zone-keys.js'
+import { saveZone } from '../../core/dns/zone-serials.js'
+import { saveZoneKey } from '../dns/updates/zone-keys.js'
 
 /** Does nothing if the value was deleted or replaced in the meantime. */
 export function sealSecret(context: CommandContext, command: Command<'secret.seal'>): Decision {

@@ -6,7 +6,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
 import type { PendingPoolDeletion } from '../../core/entities.js'
-import { COMMAND_ROWS_MAX } from '../../records/limits.js'
+import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
 import { endNumberClaim } from '../numbers/number-claims.js'
 

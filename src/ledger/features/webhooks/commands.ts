@@ -1,8 +1,8 @@
 // Webhook commands, including the leader's reports of delivery attempts.
 
 import { secretField } from '../../core/sealed.js'
-import { type AnyCommandOf, command, since } from '../../records/command.js'
-import { MODEL_VERSION } from '../../records/command-versions.js'
+import { type AnyCommandOf, command, since } from '../../declarations/command.js'
+import { MODEL_VERSION } from '../../declarations/command-versions.js'
 import {
   count,
   enumCodeList,
@@ -12,8 +12,8 @@ import {
   oneOf,
   optional,
   text,
-} from '../../records/field.js'
-import { deliveryEventCodes, webhookEventCodes } from '../../records/names.js'
+} from '../../declarations/field.js'
+import { deliveryEventCodes, webhookEventCodes } from '../../declarations/names.js'
 import {
   changes,
   inlinedRecord,
@@ -21,7 +21,7 @@ import {
   part,
   type RecordOf,
   record,
-} from '../../records/record.js'
+} from '../../declarations/record.js'
 import { filterFields, WebhookFilter } from './entities.js'
 import { HistoryPosition } from './position.js'
 

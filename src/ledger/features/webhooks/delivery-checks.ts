@@ -7,8 +7,8 @@ import { checkText } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
-import { TIME_MS_MAX } from '../../records/iso-time.js'
-import { deliveryEventCodes } from '../../records/names.js'
+import { TIME_MS_MAX } from '../../declarations/iso-time.js'
+import { deliveryEventCodes } from '../../declarations/names.js'
 import {
   DELIVERY_ATTEMPTS_MAX,
   REPORTED_ATTEMPTS_MAX,

@@ -17,16 +17,16 @@ import {
   text,
   texts,
   time,
-} from '../../records/field.js'
-import type { NameOf } from '../../records/name-codes.js'
-import { deliveryEventCodes, webhookEventCodes } from '../../records/names.js'
+} from '../../declarations/field.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import { deliveryEventCodes, webhookEventCodes } from '../../declarations/names.js'
 import {
   inlinedRecord,
   part,
   type RecordOf,
   record,
   type WithoutSecrets,
-} from '../../records/record.js'
+} from '../../declarations/record.js'
 import { HistoryPosition } from './position.js'
 
 export const webhookEvents = webhookEventCodes.names

@@ -1,7 +1,7 @@
 // Derives webhook events from history records (`Change`), which hold an entity's snapshot ("image") before and after.
 // An event depends only on its Change, so every retry has the same payload.
 import type { Change } from '../../core/history/change.js'
-import type { Image } from '../../records/image.js'
+import type { Image } from '../../declarations/image.js'
 import type { ChangeAction } from '../kinds.js'
 import type { WebhookEvent } from './entities.js'
 

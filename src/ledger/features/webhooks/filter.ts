@@ -2,7 +2,7 @@
 // has become of the network or address since.
 import { isFailure } from '../../../lib/index.js'
 import type { Change } from '../../core/history/change.js'
-import type { Image } from '../../records/image.js'
+import type { Image } from '../../declarations/image.js'
 import { parseAddress } from '../../space/address/address-text.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { type Cidr, networkRange, rangesOverlap } from '../../space/address/range.js'

@@ -1,6 +1,6 @@
 // The position of a record (`Change`) in the change history.
-import { count } from '../../records/field.js'
-import { type RecordOf, record } from '../../records/record.js'
+import { count } from '../../declarations/field.js'
+import { type RecordOf, record } from '../../declarations/record.js'
 
 /** `revision` is the log index of the entry that made the Change, and `n` the Change's index within that entry. */
 export const HistoryPosition = record({ revision: count, n: count })

@@ -1,6 +1,6 @@
 // The two address families: how wide an address is and which values it may have.
-import type { NameOf } from '../../records/name-codes.js'
-import type { families } from '../../records/names.js'
+import type { NameOf } from '../../declarations/name-codes.js'
+import type { families } from '../../declarations/names.js'
 
 export const IPV4_BITS = 32
 export const IPV6_BITS = 128

@@ -1,6 +1,7 @@
 // Deleting a site or a network with its contents, and undoing that.
+
+import { isoTime, parseIsoTime, TIME_MS_MAX } from '../../../../src/ledger/declarations/iso-time.js'
 import type { Command } from '../../../../src/ledger/index.js'
-import { isoTime, parseIsoTime, TIME_MS_MAX } from '../../../../src/ledger/records/iso-time.js'
 import { isFailure } from '../../../../src/lib/index.js'
 import { t } from '../../../support/tap.js'
 import { deleteSite, deleteWithContents, undoDeletion } from '../../deletion-commands.js'

@@ -1,12 +1,12 @@
 // User preferences: one JSON document per user, updated by JSON Merge Patch (RFC 7396).
 import * as fc from 'fast-check'
+import { utf8Bytes } from '../../../../src/ledger/declarations/utf8-bytes.js'
 import {
   type Json,
   type JsonObject,
   mergeJson,
 } from '../../../../src/ledger/features/personal/json.js'
 import { PREFERENCES_BYTES_MAX } from '../../../../src/ledger/index.js'
-import { utf8Bytes } from '../../../../src/ledger/records/utf8-bytes.js'
 import { runs } from '../../../support/depth.js'
 import { t } from '../../../support/tap.js'
 import {

@@ -1,7 +1,7 @@
 // Zones and grants name CIDRs, not networks. Those that name a reshaped network's CIDR can follow it to the new one.
 import type { Network } from '../../../core/entities.js'
-import type { NameOf } from '../../../records/name-codes.js'
-import type { carriedKinds } from '../../../records/names.js'
+import type { NameOf } from '../../../declarations/name-codes.js'
+import type { carriedKinds } from '../../../declarations/names.js'
 
 export type CarriedKind = NameOf<typeof carriedKinds>
 

@@ -1,14 +1,14 @@
 // Which DNS zones follow a reshaped network, and what they become. Writes nothing.
 import { isFailure } from '../../../../lib/index.js'
 import type { CommandContext } from '../../../core/command-context.js'
+import { cidrOfReverseName, isReverseName, reverseZoneNamesOf } from '../../../core/dns/names.js'
 import type { Network } from '../../../core/entities.js'
-import { cidrOfReverseName, isReverseName, reverseZoneNamesOf } from '../../../core/names/names.js'
 import { formatCidr, parseCidr } from '../../../space/address/cidr-text.js'
 import { cidrContains } from '../../../space/address/range.js'
-import { type Zone, zonesMaxOf } from '../../zones/entities.js'
-import type { ZoneView } from '../../zones/zone-table.js'
-import { ZONE_LIST_LIMITS } from '../../zones/zone-terms.js'
-import { freshZone, readNewZoneName } from '../../zones/zones.js'
+import { type Zone, zonesMaxOf } from '../../dns/entities.js'
+import type { ZoneView } from '../../dns/zone-table.js'
+import { ZONE_LIST_LIMITS } from '../../dns/zone-terms.js'
+import { freshZone, readNewZoneName } from '../../dns/zones.js'
 import type { CarryObstacle, Followers, Shift } from './followers.js'
 
 /** `before` is null for a new reverse zone, whose id is 0. */

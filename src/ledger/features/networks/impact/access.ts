@@ -9,8 +9,8 @@ import { isSignedInAdmin } from '../../../core/access/token-limits.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import { carried } from '../carry/carry.js'
 import { areaOf, type Reshaping } from '../reshape-contents.js'
+import { SHOWN_MAX, type Some, someOf } from './counted-sample.js'
 import { type Piece, piecesOf, piecesOfScopes } from './pieces.js'
-import { SHOWN_MAX, type Some, someOf } from './some.js'
 
 /** Look-ups of one person's rights at one piece, and the grants that they pass. */
 const CHECKS_MAX = 400_000

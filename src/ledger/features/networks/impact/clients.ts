@@ -9,7 +9,7 @@ import type { NetworkNode } from '../../../space/networks/network-node.js'
 import { claimsWithin } from '../claims-within.js'
 import type { Reshaping } from '../reshape-contents.js'
 import { claimsOf } from '../stretches.js'
-import { type Some, someOf } from './some.js'
+import { type Some, someOf } from './counted-sample.js'
 
 export type AffectedClient = {
   readonly ip: string

@@ -6,8 +6,8 @@ import type { CarryObstacle } from '../carry/followers.js'
 import type { Reshaping } from '../reshape-contents.js'
 import { type AccessChange, accessChanges } from './access.js'
 import { type AffectedClient, affectedClients } from './clients.js'
+import { type Some, someOf } from './counted-sample.js'
 import { type NameRecord, nameChanges } from './names.js'
-import { type Some, someOf } from './some.js'
 
 export type Following<Item> = Some<Item> & {
   readonly follows: boolean

@@ -2,15 +2,15 @@
 import { sees } from '../../../core/access/touch.js'
 import { placeOf } from '../../../core/access/touch-targets.js'
 import type { CommandContext } from '../../../core/command-context.js'
+import { clientsDisplacedBy } from '../../../core/dns/lease-names.js'
+import { missingFrom, type PublishedRecord, recordsOf } from '../../../core/dns/published.js'
 import type { Allocation } from '../../../core/entities.js'
-import { clientsDisplacedBy } from '../../../core/names/lease-names.js'
-import { missingFrom, type PublishedRecord, recordsOf } from '../../../core/names/published.js'
 import { READS_MAX } from '../../../core/read-budget.js'
-import type { ZoneView } from '../../zones/zone-table.js'
+import type { ZoneView } from '../../dns/zone-table.js'
 import { zonesAfter } from '../carry/carry.js'
 import { claimsWithin } from '../claims-within.js'
 import { areaOf, leavesVrf, movedClaims, type Reshaping } from '../reshape-contents.js'
-import { type Some, someOf } from './some.js'
+import { type Some, someOf } from './counted-sample.js'
 
 export type NameRecord = Omit<PublishedRecord, 'zone'>
 

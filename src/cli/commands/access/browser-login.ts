@@ -1,0 +1,48 @@
+// ipam login --browser: gets a token that the user confirms in the console, however they sign in there.
+import { hostname } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Client, RefusedError, UnreachableError } from '../../../client/index.js'
+import { escapeControls } from '../../../lib/index.js'
+import { isUnknownPath } from '../../api.js'
+import type { ProcessIo } from '../../context.js'
+import { CommandError, exitCodes } from '../../errors.js'
+
+const POLL_MS = 1000
+const WAIT_MINUTES_MAX = 10
+
+/** @returns the token, once it works @throws CommandError */
+export async function awaitBrowserLogin(
+  client: Client,
+  days: number,
+  io: ProcessIo,
+): Promise<string> {
+  const machine =
+    hostname()
+      .replace(/[^\w.-]/g, '_')
+      .slice(0, 64) || 'unknown'
+  const { token, link, code } = await client
+    .call({ method: 'POST', path: '/api/v1/logins', body: { machine, days } })
+    .catch(error => {
+      if (!isUnknownPath(error)) throw error
+      throw new CommandError('this server is too old for --browser', exitCodes.refused)
+    })
+  io.stderr(`Open ${escapeControls(link)}\nand type the code ${escapeControls(code)}\n`)
+  const endMs = Date.now() + WAIT_MINUTES_MAX * 60_000
+  while (Date.now() < endMs) {
+    await sleep(POLL_MS)
+    if (await isAccepted(client.withToken(token))) return token
+  }
+  throw new CommandError(`nobody confirmed within ${WAIT_MINUTES_MAX} minutes`, exitCodes.refused)
+}
+
+/** A node that restarts meanwhile does not end the wait. */
+async function isAccepted(client: Client): Promise<boolean> {
+  try {
+    await client.call({ method: 'GET', path: '/api/v1/tokens' })
+    return true
+  } catch (error) {
+    if (error instanceof UnreachableError) return false
+    if (error instanceof RefusedError && (error.status === 401 || error.status >= 500)) return false
+    throw error
+  }
+}

@@ -1,0 +1,215 @@
+// ipam list, and how commands describe an allocation.
+
+import { Command, Option } from 'commander'
+import { type Api, type ApiRequest, type Client, UnreachableError } from '../../../client/index.js'
+import { nullIfUnsupported } from '../../api.js'
+import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
+import { UsageError } from '../../errors.js'
+import { type LabelFilter, labelFilterOf, siteOf, withLabelFilter } from '../../label-options.js'
+import { readNetwork, resolveNetworkId } from '../../names.js'
+import {
+  type NetworkColumns,
+  readNetworkColumns,
+  readNetworks,
+} from '../../output/network-columns.js'
+import { type Column, showList } from '../../output/output.js'
+import { localTime } from '../../output/times.js'
+import { nonEmpty } from '../../parse.js'
+import type { ExpiryOptions } from '../details.js'
+
+const PATH = '/api/v1/allocations'
+
+// In a narrow terminal, `text` columns are truncated and `optional` ones dropped. `wide` ones need `-o wide`.
+const columnsOf = ({ network, vrf }: NetworkColumns): readonly Column<Api.Allocation>[] => [
+  { title: 'ID', value: row => row.id },
+  { title: 'IP', value: addressesOf },
+  network,
+  {
+    title: 'STATUS',
+    value: row => row.status,
+    optional: true,
+    colour: row => (row.status === 'allocated' ? 'good' : 'faint'),
+  },
+  { title: 'HOSTNAME', value: row => row.hostname, text: true },
+  { title: 'EXPIRES', value: row => row.expires_at, optional: true },
+  { title: 'FQDN', value: row => row.fqdn, wide: true },
+  { title: 'MAC', value: row => row.mac_address, wide: true },
+  { title: 'OWNER', value: row => row.assigned_to, wide: true, text: true },
+  { title: 'TAGS', value: row => row.tags, wide: true, text: true },
+  { title: 'ALLOCATED', value: row => row.allocated_at, wide: true },
+  { title: 'RELEASED', value: row => row.released_at, wide: true },
+  vrf,
+  { title: 'SITE', value: siteOf, wide: true },
+  { title: 'DESCRIPTION', value: row => row.description, text: true },
+]
+
+export function addressesOf(row: Api.Allocation | Api.Reservation): string {
+  if ('cidr' in row) return row.cidr ?? row.ip
+  return row.end_ip === null ? row.ip : `${row.ip}-${row.end_ip}`
+}
+
+export function fqdnText({ fqdn }: Api.Allocation): string {
+  return fqdn ? ` Its name is ${fqdn}.` : ''
+}
+
+/** Says how `--until` was understood. */
+export function untilText(
+  { expires_at: end }: Pick<Api.Allocation, 'expires_at'>,
+  { until }: ExpiryOptions,
+): string {
+  return until === undefined || end === null ? '' : ` until ${localTime(end)}`
+}
+
+export async function warnOfDuplicateMac(
+  client: Client,
+  { id, mac_address: mac }: Api.Allocation,
+  { stderr }: ProcessIo,
+): Promise<void> {
+  if (!mac) return
+  const { duplicate_mac: others = [] } = await client.call({
+    method: 'GET',
+    path: `${PATH}/{id}`,
+    params: { id },
+  })
+  if (others.length > 0) stderr(`warning: ${mac} is also the MAC of ${others.join(', ')}\n`)
+}
+
+type ListOptions = LabelFilter & {
+  readonly network?: string
+  readonly vrf?: string
+  readonly ip?: string
+  readonly all?: boolean
+  readonly hostname?: string
+  readonly exactHostname?: string
+  readonly mac?: string
+  readonly tag?: string
+  readonly status?: string
+  readonly conflict?: boolean
+  readonly expiresBefore?: string
+}
+
+export function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list'))
+    .option('-n, --network <id>', 'only in this network: its id or its CIDR')
+    .option('--vrf <name>', 'only in this VRF')
+    .option(
+      '--ip <address>',
+      'only allocations that contain this address, including runs and blocks',
+    )
+    .option('--hostname <text>', 'only allocations whose host name contains this text')
+    .option(
+      '--exact-hostname <name>',
+      'only allocations with exactly this host name (case-insensitive)',
+      nonEmpty,
+    )
+    .option('--mac <address>', 'only allocations with this MAC address, in any notation', nonEmpty)
+    .option('--tag <tag>', 'only with this tag')
+  withLabelFilter(command)
+    .addOption(
+      new Option(
+        '--status <status>',
+        'only with this status; any status but allocated implies --all',
+      ).choices(['allocated', 'released', 'expired']),
+    )
+    .addOption(
+      new Option('--conflict', 'only addresses that several MACs have claimed').conflicts([
+        'ip',
+        'all',
+        'expiresBefore',
+      ]),
+    )
+    .addOption(
+      new Option(
+        '--expires-before <time>',
+        'only leases that expire before this time, such as 2030-01-31',
+      ).conflicts(['ip', 'all']),
+    )
+    .option('-a, --all', 'include released and expired allocations')
+  return command.action(async (options: ListOptions) => {
+    const { client, output } = contextOf(command, io)
+    const answer = await findAllocations(client, options)
+    const columns = columnsOf(await readNetworkColumns({ client, output }, answer))
+    await showList(output, { answer, rows: answer, columns, emptyText: 'No allocations found.' })
+  })
+}
+
+async function findAllocations(client: Client, options: ListOptions): Promise<Api.Allocation[]> {
+  const { network, vrf, ip, status } = options
+  const id = network && (await resolveNetworkId(client, network, vrf))
+  const wantsEnded = status !== undefined && status !== 'allocated'
+  const host = { hostname: options.exactHostname, mac_address: options.mac }
+  if ((host.hostname ?? host.mac_address) !== undefined && (options.all || wantsEnded))
+    throw new UsageError('--exact-hostname and --mac find only current allocations')
+  const labels = labelFilterOf(options)
+  if (Object.values(labels).some(Boolean) && (options.all || wantsEnded))
+    throw new UsageError('--tenant, --site and --role find only current allocations')
+  const query = {
+    ...host,
+    ...labels,
+    network_id: id,
+    all: (options.all ?? wantsEnded) || undefined,
+    ip,
+    vrf: ip === undefined ? undefined : vrf,
+  }
+  const { conflict, expiresBefore } = options
+  // The server cannot combine these two filters with a network, so rows of other networks are dropped here.
+  const rows =
+    conflict || expiresBefore
+      ? await client
+          .fetchAllPages(PATH, { ...host, ...labels, conflict, expires_before: expiresBefore })
+          .then(all => all.filter(row => !id || row.network_id === id))
+      : await readNarrowed(client, query, options)
+  // This request fails if the network does not exist, which would otherwise look like an empty list.
+  if (rows.length === 0 && id) await readNetwork(client, id)
+  const wanted = rows.filter(rowFilter(options))
+  return vrf === undefined || id || ip ? wanted : onlyInVrf(client, wanted, vrf)
+}
+
+/** Adds the filters that an older server lacks. The caller must apply them too, as they are dropped if refused. */
+async function readNarrowed(
+  client: Client,
+  query: NonNullable<ApiRequest['query']>,
+  { hostname, tag, vrf }: ListOptions,
+): Promise<readonly Api.Allocation[]> {
+  const read = async (filters: object): Promise<readonly Api.Allocation[]> => {
+    const request = { method: 'GET', path: PATH, query: { ...query, ...filters } } as const
+    return (await client.callWithHeaders<Api.Allocation[]>(request)).answer
+  }
+  const filters = { hostname_contains: hostname, tag, vrf }
+  // These filters search the current allocations of the whole plan, which costs more than reading one network.
+  const isPlanWide = query.ip === undefined && !query.network_id && !query.all
+  if (!isPlanWide || !Object.values(filters).some(Boolean)) return read({})
+  const narrowed = await read(filters).catch(error => {
+    // Without its search index, a busy node may scan in silence for too long. The whole list arrives steadily.
+    const isTooSlow = error instanceof UnreachableError && error.timedOut
+    return isTooSlow ? null : nullIfUnsupported(error)
+  })
+  return narrowed ?? read({})
+}
+
+/** Keeps the rows that lie in a network of the VRF. @throws RefusedError if there is no such VRF */
+async function onlyInVrf(
+  client: Client,
+  rows: readonly Api.Allocation[],
+  vrf: string,
+): Promise<Api.Allocation[]> {
+  const [first] = await client.call({
+    method: 'GET',
+    path: '/api/v1/networks',
+    query: { vrf, limit: 1 },
+  })
+  if (first === undefined) return []
+  const networks = await readNetworks(client, new Set(rows.map(row => row.network_id)))
+  return rows.filter(row => {
+    const network = networks.get(row.network_id)
+    return network?.vrf === first.vrf && !network.outside
+  })
+}
+
+function rowFilter({ hostname, tag, status }: ListOptions): (row: Api.Allocation) => boolean {
+  const text = hostname?.toLowerCase()
+  return row =>
+    (text === undefined || row.hostname?.toLowerCase().includes(text) === true) &&
+    (tag === undefined || row.tags.includes(tag)) &&
+    (status === undefined || row.status === status)
+}

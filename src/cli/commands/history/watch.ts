@@ -1,0 +1,64 @@
+// ipam watch: prints changes live, starting at any revision, with no gaps or duplicates across reconnects.
+import { Command } from 'commander'
+import { escapeControls } from '../../../lib/index.js'
+import type { WatchEvent } from '../../api.js'
+import { ChangeStream } from '../../change-stream.js'
+import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
+import { formatCell, isHumanReadable, type Output, show } from '../../output/output.js'
+import { truncateLine } from '../../output/table.js'
+import { wholeNumber } from '../../parse.js'
+
+export function watchCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('watch')).option(
+    '--from <revision>',
+    'start at this revision (default: only new changes)',
+    wholeNumber,
+  )
+  return command.action(async ({ from }: { from?: number }) => {
+    const { client, output } = contextOf(command, io)
+    const stream = new ChangeStream(client, from, event => print(event, output))
+    await stream.follow(() => io.stderr('connection lost; trying again\n'))
+  })
+}
+
+async function print(event: WatchEvent, output: Output): Promise<void> {
+  if (output.format === 'json') output.write(`${JSON.stringify(event)}\n`)
+  else if (output.format === 'yaml') {
+    output.write('---\n')
+    await show(output, event, String)
+  } else if (isHumanReadable(output)) output.write(`${await describe(event, output)}\n`)
+  else output.write((await import('../../output/csv.js')).csvLine(cellsOf(event)))
+}
+
+function cellsOf({ time, revision, action, resource, user, details = '' }: WatchEvent): string[] {
+  return [time, revision, action, resource, user, details].map(cell => escapeControls(String(cell)))
+}
+
+async function describe(event: WatchEvent, { columns, paint }: Output): Promise<string> {
+  const { time, revision, action, resource, user, details = '' } = event
+  const colour = /(released|expired|deleted|removed)$/.test(action) ? 'bad' : 'good'
+  const summary = `${escapeControls(details)}${changesOf(event)}`
+  const line = `${time}  ${String(revision).padStart(8)}  ${action.padEnd(22)}  ${resource}  ${escapeControls(user)}  ${summary}`
+  // In a narrow terminal, show only the time and the description.
+  const isTooWide = columns !== null && line.trimEnd().length > columns && summary !== ''
+  const shown = isTooWide ? `${time}  ${summary}` : line
+  return (await truncateLine(shown.trimEnd(), columns)).replace(action, paint[colour])
+}
+
+const HIDDEN_FIELDS: ReadonlySet<string> = new Set(['revision', 'updated_at'])
+
+/** The fields an update changed, e.g. ` (hostname: web-1 → web-2)`. */
+export function changesOf({ action, before, after }: WatchEvent): string {
+  if (!action.endsWith('_updated') || before === null || after === null) return ''
+  const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])]
+  const changes = fields
+    .map(field => ({ field, old: cellOf(field, before[field]), now: cellOf(field, after[field]) }))
+    .filter(({ field, old, now }) => old !== now && !HIDDEN_FIELDS.has(field))
+    .map(({ field, old, now }) => `${field}: ${old} → ${now}`)
+  return changes.length === 0 ? '' : ` (${changes.join(', ')})`
+}
+
+/** A host's empty DHCP setting sends none, while an absent one is its scope's. */
+function cellOf(field: string, value: unknown): string {
+  return value === '' && field.startsWith('dhcp_') ? 'none' : formatCell(value)
+}

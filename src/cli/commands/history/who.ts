@@ -1,0 +1,210 @@
+// ipam who: who has an address, or had it at a given time.
+import { Command } from 'commander'
+import { type Api, type Client, RefusedError } from '../../../client/index.js'
+import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
+import { CommandError, exitCodes } from '../../errors.js'
+import { resolveAddress, TwoAddressesError } from '../../host-names.js'
+import { hostNetworkFields, showsHostNetwork } from '../../host-network.js'
+import { named } from '../../named-argument.js'
+import { readNetworkAround } from '../../network-around.js'
+import { readNetworks } from '../../output/network-columns.js'
+import { formatCell, formatFields, isHumanReadable, show } from '../../output/output.js'
+import { localTime, time } from '../../output/times.js'
+import { readHostLines } from '../dhcp/dhcp-host.js'
+import { fieldsText } from '../networks/network-text.js'
+
+export function whoCommand(io: ProcessIo): Command {
+  const command = withClientOptions(new Command('who'))
+    .addArgument(
+      named(
+        '<ip>',
+        'addresses',
+        'an address such as 10.1.2.3, or a host name to look up its current addresses',
+      ),
+    )
+    .option(
+      '--at <time>',
+      "point in time, such as '2026-12-01 15:00' (local unless you add a time zone)",
+      time,
+    )
+    .option('--vrf <name>', 'only in this VRF (default: all; with -o json, yaml or csv: default)')
+  return command.action(async (host: string, { at, vrf }: { at?: Date; vrf?: string }) => {
+    const { client, output } = contextOf(command, io)
+    const found: Found[] = []
+    for (const address of await addressesNamed(client, host, vrf))
+      found.push(await lookUp({ client, output }, address, at))
+    const answers = found.map(({ answer }) => answer)
+    const text = found.flatMap(({ parts }) => parts).join('\n\n')
+    await show(output, answers.length === 1 ? answers[0] : answers, () => text)
+  })
+}
+
+type Address = Awaited<ReturnType<typeof resolveAddress>>
+/** `parts` are for people: one for each VRF in which something is known. */
+type Found = { readonly answer: Api.AddressTenure; readonly parts: readonly string[] }
+
+/** Two for a host with an address of each family. @throws RefusedError */
+async function addressesNamed(client: Client, text: string, vrf?: string): Promise<Address[]> {
+  const filter = { vrf, state: 'used,reserved' } as const
+  try {
+    return [await resolveAddress(client, text, filter)]
+  } catch (error) {
+    if (!(error instanceof TwoAddressesError)) throw error
+    return Promise.all(error.ids.map(id => resolveAddress(client, id, filter)))
+  }
+}
+
+async function lookUp(
+  { client, output }: Pick<Context, 'client' | 'output'>,
+  { ip, vrf }: Address,
+  at: Date | undefined,
+): Promise<Found> {
+  // Without a fraction, the server takes the whole second.
+  const when = at?.toISOString().replace('.000', '') ?? 'now'
+  const answer = await readTenure(client, { ip, at: when, vrf })
+  const answers = [answer]
+  if (vrf === undefined && isHumanReadable(output))
+    for (const { name } of await client.fetchAllPages('/api/v1/vrfs'))
+      if (name !== answer.vrf) answers.push(await readTenure(client, { ip, at: when, vrf: name }))
+  const held = answers.filter(({ holder, vrf }) => holder?.vrf === vrf)
+  const elsewhere = answers.length > 1 ? ' or any other' : ''
+  const parts: string[] = []
+  for (const one of answers) {
+    // Records, namesakes and network settings are those of today.
+    const related =
+      at === undefined && isHumanReadable(output) ? await readRelationLines(client, one) : {}
+    const isOnly = held.length === 0 && one === answer
+    const isShown = isOnly || held.includes(one) || Object.values(related).some(Boolean)
+    if (!isShown) continue
+    const network =
+      at === undefined && showsHostNetwork(output) ? await readNetworkLines(client, one) : {}
+    parts.push(
+      describe(one, isOnly && one.holder === null ? elsewhere : '', { ...network, ...related }),
+    )
+  }
+  return { answer, parts }
+}
+
+async function readTenure(
+  client: Client,
+  {
+    ip,
+    ...question
+  }: { readonly ip: string; readonly at: string; readonly vrf: string | undefined },
+): Promise<Api.AddressTenure> {
+  const path = '/api/v1/addresses/{ip}/history'
+  const answer = await client.call({ method: 'GET', path, params: { ip }, query: question })
+  if ('state' in answer) return answer
+  throw new CommandError('the server is too old to say who had an address', exitCodes.refused)
+}
+
+type Lines = Readonly<Record<string, string>>
+
+async function readNetworkLines(
+  client: Client,
+  { ip, vrf, holder }: Api.AddressTenure,
+): Promise<Lines> {
+  try {
+    const id = holder?.network_id ?? (await readNetworkAround(client, vrf, ip))?.id
+    return id === undefined
+      ? {}
+      : hostNetworkFields((await readNetworks(client, new Set([id]))).get(id))
+  } catch (error) {
+    // A deleted VRF has only its history.
+    if (error instanceof RefusedError && error.status === 404) return {}
+    throw error
+  }
+}
+
+async function readRelationLines(
+  client: Client,
+  { ip, vrf, state, holder }: Api.AddressTenure,
+): Promise<Lines> {
+  const path = '/api/v1/addresses/{ip}/related'
+  try {
+    // An older server sends no DHCP settings.
+    const {
+      records,
+      addresses,
+      truncated,
+      dhcp_settings: settings = [],
+    } = await client.call({
+      method: 'GET',
+      path,
+      params: { ip },
+      query: { vrf },
+    })
+    const others = (same: 'same_name' | 'same_mac'): string =>
+      addresses
+        .filter(other => other[same])
+        .map(other => (other.vrf === vrf ? other.ip : `${other.ip} (VRF ${other.vrf})`))
+        .join(', ')
+    const isStatic = state === 'allocation' && holder !== null && !holder.dhcp
+    return {
+      ...(isStatic && (await readHostLines(client, holder.resource))),
+      records: records.map(({ name, type }) => `${name} (${type})`).join(', '),
+      ...settingLines(settings),
+      'same name': others('same_name'),
+      'same mac': others('same_mac'),
+      note: truncated ? 'only the first records, settings and addresses are shown' : '',
+    }
+  } catch (error) {
+    // An older server lacks the route, and a deleted VRF has only its history.
+    if (error instanceof RefusedError && error.status === 404) return {}
+    throw error
+  }
+}
+
+/** One line for each role, such as `dns server for: DHCP scope 10.1.10.0/24`. */
+function settingLines(settings: readonly Api.DhcpReference[]): Lines {
+  const lines: Record<string, string> = {}
+  for (const { role, scope, rule, host } of settings) {
+    const label = `${role.replace('-', ' ')} for`
+    const owner = host === null ? `DHCP scope ${scope}` : `DHCP host ${host}`
+    const place = rule === null ? owner : `${owner} (rule ${rule})`
+    lines[label] = label in lines ? `${lines[label]}, ${place}` : place
+  }
+  return lines
+}
+
+/** @param owner `import ID` */
+function keptHints(ip: string, owner: string | null): Lines {
+  return {
+    'to use it': `ipam allocate --ip ${ip}`,
+    'to free all': `ipam import --free ${owner?.split(' ')[1]}`,
+  }
+}
+
+function describe(tenure: Api.AddressTenure, otherVrfs: string, related: Lines): string {
+  const { ip, state, holder, since, until, history_starts_at: start } = tenure
+  const subject = `${ip} in VRF ${formatCell(holder?.vrf ?? tenure.vrf)}${otherVrfs} at ${localTime(tenure.at)}`
+  const startText = start === null ? '' : ` at ${localTime(start)}`
+  if (state === 'unknown')
+    return `${ip} at ${localTime(tenure.at)}: cannot know, as the history starts${startText}.`
+  const period = { since: since && localTime(since), until: until && localTime(until) }
+  const isPart = holder !== null && holder.addresses !== ip
+  const details = holder && {
+    [state === 'gateway' ? 'network' : 'part of']: isPart ? holder.addresses : null,
+    hostname: holder.hostname,
+    mac: holder.mac_address,
+    owner: holder.owner,
+    description: holder.description,
+    tags: holder.tags.join(','),
+    ...(holder.kept && until === null && keptHints(ip, holder.owner)),
+    fields: fieldsText(holder.custom_fields),
+    [state === 'hold' ? 'held until' : 'expires']:
+      holder.expires_at && localTime(holder.expires_at),
+  }
+  const verdict = {
+    allocation: `${holder?.dhcp ? 'leased by DHCP' : 'allocated'} as ${holder?.resource}`,
+    hold: `on hold after ${holder?.resource} ended`,
+    reservation: holder?.kept
+      ? `import reservation (${holder.resource})`
+      : `reserved${holder?.discovered ? ' for an unknown device' : ''} as ${holder?.resource}`,
+    gateway: 'the gateway',
+    nobody: 'nobody',
+  }[state]
+  const known = Object.entries({ ...details, ...period, ...related }).filter(([, value]) => value)
+  const lines = known.length === 0 ? [] : [formatFields(Object.fromEntries(known))]
+  return [`${subject}: ${verdict}.`, ...lines].join('\n')
+}

@@ -1,0 +1,124 @@
+// Prints the rows of an import, with its notes and what it leaves behind.
+import type { Answer, Client } from '../../../client/index.js'
+import { escapeControls } from '../../../lib/index.js'
+import type { ProcessIo } from '../../context.js'
+import { type Column, isHumanReadable, type Output, showList } from '../../output/output.js'
+import { leftBehindText } from '../dhcp/left-behind.js'
+import { keptText, readKept } from './import-kept.js'
+import type { Import } from './import-run.js'
+import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
+import { plainSentence } from './import-wording.js'
+
+export const ROWS_PATH = '/api/v1/imports/{id}/rows'
+/** Row limit for table output; other formats include every row. */
+export const SHOWN_ROWS_MAX = 200
+
+export type Row = Answer<'GET', typeof ROWS_PATH>[number]
+
+export const columns: readonly Column<Row>[] = [
+  { title: 'ROW', value: row => row.row },
+  { title: 'SHEET', value: row => row.sheet, wide: true, text: true },
+  {
+    title: 'RESULT',
+    value: row => row.result,
+    colour: ({ result }) =>
+      result === 'refused' ? 'bad' : result === 'add' || result === 'change' ? 'good' : 'faint',
+  },
+  { title: 'TYPE', value: row => row.type },
+  { title: 'VALUE', value: row => row.value },
+  { title: 'REASON', value: row => row.reason, text: true },
+]
+
+/** In a DHCP server's configuration or a zone file, a row's sheet is the included file. A copy has no lines. */
+function columnsFor(
+  kind: string,
+  { hasSheets, isHuman }: { readonly hasSheets: boolean; readonly isHuman: boolean },
+): readonly Column<Row>[] {
+  if (kind === 'copy' && isHuman) return columns.filter(({ title }) => title !== 'ROW')
+  if (!hasSheets) return columns
+  const hasIncludes = /^(?:dhcpd|dnsmasq|kea|zone-file)/.test(kind)
+  if (!hasIncludes && !isHuman) return columns
+  const title = hasIncludes ? 'FILE' : 'SHEET'
+  return columns.map(column => (column.title === 'SHEET' ? { title, value: column.value } : column))
+}
+
+/** A server of an earlier release has neither the count nor the list. */
+export async function readLeftBehind(client: Client, { id, left_behind: count }: Import) {
+  return count > 0 ? client.fetchAllPages('/api/v1/imports/{id}/left-behind', {}, { id }) : []
+}
+
+export async function showRows(client: Client, io: ProcessIo, output: Output, shown: Import) {
+  const { id, kind, summary, notes, unread_lines } = shown
+  const isHuman = isHumanReadable(output)
+  const rows = isHuman
+    ? await previewRows(client, id, summary)
+    : await client.call({
+        method: 'GET',
+        path: ROWS_PATH,
+        params: { id },
+        timeoutMs: UPLOAD_TIMEOUT_MS,
+      })
+  const hasSheets = rows.some(({ sheet }) => sheet !== null)
+  const kept_addresses = await readKept(client, shown, isHuman)
+  if (isHuman) output.write(keptText(shown, kept_addresses))
+  const left_behind = await readLeftBehind(client, shown)
+  await showList(output, {
+    answer: { kind, summary, notes, unread_lines, rows, left_behind, kept_addresses },
+    rows: isHuman ? rows.map(withPlainReason) : rows,
+    rowsField: 'rows',
+    columns: output.choice === null ? columnsFor(kind, { hasSheets, isHuman }) : columns,
+    emptyText: 'Nothing in the file is new.',
+  })
+  if (output.format === 'csv')
+    io.stderr(keptText(shown, kept_addresses) + leftBehindText(left_behind))
+  if (!isHuman) return
+  const hiddenCount = RESULTS_BY_PRIORITY.reduce(
+    (sum, result) => sum + summary[result],
+    -rows.length,
+  )
+  if (hiddenCount > 0) output.write(`… and ${hiddenCount} more rows; -o csv shows all.\n`)
+  for (const [index, note] of notes.entries())
+    output.write(`${escapeControls(plainSentence(note, shown.note_parts?.[index]))}\n`)
+  showUnread(output, shown)
+  if (left_behind.length > 0) output.write(`\n${leftBehindText(left_behind)}`)
+  const counts = Object.entries(summary).filter(([, count]) => count !== 0)
+  output.write(`${kind}: ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}\n`)
+}
+
+function withPlainReason(row: Row): Row {
+  return { ...row, reason: plainSentence(row.reason, row.reason_parts) }
+}
+
+/** A server of an earlier release sends no `unread_lines`. */
+function showUnread(
+  output: Output,
+  { summary: { unread = 0 }, unread_lines: lines }: Import,
+): void {
+  if (unread === 0) return
+  output.write('Not imported, though these lines or cells may hold addresses:\n')
+  for (const { row, sheet, text } of lines) {
+    const place = [sheet, row === null ? null : `line ${row}`].filter(Boolean).join(', ')
+    output.write(`  ${place === '' ? '' : `${place}: `}${text}\n`)
+  }
+  if (unread > lines.length) output.write(`  … and ${unread - lines.length} more.\n`)
+}
+
+const RESULTS_BY_PRIORITY: readonly Row['result'][] = ['refused', 'change', 'add', 'left-out']
+
+/** Keeps file order for a short file. For a long one, refused rows come first. */
+async function previewRows(client: Client, id: string, summary: Import['summary']): Promise<Row[]> {
+  const request = { method: 'GET', path: ROWS_PATH, params: { id } } as const
+  if (
+    RESULTS_BY_PRIORITY.reduce((sum, result) => sum + summary[result], summary.same) <=
+    SHOWN_ROWS_MAX
+  ) {
+    const all = await client.call(request)
+    return all.filter(({ result }) => result !== 'same')
+  }
+  const rows: Row[] = []
+  for (const result of RESULTS_BY_PRIORITY) {
+    const limit = Math.min(summary[result], SHOWN_ROWS_MAX - rows.length)
+    if (limit > 0) rows.push(...(await client.call({ ...request, query: { result, limit } })))
+  }
+  return rows
+}

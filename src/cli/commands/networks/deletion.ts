@@ -1,0 +1,92 @@
+// ipam site delete and ipam network delete --with-contents: preview, confirmation, and the command that undoes them.
+import { Command } from 'commander'
+import { type Api, type ApiRequest, RefusedError } from '../../../client/index.js'
+import { escapeControls } from '../../../lib/index.js'
+import { isUnknownParameter, isUnknownPath } from '../../api.js'
+import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
+import { CommandError, exitCodes } from '../../errors.js'
+import { named } from '../../named-argument.js'
+import { isHumanReadable, type Output, show } from '../../output/output.js'
+import { nonEmpty } from '../../parse.js'
+import { previewOf } from './network-text.js'
+
+type Target = {
+  /** How the result names it for people, such as `Site berlin`. */
+  readonly title: string
+  /** How the result names it for programs. */
+  readonly deleted: string
+  readonly request: ApiRequest
+}
+
+const CONTENTS_ADVICE = 'To delete it together with its contents, add --with-contents.'
+
+/** By the reason of the refusal. The API's messages do not know the CLI's commands and flags. */
+const ADVICE: ReadonlyMap<string, string> = new Map([
+  ['site-in-use', CONTENTS_ADVICE],
+  ['network-in-use', CONTENTS_ADVICE],
+  ['dhcp-is-on', CONTENTS_ADVICE],
+  ['lease-in-the-way', 'To stop clients from renewing, run "ipam dhcp disable NETWORK".'],
+  ['deletion-too-large', 'To delete one part, run "ipam network delete NETWORK --with-contents".'],
+  ['site-not-found', 'To see all sites, run "ipam site list".'],
+])
+
+export function deleteSiteCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(withClientOptions(new Command('delete')))
+    .description("delete a site's networks and VLANs, in one change that can be undone")
+    .addArgument(named('<site>', 'sites', 'name or slug of the site').argParser(nonEmpty))
+    .option('--with-contents', "also release the site's allocations and reservations")
+  return command.action(async (name: string, options: ConfirmOptions & { withContents?: true }) => {
+    const query = { with_contents: options.withContents }
+    await confirmAndDelete(io, contextOf(command, io), options, {
+      title: `Site ${name}`,
+      deleted: name,
+      request: { method: 'DELETE', path: '/api/v1/sites/{name}', params: { name }, query },
+    })
+  })
+}
+
+export async function confirmAndDelete(
+  io: ProcessIo,
+  { client, output }: Pick<Context, 'client' | 'output'>,
+  options: ConfirmOptions,
+  { title, deleted, request }: Target,
+): Promise<void> {
+  const send = async <Answer>(query: ApiRequest['query']): Promise<Answer> => {
+    const { answer } = await client
+      .callWithHeaders<Answer>({ ...request, query: { ...request.query, ...query } })
+      .catch(error => explainDeletionRefusal(error, output))
+    return answer
+  }
+  // The prompt may stay open for a long time. The digest makes the server refuse anything that it did not show.
+  let digest: string | undefined
+  const isAgreed = await mayGoOn({ io, output }, options, async () => {
+    const dryRun = await send<Api.DryRun>({ dry_run: true })
+    digest = dryRun.contents?.digest
+    return { ...previewOf(dryRun, null), isHarmless: false }
+  })
+  if (!isAgreed) return
+  const { revision } = await send<Api.Deletion>({ if_contents: digest })
+  await show(
+    output,
+    { deleted, revision },
+    () => `${escapeControls(title)} deleted. To restore it: ipam undo ${revision}`,
+  )
+}
+
+export function explainDeletionRefusal(error: unknown, output: Output): never {
+  if (isUnknownPath(error)) throw tooOld('ipam site delete')
+  if (isUnknownParameter(error, 'with_contents')) throw tooOld('--with-contents')
+  if (!(error instanceof RefusedError) || !isHumanReadable(output)) throw error
+  const { status, message, path, body, reason } = error
+  const advice = ADVICE.get(reason ?? '')
+  if (advice === undefined) throw error
+  throw new RefusedError(status, `${message} ${advice}`, path, body, reason)
+}
+
+function tooOld(feature: string): CommandError {
+  return new CommandError(
+    `this server is too old for ${feature}; nothing was changed`,
+    exitCodes.refused,
+  )
+}

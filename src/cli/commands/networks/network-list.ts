@@ -1,0 +1,120 @@
+// ipam network list: for people a tree with each network's fullness, for programs the server's list.
+import { Command, Option } from 'commander'
+import type { Api, Client } from '../../../client/index.js'
+import { contextOf, type ProcessIo, withListOptions } from '../../context.js'
+import { type Column, isHumanReadable, showList } from '../../output/output.js'
+import { addressFamily, type Family, nonEmpty, tagFilter, wholeNumber } from '../../parse.js'
+import { NETWORKS_PATH } from './network-argument.js'
+import { LABELS, type LabelOptions } from './network-fields.js'
+import { percentText } from './network-text.js'
+
+const NEARLY_FULL_PERCENT = 90
+
+type Row = Api.Network & { readonly depth?: number }
+type Options = LabelOptions & {
+  vrf?: string
+  cidr?: string
+  allVrfs?: boolean
+  tags?: string
+  vlan?: number
+  parent?: string
+  family?: Family
+  inherited?: true
+}
+
+/** The indent is blank, so that a script can split a line at its spaces. */
+const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
+  { title: 'ID', value: network => network.id },
+  { title: 'CIDR', value: ({ cidr, depth = 0 }) => `${'  '.repeat(depth)}${cidr}` },
+  { title: 'VRF', value: network => network.vrf, wide: !hasSeveralVrfs },
+  { title: 'TAGS', value: network => network.tags, text: true },
+  { title: 'CREATED', value: network => network.created_at, optional: true, wide: true },
+  { title: 'VLAN', value: network => network.vlan_id },
+  { title: 'LOCATION', value: network => network.location, wide: true, text: true },
+  { title: 'GATEWAY', value: network => network.gateway, optional: true },
+  {
+    title: 'FULL',
+    value: ({ fullness }) => fullness && percentText(fullness),
+    colour: ({ fullness }) => ((fullness?.percent ?? 0) >= NEARLY_FULL_PERCENT ? 'bad' : null),
+  },
+  { title: 'DESCRIPTION', value: network => network.description, text: true },
+]
+
+export function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list'))
+    .description('list the networks of a VRF as a tree, with their utilisation')
+    .option('--vrf <name>', 'VRF to list (default: default)')
+    .addOption(
+      new Option('-A, --all-vrfs', 'list the networks of all VRFs').conflicts(['vrf', 'cidr']),
+    )
+    .option('--cidr <cidr>', 'only with this CIDR, in all VRFs unless one is named')
+    .option('-t, --tags <a,b>', 'only with any of these tags', tagFilter)
+    .option('--vlan <number>', 'only in this VLAN', wholeNumber)
+    .option('--parent <id|cidr>', 'only subnets of this network, at any depth', nonEmpty)
+    .option('--family <4|6>', 'only networks of this address family', addressFamily)
+  for (const label of LABELS) command.option(`--${label} <name>`, `only with this ${label}`)
+  command.option(
+    '--inherited',
+    'include networks that inherit the --tenant or --site from a parent network',
+  )
+  return command.action(async (options: Options) => {
+    const { client, output } = contextOf(command, io)
+    const { vrf, cidr, allVrfs, tenant, site, role, status, tags, vlan, parent, family } = options
+    const filter = { cidr, tenant, site, role, status, tags, vlan_id: vlan, parent, family }
+    const vrfs = allVrfs ? await vrfNames(client) : [vrf]
+    const answer: Api.Network[] = []
+    for (const name of vrfs) {
+      const query = { vrf: name, ...filter, inherited: options.inherited }
+      answer.push(...(await client.call({ method: 'GET', path: NETWORKS_PATH, query })))
+    }
+    const columns = columnsOf(new Set(answer.map(network => network.vrf)).size > 1)
+    const isTree = isHumanReadable(output)
+    const tree = isTree ? inTreeOrder(answer) : answer
+    const rows = isTree && output.sort === null ? withDepths(tree) : tree
+    await showList(output, { answer, rows, columns, emptyText: 'No networks found.' })
+    if (!isTree || output.columns === null || (vrf ?? cidr ?? parent ?? allVrfs) !== undefined)
+      return
+    if ((await vrfNames(client)).length > 1)
+      io.stderr(`${output.paint.faint('This is VRF default; --all-vrfs shows the others too.')}\n`)
+  })
+}
+
+async function vrfNames(client: Client): Promise<string[]> {
+  return (await client.fetchAllPages('/api/v1/vrfs')).map(({ name }) => name)
+}
+
+/** Within each VRF by address, with parents before their children. */
+function inTreeOrder(networks: readonly Api.Network[]): Row[] {
+  const vrfs = [...new Set(networks.map(network => network.vrf))]
+  return networks
+    .map(network => ({ network, vrf: vrfs.indexOf(network.vrf), bits: prefixBits(network.cidr) }))
+    .sort((a, b) => a.vrf - b.vrf || (a.bits < b.bits ? -1 : 1))
+    .map(({ network }) => network)
+}
+
+function withDepths(networks: readonly Row[]): Row[] {
+  let ancestors: string[] = []
+  return networks.map(network => {
+    const path = `${network.vrf} ${prefixBits(network.cidr)}`
+    ancestors = [...ancestors.filter(ancestor => path.startsWith(ancestor)), path]
+    return { ...network, depth: ancestors.length - 1 }
+  })
+}
+
+/** The family, then the prefix in binary: a network's text starts with that of each network around it. */
+function prefixBits(cidr: string): string {
+  const [address = '', length] = cidr.split('/')
+  const bitsOf = (part: string): string => {
+    if (part.includes('.')) return part.replace(/(\d+)\.?/g, (_, octet) => binary(Number(octet), 8))
+    return part === '' ? '' : binary(Number.parseInt(part, 16), 16)
+  }
+  const [head = '', tail = ''] = address
+    .split('::')
+    .map(half => half.split(':').map(bitsOf).join(''))
+  const bits = head.padEnd(128 - tail.length, '0') + tail
+  return `${address.includes(':') ? 6 : 4} ${bits.slice(0, Number(length))}`
+}
+
+function binary(value: number, digits: number): string {
+  return value.toString(2).padStart(digits, '0')
+}

@@ -1,0 +1,99 @@
+// ipam vrf: separate address spaces.
+import { Command } from 'commander'
+import { type Api, type Client, RefusedError } from '../../../client/index.js'
+import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
+import { named } from '../../named-argument.js'
+import { type Column, show, showList } from '../../output/output.js'
+import { textOrNull } from '../../parse.js'
+import { requireChange } from '../details.js'
+
+const PATH = '/api/v1/vrfs'
+
+const columns: readonly Column<Api.Vrf>[] = [
+  { title: 'ID', value: vrf => vrf.id },
+  { title: 'NAME', value: vrf => vrf.name },
+  { title: 'CREATED', value: vrf => vrf.created_at, optional: true },
+  { title: 'DESCRIPTION', value: vrf => vrf.description, text: true },
+]
+
+export function vrfCommand(io: ProcessIo): Command {
+  const group = new Command('vrf')
+  for (const make of [addCommand, listCommand, editCommand, deleteCommand])
+    group.addCommand(make(io))
+  return group
+}
+
+function newCommand(name: string, description: string): Command {
+  return withClientOptions(new Command(name))
+    .description(description)
+    .addArgument(named('<name>', name === 'add' ? null : 'vrfs', 'name of the VRF'))
+}
+
+function addCommand(io: ProcessIo): Command {
+  const command = newCommand('add', 'add a VRF').option('-d, --description <text>')
+  return command.action(async (name: string, { description }: { description?: string }) => {
+    const { client, output } = contextOf(command, io)
+    const answer = await client.call({ method: 'POST', path: PATH, body: { name, description } })
+    await show(output, answer, vrf => `VRF ${vrf.name} added as ${vrf.id}.`)
+  })
+}
+
+function listCommand(io: ProcessIo): Command {
+  const command = withListOptions(new Command('list')).description('list all VRFs')
+  return command.action(async () => {
+    const { client, output } = contextOf(command, io)
+    const rows = await client.fetchAllPages(PATH)
+    await showList(output, { answer: rows, rows, columns, emptyText: 'No VRFs found.' })
+  })
+}
+
+function editCommand(io: ProcessIo): Command {
+  const command = newCommand('edit', 'rename a VRF, or change its description')
+    .option('--name <name>', 'new name of the VRF')
+    .option('-d, --description <text>')
+  return command.action(async (name: string, options: { name?: string; description?: string }) => {
+    const { client, output } = contextOf(command, io)
+    const body = requireChange({ name: options.name, description: textOrNull(options.description) })
+    const { id } = await findVrf(client, name)
+    const answer = await client.call({
+      method: 'PATCH',
+      path: `${PATH}/{id}`,
+      params: { id },
+      body,
+    })
+    await show(output, answer, vrf => `VRF ${vrf.name} changed.`)
+  })
+}
+
+function deleteCommand(io: ProcessIo): Command {
+  const command = withConfirmOptions(newCommand('delete', 'delete a VRF that has no networks'))
+  return command.action(async (name: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const vrf = await findVrf(client, name)
+    const preview = async () => {
+      const query = { vrf: vrf.name }
+      const { length } = await client.call({ method: 'GET', path: '/api/v1/networks', query })
+      if (length > 0)
+        throw new RefusedError(
+          409,
+          `VRF ${vrf.name} still has ${counted(length, 'network')}; see ipam network list --vrf ${vrf.name}`,
+        )
+      return {
+        answer: { deleted: vrf },
+        lines: [`This would delete VRF ${vrf.name}. It cannot be undone.`],
+      }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id: vrf.id } })
+    await show(output, { deleted: vrf.id }, () => `VRF ${vrf.name} deleted.`)
+  })
+}
+
+/** @throws RefusedError 404 */
+async function findVrf(client: Client, name: string): Promise<Api.Vrf> {
+  const vrfs = await client.fetchAllPages(PATH)
+  const found = vrfs.find(vrf => vrf.name === name) ?? vrfs.find(vrf => vrf.id === name)
+  if (found === undefined) throw new RefusedError(404, `there is no VRF ${name}; see ipam vrf list`)
+  return found
+}

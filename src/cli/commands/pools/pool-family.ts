@@ -1,0 +1,196 @@
+// Subcommands shared by all kinds of pool: create, list, show, delete, allocate, release. A PoolFamily supplies the API
+// path, the arguments and the output columns.
+
+import { type Argument, Command, Option } from 'commander'
+import type { Client } from '../../../client/index.js'
+import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
+import { type NameKind, named } from '../../named-argument.js'
+import { type Column, formatFields, show, showList } from '../../output/output.js'
+import { type HolderOptions, take, withHolderOption } from '../addresses/holder.js'
+
+/** Builds a request body from a commander action's parameters: the positional arguments, then the options. */
+export type BodyBuilder = (args: readonly unknown[]) => object
+
+export type PoolFamily<Pool, Item> = {
+  readonly command: NameKind
+  readonly path: string
+  /** What the pools contain, for help text, e.g. `route targets`. */
+  readonly pools: string
+  /** Plural noun for what is allocated, e.g. `blocks`. */
+  readonly items: string
+  readonly poolColumns: readonly Column<Pool>[]
+  readonly itemColumns: readonly Column<Item>[]
+  /** The range a pool allocates from, e.g. `65000:{1000-1999}`. */
+  rangeOf(pool: Pool): string
+  /** The text that identifies an item, as printed by `allocate` and passed to `release`. */
+  valueOf(item: Item): string
+  /** Each of these three adds arguments and options to its subcommand and returns the builder of the request body. */
+  creation(command: Command): BodyBuilder
+  allocation(command: Command): BodyBuilder
+  release(command: Command): BodyBuilder
+  /** Asks about a new pool on a terminal. @returns the body to send */
+  askAbout?(body: object, client: Client, io: ProcessIo): Promise<object>
+}
+
+const NAMED_ITEMS_MAX = 10
+
+type ItemList<Item> = readonly Item[] | { readonly allocations: readonly Item[] }
+type PoolWithItems<Pool, Item> = Pool & { readonly allocations?: readonly Item[] }
+
+export function poolFamilyCommand<Pool extends object, Item extends object>(
+  family: PoolFamily<Pool, Item>,
+  io: ProcessIo,
+): Command {
+  const group = new Command(family.command)
+  const addSubcommand = (name: string, description: string): Command => {
+    const addOptions = name === 'list' ? withListOptions : withClientOptions
+    const command = addOptions(new Command(name)).description(description)
+    group.addCommand(command)
+    return command
+  }
+  const { path, items } = family
+
+  const create = addSubcommand('create', `create a pool of ${family.pools}`).addArgument(
+    nameArgument(null),
+  )
+  const bodyOf = family.creation(create)
+  create.action(async (name: string, ...args: unknown[]) => {
+    const { client, output } = contextOf(create, io)
+    const typed = { name, ...bodyOf(args) }
+    const body = family.askAbout && canAsk(io) ? await family.askAbout(typed, client, io) : typed
+    const { answer } = await client.callWithHeaders<Pool>({ method: 'POST', path, body })
+    await show(output, answer, pool => `Pool ${name} created: ${family.rangeOf(pool)}.`)
+  })
+
+  addList(addSubcommand('list', `list all pools, or the ${items} of one pool`), family, io)
+
+  const showOne = addSubcommand('show', 'show one pool').addArgument(nameArgument(family.command))
+  showOne.action(async (name: string) => {
+    const { client, output } = contextOf(showOne, io)
+    const { answer } = await client.callWithHeaders<PoolWithItems<Pool, Item>>({
+      method: 'GET',
+      path: pathOf(family, name),
+    })
+    await show(output, answer, ({ allocations, ...pool }) =>
+      formatFields({ ...pool, [items]: allocations?.length ?? 0 }),
+    )
+  })
+
+  addDelete(addSubcommand('delete', `delete a pool and release all of its ${items}`), family, io)
+  addAllocate(addSubcommand('allocate', `allocate one of a pool's free ${items}`), family, io)
+  addRelease(addSubcommand('release', `release one of a pool's allocated ${items}`), family, io)
+  return group
+}
+
+function addList<Pool extends object, Item extends object>(
+  command: Command,
+  family: PoolFamily<Pool, Item>,
+  io: ProcessIo,
+): void {
+  const { path, items } = family
+  command.addArgument(named('[name]', family.command, `name of the pool whose ${items} are listed`))
+  command.action(async (name: string | undefined) => {
+    const { client, output } = contextOf(command, io)
+    if (name === undefined) {
+      const { answer } = await client.callWithHeaders<Pool[]>({ method: 'GET', path })
+      const columns = family.poolColumns
+      await showList(output, { answer, rows: answer, columns, emptyText: 'No pools found.' })
+      return
+    }
+    const { answer } = await client.callWithHeaders<ItemList<Item>>({
+      method: 'GET',
+      path: `${pathOf(family, name)}/allocations`,
+    })
+    // `/rtrd-pools` and `/ip-pools` wrap lists in an object; `/number-pools` does not.
+    const isWrapped = 'allocations' in answer
+    await showList(output, {
+      answer,
+      rows: isWrapped ? answer.allocations : answer,
+      ...(isWrapped ? { rowsField: 'allocations' } : {}),
+      columns: family.itemColumns,
+      emptyText: `Pool ${name} has no ${items} handed out.`,
+    })
+  })
+}
+
+function addDelete<Pool, Item>(
+  command: Command,
+  family: PoolFamily<Pool, Item>,
+  io: ProcessIo,
+): void {
+  withConfirmOptions(command).addArgument(nameArgument(family.command))
+  command.action(async (name: string, options: ConfirmOptions) => {
+    const { client, output } = contextOf(command, io)
+    const path = pathOf(family, name)
+    const preview = async () => {
+      const { answer: pool } = await client.callWithHeaders<Pool>({ method: 'GET', path })
+      const { answer } = await client.callWithHeaders<ItemList<Item>>({
+        method: 'GET',
+        path: `${path}/allocations`,
+      })
+      const released = ('allocations' in answer ? answer.allocations : answer).map(family.valueOf)
+      const more = released.length - NAMED_ITEMS_MAX
+      const named = `${released.slice(0, NAMED_ITEMS_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
+      const lines = [
+        `This would delete the pool ${name} (${family.rangeOf(pool)}). It cannot be undone.`,
+        released.length === 0 ? `It has no ${family.items} handed out.` : `It releases ${named}.`,
+      ]
+      return { answer: { deleted: name, released }, lines }
+    }
+    if (!(await mayGoOn({ io, output }, options, preview))) return
+    await client.callWithHeaders({ method: 'DELETE', path })
+    await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
+  })
+}
+
+function addAllocate<Pool, Item>(
+  command: Command,
+  family: PoolFamily<Pool, Item>,
+  io: ProcessIo,
+): void {
+  command.addArgument(nameArgument(family.command))
+  const bodyOf = family.allocation(command)
+  withHolderOption(command)
+    .option('-d, --description <text>')
+    .option('--owner <whom>', 'owner, such as a person or a team')
+    .addOption(new Option('--for <whom>', 'the same as --owner').conflicts('owner').hideHelp())
+  command.action(async (name: string, ...args: unknown[]) => {
+    const { client, output } = contextOf(command, io)
+    type Options = HolderOptions & { description?: string; owner?: string; for?: string }
+    const { description, for: whom, owner = whom, holder } = command.opts<Options>()
+    const body = { ...bodyOf(args), description, allocated_to: owner, holder }
+    const path = `${pathOf(family, name)}/allocate`
+    const answer = await take<Item>(client, { path, body }, io)
+    await show(output, answer, item => `${family.valueOf(item)} allocated from ${name}.`)
+  })
+}
+
+function addRelease<Pool, Item>(
+  command: Command,
+  family: PoolFamily<Pool, Item>,
+  io: ProcessIo,
+): void {
+  command.addArgument(nameArgument(family.command))
+  const bodyOf = family.release(command)
+  command.action(async (name: string, ...args: unknown[]) => {
+    const { client, output } = contextOf(command, io)
+    const path = `${pathOf(family, name)}/release`
+    const { answer } = await client.callWithHeaders<object | undefined>({
+      method: 'POST',
+      path,
+      body: bodyOf(args),
+    })
+    const released = String(args[0])
+    // `/number-pools` answers without a body.
+    await show(output, answer ?? { released }, () => `${released} released.`)
+  })
+}
+
+function pathOf({ path }: { readonly path: string }, name: string): string {
+  return `${path}/${encodeURIComponent(name)}`
+}
+
+function nameArgument(kind: NameKind | null): Argument {
+  return named('<name>', kind, 'name of the pool')
+}

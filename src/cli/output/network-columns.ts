@@ -1,0 +1,71 @@
+// The columns NETWORK and VRF for rows that name their network only by its id.
+import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { nullIfUnsupported } from '../api.js'
+import { readNetwork } from '../names.js'
+import { type Column, isHumanReadable, type Output } from './output.js'
+
+/** Beyond this many networks, it is faster to list them than to ask for each. */
+const SINGLE_READS_MAX = 20
+/** The server's limit for `ids`. */
+const IDS_PER_REQUEST = 200
+
+type Row = { readonly network_id: string | null }
+export type NetworkColumns = { readonly network: Column<Row>; readonly vrf: Column<Row> }
+
+export async function readNetworkColumns(
+  { client, output }: { readonly client: Client; readonly output: Output },
+  rows: readonly Row[],
+): Promise<NetworkColumns> {
+  const isNeeded = isHumanReadable(output) || /vrf/i.test(output.sort ?? '')
+  const ids = new Set(isNeeded ? rows.flatMap(row => row.network_id ?? []) : [])
+  const networks = await readNetworks(client, ids)
+  const vrfOf = (row: Row) => networks.get(row.network_id)?.vrf
+  const cidrOf = ({ network_id: id }: Row) => {
+    const network = networks.get(id)
+    return network?.outside ? null : (network?.cidr ?? id)
+  }
+  return {
+    network: { title: 'NETWORK', value: cidrOf, optional: true },
+    vrf: { title: 'VRF', value: vrfOf, optional: new Set(rows.map(vrfOf)).size === 1 },
+  }
+}
+
+/** Leaves out those that were deleted, or are hidden from the caller. */
+export async function readNetworks(
+  client: Client,
+  ids: ReadonlySet<string>,
+): Promise<ReadonlyMap<string | null, Api.Network>> {
+  const networks = new Map<string, Api.Network>()
+  if (ids.size > SINGLE_READS_MAX)
+    for (const network of await listNetworks(client, [...ids])) networks.set(network.id, network)
+  for (const id of ids) {
+    if (networks.has(id)) continue
+    try {
+      networks.set(id, await readNetwork(client, id))
+    } catch (error) {
+      if (!(error instanceof RefusedError && [403, 404].includes(error.status))) throw error
+    }
+  }
+  return networks
+}
+
+/** An older server cannot select by id, so all of its networks are returned. */
+async function listNetworks(client: Client, ids: readonly string[]): Promise<Api.Network[]> {
+  const networks: Api.Network[] = []
+  for (let start = 0; start < ids.length; start += IDS_PER_REQUEST) {
+    const query = { ids: ids.slice(start, start + IDS_PER_REQUEST).join(',') }
+    const found = await client
+      .call({ method: 'GET', path: '/api/v1/networks', query })
+      .catch(nullIfUnsupported)
+    if (found === null) return listAllNetworks(client)
+    networks.push(...found)
+  }
+  return networks
+}
+
+async function listAllNetworks(client: Client): Promise<Api.Network[]> {
+  const lists: (readonly Api.Network[])[] = []
+  for (const { name: vrf } of await client.fetchAllPages('/api/v1/vrfs'))
+    lists.push(await client.fetchAllPages('/api/v1/networks', { vrf }))
+  return lists.flat()
+}

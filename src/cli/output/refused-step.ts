@@ -1,0 +1,29 @@
+// Words the refusal of a transaction whose steps the user knows by name, and not by number.
+import { type Api, type Client, RefusedError } from '../../client/index.js'
+import { CommandError, exitCodes } from '../errors.js'
+
+/** @param names of the steps, in order @returns null if the error is not that of a step */
+export function refusedStepMessage(error: unknown, names: readonly string[]): string | null {
+  if (!(error instanceof RefusedError)) return null
+  const { step, step_error: ownMessage } = Object(error.body)
+  const name = names[step]
+  if (name === undefined) return null
+  // A server of 1.3 or earlier has only the whole message.
+  if (ownMessage === undefined) return `${name}: ${error.message}`
+  return `${name} was refused, so nothing was done. ${ownMessage}`
+}
+
+/** All or nothing, in one revision. @param steps each with its name @throws CommandError, RefusedError */
+export async function applyNamedSteps(
+  client: Client,
+  steps: readonly (readonly [name: string, step: Api.Transaction['steps'][number]])[],
+): Promise<void> {
+  const body = { steps: steps.map(([, step]) => step) }
+  try {
+    await client.call({ method: 'POST', path: '/api/v1/transactions', body })
+  } catch (error) {
+    const names = steps.map(([name]) => name)
+    const message = refusedStepMessage(error, names)
+    throw message === null ? error : new CommandError(message, exitCodes.refused)
+  }
+}

@@ -1,0 +1,133 @@
+// REQUEST: does what `decideRequest` asks for. An ACK goes out only when the log has it.
+import { type Allocation, type Command, dhcpOf, formatIpv4 } from '../../ledger/index.js'
+import type { Reason } from '../diagnostics/reasons.js'
+import { decideRequest, type ProbeCase } from './decide-request.js'
+import type { Parts } from './discover.js'
+import {
+  claimAt,
+  type Exchange,
+  equipmentAt,
+  grant,
+  hasPlainKey,
+  hasPromises,
+  knowsHints,
+  mustMove,
+  nak,
+  ownOf,
+  secondsFor,
+  type Verdict,
+} from './exchange.js'
+import { isInRange } from './offers.js'
+import { addressCaseOf, askedAddress, askerOf, probeCaseOf, takesOffer } from './request-cases.js'
+import { hostnameOf, isFirmware } from './settings.js'
+import { isUnsure } from './unconfirmed-addresses.js'
+
+export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promise<Verdict> {
+  const { request, client, nowMs } = exchange
+  const address = askedAddress(request)
+  // Also if it chose another node, whose command we may not have seen when the next client asks.
+  if (takesOffer(request) && isInRange(exchange, address))
+    parts.offers.put(exchange, client.key, address, nowMs)
+  return decideAndAct(parts, exchange, address, 'not-made')
+}
+
+function decideAndAct(
+  parts: Parts,
+  exchange: Exchange,
+  address: number,
+  probe: ProbeCase,
+): Verdict | Promise<Verdict> {
+  const known = addressCaseOf(parts, exchange, address)
+  const step = decideRequest(askerOf(exchange, address), known, probe)
+  switch (step.type) {
+    case 'lease':
+      return lease(parts, exchange, address, step.reason)
+    case 'promise':
+      return promise(parts, exchange, step.own)
+    case 'probe':
+      return probeFirst(parts, exchange, address)
+    case 'nak':
+      return nak(step.reason)
+    case 'nak-and-probe-again':
+      parts.probes.probeAgain(exchange, address)
+      parts.offers.put(exchange, exchange.client.key, address, exchange.nowMs)
+      return nak(step.reason)
+    case 'silence':
+      if (step.reason === 'other-server') parts.probes.noteChosen(exchange, address)
+      return { reason: step.reason }
+  }
+}
+
+async function probeFirst(parts: Parts, before: Exchange, address: number): Promise<Verdict> {
+  const { probes, commands } = parts
+  const hadAnswered = probes.isInUse(before, address)
+  const result = await probes.check(before, address)
+  const exchange = commands.look(before)
+  if (exchange === null) return { reason: 'no-scope' }
+  const probe = probeCaseOf(probes, exchange, address, { result, hadAnswered })
+  return decideAndAct(parts, exchange, address, probe)
+}
+
+function promise(parts: Parts, exchange: Exchange, own: Allocation): Verdict | Promise<Verdict> {
+  const [address, seconds] = [Number(own.first), secondsFor(exchange, own)]
+  if (seconds < 1 || !hasPromises(exchange))
+    return grant(exchange, { type: 'ack', reason: 'static', address, own })
+  const command = { type: 'dhcp.promise', id: own.id, ...exchange.client, seconds } as const
+  return acknowledge(parts, exchange, command, { reason: 'static', secondsMax: seconds })
+}
+
+async function lease(
+  parts: Parts,
+  exchange: Exchange,
+  address: number,
+  reason: Reason,
+): Promise<Verdict> {
+  const { request, network, client, scope } = exchange
+  const asked = { networkId: network.id, ip: formatIpv4(address), hostname: hostnameOf(request) }
+  const isHinted = reason !== 'own-lease' && isUnsure(exchange)
+  const isOwn =
+    reason === 'still-used' ||
+    equipmentAt(exchange, address) === 'server' ||
+    (isHinted && request.ciaddr === address)
+  const isPxe = isFirmware(request) && hasPlainKey(exchange)
+  const facts = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
+  const ruled = exchange.ruling && {
+    seconds: scope.leaseSeconds,
+    ...(reason !== 'own-lease' && mustMove(exchange) && { isMoving: true }),
+  }
+  const command = { type: 'dhcp.lease', ...asked, ...client, ...facts, ...ruled } as const
+  const hints = isHinted && { own: ownOf(exchange), there: claimAt(exchange, address) }
+  const verdict = await acknowledge(parts, exchange, command, {
+    reason,
+    secondsMax: scope.leaseSeconds,
+  })
+  if (hints && verdict.reply?.type === 'ack') parts.spares.pass(exchange, address, hints)
+  return verdict
+}
+
+async function acknowledge(
+  { commands, probes }: Parts,
+  exchange: Exchange,
+  command: Command<'dhcp.lease' | 'dhcp.promise'>,
+  terms: { readonly reason: Reason; readonly secondsMax: number },
+): Promise<Verdict> {
+  const outcome = await commands.submit(exchange, command)
+  if (typeof outcome === 'string') return { reason: outcome }
+  // The scope may have changed meanwhile. If it was switched off, a NAK would take from the client what it was promised.
+  const after = commands.look(exchange)
+  if (after === null) return { reason: 'no-scope' }
+  if (!outcome.ok) return nak('refused')
+  if (outcome.result.type !== 'allocation') return { reason: 'failed' }
+  const own = outcome.result.allocation
+  probes.noteAcknowledged(after, Number(own.first))
+  // Without a time in the command, the ledger took the scope's, which may have been lowered meanwhile.
+  const recorded = command.seconds ?? dhcpOf(after.network)?.leaseSeconds ?? 0
+  const secondsMax = Math.min(terms.secondsMax, recorded)
+  return grant(after, {
+    type: 'ack',
+    address: Number(own.first),
+    own,
+    reason: terms.reason,
+    secondsMax,
+  })
+}

@@ -1,0 +1,175 @@
+// /api/v1/reservations: active reservations. Bulk and transaction steps can also create and cancel them.
+
+import { randomUUID } from 'node:crypto'
+import { Type } from '@sinclair/typebox'
+import { DEFAULT_VRF_NAME, type Reservation as Row } from '../../../../ledger/index.js'
+import { expectResult } from '../../../../service/index.js'
+import { description, listOf, noExtraFields, ttlHours } from '../../../answer/schema-parts.js'
+import { ttlMs } from '../../../answer/timestamps.js'
+import { submit } from '../../../commands/submit.js'
+import { answerByExpiry, expiryListParameters } from '../../../lists/expiry-lists.js'
+import { answerPage, pageParameters } from '../../../lists/lists.js'
+import { PAGE_LIMIT_MAX } from '../../../options.js'
+import { notFound, requireId } from '../../../request/ids.js'
+import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
+import { type Answer, defineRoute, type Route } from '../../../route.js'
+import { notModified } from '../networks/networks.js'
+import { vrfName } from '../schemas.js'
+import {
+  detailsField,
+  Reservation,
+  ReservationPatch,
+  reservationDetails,
+  reservationUpdateCommand,
+} from './reservation-view.js'
+
+const REASON_CHARACTERS_MAX = 500
+
+const listReservations = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/reservations'],
+  id: 'listReservations',
+  tag: 'Reservations',
+  summary: 'List active reservations, a page at a time',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  // `expiryListParameters` sort and filter by expiry time.
+  query: Type.Object({ ...expiryListParameters, ...pageParameters(PAGE_LIMIT_MAX) }),
+  answers: { 200: { description: 'Reservations.', schema: listOf(Reservation.schema) } },
+  handle: (call, { query }) => {
+    const { reads } = call.view
+    if (query.sort !== undefined || query.expires_before !== undefined)
+      return answerByExpiry(
+        call,
+        query,
+        (untilMs, after, limit) => reads.expiringReservations(untilMs, after, limit),
+        Reservation.toJson,
+      )
+    return answerPage(call, query, {
+      page: page => reads.activeReservations(page),
+      idOf: ({ id }) => id,
+      render: Reservation.toJson,
+    })
+  },
+})
+
+const createReservation = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/reservations'],
+  id: 'reserve',
+  tag: 'Reservations',
+  summary: 'Reserve an address or a CIDR',
+  description: 'Nobody else can allocate from it. It can be reserved before its network exists.',
+  permission: 'allocate',
+  scoped: true,
+  body: Type.Object(
+    {
+      cidr: Type.String({
+        minLength: 1,
+        maxLength: 64,
+        description: 'A CIDR or a single address.',
+      }),
+      vrf: Type.Optional(vrfName),
+      reason: Type.Optional(Type.String({ ...description, maxLength: REASON_CHARACTERS_MAX })),
+      ttl_hours: Type.Optional(ttlHours),
+      ...reservationDetails,
+    },
+    { title: 'ReservationRequest', ...noExtraFields },
+  ),
+  example: { cidr: '172.20.0.0/22', reason: 'For the new building' },
+  answers: { 201: { description: 'The reservation.', schema: Reservation.schema } },
+  handle: async (call, { body }) => {
+    const { cidr, vrf = DEFAULT_VRF_NAME, reason, ttl_hours: hours = null } = body
+    const command = {
+      type: 'reservation.place',
+      uid: randomUUID(),
+      vrf,
+      cidr: cidr.includes('/') ? cidr : `${cidr}/${cidr.includes(':') ? 128 : 32}`,
+      reason: reason || null,
+      ttlMs: ttlMs(hours),
+      ...detailsField(body),
+    } as const
+    const { result, headers } = await submit(call, command, body)
+    return reservationAnswer(expectResult(result, 'reservation').reservation, 201, headers)
+  },
+})
+
+const readReservation = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/reservations/:id'],
+  id: 'readReservation',
+  tag: 'Reservations',
+  summary: 'Read a current or past reservation',
+  permission: 'read',
+  scoped: true,
+  exampleId: 'reservation-2',
+  reads: true,
+  answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
+  handle: call => {
+    const { reads } = call.view
+    const text = call.param('id')
+    const row = reads.reservation(requireId('Reservation', text)) ?? notFound('Reservation', text)
+    if (isNotModified(call, row.revision)) return notModified(row.revision)
+    return reservationAnswer(row, 200, [])
+  },
+})
+
+const updateReservation = defineRoute({
+  method: 'PATCH',
+  paths: ['/api/v1/reservations/:id'],
+  id: 'updateReservation',
+  tag: 'Reservations',
+  summary: 'Change a reservation',
+  description: "Your own; admins can change anyone's.",
+  permission: 'allocate',
+  scoped: true,
+  conditional: true,
+  body: ReservationPatch,
+  example: { assigned_to: 'Facilities' },
+  answers: { 200: { description: 'The reservation.', schema: Reservation.schema } },
+  handle: async (call, { body }) => {
+    const target = { id: call.param('id'), ifRevision: ifMatchRevision(call) }
+    const command = reservationUpdateCommand(target, body, { nowMs: call.app.nowMs(), prefix: '' })
+    const { result, headers } = await submit(call, command, body)
+    return reservationAnswer(expectResult(result, 'reservation').reservation, 200, headers)
+  },
+})
+
+function reservationAnswer(row: Row, status: number, headers: string[]): Answer {
+  headers.push('ETag', `"${row.revision}"`)
+  return { status, body: Reservation.toJson(row), headers }
+}
+
+const cancelReservation = defineRoute({
+  method: 'DELETE',
+  paths: ['/api/v1/reservations/:id'],
+  id: 'unreserve',
+  tag: 'Reservations',
+  summary: 'Cancel a reservation',
+  description: "Your own; admins can cancel anyone's.",
+  permission: 'release',
+  scoped: true,
+  exampleId: 'reservation-2',
+  conditional: true,
+  answers: { 204: { description: 'Its addresses are free again.' } },
+  handle: async call => {
+    const id = requireId('Reservation', call.param('id'))
+    const command = {
+      type: 'reservation.cancel',
+      id,
+      ifRevision: ifMatchRevision(call),
+      reason: null,
+    } as const
+    const { headers } = await submit(call, command, {})
+    return { status: 204, body: null, headers }
+  },
+})
+
+export const reservationRoutes: readonly Route[] = [
+  createReservation,
+  listReservations,
+  readReservation,
+  updateReservation,
+  cancelReservation,
+]

@@ -1,0 +1,136 @@
+// /api/v1/cluster/clock (and /cluster/clock): the cluster time used for leases, and the expiries deferred after a
+// full outage. Also available on a standalone node.
+
+import { Type } from '@sinclair/typebox'
+import { graceEndMs, OUTAGE_VERSION, UNCORRECTED_TIME } from '../../../../ledger/index.js'
+import { type LeaderView, tryLeaderView } from '../../../../service/index.js'
+import { timestamp, timestampOrNull } from '../../../answer/timestamps.js'
+import { view } from '../../../answer/view.js'
+import type { App } from '../../../app.js'
+import type { Call } from '../../../call.js'
+import { submit } from '../../../commands/submit.js'
+import { defineRoute, type Route } from '../../../route.js'
+
+const tag = 'Cluster'
+
+/**
+ * `waitingMs`: how long the whole cluster was down, while the leases that expired then await release; otherwise 0.
+ * `movingMs`: after a clock correction, the shift that expiry times have yet to receive.
+ */
+const clockStateOf = ({ service }: App) =>
+  service.nodeView.reads.cluster()?.time ?? UNCORRECTED_TIME
+
+export const Clock = view<App, LeaderView | null>('Clock', {
+  time: [
+    Type.String({ description: 'Cluster time, used for leases and dates.' }),
+    app => timestamp(app.nowMs()),
+  ],
+  clocks_ahead_seconds: [
+    Type.Integer({
+      nullable: true,
+      description:
+        "How far the nodes' clocks are ahead of cluster time (negative: behind). If the gap exceeds 10 minutes for a minute, cluster time is set to match, and leases keep their remaining time. Null unless a majority of the clocks are known.",
+    }),
+    (_, leader) => {
+      const aheadMs = leader?.clocksAheadMs ?? null
+      return aheadMs === null ? null : Math.round(aheadMs / 1000)
+    },
+  ],
+  standstill_seconds: [
+    Type.Integer({
+      description:
+        'How long the whole cluster was down, if leases that expired then await release; otherwise 0.',
+    }),
+    app => Math.round(clockStateOf(app).waitingMs / 1000),
+  ],
+  waiting: [
+    Type.Integer({ description: 'Leases, holds and reservations awaiting release.' }),
+    app =>
+      clockStateOf(app).waitingMs === 0
+        ? 0
+        : app.service.nodeView.reads.expiredCountAt(app.nowMs()),
+  ],
+  released_at: [
+    Type.String({
+      nullable: true,
+      description: 'When they will be released; null if there are none or effects are off.',
+    }),
+    app => {
+      // "Effects" are background work such as lease expiry; an admin can switch them off.
+      const effectsAreOff = app.service.nodeView.reads.cluster()?.effects === 'off'
+      return effectsAreOff ? null : timestampOrNull(graceEndMs(clockStateOf(app)))
+    },
+  ],
+  ends_moving: [
+    Type.Boolean({
+      description:
+        'Lease end times are being shifted after a clock change. None expires until that is done.',
+    }),
+    app => clockStateOf(app).movingMs !== 0,
+  ],
+  dhcp_extended_seconds: [
+    Type.Optional(
+      Type.Integer({
+        description:
+          'DHCP leases from before a full outage were extended by this much, as the clocks may be wrong. Only while there are such leases.',
+      }),
+    ),
+    app => Math.round((clockStateOf(app).keptMs ?? 0) / 1000) || undefined,
+  ],
+  effects_off: [
+    Type.Optional(
+      Type.Boolean({ description: 'true while effects are off and no lease ends, else omitted.' }),
+    ),
+    app => app.service.nodeView.reads.cluster()?.effects === 'off' || undefined,
+  ],
+})
+
+const readClock = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/cluster/clock', '/cluster/clock'],
+  id: 'clock',
+  tag,
+  summary: 'Read cluster time and the releases pending after a full outage',
+  permission: 'read',
+  reads: true,
+  answers: { 200: { description: 'The current state.', schema: Clock.schema } },
+  handle: call => {
+    return clockAnswer(call)
+  },
+})
+
+const settleClock = defineRoute({
+  method: 'POST',
+  paths: ['/api/v1/cluster/clock', '/cluster/clock'],
+  id: 'settleClock',
+  tag,
+  summary: 'Release or extend leases that expired during a full outage',
+  description:
+    'Without this request they are released an hour after startup, unless effects are off; DHCP leases keep the time that they had left at the outage.',
+  permission: 'admin',
+  body: Type.Object(
+    {
+      standstill: Type.String({
+        enum: ['count', 'keep'],
+        description:
+          'count: release them now, DHCP leases too. keep: extend all leases and reservations from before the outage by its duration.',
+      }),
+    },
+    { additionalProperties: false },
+  ),
+  example: { standstill: 'keep' },
+  answers: { 200: { description: 'Done.', schema: Clock.schema } },
+  handle: async (call, { body }) => {
+    const keep = body.standstill === 'keep'
+    const version = call.app.service.nodeView.reads.cluster()?.commandVersion ?? 1
+    const confirmed = !keep && version >= OUTAGE_VERSION && { isConfirmed: true }
+    const { headers } = await submit(call, { type: 'clock.settle', keep, ...confirmed }, body)
+    return { ...(await clockAnswer(call)), headers }
+  },
+})
+
+async function clockAnswer(call: Call) {
+  return { status: 200, body: Clock.toJson(call.app, await tryLeaderView(call.app.service)) }
+}
+
+export const clockRoutes: readonly Route[] = [readClock, settleClock]

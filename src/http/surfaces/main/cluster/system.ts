@@ -1,0 +1,128 @@
+// /api/v1/health and /api/v1/audit.
+
+import { Type } from '@sinclair/typebox'
+import type { ChangePosition } from '../../../../service/index.js'
+import { goDuration } from '../../../answer/timestamps.js'
+import { view } from '../../../answer/view.js'
+import type { Call } from '../../../call.js'
+import { withSignal } from '../../../call-signal.js'
+import { AuditEntry, auditEntry } from '../../../history/events.js'
+import { dateOrTimeSchema, parsePeriodStartMs } from '../../../request/dates.js'
+import { defineRoute, type Route, type Starting } from '../../../route.js'
+import { listChanges } from '../history/changes.js'
+
+const tag = 'System'
+
+type HealthState = Pick<Starting, 'mode' | 'version' | 'uptimeMs'> & {
+  /** Why the node is not ready, or null if it is ready. */
+  readonly reason: string | null
+}
+
+const Health = view<HealthState>('Health', {
+  status: [
+    Type.String({ enum: ['healthy', 'unhealthy'] }),
+    ({ reason }) => (reason === null ? 'healthy' : 'unhealthy'),
+  ],
+  service: [Type.String(), () => 'ipam'],
+  cluster_mode: [Type.Boolean(), ({ mode }) => mode === 'cluster'],
+  version: [Type.String(), ({ version }) => version],
+  uptime: [Type.String({ examples: ['2h30m15s'] }), ({ uptimeMs }) => goDuration(uptimeMs)],
+  reason: [
+    Type.Optional(Type.String({ description: 'Why it is unhealthy.' })),
+    ({ reason }) => reason ?? undefined,
+  ],
+})
+
+const health = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/health'],
+  id: 'health',
+  tag,
+  summary: 'Whether this node should get requests',
+  permission: 'open',
+  answers: {
+    200: { description: 'Ready.', schema: Health.schema },
+    503: { description: 'Not ready; see /readyz.', schema: Health.schema },
+  },
+  whileStarting: starting => {
+    return { status: 503, body: Health.toJson({ ...starting, reason: `node: ${starting.why}` }) }
+  },
+  handle: ({ app }) => {
+    const reason = app.notReadyReason()
+    const { mode } = app.cluster
+    const uptimeMs = app.clock.monotonicMs() - app.startedMs
+    return {
+      status: reason === null ? 200 : 503,
+      body: Health.toJson({ reason, mode, version: app.version, uptimeMs }),
+      headers: reason === null ? [] : ['Retry-After', '1'],
+    }
+  },
+})
+
+const AUDIT_LIMIT = 100
+const AUDIT_LIMIT_MAX = 10_000
+/** Changes read per batch, yielding to the event loop between batches. */
+const AUDIT_BATCH_SIZE = 250
+
+const audit = defineRoute({
+  method: 'GET',
+  paths: ['/api/v1/audit'],
+  id: 'audit',
+  tag: 'History',
+  summary: 'The latest changes, newest first',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  query: Type.Object({
+    limit: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: AUDIT_LIMIT_MAX, default: AUDIT_LIMIT }),
+    ),
+    since: Type.Optional(dateOrTimeSchema),
+  }),
+  answers: { 200: { description: 'Newest first.', schema: Type.Array(AuditEntry.schema) } },
+  handle: async (call, { query }) => {
+    const { limit = AUDIT_LIMIT, since } = query
+    // `since` may be a date or a time; a date means its first millisecond.
+    const sinceMs = since === undefined ? 0 : parsePeriodStartMs('since', since)
+    const entries = await latestEntries(call, limit, sinceMs)
+    return { status: 200, body: `[${entries.join(',')}]` }
+  },
+})
+
+async function latestEntries(call: Call, limit: number, sinceMs: number): Promise<string[]> {
+  if (call.access.rights?.visible) return latestInScope(call, limit, sinceMs)
+  const entries: string[] = []
+  let before: ChangePosition | null = null
+  for (;;) {
+    const rows = call.view.reads.changesBefore(before, AUDIT_BATCH_SIZE)
+    for (const row of rows) {
+      if (row.timeMs < sinceMs) return entries
+      const entry = auditEntry(row)
+      if (entry !== null) entries.push(entry)
+      if (entries.length === limit) return entries
+    }
+    const last = rows.at(-1)
+    if (last === undefined || rows.length < AUDIT_BATCH_SIZE || call.response.destroyed)
+      return entries
+    // `n` is the change's position within its log entry.
+    before = { revision: last.revision, n: last.n }
+    await new Promise(resolve => setImmediate(resolve))
+  }
+}
+
+/** Most of history may be hidden, and only the index can skip that. */
+async function latestInScope(call: Call, limit: number, fromMs: number): Promise<string[]> {
+  const any = { userId: null, actions: null, entities: null, address: null, beforeMs: null }
+  // A set, as changes that are made between two pages make some appear twice.
+  const entries = new Set<string>()
+  for (let skip = 0; entries.size < limit; ) {
+    const query = { ...any, fromMs, skip, limit: limit - entries.size }
+    const { rows } = await withSignal(call, signal => call.view.finder.changes(query, signal))
+    if (rows.length === 0) break
+    for (const entry of rows.flatMap(row => auditEntry(row) ?? [])) entries.add(entry)
+    skip += rows.length
+  }
+  return [...entries]
+}
+
+export const systemRoutes: readonly Route[] = [health, audit, listChanges]

@@ -1,0 +1,146 @@
+// GET /api/v1/export?format=list: one CIDR a line, for firewalls. A short list is an outage or a hole, so it is sent
+// whole and with its length, or not at all.
+import { createHash } from 'node:crypto'
+import { type Static, Type } from '@sinclair/typebox'
+import type { EntryKind } from '../../../../export/index.js'
+import { blocksOf, type Cidr, formatCidr, type Span } from '../../../../ledger/index.js'
+import { assert } from '../../../../lib/index.js'
+import {
+  ADDRESS_LIST_ENTRIES_MAX,
+  labelHistoryOf,
+  type NameHistory,
+  readAddressList,
+  tagHistoryOf,
+  visitInSlices,
+} from '../../../../service/index.js'
+import { ApiError, invalidValueError, quoted } from '../../../answer/api-error.js'
+import { sendText } from '../../../answer/send.js'
+import type { Call } from '../../../call.js'
+import { withSignal } from '../../../call-signal.js'
+import { asLongList, pathAndParameters } from '../../../lists/lists.js'
+import { requestedTags, splitCommaList } from '../../../lists/tag-filter.js'
+import { isNotModified } from '../../../request/request-headers.js'
+import { wantedLabelsOf } from '../sites/inherited-labels.js'
+import { ExportQuery, type Query, selectionOf } from './export-selection.js'
+
+const KINDS: readonly EntryKind[] = ['address', 'range', 'block', 'network', 'named-range']
+/** With networks, a site's list would open all of its /16. */
+const DEFAULT_ENTRIES = 'address,range'
+const STATES = ['used', 'conflict', 'block']
+const MEDIA_TYPE = 'text/plain; charset=utf-8'
+/** pfSense treats a download of zero bytes as a failure, and keeps its old table. */
+const EMPTY_COMMENT = '# empty list\n'
+
+/** The parameters of every export, and those that only a list reads. */
+export const ListQuery = Type.Object({
+  ...ExportQuery.properties,
+  empty: Type.Optional(
+    Type.String({
+      enum: ['comment'],
+      description:
+        '`comment`: an empty `list` is sent as one comment line, for firewalls that ignore an empty download. Other formats are not affected.',
+    }),
+  ),
+})
+
+export function asksForList(call: Call): boolean {
+  const [, parameters] = pathAndParameters(call)
+  return parameters.getAll('format').join() === 'list'
+}
+
+/** @throws ApiError 400, 404, 413, 503 */
+export async function sendList(
+  call: Call,
+  query: Static<typeof ListQuery>,
+  cidr: Cidr | null,
+): Promise<null> {
+  if (query.pool !== undefined)
+    throw invalidValueError('pool', query.pool, "a list takes the pool's CIDR as network")
+  const neverListed = query.state?.split(',').find(state => !STATES.includes(state))
+  if (neverListed !== undefined)
+    throw invalidValueError('state', neverListed, `a list has only ${STATES.join(', ')}`)
+  refuseEmptyFilters(call, query)
+  const select = () => {
+    const format = { kinds: KINDS, isSingleVrf: true } as const
+    const selection = selectionOf(call, { entries: DEFAULT_ENTRIES, ...query }, cidr, format)
+    assert(selection.vrf !== null, 'a list is of one VRF')
+    return { ...selection, vrf: selection.vrf }
+  }
+  await asLongList(call, async () => {
+    const list = await withSignal(call, async signal => {
+      const read = await readAddressList(call.access, select, signal)
+      // This comes first, because a tag also looks unknown once all of its hosts are hidden.
+      if ('cidr' in read) throw beyondScope(read.cidr, read.failure === 'outside-scope')
+      await requireKnownNames(call, query, signal)
+      return read
+    })
+    if ('failure' in list) throw list.failure === 'too-long' ? tooLong() : keepsChanging()
+    const needsComment = list.spans.length === 0 && query.empty === 'comment'
+    const text = needsComment ? EMPTY_COMMENT : await textOf(call, list.spans)
+    const etag = createHash('sha256').update(text).digest('base64url')
+    const headers = ['ETag', `"${etag}"`]
+    call.access.revision = list.revision
+    if (isNotModified(call, etag)) sendText(call, 304, null, MEDIA_TYPE, headers)
+    else sendText(call, 200, text, MEDIA_TYPE, headers)
+  })
+  return null
+}
+
+/** An unset variable in a script must not give a list of everything. */
+function refuseEmptyFilters(call: Call, query: Query): void {
+  const [, parameters] = pathAndParameters(call)
+  // Elsewhere an empty parameter counts as none.
+  for (const [name, text] of parameters)
+    if (text.trim() === '') throw invalidValueError(name, text, 'a list takes no empty filter')
+  if (query.tags !== undefined && splitCommaList(query.tags).length === 0)
+    throw invalidValueError('tags', query.tags, 'it names no tag')
+}
+
+/** A typing error must not give an empty list. */
+async function requireKnownNames(call: Call, query: Query, signal: AbortSignal): Promise<void> {
+  const { access } = call
+  const parts = splitCommaList(query.tags)
+  const tags = requestedTags(query.tags)
+  // After its parts comes the whole text, which may be one tag with a comma in it.
+  const whole = tags[parts.length]
+  const isOneTag = whole !== undefined && (await tagHistoryOf(access, whole, signal)) !== 'unknown'
+  for (const tag of isOneTag ? [whole] : tags.slice(0, parts.length))
+    requireKnown(await tagHistoryOf(access, tag, signal), 'tag', tag)
+  for (const label of wantedLabelsOf(query, call.view.reads))
+    requireKnown(await labelHistoryOf(access, label, signal), label.key, label.value)
+}
+
+async function textOf({ access }: Call, spans: readonly Span[]): Promise<string> {
+  let text = ''
+  await visitInSlices(access, spans, span => {
+    for (const cidr of blocksOf(span.family, span, 0)) text += `${formatCidr(cidr)}\n`
+  })
+  return text
+}
+
+function requireKnown(history: NameHistory, what: string, name: string): void {
+  if (history === 'known') return
+  const message =
+    history === 'renamed'
+      ? `The ${what} ${quoted(name)} was renamed. Use the new name in this URL.`
+      : `Nothing has the ${what} ${quoted(name)}, or had it as far as history goes back.`
+  throw new ApiError(404, 'tag-not-found', message)
+}
+
+function beyondScope(cidr: Cidr, isOutside: boolean): ApiError {
+  const cause = isOutside
+    ? 'is outside your scope'
+    : 'belongs to a larger network that is outside your scope'
+  const message = `The list could be incomplete, because ${formatCidr(cidr)} ${cause}. Use a token or grant that covers the whole network.`
+  return new ApiError(403, 'list-incomplete', message)
+}
+
+function tooLong(): ApiError {
+  const message = `A list has at most ${ADDRESS_LIST_ENTRIES_MAX} entries; add a filter, or list networks.`
+  return new ApiError(413, 'too-many-rows', message)
+}
+
+function keepsChanging(): ApiError {
+  const message = 'The networks kept changing while the list was read; try again.'
+  return new ApiError(503, 'overloaded', message, { outcome: 'known' }, ['Retry-After', '1'])
+}

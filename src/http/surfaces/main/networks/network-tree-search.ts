@@ -1,0 +1,168 @@
+// The parameters of GET /api/v1/networks/tree that search: for the console's filter, pickers and overview.
+
+import { type Static, Type } from '@sinclair/typebox'
+import {
+  formatCidr,
+  labelKeys,
+  lastAddress,
+  type Network,
+  parseAddress,
+  placeOfNetwork,
+  type Vrf,
+} from '../../../../ledger/index.js'
+import { foldCase } from '../../../../lib/index.js'
+import { type Reads, visitInSlices } from '../../../../service/index.js'
+import type { Call } from '../../../call.js'
+import { namesOfTag } from '../../../commands/catalogue-entries.js'
+import { labelOf } from './network-labels.js'
+import {
+  isLeaf,
+  networkIdsParameter,
+  networksWithIds,
+  subtreesOf,
+  TREE_ROWS_MAX,
+} from './network-tree-parts.js'
+
+const NEARLY_FULL_PERCENT = 85
+/** Networks with at most this many host bits are links, which are meant to be full. */
+const LINK_BITS_MAX = 2
+
+const flag = (description: string) => Type.Optional(Type.Boolean({ description }))
+
+export const TreeSearch = Type.Object({
+  q: Type.Optional(
+    Type.String({
+      maxLength: 200,
+      description:
+        'Search: every word occurs in the CIDR, description, VRF, location, VLAN, tags or labels (`site=berlin`). An address finds the networks that contain it.',
+    }),
+  ),
+  family: Type.Optional(
+    Type.Integer({ enum: [4, 6], description: 'Search: only this IP version.' }),
+  ),
+  for_hosts: flag(
+    'Search: true leaves out containers, and networks in which you may not allocate.',
+  ),
+  has_dhcp: flag('Search: true finds networks with a DHCP scope.'),
+  nearly_full: flag(
+    `Search: true finds leaves, other than links, that are at least ${NEARLY_FULL_PERCENT} % full.`,
+  ),
+  near: networkIdsParameter(
+    "Search: `limit` prefers this network's site, then its VRF, then its VLAN number.",
+    1,
+  ),
+  limit: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: TREE_ROWS_MAX,
+      description:
+        'Search: the most matches to return. The header X-Total-Count counts all of them.',
+    }),
+  ),
+})
+type Search = Static<typeof TreeSearch> & { readonly within?: string }
+
+/** All matches, the preferred ones first. */
+export async function searchTree(
+  call: Call,
+  vrfs: readonly Vrf[],
+  query: Search,
+): Promise<Network[]> {
+  const { reads } = call.view
+  const matchesText = textMatcher(reads, query.q?.trim() ?? '')
+  const distanceOf = distanceFrom(reads, networksWithIds(reads, query.near)[0])
+  const byDistance: Network[][] = []
+  await visitInSlices(call.access, candidatesOf(reads, vrfs, query), network => {
+    if (query.family !== undefined && network.family !== query.family) return
+    if (query.has_dhcp && network.dhcp === undefined) return
+    if (query.nearly_full && !isNearlyFull(reads, network)) return
+    if (!matchesText(network)) return
+    if (query.for_hosts && !isForHosts(call, network)) return
+    const distance = distanceOf(network)
+    byDistance[distance] ??= []
+    byDistance[distance].push(network)
+  })
+  return byDistance.flat()
+}
+
+function* candidatesOf(reads: Reads, vrfs: readonly Vrf[], { within }: Search): Generator<Network> {
+  const [root] = networksWithIds(reads, within)
+  for (const { id } of vrfs) {
+    if (within === undefined) yield* reads.networksInTreeOrder(id)
+    else if (root?.vrfId === id) yield* subtreesOf(reads, [root])
+  }
+}
+
+function distanceFrom({ plan }: Reads, near: Network | undefined): (network: Network) => number {
+  if (near === undefined) return () => 0
+  const site = plan.labelOf(near.id, 'site')
+  const wanted = site === null ? [] : plan.networksLabelled(plan.wantedLabel('site', site))
+  const ofSite = new Set(wanted.map(({ id }) => id))
+  const vlan = near.subnet?.vlanId
+  return ({ id, vrfId, subnet }) =>
+    (ofSite.has(id) ? 0 : 4) +
+    (vrfId === near.vrfId ? 0 : 2) +
+    (vlan && subnet?.vlanId === vlan ? 0 : 1)
+}
+
+function isNearlyFull(reads: Reads, network: Network): boolean {
+  if ((network.family === 4 ? 32 : 128) - network.prefixLength <= LINK_BITS_MAX) return false
+  const { used = 0, size = 0 } = reads.plan.fullness(network.id) ?? {}
+  return (100 * Number(used)) / Number(size) >= NEARLY_FULL_PERCENT && isLeaf(reads, network)
+}
+
+function isForHosts({ view: { reads }, access }: Call, network: Network): boolean {
+  if (labelOf(network.tags, 'status', reads) === 'container') return false
+  if (access.rights?.allows('allocate', placeOfNetwork(network)) === false) return false
+  if (isLeaf(reads, network) || reads.plan.rangesOf(network.id).length > 0) return true
+  const figures = reads.figures(network.id)
+  return figures !== null && figures.allocated + figures.reserved > 0n
+}
+
+/** A network that changes is replaced, so its own text can be cached by identity. */
+const ownTexts = new WeakMap<Network, string>()
+
+function ownTextOf(network: Network): string {
+  const cached = ownTexts.get(network)
+  if (cached !== undefined) return cached
+  const { description, subnet, tags } = network
+  const vlan = subnet?.vlanId ? `vlan ${subnet.vlanId}` : ''
+  const text = foldCase(
+    [formatCidr(network), description, subnet?.location, vlan, ...tags].join(' '),
+  )
+  ownTexts.set(network, text)
+  return text
+}
+
+/** Must agree with `matcherOf` in the console, which tells the matches in an answer from their ancestors. */
+function textMatcher(reads: Reads, text: string): (network: Network) => boolean {
+  const address = parseAddress(text)
+  if (address !== null)
+    return network =>
+      network.family === address.family &&
+      network.first <= address.value &&
+      address.value <= lastAddress(network)
+  const textsByTag = new Map<string, string>()
+  const labelText = ({ id }: Network, key: (typeof labelKeys)[number]): string => {
+    const value = reads.plan.labelOf(id, key)
+    if (value === null) return ''
+    const tag = `${key}=${value}`
+    if (!textsByTag.has(tag)) {
+      const { slug, name } = namesOfTag(tag, { reads })
+      textsByTag.set(tag, foldCase(`${key}=${slug} ${name}`))
+    }
+    return textsByTag.get(tag) ?? ''
+  }
+  const vrfNames = new Map(reads.vrfs().map(({ id, name }) => [id, foldCase(name)]))
+  const hasWord = (network: Network, word: string): boolean => {
+    if (word === 'status=active') return labelOf(network.tags, 'status', reads) === undefined
+    return (
+      ownTextOf(network).includes(word) ||
+      vrfNames.get(network.vrfId)?.includes(word) ||
+      labelKeys.some(key => labelText(network, key).includes(word)) ||
+      foldCase(reads.plan.vlanOf(network)?.claim.name ?? '').includes(word)
+    )
+  }
+  const words = foldCase(text).split(/\s+/).filter(Boolean)
+  return network => words.every(word => hasWord(network, word))
+}

@@ -1,0 +1,144 @@
+// Creates or changes a network together with its labels and its gateway's name, all or nothing.
+
+import {
+  type Address,
+  type Cidr,
+  type Command,
+  GATEWAY_OF_STEP,
+  gatewayAtEnd,
+  isGatewayEnd,
+  type Network,
+  parseCidr,
+  type TransactionStep,
+} from '../../../../ledger/index.js'
+import { isFailure } from '../../../../lib/index.js'
+import {
+  gatewayHostOf,
+  gatewayNameSteps,
+  namingStep,
+  planAndRetry,
+} from '../../../../service/index.js'
+import { requireStepPermissions } from '../../../access/authorize.js'
+import type { Call } from '../../../call.js'
+import { readDroppedLabels } from '../../../commands/dropped-labels.js'
+import { isRepeated } from '../../../commands/holder-fields.js'
+import { expectNetwork, submit, throwWithoutStep } from '../../../commands/submit.js'
+import { requireAddress } from '../addresses/allocation-command.js'
+import { unlinkedVlanWarnings } from '../pools/vlans.js'
+import type { NetworkPatch, NewNetwork } from '../schemas.js'
+import { forClusterVersion, networkUpdateCommand } from './network-command.js'
+import { hasLabels, tagsWithLabels } from './network-labels.js'
+
+/** How often a patch is planned again, if the network changes between reading and writing it. */
+const RETRIES_MAX = 4
+
+type Written = {
+  readonly network: Network
+  readonly headers: string[]
+  /** The allocation that was made for the gateway's name. */
+  readonly allocatedId: number | null
+  /** Its holder had it already. */
+  readonly repeated: boolean
+}
+
+export async function submitNewNetwork(
+  call: Call,
+  command: Command<'network.create'>,
+  body: NewNetwork,
+): Promise<Written> {
+  return submitSteps(call, await newNetworkSteps(call, command, body), body)
+}
+
+/** @throws ApiError 400, ServiceRefused, GatewayError */
+export async function newNetworkSteps(
+  call: Call,
+  command: Command<'network.create'>,
+  body: NewNetwork,
+): Promise<TransactionStep[]> {
+  const steps = forClusterVersion(command, call.view.reads.cluster()?.commandVersion ?? 1)
+  if (!body.gateway_name) return steps
+  const { place, vrf, allUsable = false } = command
+  // Only the ledger knows which block of the parent it takes, and nothing has an address in it yet.
+  if ('parentId' in place && isGatewayEnd(body.gateway))
+    return [...steps, namingStep({ step: 0 }, GATEWAY_OF_STEP, body.gateway_name)]
+  const { reads } = await call.awaitLinearizableRead()
+  const cidr = 'cidr' in place ? parseCidr(place.cidr) : null
+  const gateway = addressOf(body, cidr === null || isFailure(cidr) ? null : { ...cidr, allUsable })
+  const vrfId = 'parentId' in place ? reads.network(place.parentId)?.vrfId : reads.vrfNamed(vrf)?.id
+  const wanted = { networkId: { step: 0 }, gateway, name: body.gateway_name }
+  // Without a parent or VRF, the first step is refused.
+  const naming = vrfId === undefined ? [] : gatewayNameSteps(null, { ...wanted, vrfId }, reads)
+  return [...steps, ...naming]
+}
+
+export async function submitNetworkPatch(
+  call: Call,
+  { id, ifRevision }: { readonly id: number; readonly ifRevision: number | null },
+  body: NetworkPatch,
+): Promise<Written> {
+  const needsNetwork = hasLabels(body) || body.gateway_name !== undefined
+  const dropped = await readDroppedLabels(call, [{ id, set: body }])
+  const written = await planAndRetry({
+    retriesMax: ifRevision === null ? RETRIES_MAX : 0,
+    plan: async part => {
+      const network = needsNetwork ? (await call.awaitLinearizableRead()).reads.network(id) : null
+      if (network === null) return { steps: [networkUpdateCommand(id, ifRevision, body)], part: 0 }
+      return { steps: patchSteps(call, network, ifRevision ?? network.revision, body), part }
+    },
+    submit: ({ steps, part }) => submitSteps(call, steps, body, part),
+  })
+  call.access.warn(dropped)
+  return written
+}
+
+function patchSteps(
+  { view: { reads } }: Call,
+  network: Network,
+  ifRevision: number,
+  body: NetworkPatch,
+): TransactionStep[] {
+  const { id, vrfId, family, subnet } = network
+  const tags = tagsWithLabels(network.tags, body, reads) ?? [...network.tags]
+  const update = networkUpdateCommand(id, ifRevision, { ...body, tags })
+  if (body.gateway_name === undefined) return [update]
+  const { all_usable: allUsable = network.allUsable } = body
+  const value = subnet?.gateway ?? null
+  const current = value === null ? null : { family, value }
+  const gateway = body.gateway === undefined ? current : addressOf(body, { ...network, allUsable })
+  const wanted = { networkId: id, vrfId, gateway, name: body.gateway_name || null }
+  return [update, ...gatewayNameSteps(gatewayHostOf(network, reads), wanted, reads)]
+}
+
+function addressOf(
+  { gateway }: NetworkPatch,
+  network: (Cidr & Pick<Network, 'allUsable'>) | null,
+): Address | null {
+  if (network !== null && isGatewayEnd(gateway)) return gatewayAtEnd(gateway, network)
+  return gateway ? requireAddress('gateway', gateway) : null
+}
+
+/** The request has no steps, so its refusal names none. */
+async function submitSteps(
+  call: Call,
+  steps: readonly TransactionStep[],
+  body: Pick<NetworkPatch, 'vlan' | 'vlan_id'>,
+  part = 0,
+): Promise<Written> {
+  if (steps.length > 1) await requireStepPermissions(call, steps)
+  // A single step refers to no other.
+  const command = steps.length > 1 ? { type: 'transaction', steps } : steps[0]
+  const { result, headers } = await submit(call, command as Command, body, part).catch(
+    throwWithoutStep,
+  )
+  const results = result.type === 'transaction' ? result.results : [result]
+  const allocated = results[steps.findIndex(({ type }) => type === 'allocation.create')]
+  const network = expectNetwork(results.findLast(({ type }) => type === 'network') ?? result)
+  if (body.vlan_id && body.vlan === undefined)
+    call.access.warn(unlinkedVlanWarnings(network, body.vlan_id, call.view.reads))
+  return {
+    network,
+    headers,
+    allocatedId: allocated?.type === 'allocation' ? allocated.allocation.id : null,
+    repeated: results.some(isRepeated),
+  }
+}

@@ -1,0 +1,233 @@
+// /api/v1/number-pools: pools of route targets, route distinguishers, VLAN ids and AS numbers.
+
+import { type Static, Type } from '@sinclair/typebox'
+import type { NumberKind, NumberPool } from '../../../../ledger/index.js'
+import { omitUndefined } from '../../../../lib/index.js'
+import {
+  expectResult,
+  poolsOfSite,
+  type ResultOf,
+  visitInSlices,
+} from '../../../../service/index.js'
+import { listOf } from '../../../answer/schema-parts.js'
+import type { Call } from '../../../call.js'
+import { createNumberPoolCommand } from '../../../commands/number-commands.js'
+import { submit } from '../../../commands/submit.js'
+import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
+import { searchableText, searchParameter, searchWords } from '../../../lists/text-search.js'
+import { countParameter, withTotal } from '../../../lists/total-count.js'
+import { PAGE_LIMIT_MAX } from '../../../options.js'
+import { formatId } from '../../../request/ids.js'
+import { poolNameOf, poolNotFound, poolPath } from '../../../request/pool-names.js'
+import { ifMatchRevision } from '../../../request/request-headers.js'
+import { type Answer, defineRoute, type Route } from '../../../route.js'
+import { labelParameters, wantedLabelsOf } from '../sites/inherited-labels.js'
+import * as schemas from './number-schemas.js'
+
+export const NUMBER_POOLS_DOCS_TAG = 'Number pools'
+export const NUMBER_POOLS_PATH = '/api/v1/number-pools'
+
+const everyKind: readonly NumberKind[] = ['rt', 'rd', 'vlan', 'asn']
+
+const NEARLY_FULL_RATIO = 0.85
+
+const PoolSearch = Type.Object({
+  q: searchParameter('Every word must occur in the name or description.'),
+  nearly_full: Type.Optional(
+    Type.Boolean({ description: 'true: only pools that are at least 85 % full.' }),
+  ),
+  may_allocate: Type.Optional(
+    Type.Boolean({ description: 'true: only pools in which you may allocate.' }),
+  ),
+  ids: Type.Optional(
+    Type.String({
+      maxLength: 4096,
+      description: 'Only the pools with these ids, comma-separated.',
+    }),
+  ),
+  count: countParameter,
+})
+
+async function searchPools(
+  call: Call,
+  pools: Iterable<NumberPool>,
+  query: Static<typeof PoolSearch>,
+): Promise<NumberPool[]> {
+  const words = searchWords(query.q)
+  const ids = query.ids?.split(',')
+  const found: NumberPool[] = []
+  await visitInSlices(call.access, pools, pool => {
+    if (ids && !ids.includes(String(formatId.pool('number', pool.id)))) return
+    if (!words.every(word => searchableText([pool.name, pool.description]).includes(word))) return
+    if (query.may_allocate && call.access.rights?.allows('allocate', { poolId: pool.id }) === false)
+      return
+    const figures = query.nearly_full ? call.view.reads.numberFigures(pool.id) : null
+    if (figures === null || figures.available <= figures.total * (1 - NEARLY_FULL_RATIO))
+      found.push(pool)
+  })
+  return found.sort((a, b) => a.id - b.id)
+}
+
+const listPools = defineRoute({
+  method: 'GET',
+  paths: [NUMBER_POOLS_PATH],
+  id: 'listNumberPools',
+  tag: NUMBER_POOLS_DOCS_TAG,
+  summary: 'List number pools',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+  query: Type.Object({
+    kind: Type.Optional(schemas.numberKind),
+    site: {
+      ...labelParameters.site,
+      description:
+        "Only the site's pools: those with its tag, name or layer-2 domain, or else those whose VLANs its networks use.",
+    },
+    ...pageParameters(PAGE_LIMIT_MAX),
+    ...PoolSearch.properties,
+  }),
+  sends: ['X-Total-Count'],
+  answers: { 200: { description: 'Pools.', schema: listOf(schemas.NumberPool.schema) } },
+  handle: async (call, { query }) => {
+    const { reads, scans } = call.view
+    const kinds = query.kind === undefined ? everyKind : [query.kind]
+    const render = (pool: NumberPool) => {
+      const figures = reads.numberFigures(pool.id)
+      return (
+        figures && schemas.NumberPool.toJson(pool, { ...figures, next: reads.nextNumber(pool.id) })
+      )
+    }
+    const [site] = wantedLabelsOf(query, reads)
+    if (Object.keys(PoolSearch.properties).some(name => name in query)) {
+      const pools =
+        site === undefined ? reads.plan.numberPools(kinds) : poolsOfSite(site, kinds, reads)
+      const found = await searchPools(call, pools, query)
+      return withTotal(await answerList(call, query, inMemoryList(found, render)), found.length)
+    }
+    if (site !== undefined)
+      return answerList(call, query, inMemoryList(poolsOfSite(site, kinds, reads), render))
+    return answerList(call, query, {
+      page: page => reads.numberPoolPage(kinds, page),
+      scan: signal => scans.numberPools(kinds, signal),
+      idOf: pool => pool.id,
+      render,
+    })
+  },
+})
+
+const createPool = defineRoute({
+  method: 'POST',
+  paths: [NUMBER_POOLS_PATH],
+  id: 'createNumberPool',
+  tag: NUMBER_POOLS_DOCS_TAG,
+  summary: 'Create a number pool',
+  permission: 'update',
+  body: schemas.NewNumberPool,
+  example: { name: 'vlans', kind: 'vlan', range_start: 100, range_end: 199 },
+  answers: { 201: { description: 'The new pool.', schema: schemas.NumberPool.schema } },
+  handle: async (call, { body }) => {
+    const { result, headers } = await submit(call, createNumberPoolCommand(body.kind, body), body)
+    const created = expectResult(result, 'number-pool')
+    headers.push('Location', poolPath(NUMBER_POOLS_PATH, created.pool.name))
+    return poolAnswer(created, 201, headers)
+  },
+})
+
+const readPool = defineRoute({
+  method: 'GET',
+  paths: [`${NUMBER_POOLS_PATH}/:name`],
+  id: 'readNumberPool',
+  tag: NUMBER_POOLS_DOCS_TAG,
+  summary: 'Read a number pool',
+  permission: 'read',
+  scoped: true,
+  exampleId: 'vlans',
+  reads: true,
+  answers: { 200: { description: 'The pool.', schema: schemas.NumberPool.schema } },
+  handle: call => {
+    const pool = findNumberPool(call)
+    const { reads } = call.view
+    const figures = reads.numberFigures(pool.id)
+    if (figures === null) throw poolNotFound('number', pool.name)
+    const next = reads.nextNumber(pool.id)
+    return poolAnswer({ pool, figures, next }, 200, [])
+  },
+})
+
+const updatePool = defineRoute({
+  method: 'PATCH',
+  paths: [`${NUMBER_POOLS_PATH}/:name`],
+  id: 'updateNumberPool',
+  tag: NUMBER_POOLS_DOCS_TAG,
+  summary: 'Change the description or layer-2 domain of a number pool',
+  permission: 'update',
+  conditional: true,
+  body: schemas.NumberPoolPatch,
+  example: { description: 'Offices' },
+  answers: { 200: { description: 'The updated pool.', schema: schemas.NumberPool.schema } },
+  handle: async (call, { body }) => {
+    const name = poolNameOf(call, 'number')
+    const ifRevision = ifMatchRevision(call)
+    const { description, admin_value: domain } = body
+    // A client may send back what it read, which must also work while the cluster is being upgraded.
+    const isKept =
+      domain === undefined ||
+      domain === (await call.awaitLinearizableRead()).reads.numberPool(name)?.administrator
+    const set = omitUndefined({ description, administrator: isKept ? undefined : domain })
+    const command = { type: 'number-pool.update' as const, name, ifRevision, set }
+    const { result, headers } = await submit(call, command, body)
+    return poolAnswer(expectResult(result, 'number-pool'), 200, headers)
+  },
+})
+
+const deletePool = defineRoute({
+  method: 'DELETE',
+  paths: [`${NUMBER_POOLS_PATH}/:name`],
+  id: 'deleteNumberPool',
+  tag: NUMBER_POOLS_DOCS_TAG,
+  summary: 'Delete a number pool and all its allocations',
+  permission: 'update',
+  conditional: true,
+  answers: { 204: { description: 'Deleted.' } },
+  handle: async call => {
+    const name = poolNameOf(call, 'number')
+    const ifRevision = ifMatchRevision(call)
+    const { headers } = await submit(call, { type: 'number-pool.delete', name, ifRevision }, null)
+    return { status: 204, body: null, headers }
+  },
+})
+
+/** @throws Refused */
+export function findNumberPool(call: Call): NumberPool {
+  const name = poolNameOf(call, 'number')
+  const pool = call.view.reads.numberPool(name)
+  if (pool === null) throw poolNotFound('number', name)
+  return pool
+}
+
+/** `figures` holds the pool's usage counts; `next` is its next free number. */
+type PoolWithUsage = Pick<ResultOf<'number-pool'>, 'pool' | 'figures'> & {
+  readonly next?: number | null
+}
+
+function poolAnswer(
+  { pool, figures, next }: PoolWithUsage,
+  status: number,
+  headers: string[],
+): Answer {
+  headers.push('ETag', `"${pool.revision}"`)
+  return {
+    status,
+    body: schemas.NumberPool.toJson(pool, next === undefined ? figures : { ...figures, next }),
+    headers,
+  }
+}
+
+export const numberPoolRoutes: readonly Route[] = [
+  readPool,
+  listPools,
+  createPool,
+  updatePool,
+  deletePool,
+]

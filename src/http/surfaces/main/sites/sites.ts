@@ -1,0 +1,113 @@
+// GET /api/v1/sites: lists the values of the label `site`, and shows what belongs to one of them.
+import { labelForm } from '../../../../ledger/index.js'
+import { valueAt } from '../../../../lib/index.js'
+import {
+  networksOf,
+  type Reads,
+  readSiteOverview,
+  SiteTotals,
+  visitInSlices,
+} from '../../../../service/index.js'
+import { ApiError, quoted } from '../../../answer/api-error.js'
+import { listOf } from '../../../answer/schema-parts.js'
+import { sendCompressed } from '../../../answer/send-compressed.js'
+import type { Call } from '../../../call.js'
+import { type CatalogueEntry, entriesOf, entryNamed } from '../../../commands/catalogue-entries.js'
+import { defineRoute, type Route } from '../../../route.js'
+import { ErrorBody } from '../schemas.js'
+import { type NamedSite, Site, SiteSummary } from './site-views.js'
+
+type Row = { readonly site: NamedSite; readonly totals: SiteTotals }
+
+const common = {
+  method: 'GET',
+  tag: 'Sites',
+  permission: 'read',
+  scoped: true,
+  reads: true,
+} as const
+
+const listSites = defineRoute({
+  ...common,
+  paths: ['/api/v1/sites'],
+  id: 'listSites',
+  summary: 'List sites',
+  description: 'The figures count only the networks that the caller may see.',
+  answers: { 200: { description: 'Sorted by slug.', schema: listOf(SiteSummary.schema) } },
+  handle: async call => {
+    const rendered: string[] = []
+    await visitInSlices(call.access, await readRows(call), row => {
+      rendered.push(SiteSummary.toJson(row.site, row))
+    })
+    return sendCompressed(call, `[${rendered.join()}]`, [])
+  },
+})
+
+const readSite = defineRoute({
+  ...common,
+  paths: ['/api/v1/sites/:name'],
+  id: 'readSite',
+  summary: 'Read a site with its networks, VLANs and teams',
+  description: '`name` is the slug or the name of the site.',
+  exampleId: 'berlin',
+  tagged: false,
+  answers: {
+    200: { description: 'The site.', schema: Site.schema },
+    404: { description: 'Site not found.', schema: ErrorBody },
+  },
+  handle: async call => {
+    const site = requireSite(call, call.param('name'))
+    const overview = await readSiteOverview(call.access, site.label)
+    return sendCompressed(call, Site.toJson(site, { ...overview, call }), [])
+  },
+})
+
+/** @param text a slug or a name @throws ApiError 404, also if the caller sees nothing of the site */
+export function requireSite(call: Call, text: string): NamedSite {
+  const { reads } = call.view
+  const label = reads.plan.wantedLabel('site', text)
+  const tag = `site=${label.value}`
+  if (reads.tagUses().count(tag) > 0) return siteOf(entryNamed(tag, { reads }), reads)
+  const entries = visibleEntries(call)
+  const entry =
+    entries.find(({ slug }) => slug === text) ?? entries.find(one => label.matches(valueIn(one)))
+  if (entry !== undefined) return siteOf(entry, reads)
+  throw new ApiError(404, 'site-not-found', `Site ${quoted(text)} not found.`, { name: text })
+}
+
+/** Spellings that a filter treats as one site, such as `Berlin` and `berlin`, share a row. */
+async function readRows(call: Call): Promise<Row[]> {
+  const { reads } = call.view
+  const byForm = new Map<string, Row[]>()
+  const rowsOf = (value: string): Row[] =>
+    byForm.get(labelForm(value))?.filter(({ site }) => site.label.matches(value)) ?? []
+  await visitInSlices(call.access, visibleEntries(call), entry => {
+    if (rowsOf(valueIn(entry)).length > 0) return
+    const row = { site: siteOf(entry, reads), totals: new SiteTotals() }
+    valueAt(byForm, labelForm(valueIn(entry)), []).push(row)
+  })
+  await visitInSlices(call.access, networksOf(reads, reads.vrfs()), ([, network]) => {
+    const value = reads.plan.labelOf(network.id, 'site')
+    if (value !== null) for (const { totals } of rowsOf(value)) totals.add(network, reads)
+  })
+  return [...byForm.values()].flat().sort((a, b) => (a.site.slug < b.site.slug ? -1 : 1))
+}
+
+/** For a caller who is limited by grants, a site exists only if something visible belongs to it. */
+function visibleEntries({ access, view: { reads } }: Call): CatalogueEntry[] {
+  const entries = [...entriesOf('site', { reads })]
+  if (!access.rights?.visible) return entries
+  const inUse = new Set(reads.tagUses().names())
+  return entries.filter(({ tag }) => inUse.has(tag))
+}
+
+function valueIn({ tag }: CatalogueEntry): string {
+  return tag.slice('site='.length)
+}
+
+function siteOf(entry: CatalogueEntry, { plan }: Reads): NamedSite {
+  const { slug, name, description } = entry
+  return { slug, name, description, label: plan.wantedLabel('site', valueIn(entry)) }
+}
+
+export const siteRoutes: readonly Route[] = [listSites, readSite]

@@ -1,0 +1,143 @@
+// /api/ipam/aggregates/: networks in the default VRF that have an RIR, stored as the tag `rir=…`. Each is also listed
+// as a prefix. If the prefix existed before the aggregate, deleting the aggregate only removes that tag.
+
+import {
+  ANY_NETWORK,
+  type Cidr,
+  type Command,
+  DEFAULT_VRF_ID,
+  formatCidr,
+  type Network,
+} from '../../../../ledger/index.js'
+import { aggregateMarker, isMadeAsAggregate, tagsAfter, tagValue } from '../../../../lib/index.js'
+import { newCustomFields } from '../../../commands/address-facts.js'
+import { expectNetwork } from '../../../commands/submit.js'
+import { mergeBuiltInFields } from '../built-in-fields.js'
+import { cidrField, cidrSortKey, familyField, prefixFilter, presentFamily } from '../cidr-fields.js'
+import type { Context } from '../context.js'
+import { notFound, WrongFields } from '../errors.js'
+import { byNumber, byText } from '../lists/filters.js'
+import { networkQ } from '../lists/q-filter.js'
+import { defineKind, type InputOf } from '../object-kind.js'
+import { objectRoutes } from '../object-routes.js'
+import { presentReference, referenceField, referenceFilters } from '../tag-references.js'
+import { dayField } from '../times.js'
+
+const NOUN = 'Aggregate'
+
+const fields = {
+  family: familyField,
+  prefix: cidrField,
+  rir: { ...referenceField('rir'), isRequired: true },
+  tenant: referenceField('tenant'),
+  date_added: dayField,
+}
+type Input = InputOf<typeof fields>
+
+export const aggregateKind = defineKind({
+  path: 'ipam/aggregates',
+  noun: NOUN,
+  nouns: 'Aggregates',
+  customFieldsOf: 'aggregate',
+  fields,
+  unique: ['prefix'],
+  brief: ['family', 'prefix'],
+  filters: {
+    q: networkQ,
+    prefix: prefixFilter,
+    family: byNumber(({ family }: Network) => family),
+    date_added: byText(
+      ({ subnet }: Network) => String(subnet?.customFields.date_added ?? '') || null,
+    ),
+    ...referenceFilters<Network>(['rir', 'tenant']),
+  },
+  find: findAggregate,
+  defaultSortKey: network => cidrSortKey(network.vrfId, network),
+  all: ({ reads }) =>
+    reads.plan.networksMatching({ ...ANY_NETWORK, tags: ['rir'] }).filter(isAggregate),
+  common: ({ description, tags, subnet, createdMs, updatedMs, ...cidr }) => ({
+    display: formatCidr(cidr),
+    description,
+    tags,
+    customFields: subnet?.customFields ?? {},
+    createdMs,
+    updatedMs: () => updatedMs,
+  }),
+  show: (network, context) => ({
+    family: presentFamily(network.family),
+    prefix: formatCidr(network),
+    rir: presentReference('rir', network.tags, context),
+    tenant: presentReference('tenant', network.tags, context),
+    date_added: network.subnet?.customFields.date_added ?? null,
+  }),
+  create: (input, context) => {
+    const prefix = input.prefix as Cidr
+    const cidr = formatCidr(prefix)
+    // The network with exactly this CIDR, if there is one.
+    const { exact } = context.reads.surroundings(DEFAULT_VRF_ID, prefix, 0)
+    if (exact !== null && isAggregate(exact))
+      throw new WrongFields({ prefix: [`Duplicate aggregate: ${cidr}`] })
+    if (exact !== null) return updateCommand(exact, input)
+    const customFields = { ...newCustomFields(customFieldsFromInput(input)), ...aggregateMarker }
+    const fields = { vrf: 'default', cidr, description: input.description || null }
+    const subnet = { gateway: null, vlanId: null, location: null, customFields }
+    return { type: 'subnet.create', ...fields, tags: tagsFromInput(input) ?? [], subnet }
+  },
+  update: (network, input) => {
+    const { prefix } = input
+    if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
+      throw new WrongFields({
+        prefix: ['The prefix cannot be changed; delete this aggregate and create another.'],
+      })
+    return [updateCommand(network, input)]
+  },
+  remove: (id, ifRevision, context) => {
+    const network = findAggregate(id, context)
+    if (network === null) throw notFound(NOUN)
+    const wasCreatedAsAggregate = isMadeAsAggregate(network.subnet?.customFields)
+    if (wasCreatedAsAggregate && context.reads.figures(id)?.allocated === 0n)
+      return { type: 'network.delete', id, ifRevision }
+    const tags = tagsAfter(network.tags, {}, { rir: null }) ?? []
+    return { type: 'network.update', id, ifRevision: ifRevision ?? network.revision, set: { tags } }
+  },
+  fromResult: expectNetwork,
+  // Another request has just created the network.
+  outdatedIf: 'subnet-exists',
+})
+
+function findAggregate(id: number, { reads }: Context): Network | null {
+  const network = reads.network(id)
+  return network !== null && isAggregate(network) ? network : null
+}
+
+function isAggregate({ vrfId, tags }: Network): boolean {
+  return vrfId === DEFAULT_VRF_ID && tagValue(tags, 'rir') !== null
+}
+
+function updateCommand(
+  { id, revision: ifRevision, tags: oldTags }: Network,
+  input: Input,
+): Command {
+  const { description } = input
+  const [tags, customFields] = [tagsFromInput(input, oldTags), customFieldsFromInput(input)]
+  const set = {
+    ...(description === undefined ? {} : { description: description || null }),
+    ...(tags === undefined ? {} : { tags }),
+    ...(customFields === undefined ? {} : { customFields }),
+  }
+  return { type: 'subnet.update', id, ifRevision, set }
+}
+
+function tagsFromInput(input: Input, oldTags: readonly string[] = []) {
+  return tagsAfter(oldTags, input, { rir: input.rir })
+}
+
+function customFieldsFromInput({ custom_fields: others, comments, date_added }: Input) {
+  return mergeBuiltInFields(others, { comments, date_added })
+}
+
+export const aggregateRoutes = () =>
+  objectRoutes(aggregateKind, {
+    prefix: '10.0.0.0/8',
+    rir: { slug: 'rfc-1918' },
+  })

@@ -1,0 +1,325 @@
+// /api/ipam/prefixes/: NetBox's name for networks. A network's `subnet` part holds its gateway, VLAN, location and
+// custom fields. A `referenceField` is a reference to a tenant, site or role, stored as a tag; `shown…` helpers build response
+// values.
+
+import { Type } from '@sinclair/typebox'
+import {
+  type Cidr,
+  type Command,
+  type CustomFieldChanges,
+  DEFAULT_VRF_NAME,
+  formatAddress,
+  formatCidr,
+  type Network,
+  parseCidr,
+} from '../../../../ledger/index.js'
+import { isFailure, networkStatuses, statusOf, tagsAfter } from '../../../../lib/index.js'
+import { networksOverlapping } from '../../../../service/index.js'
+import { newCustomFields } from '../../../commands/address-facts.js'
+import { expectNetwork } from '../../../commands/submit.js'
+import { requestedLabels } from '../addresses/address-search.js'
+import { mergeBuiltInFields } from '../built-in-fields.js'
+import {
+  cidrField,
+  cidrOf,
+  cidrSortKey,
+  familyField,
+  inTreeOrder,
+  isWithin,
+  prefixFilter,
+  presentFamily,
+} from '../cidr-fields.js'
+import { type Context, isUpgraded } from '../context.js'
+import { choice, flag, presentChoice, readOnlyField } from '../fields.js'
+import { byFlag, byNumber, byPredicate, byText, type FilterTable } from '../lists/filters.js'
+import { networkQ } from '../lists/q-filter.js'
+import { type ListQuery, requestedNumbers } from '../lists/query.js'
+import { defineKind, type InputOf } from '../object-kind.js'
+import { objectRoutes } from '../object-routes.js'
+import { groupOfVlan, presentVlan, vlanField } from '../pools/vlans.js'
+import {
+  presentReference,
+  presentScope,
+  referenceField,
+  referenceFilters,
+  scopeFields,
+  scopeFilters,
+} from '../tag-references.js'
+import { presentVrf, requestedVrfIds, vrfField, vrfFilters } from './vrf-references.js'
+
+export const prefixFields = {
+  family: familyField,
+  prefix: cidrField,
+  vrf: vrfField,
+  ...scopeFields,
+  /** Clients for NetBox before 4.2 send this instead of the scope. */
+  site: referenceField('site'),
+  tenant: referenceField('tenant'),
+  vlan: vlanField,
+  status: choice(networkStatuses),
+  role: referenceField('role'),
+  is_pool: flag(),
+  mark_utilized: flag(),
+  children: readOnlyField(Type.Integer()),
+  _depth: readOnlyField(Type.Integer()),
+}
+type Input = Partial<InputOf<typeof prefixFields>>
+
+const filters: FilterTable<Network> = {
+  ...vrfFilters,
+  ...referenceFilters(['tenant', 'site', 'role']),
+  ...scopeFilters<Network>(({ tags }) => tags),
+  q: networkQ,
+  prefix: prefixFilter,
+  within: byPredicate(wanted => {
+    const outer = cidrOf(wanted)
+    return network => isWithin(network, outer) && network.prefixLength > outer.prefixLength
+  }),
+  within_include: byPredicate(wanted => {
+    const outer = cidrOf(wanted)
+    return network => isWithin(network, outer)
+  }),
+  contains: byPredicate(wanted => {
+    const inner = cidrOrAddressOf(wanted)
+    return network => isWithin(inner, network)
+  }),
+  family: byNumber(({ family }) => family),
+  mask_length: byNumber(({ prefixLength }) => prefixLength),
+  status: byText(({ tags }) => statusOf(tags)),
+  is_pool: byFlag(isPool),
+  mark_utilized: byFlag(({ subnet }) => subnet?.customFields.mark_utilized === true),
+  vlan_id: byNumber((network, context) => presentVlan(network, context)?.id ?? null),
+  vlan_group: byText((network, context) => groupOfVlan(network, context)?.slug ?? null),
+  vlan_group_id: byNumber((network, context) => groupOfVlan(network, context)?.id ?? null),
+  depth: byNumber(({ id }, { reads }) => reads.nesting(id)?.above ?? 0),
+  children: byNumber(({ id }, { reads }) => reads.nesting(id)?.below ?? 0),
+  vlan_vid: byNumber(({ subnet }) => subnet?.vlanId ?? null),
+}
+
+export const prefixKind = defineKind({
+  path: 'ipam/prefixes',
+  noun: 'Prefix',
+  nouns: 'Prefixes',
+  customFieldsOf: 'subnet',
+  fields: prefixFields,
+  brief: ['family', 'prefix', '_depth'],
+  filters,
+  clearedByPut: ['scope_type', 'scope_id', 'site'],
+  find: (id, { reads }) => {
+    const network = reads.network(id)
+    return network?.isOutside ? null : network
+  },
+  defaultSortKey: network => cidrSortKey(network.vrfId, network),
+  all: candidates,
+  common: network => ({
+    display: formatCidr(network),
+    description: network.description,
+    tags: network.tags,
+    customFields: customFieldValuesOf(network),
+    createdMs: network.createdMs,
+    updatedMs: () => network.updatedMs,
+  }),
+  show: (network, context) => {
+    const { id, tags, subnet, vrfId } = network
+    const scope = presentScope(tags, context)
+    const nesting = context.reads.nesting(id)
+    return {
+      family: presentFamily(network.family),
+      prefix: formatCidr(network),
+      vrf: presentVrf(vrfId, context),
+      ...scope,
+      site: scope.scope,
+      tenant: presentReference('tenant', tags, context),
+      vlan: presentVlan(network, context),
+      status: presentChoice(statusOf(tags)),
+      role: presentReference('role', tags, context),
+      is_pool: isPool(network),
+      mark_utilized: subnet?.customFields.mark_utilized === true,
+      // The number of descendants, and of ancestors.
+      children: nesting?.below ?? 0,
+      _depth: nesting?.above ?? 0,
+    }
+  },
+  create: (input, context) =>
+    createPrefixCommand(input, { cidr: formatCidr(input.prefix as Cidr) }, context),
+  update: updateCommands,
+  remove: (id, ifRevision) => ({ type: 'network.delete', id, ifRevision }),
+  fromResult: expectNetwork,
+  refusalErrors: refusal => {
+    if (refusal.code === 'network-exists' || refusal.code === 'subnet-exists')
+      return { prefix: [`Duplicate prefix found: ${refusal.cidr}`] }
+    return null
+  },
+})
+
+/** @param place a CIDR, or a parent and prefix length @throws WrongFields */
+export function createPrefixCommand(
+  input: Input,
+  place: Extract<Command, { type: 'network.create' }>['place'],
+  context: Context,
+): Command {
+  const create = {
+    type: 'network.create',
+    vrf: input.vrf?.name ?? DEFAULT_VRF_NAME,
+    place,
+    description: input.description || null,
+    tags: tagsAfter([], tagFieldsOf(input), { role: input.role }) ?? [],
+    holdHours: 0,
+  } as const
+  const { customFields, ...builtIn } = subnetChangesOf(null, input, context)
+  const set = { ...builtIn, customFields: newCustomFields(customFields) }
+  if (isUpgraded(context)) {
+    const { allUsable = false, vlanClaimId, ...facts } = set
+    const subnet = { gateway: null, vlanId: null, location: null, ...facts }
+    return { ...create, allUsable, subnet, ...(vlanClaimId ? { vlanClaimId } : {}) }
+  }
+  const hasSubnetFields =
+    Object.values(set.customFields).length > 0 || Object.values(builtIn).some(Boolean)
+  if (!hasSubnetFields) return create
+  // `{ step: 0 }` refers to the network that the transaction's first step creates.
+  const update = { type: 'subnet.update', id: { step: 0 }, ifRevision: null, set } as const
+  return { type: 'transaction', steps: [create, update] }
+}
+
+function updateCommands(network: Network, input: Input, context: Context): readonly Command[] {
+  const { id, revision: ifRevision, tags } = network
+  const { prefix, vrf, description } = input
+  // Only the first command checks the revision, because it changes that revision.
+  const commands: Command[] = []
+  if (prefix !== undefined && formatCidr(prefix) !== formatCidr(network))
+    commands.push({ type: 'network.resize', id, ifRevision, cidr: formatCidr(prefix) })
+  if (vrf !== undefined && vrf.id !== network.vrfId)
+    commands.push({
+      type: 'network.move',
+      id,
+      ifRevision: commands.length > 0 ? null : ifRevision,
+      vrf: vrf.name,
+    })
+  const newTags = tagsAfter(tags, tagFieldsOf(input), { role: input.role })
+  const set = {
+    ...subnetChangesOf(network, input, context),
+    ...(description === undefined ? {} : { description: description || null }),
+    ...(newTags === undefined ? {} : { tags: newTags }),
+  }
+  if (Object.keys(set).length > 0)
+    commands.push({
+      type: 'subnet.update',
+      id,
+      ifRevision: commands.length > 0 ? null : ifRevision,
+      set,
+    })
+  return commands
+}
+
+/** The fields stored as tags. The site comes from `scope_id`, or from `site` for older clients. */
+function tagFieldsOf({ scope_id: scope, site, tags, status, tenant }: Input) {
+  return { tags, status, tenant, site: scope ?? (site === undefined ? scope : site) }
+}
+
+/** Earlier releases stored `is_pool` as a custom field, where it has no effect. */
+function isPool({ allUsable, subnet }: Network): boolean {
+  return allUsable || subnet?.customFields.is_pool === true
+}
+
+/** The changes for `is_pool` and `vlan`, which are custom fields until the cluster is upgraded. */
+function poolAndVlanChanges(old: Network | null, { is_pool, vlan }: Input, context: Context) {
+  const isStored = old?.subnet?.customFields.is_pool === true
+  const claimId = vlan === undefined ? undefined : (vlan?.id ?? null)
+  if (!isUpgraded(context))
+    return {
+      stored: { is_pool: is_pool === isStored ? undefined : is_pool, vlan: claimId },
+      ...(vlan === undefined ? {} : { vlanId: vlan?.claim.value ?? null }),
+    }
+  return {
+    stored: isStored && is_pool !== undefined ? { is_pool: null } : {},
+    ...(is_pool === undefined || is_pool === old?.allUsable ? {} : { allUsable: is_pool }),
+    ...(vlan ? { vlanClaimId: vlan.id } : vlan === null && { vlanId: null }),
+  }
+}
+
+/** NetBox clients send gateway and location as custom fields. */
+function subnetChangesOf(
+  old: Network | null,
+  input: Input,
+  context: Context,
+): Command<'subnet.update'>['set'] {
+  const { custom_fields = {}, comments, mark_utilized } = input
+  const { gateway, location, ...others } = custom_fields
+  const hasOthers = Object.keys(others).length > 0
+  const { stored, ...poolAndVlan } = poolAndVlanChanges(old, input, context)
+  const customFields = mergeBuiltInFields(hasOthers ? others : undefined, {
+    comments,
+    mark_utilized,
+    ...stored,
+  })
+  return {
+    ...poolAndVlan,
+    ...(gateway === undefined ? {} : { gateway: stringOrNull(gateway) }),
+    ...(location === undefined ? {} : { location: stringOrNull(location) }),
+    ...(customFields === undefined ? {} : { customFields }),
+  }
+}
+
+function stringOrNull(value: CustomFieldChanges[string]): string | null {
+  return value === null || value === '' ? null : String(value)
+}
+
+function customFieldValuesOf({ family, subnet }: Network) {
+  if (subnet === null) return {}
+  const { gateway, location, customFields } = subnet
+  return {
+    ...(gateway === null ? {} : { gateway: formatAddress(family, gateway) }),
+    ...(location === null ? {} : { location }),
+    ...customFields,
+  }
+}
+
+/** @throws WrongValue */
+function cidrOrAddressOf(text: string): Cidr {
+  return cidrOf(text.includes('/') ? text : `${text}/${text.includes(':') ? 128 : 32}`)
+}
+
+/** Filters by CIDR use the tree of networks, and those by tenant, site or role use the index of labels. */
+async function candidates(
+  context: Context,
+  listFilters: ListQuery['filters'],
+): Promise<Iterable<Network | null>> {
+  const vlanIds = requestedNumbers(listFilters, 'vlan_id')
+  if (vlanIds !== null)
+    return vlanIds
+      .flatMap(id => context.reads.number(id) ?? [])
+      .flatMap(claim => context.reads.plan.networksInVlan(claim))
+  const isLookup = listFilters.has('prefix') || listFilters.has('contains')
+  const groups = isLookup ? [] : await requestedLabels(listFilters, context)
+  const [rarest] = groups
+    .map(labels => labels.flatMap(label => context.reads.plan.networksLabelled(label)))
+    .sort((a, b) => a.length - b.length)
+  return rarest ?? networksInTree(context, listFilters)
+}
+
+/** Yields networks by VRF and address. */
+function* networksInTree(
+  context: Context,
+  listFilters: ListQuery['filters'],
+): Generator<Network | null> {
+  const { reads } = context
+  const parsed = listFilters.get('prefix')?.map(text => parseCidr(text))
+  const wantedCidrs = parsed && inTreeOrder(parsed.flatMap(cidr => (isFailure(cidr) ? [] : [cidr])))
+  const [overlapped] = ['contains', 'within', 'within_include'].flatMap(name => {
+    const values = listFilters.get(name)
+    return values?.length === 1 ? values.map(name === 'contains' ? cidrOrAddressOf : cidrOf) : []
+  })
+  for (const vrfId of requestedVrfIds(context, listFilters)) {
+    // `surroundings(…).exact` is the network with exactly that CIDR, or null.
+    if (wantedCidrs !== undefined)
+      for (const cidr of wantedCidrs) yield reads.surroundings(vrfId, cidr, 0).exact
+    else if (overlapped !== undefined) yield* networksOverlapping(reads, vrfId, overlapped)
+    else yield* reads.networksInTreeOrder(vrfId)
+  }
+}
+
+export const prefixRoutes = () =>
+  objectRoutes(prefixKind, {
+    prefix: '10.20.0.0/24',
+    description: 'Web servers',
+  })

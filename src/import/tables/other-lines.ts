@@ -1,0 +1,86 @@
+// Reads the rows of tables that list VLANs, AS numbers or VRFs.
+import { parseAsdot } from '../../lib/index.js'
+import { mayLackZero } from '../cells/asn-cell.js'
+import { excerptOf } from '../cells/fitting.js'
+import { isTotal } from '../cells/words.js'
+import { clause, type Sentence, uncoded } from '../clauses/clause.js'
+import type { RowEmitter } from '../row-emitter.js'
+import { descriptionOf } from './line-details.js'
+import type { TableRow } from './table-row.js'
+
+export function readVlanLine(line: TableRow, rows: RowEmitter): void {
+  const { vlan, row } = line
+  const text = line.text('vlan')
+  if (text === '') return
+  if (isTotal(text)) {
+    rows.leaveOut(row, 'number', text, clause('row-totals'))
+    return
+  }
+  if (vlan.id === null) {
+    rows.refuse(row, 'number', text, vlan.note ?? uncoded('it is not a VLAN'))
+    return
+  }
+  const name = line.textOrNull('hostname') ?? line.textOrNull('vlanName') ?? vlan.name
+  rows.add(row, {
+    type: 'number',
+    kind: 'vlan',
+    pool: /^default$/i.test(line.text('domain')) ? null : line.textOrNull('domain'),
+    value: String(vlan.id),
+    name,
+    description: descriptionOf(line),
+    owner: line.textOrNull('owner'),
+    ...line.labels,
+  })
+}
+
+/** Also accepts asdot notation such as `1.10`: two 16-bit halves (RFC 5396). */
+const ASN = /^(?:as|asn)?\s*(?:(\d{1,5})\.)?(\d{1,10})$/i
+const ASN_MAX = 2 ** 32 - 1
+
+export function readAsnLine(line: TableRow, rows: RowEmitter): void {
+  const text = line.text('asn')
+  if (text === '') return
+  const [, high = '0', low = ''] = ASN.exec(text) ?? []
+  const number = Number(high) === 0 ? Number(low) : parseAsdot(`${Number(high)}.${Number(low)}`)
+  const refuse = (...reason: Sentence) =>
+    rows.refuse(line.row, 'number', excerptOf(text), ...reason)
+  if (number === null || number < 1 || number > ASN_MAX) {
+    refuse(uncoded(`it is not a number from 1 to ${ASN_MAX}`))
+    return
+  }
+  if (mayLackZero(text) && typeof line.cell('asn') === 'number') {
+    refuse(
+      uncoded(`the spreadsheet stores ${text} and ${text}0 alike`),
+      uncoded('write AS before the number'),
+    )
+    return
+  }
+  const item = {
+    type: 'number',
+    kind: 'asn',
+    value: String(number),
+    name: line.textOrNull('hostname'),
+    description: descriptionOf(line),
+    owner: line.textOrNull('owner'),
+    ...line.labels,
+  } as const
+  const note = [
+    clause('row-read-as', { text, value: number }),
+    uncoded(`check that no spreadsheet has shortened ${text}0`),
+  ]
+  rows.add(line.row, item, mayLackZero(text) ? note : [])
+}
+
+export function readVrfLine(line: TableRow, rows: RowEmitter): void {
+  const name = line.textOrNull('hostname') ?? line.vrf
+  if (name === null) return
+  const rd = line.textOrNull('rd')
+  const customFields = rd === null ? {} : { rd }
+  rows.add(line.row, {
+    type: 'vrf',
+    name,
+    description: descriptionOf(line),
+    customFields,
+    ...line.labels,
+  })
+}

@@ -1,0 +1,155 @@
+// Makes a stopped node's directory one that an earlier release can start on. This program can start on it at every point.
+
+import { join, resolve } from 'node:path'
+import { COMMAND_VERSION } from '../../ledger/index.js'
+import { oldestWayBack, type Release } from '../../lib/index.js'
+import {
+  type DirectoryIdentity,
+  DirectoryLock,
+  type Entry,
+  logCompactedTo,
+  readIdentity,
+  readStoppedLog,
+  replaceIdentity,
+  verifyLogAtStartup,
+} from '../../raft/index.js'
+import {
+  assertRoomToConvert,
+  convertState,
+  decodeRequest,
+  inspectSchema,
+  type OfflineState,
+  readOfflineState,
+  removeDerivedFiles,
+} from '../../store/index.js'
+import { removeLeftovers } from '../temporary-files.js'
+import { checkDowngradeSecrets, type DowngradeSecrets } from './downgrade-secrets.js'
+
+export type Downgrade = {
+  readonly nodeId: number
+  readonly to: string
+  /** The one in use. */
+  readonly commandVersion: number
+  readonly schemaBefore: number
+  readonly schemaAfter: number
+  readonly appliedIndex: number
+  /** Entries that only the log has. The earlier release will apply them. */
+  readonly unappliedCount: number
+  /** Problems with the secrets that do not prevent the rollback. */
+  readonly secretWarnings: readonly string[]
+}
+
+/** Running the command again does not help. Nothing was changed. */
+export class DowngradeRefusal extends Error {
+  override readonly name = 'DowngradeRefusal'
+}
+
+const RESTORE = 'Only a backup from before the upgrade leads back'
+
+/** @throws DowngradeRefusal, DirectoryInUseError, or a readable error after which it can be run again */
+export async function downgradeDirectory(
+  path: string,
+  release: Release,
+  { isDryRun, secrets }: { readonly isDryRun: boolean; readonly secrets: DowngradeSecrets },
+): Promise<Downgrade> {
+  const directory = resolve(path)
+  // Before the lock, which would leave its folder in a directory that is no node's.
+  await requireIdentity(directory)
+  const lock = await DirectoryLock.take(directory)
+  try {
+    const identity = await requireIdentity(directory)
+    const state = readOfflineState(directory)
+    if (state === null) throw new DowngradeRefusal(`${directory} holds no state.`)
+    const downgrade = await examine(directory, { identity, state, secrets }, release)
+    const { databasePath } = state
+    const mustConvert = downgrade.schemaAfter < downgrade.schemaBefore
+    if (!isDryRun) {
+      await removeLeftovers(directory)
+      removeDerivedFiles(directory, databasePath)
+    }
+    if (mustConvert) await assertRoomToConvert(databasePath)
+    if (isDryRun) return downgrade
+    if (mustConvert) {
+      const converted = await convertState({ directory, databasePath, schema: release.schema })
+      removeDerivedFiles(directory, converted)
+    }
+    // An earlier release would keep the time, and the next hold would seem to have lasted since then.
+    const { heldSinceMs: _, ...kept } = identity
+    await replaceIdentity(directory, kept)
+    return downgrade
+  } finally {
+    await lock.release()
+  }
+}
+
+async function requireIdentity(directory: string): Promise<DirectoryIdentity> {
+  const identity = await readIdentity(directory)
+  if (identity === null) throw new DowngradeRefusal(`${directory} holds no node.`)
+  if (identity.recovering !== undefined)
+    throw new DowngradeRefusal(
+      `A recovery was begun here and not finished. Finish it first: ipam cluster recover --data-dir ${directory} --yes`,
+    )
+  return identity
+}
+
+type StoppedNode = {
+  readonly identity: DirectoryIdentity
+  readonly state: OfflineState
+  readonly secrets: DowngradeSecrets
+}
+
+/** @throws DowngradeRefusal if the release could not read all of it */
+async function examine(directory: string, node: StoppedNode, release: Release): Promise<Downgrade> {
+  const { databasePath, cluster, applied } = node.state
+  const commandVersion = cluster?.commandVersion ?? 1
+  if (commandVersion > release.commandVersion)
+    throw tooNew('The cluster uses', commandVersion, release)
+  const entries = await readEntries(directory, node)
+  // Applied ones count too: this node may have to send them to another.
+  const newest = entries.reduce((highest, entry) => Math.max(highest, versionOf(entry)), 1)
+  if (newest > release.commandVersion) throw tooNew('The log has an entry of', newest, release)
+  const { schema, losses } = inspectSchema({ directory, databasePath, schema: release.schema })
+  if (losses.length > 0)
+    throw new DowngradeRefusal(
+      `The state holds what ${release.version} cannot read: ${losses.join(', ')}. ${RESTORE}.`,
+    )
+  const verdict = await checkDowngradeSecrets({ directory, databasePath }, node.secrets, release)
+  if (verdict.refusal !== null) throw new DowngradeRefusal(verdict.refusal)
+  return {
+    nodeId: node.identity.nodeId,
+    to: release.version,
+    commandVersion,
+    schemaBefore: schema,
+    schemaAfter: Math.min(schema, release.schema),
+    appliedIndex: applied.index,
+    unappliedCount: entries.filter(({ index }) => index > applied.index).length,
+    secretWarnings: verdict.warnings,
+  }
+}
+
+/** The entries that the next start will keep. Every release finishes the install of a snapshot in the same way. */
+async function readEntries(
+  directory: string,
+  { identity, state: { applied, cluster } }: StoppedNode,
+): Promise<readonly Entry[]> {
+  const loaded = await readStoppedLog(join(directory, 'raft'))
+  const clusterUuid = cluster?.clusterUuid ?? null
+  const verdict = verifyLogAtStartup({ loaded, identity, applied, clusterUuid })
+  return (verdict === 'sound' ? loaded : logCompactedTo(loaded, applied)).entries
+}
+
+function versionOf({ kind, data }: Entry): number {
+  return kind === 'command' ? decodeRequest(data).version : 1
+}
+
+function tooNew(subject: string, commandVersion: number, release: Release): DowngradeRefusal {
+  // This program's own release is no way back.
+  const possible = commandVersion < COMMAND_VERSION ? oldestWayBack(commandVersion) : null
+  const remedy =
+    possible === null
+      ? `The upgrade was not held, or the hold was lifted. ${RESTORE}`
+      : `This node can go back to ${possible.version}`
+  return new DowngradeRefusal(
+    `${subject} command version ${commandVersion}, and ${release.version} reads only up to ${release.commandVersion}. ${remedy}.`,
+  )
+}

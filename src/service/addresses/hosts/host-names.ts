@@ -1,0 +1,141 @@
+// The rule for which addresses may represent a host name. The Ansible inventory, the Prometheus list and dual-stack
+// hosts all use it, so that one team's address cannot replace, join or hide another team's host.
+import {
+  type Allocation,
+  DEFAULT_VRF_ID,
+  dnsNameOf,
+  fqdnOf,
+  isClientNamed,
+  isDhcpLease,
+  isImportedLease,
+  isUnpublished,
+  keysOf,
+  placeOfContent,
+  rolePermissions,
+  withBothRecords,
+} from '../../../ledger/index.js'
+import type { Reads } from '../../../store/index.js'
+import type { Access } from '../../access.js'
+
+/** What the rule needs to know about an address. It is small, because a list holds one for every host. */
+export type Namesake = Pick<Allocation, 'id' | 'vrfId' | 'networkId' | 'family' | 'first'> & {
+  readonly creatorId: number | null
+  /** Whether the name's zone covers the address. Only then has the ledger checked the right to the name. */
+  readonly isPublished: boolean
+}
+
+/** Of our DHCP server, or of one whose leases were imported. */
+export function isLease(claim: Allocation): boolean {
+  return isDhcpLease(claim) || isImportedLease(claim)
+}
+
+/** null unless somebody gave this single, live address a name that may be published. */
+export function fullNameOf(claim: Allocation, reads: Reads): string | null {
+  if (claim.hostname === null || claim.kind !== 'address' || claim.status !== 'allocated')
+    return null
+  if (isUnpublished(claim) || isClientNamed(claim) || isImportedLease(claim)) return null
+  return fqdnOf(withBothRecords(claim), reads.zones()) ?? dnsNameOf(claim.hostname)
+}
+
+export function asNamesake(address: Allocation, reads: Reads): Namesake {
+  const { id, vrfId, networkId, family, first, creatorId = null } = address
+  const isPublished = fqdnOf(withBothRecords(address), reads.zones()) !== null
+  return { id, vrfId, networkId, family, first, creatorId, isPublished }
+}
+
+/** For one request, as it caches the roles of users. */
+export class HostNameRule {
+  readonly #trustByUser = new Map<number, boolean>()
+  #hasGrants: boolean | undefined
+
+  constructor(
+    private readonly access: Access,
+    /** Where anybody may write without signing in, roles and grants limit nobody. */
+    private readonly isOpenToAll = false,
+  ) {}
+
+  /** Those of the addresses with this full name that may represent it, in the given order. */
+  representatives<Address extends Namesake>(
+    name: string,
+    namesakes: readonly Address[],
+  ): Address[] {
+    const all = [...namesakes, ...this.#hiddenPublishers(name, namesakes)]
+    if (all.length <= 1) return [...namesakes]
+    const owner = this.ownerAmong(all)
+    const publishedFamilies = new Set(all.filter(one => one.isPublished).map(one => one.family))
+    return namesakes.filter(({ isPublished, family, creatorId }) => {
+      if (isPublished || publishedFamilies.has(family)) return isPublished
+      return creatorId === owner.creatorId || this.mayEdit(creatorId, owner)
+    })
+  }
+
+  /**
+   * A name belongs to its oldest published address, else to the oldest that an admin or manager created, else to the
+   * oldest. @param namesakes at least one
+   */
+  ownerAmong(namesakes: readonly Namesake[]): Namesake {
+    return namesakes.reduce((best, next) => {
+      const order = this.#rankOf(next) - this.#rankOf(best) || next.id - best.id
+      return order < 0 ? next : best
+    })
+  }
+
+  /**
+   * Whether a client may connect to the name instead of the address. Nothing has checked an unpublished name, so a
+   * member could choose one that resolves to another team's host, even for an address that an admin created.
+   */
+  isSafeToResolve(name: string, { isPublished, vrfId, creatorId }: Namesake): boolean {
+    if (isPublished) return true
+    if (vrfId !== DEFAULT_VRF_ID || this.#reads.zones().longestFor(name) !== null) return false
+    this.#hasGrants ??= this.#reads.identities().grants().length > 0
+    return !this.#hasGrants && (creatorId === null || this.#isTrusted(creatorId))
+  }
+
+  mayEdit(userId: number | null, address: Namesake): boolean {
+    if (userId === null || this.#isTrusted(userId)) return true
+    const { vrfId, networkId, family, first, creatorId } = address
+    const span = { family, first, last: first }
+    return this.#reads
+      .identities()
+      .rightsOf(userId, null)
+      .allowances('allocate', placeOfContent(this.#reads.network(networkId), vrfId, span))
+      .some(({ grant }) => !grant?.ownOnly || creatorId === userId)
+  }
+
+  /** Unscoped, because the rule depends on the rights of other users. */
+  get #reads(): Reads {
+    return this.access.service.internal.store.reads
+  }
+
+  #rankOf({ isPublished, creatorId }: Namesake): number {
+    if (isPublished) return 0
+    return creatorId === null || this.#isTrusted(creatorId) ? 1 : 2
+  }
+
+  #isTrusted(userId: number): boolean {
+    if (this.isOpenToAll) return true
+    const known = this.#trustByUser.get(userId)
+    if (known !== undefined) return known
+    const identities = this.#reads.identities()
+    const role = identities.user(userId)?.role ?? 'user'
+    // In a cluster without grants, a creator who is now deleted or read-only was an admin or manager.
+    const wasManager = role === 'user' && identities.grants().length === 0
+    const isTrusted = wasManager || rolePermissions[role].has('update')
+    this.#trustByUser.set(userId, isTrusted)
+    return isTrusted
+  }
+
+  /** A narrowed token must not get an impostor just because the published host is outside its scope. */
+  #hiddenPublishers(name: string, namesakes: readonly Namesake[]): Namesake[] {
+    const reads = this.#reads
+    const stray = namesakes.find(one => !one.isPublished)
+    if (stray === undefined || reads.zones().longestFor(name) === null) return []
+    if (this.access.sight === null) return []
+    return reads.names
+      .otherClaimsNamed(keysOf(name), stray.id)
+      .filter(other => other.vrfId === stray.vrfId && !isLease(other))
+      .filter(other => fullNameOf(other, reads) === name)
+      .map(other => asNamesake(other, reads))
+      .filter(other => other.isPublished)
+  }
+}

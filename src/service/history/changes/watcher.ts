@@ -1,0 +1,143 @@
+// One client of the change stream: moves changes from the shared feed to its connection, with backpressure.
+import { DamagedHistoryError } from '../../../ledger/index.js'
+import type { ChangePosition, ChangeRow } from '../../../store/index.js'
+import type { Access } from '../../access.js'
+import { ServiceRefused } from '../../refusals.js'
+import type { ChangeFeed } from './change-feed.js'
+import { changeSeenBy } from './readers.js'
+
+/** A watcher's connection, in its protocol. */
+export type WatchSink = {
+  /** @returns false if the send buffer is full; then wait for `onDrain` */
+  write(changes: readonly ChangeRow[], onDrain: () => void): boolean
+  /** Not called while the send buffer is full. */
+  heartbeat(position: ChangePosition): void
+  /** Sends the reason if the client still reads, then closes. */
+  end(reason: WatchEnd): void
+  /** Closes without sending a reason. */
+  drop(): void
+  /** Called once, however the watch ends. */
+  onStop(): void
+}
+
+/** After `closing`, `history-damaged` and `internal`, another node can go on from the same position. */
+export type WatchEnd =
+  | { readonly code: 'signed-out' | 'grant-ended' | 'closing' | 'history-damaged' | 'internal' }
+  | { readonly code: 'history-pruned'; readonly oldestRevision: number }
+
+export class Watcher {
+  #position: ChangePosition
+  /** Waiting for the send buffer to drain. */
+  #blocked = false
+  #ended = false
+  /** A member who has no grant yet may wait for one. */
+  #hadGrant = false
+  #cancelTimer: () => void = () => undefined
+  readonly #unsubscribe: () => void
+
+  constructor(
+    readonly access: Access,
+    readonly feed: ChangeFeed,
+    position: ChangePosition,
+    readonly sink: WatchSink,
+  ) {
+    this.#position = position
+    this.#unsubscribe = feed.subscribe(() => this.#pump())
+    this.#scheduleHeartbeat()
+    this.#pump()
+  }
+
+  /** Stops watching, but leaves the connection open. May be called repeatedly. */
+  stop(): void {
+    if (this.#ended) return
+    this.#ended = true
+    this.#cancelTimer()
+    this.#unsubscribe()
+    this.sink.onStop()
+  }
+
+  close(): void {
+    if (this.#ended) return
+    this.stop()
+    this.sink.end({ code: 'closing' })
+  }
+
+  #pump(): void {
+    if (this.#ended || this.#blocked || !this.#checkAuthorized()) return
+    try {
+      const page = this.feed.pageAfter(this.#position)
+      this.#position = page.position
+      const changes = this.#asSeen(page.changes)
+      if (changes.length > 0 && !this.sink.write(changes, () => this.#onDrain())) this.#block()
+      else if (page.more) setImmediate(() => this.#pump())
+    } catch (error) {
+      this.stop()
+      const end = endFor(error)
+      const level = end.code === 'history-pruned' ? 'warn' : 'error'
+      this.access.service.internal.log[level]({ error, position: this.#position }, 'watch ended')
+      this.sink.end(end)
+    }
+  }
+
+  #asSeen(changes: readonly ChangeRow[]): readonly ChangeRow[] {
+    const { caller, view, rights } = this.access
+    const visible = rights?.visible ?? null
+    if (visible !== null)
+      return changes.flatMap(change => this.feed.store.reads.changeInScope(visible, change) ?? [])
+    // The role as it is now: the one in `caller` is from the start of the watch.
+    const reader = caller && view.reads.identities().user(caller.user.id)
+    return changes.map(change => changeSeenBy(reader, change))
+  }
+
+  #checkAuthorized(): boolean {
+    const code = this.access.isStillAuthorized() ? this.#endOfGrants() : 'signed-out'
+    if (code === null) return true
+    this.stop()
+    this.sink.end({ code })
+    return false
+  }
+
+  #endOfGrants(): 'grant-ended' | null {
+    const { rights, caller, service } = this.access
+    const hasGrant = rights?.levelMax !== null
+    this.#hadGrant ||= hasGrant
+    if (hasGrant || !this.#hadGrant) return null
+    service.internal.log.info({ user: caller?.user.username }, 'a watch ended with its last grant')
+    return 'grant-ended'
+  }
+
+  #block(): void {
+    this.#blocked = true
+    this.#cancelTimer()
+    const { internal, options } = this.access.service
+    this.#cancelTimer = internal.clock.after(options.watchStallMs, () => {
+      this.stop()
+      internal.log.info({ position: this.#position }, 'dropped a watcher that stopped reading')
+      this.sink.drop()
+    })
+  }
+
+  #onDrain(): void {
+    if (!this.#blocked || this.#ended) return
+    this.#blocked = false
+    this.#scheduleHeartbeat()
+    this.#pump()
+  }
+
+  #scheduleHeartbeat(): void {
+    this.#cancelTimer()
+    const { internal, options } = this.access.service
+    this.#cancelTimer = internal.clock.after(options.watchHeartbeatMs, () => {
+      if (!this.#checkAuthorized()) return
+      this.sink.heartbeat(this.#position)
+      this.#scheduleHeartbeat()
+    })
+  }
+}
+
+function endFor(error: unknown): WatchEnd {
+  // History was pruned before a slow watcher read it: a gap must be reported.
+  if (error instanceof ServiceRefused && error.refusal.code === 'history-pruned')
+    return error.refusal
+  return { code: error instanceof DamagedHistoryError ? 'history-damaged' : 'internal' }
+}

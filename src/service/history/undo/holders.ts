@@ -1,0 +1,46 @@
+// Builds the transaction steps that give an allocation the holders that it had before a change.
+import type { Image, TransactionStep } from '../../../ledger/index.js'
+import { undoAllocationEdit } from './edits.js'
+import type { NetChange, UndoContext } from './steps.js'
+
+export function holdersIn(image: Image | null): readonly string[] {
+  return (image?.holders ?? []) as readonly string[]
+}
+
+/**
+ * For an allocation that was live before and after the change.
+ * @returns the undo steps, or a phrase explaining why the change cannot be undone
+ */
+export function undoHoldersAndEdit(
+  change: NetChange,
+  context: UndoContext,
+): readonly TransactionStep[] | string {
+  const { id, revision, before, after } = change
+  const joined = holdersIn(after).filter(name => !holdersIn(before).includes(name))
+  if (joined.length > 0 && holdersIn(before).length === 0)
+    return `${joined[0]} became the first holder of ${after?.ip}, and letting go would release it`
+  const place = { networkId: Number(after?.network_id), pool: null, ip: String(after?.ip) }
+  // Joins come first, or the last to let go would release the address.
+  const holders = [
+    ...rejoins(change),
+    ...joined.map(name => ({ type: 'holder.release', name, ...place }) as const),
+  ]
+  const edits = undoAllocationEdit(change, context)
+  if (holders.length === 0) return edits
+  // Holders come and go while the address is shared.
+  const steps = before?.shared ? [...edits, ...holders] : [...holders, ...edits]
+  return [
+    { type: 'allocation.update', id, ifRevision: revision, set: {} },
+    ...steps.map(step => ('ifRevision' in step ? { ...step, ifRevision: null } : step)),
+  ]
+}
+
+/** Those who let go of a shared address join it again. */
+export function rejoins({ before, after }: NetChange): TransactionStep[] {
+  const place = { networkId: Number(after?.network_id), place: { ip: String(after?.ip) } }
+  // The shortest lease leaves the address's expiry as it is; none would lift it.
+  const nothing = { hostname: null, description: null, tags: [], ttlMs: 1 }
+  return holdersIn(before)
+    .filter(name => !holdersIn(after).includes(name))
+    .map(holder => ({ type: 'allocation.create', ...place, ...nothing, holder }))
+}

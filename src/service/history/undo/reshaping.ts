@@ -1,0 +1,177 @@
+// Undoes a resize, move or split by the opposite command, which takes the networks' contents back with it.
+
+import {
+  CHANGES_PER_REVISION,
+  type Image,
+  networkRange,
+  parseCidr,
+  rangeContains,
+  type TransactionStep,
+} from '../../../ledger/index.js'
+import { because, isFailure, type Reason, type Why } from '../../../lib/index.js'
+import type { Reads } from '../../../store/index.js'
+import { ServiceRefused } from '../../refusals.js'
+import { aroundShrinking } from './dhcp.js'
+import { changedFields, undoNetworkEdit } from './edits.js'
+import { undoGrant } from './grants.js'
+import type { NetChange } from './steps.js'
+
+type Opposite = Extract<
+  TransactionStep,
+  { type: 'network.resize' | 'network.move' | 'network.merge' }
+>
+
+const PLACE_FIELDS: ReadonlySet<string> = new Set(['network_id', 'vrf_id', 'revision'])
+
+/**
+ * @returns the opposite commands, and the changes that they do not undo
+ * @throws ServiceRefused
+ */
+export function undoReshaping(
+  reads: Reads,
+  changes: readonly NetChange[],
+): { readonly steps: readonly TransactionStep[]; readonly rest: readonly NetChange[] } {
+  const networks = changes.filter(({ entity }) => entity === 'network')
+  const deleted = networks.find(({ before, after }) => before !== null && after === null)
+  if (deleted !== undefined) throw notUndoable(whyNotRestored(deleted, networks))
+  const reshaped = networks.filter(change => differs(change, 'cidr') || differs(change, 'vrf_id'))
+  if (reshaped.length === 0) {
+    const created = networks.find(({ before }) => before === null)?.after
+    if (created && changes.some(hasOnlyMoved))
+      throw notUndoable(
+        `${created.cidr} was created around addresses; delete it instead, and give them to its parent`,
+      )
+    return { steps: [], rest: changes }
+  }
+  const parts = networks.filter(
+    ({ before, after }) => before === null && reshaped.some(whole => contains(whole.before, after)),
+  )
+  const ids = new Set([...reshaped, ...parts].map(({ id }) => id))
+  for (const { id, revision } of [...reshaped, ...parts])
+    if (reads.network(id)?.revision !== revision) throw changedSince(revision)
+  const moved = new Set(changes.filter(hasOnlyMoved))
+  for (const { before } of moved)
+    if (!ids.has(Number(before?.network_id)))
+      throw notUndoable(
+        `the network adopted ${before?.cidr ?? before?.ip ?? before?.first}, which was not its own`,
+      )
+  const steps = reshaped.flatMap(change => {
+    const others = parts.filter(part => contains(change.before, part.after))
+    return others.length > 0
+      ? undoSplit(reads, change, others)
+      : undoResizeAndMove(reads, change, reshaped)
+  })
+  const isUndone = (change: NetChange) =>
+    moved.has(change) ||
+    change.entity === 'grant' ||
+    (change.entity === 'network' && ids.has(change.id))
+  const grants = changes.filter(({ entity }) => entity === 'grant').map(undoGrant)
+  return { steps: [...grants, ...steps], rest: changes.filter(change => !isUndone(change)) }
+}
+
+function whyNotRestored({ before }: NetChange, networks: readonly NetChange[]): Reason {
+  const merged = networks.find(other => other.before !== null && contains(other.after, before))
+  return merged === undefined
+    ? because('undo-deleted', { cidr: String(before?.cidr) })
+    : because('undo-merged', { cidr: String(before?.cidr), merged: String(merged.after?.cidr) })
+}
+
+function undoSplit(
+  reads: Reads,
+  { id, revision }: NetChange,
+  parts: readonly NetChange[],
+): TransactionStep[] {
+  const others = parts.map(part => part.id)
+  const merge = { type: 'network.merge', id, ifRevision: revision, others } as const
+  checkAdoptsNothing(reads, merge, revision)
+  // A merge checks only the first part's revision; these empty edits check the others'.
+  const checks = others.map(
+    id => ({ type: 'network.update', id, ifRevision: revision, set: {} }) as const,
+  )
+  return [...checks, merge]
+}
+
+/** One request may resize, move and edit a network. */
+function undoResizeAndMove(
+  reads: Reads,
+  change: NetChange,
+  reshaped: readonly NetChange[],
+): TransactionStep[] {
+  const { id, revision, before, after } = change
+  const [cidr, vrfId] = [String(before?.cidr), Number(before?.vrf_id)]
+  const edits = undoNetworkEdit({ ...change, after: { ...after, cidr, vrf_id: vrfId } })
+  if (typeof edits === 'string') throw notUndoable(edits)
+  const target = { id, ifRevision: revision }
+  const opposites: Opposite[] = differs(change, 'cidr')
+    ? [{ type: 'network.resize', ...target, cidr }]
+    : []
+  if (differs(change, 'vrf_id')) {
+    if (hasNewContents(reads, change)) throw changedSince(revision)
+    const vrf = reads.vrf(vrfId)?.name
+    if (vrf === undefined) throw notUndoable(`the VRF that ${cidr} came from was deleted`)
+    const goesAlong = reshaped.some(
+      outer => outer !== change && outer.before?.vrf_id === vrfId && contains(outer.after, after),
+    )
+    if (!goesAlong) opposites.push({ type: 'network.move', ...target, vrf })
+  }
+  for (const command of opposites) checkAdoptsNothing(reads, command, revision)
+  const steps = [
+    ...edits.filter(edit => 'set' in edit && Object.keys(edit.set).length > 0),
+    ...opposites,
+  ]
+  // The network is edited while it is large, so that both gateways fit, and moved while it is small.
+  if (!contains(after, { ...after, cidr })) steps.reverse()
+  // Only the first step checks the revision, as that step changes it.
+  return steps
+    .flatMap(step => aroundShrinking(reads, step))
+    .map((step, index) => (index === 0 ? step : { ...step, ifRevision: null }))
+}
+
+/** Whatever came since, into the network or into the space that it left, is not the undo's to take along. */
+function checkAdoptsNothing(reads: Reads, command: Opposite, revision: number): void {
+  const effects = reads.plan.effectsOf(command)
+  // The transaction reports a refusal, unless an earlier step removes its cause.
+  if (effects === null) return
+  const { allocations, reservations, ranges } = effects.adopted
+  const isNewer = ({ id }: { readonly id: number }) => reads.network(id)?.revision !== revision
+  if (allocations + reservations + ranges > 0 || effects.changed.some(isNewer))
+    throw changedSince(revision)
+}
+
+/** A move takes at most `CHANGES_PER_REVISION` rows along, so no more need to be read. */
+function hasNewContents(reads: Reads, { id, revision, after }: NetChange): boolean {
+  const range = rangeOf(after)
+  const occupants =
+    range === null ? [] : reads.occupants(id, range.first, range.last, CHANGES_PER_REVISION + 1)
+  const rows = occupants.flatMap<{ readonly revision: number }>(occupant =>
+    'allocation' in occupant
+      ? occupant.allocation
+      : 'reservation' in occupant
+        ? occupant.reservation
+        : [],
+  )
+  return [...rows, ...reads.plan.rangesOf(id)].some(row => row.revision > revision)
+}
+
+function hasOnlyMoved({ entity, before, after }: NetChange): boolean {
+  if (entity === 'network' || entity === 'zone' || before === null || after === null) return false
+  return changedFields(before, after).every(field => PLACE_FIELDS.has(field))
+}
+
+function differs({ before, after }: NetChange, field: string): boolean {
+  return before !== null && after !== null && before[field] !== after[field]
+}
+
+function contains(outer: Image | null, inner: Image | null): boolean {
+  const [around, within] = [rangeOf(outer), rangeOf(inner)]
+  if (around === null || within === null || outer?.vrf_id !== inner?.vrf_id) return false
+  return around.family === within.family && rangeContains(around, within)
+}
+
+function rangeOf(network: Image | null) {
+  const cidr = parseCidr(String(network?.cidr))
+  return isFailure(cidr) ? null : { family: cidr.family, ...networkRange(cidr) }
+}
+
+const notUndoable = (why: Why) => new ServiceRefused({ code: 'not-undoable', why })
+const changedSince = (revision: number) => new ServiceRefused({ code: 'changed-since', revision })

@@ -1,0 +1,226 @@
+// Builds the steps that undo a change. Most apply only if the entity still has that change's revision, so later changes
+// are not overwritten. An `Image` is an entity's fields as the history stores them.
+
+import { randomUUID } from 'node:crypto'
+import type {
+  Change,
+  Command,
+  DetailChanges,
+  Image,
+  MentionedAs,
+  TransactionStep,
+} from '../../../ledger/index.js'
+import { because, becauseIt, type Why } from '../../../lib/index.js'
+import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
+import { reservationChanges, reservedHostChanges, undoNumberEdit, undoRangeEdit } from './edits.js'
+import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
+import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
+
+/** The net effect of one log entry on one entity. */
+export type NetChange = {
+  readonly entity: Change['entity']
+  readonly id: number
+  readonly revision: number
+  /** null if the entity did not exist. */
+  readonly before: Image | null
+  readonly after: Image | null
+}
+
+export type UndoStep = {
+  readonly command: TransactionStep
+  /** Whether the step frees an address or number. Such steps run first, as other steps may need what they free. */
+  readonly frees: boolean
+}
+
+/** `userId` is null for an anonymous caller. */
+export type UndoContext = {
+  readonly userId: number | null
+  readonly nowMs: number
+  /** Whether the same caller made the change within the last few minutes. */
+  readonly isFresh: boolean
+  /** Whether the cluster knows who gave a lease its name. */
+  readonly hasNameRules?: boolean
+  /** Whether the cluster knows what the author of a `dns_ttl` was allowed. */
+  readonly hasTtlRights?: boolean
+  /** False if the caller depends on grants and undoes another's change: she must not bring back what that took away. */
+  readonly restoresRights?: boolean
+  /** The network that contains the reservation's address now; null if that cannot be told. */
+  readonly networkIdOf: (reservation: NetChange) => number | null
+  readonly nameOf: NameOf
+}
+
+export const SCANS_DECIDE =
+  'only a scan reserves what it has seen: scan again, or forget its sightings'
+
+/** @returns the undo steps, or a phrase explaining why the change cannot be undone */
+export function undoStepsOf(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
+  switch (change.entity) {
+    case 'allocation':
+      return undoAllocation(change, context)
+    case 'network':
+      return change.before === null || change.after === null
+        ? 'creating or deleting a network is not reversible'
+        : undoScopeAndEdit(change)
+    case 'range':
+      return undoRange(change)
+    case 'reservation':
+      return undoReservation(change, context)
+    case 'number':
+      return undoNumber(change)
+    case 'zone':
+      return undoZone(change, context.nameOf)
+    case 'record':
+      return undoRecord(change, context.nameOf)
+    default:
+      return because('undo-kind', { entity: change.entity })
+  }
+}
+
+/** Whether a transaction step can undo the change; later changes may still prevent the undo. */
+export function mayBeUndone({ entity, before, after }: Change): boolean {
+  if (entity === 'network') return before !== null && after !== null
+  if (entity === 'allocation' && leaseObstacleOf(before, after) !== null) return false
+  if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
+  if (entity === 'number') return isAllocated(before) || isAllocated(after)
+  if (entity === 'zone') return before === null || obstacleOf(before, after) === null
+  if (entity === 'record') return true
+  if (entity === 'range') return !hasMoved({ before, after })
+  if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
+    return Object.keys(reservationChanges(before, after)).length > 0
+  if (entity !== 'reservation' || !isAddressInNetwork(after) || after?.discovered) return false
+  return after?.status === 'active' || after?.status === 'cancelled'
+}
+
+/** Whether the reservation is for a single address, not a CIDR, and lies in a network. */
+function isAddressInNetwork(reservation: Image | null): boolean {
+  return typeof reservation?.network_id === 'number' && reservation.cidr === undefined
+}
+
+function undoAllocation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
+  const { id, revision, before, after } = change
+  const obstacle = leaseObstacleOf(before, after)
+  if (obstacle !== null) return obstacle
+  if (isAllocated(before) && isAllocated(after)) {
+    if (before?.network_id !== after?.network_id) return becauseIt('undo-moved')
+    return asUpdateSteps(undoHoldersAndEdit(change, context))
+  }
+  if (isAllocated(after)) {
+    // Undoing one's own recent allocation skips the hold period, so the address is free at once.
+    const hold = before === null && context.isFresh ? ({ hold: false } as const) : {}
+    const command = { type: 'allocation.release', id, ifRevision: revision, ...hold } as const
+    return [{ command, frees: true }]
+  }
+  if (!isAllocated(before)) return 'it was not in use before or after the change'
+  // No revision check, as the end of the address's hold period may have changed the revision since.
+  const command = { type: 'allocation.restore', id, ifRevision: null } as const
+  return asUpdateSteps([command, ...rejoins(change)])
+}
+
+function hasMoved({ before, after }: Pick<NetChange, 'before' | 'after'>): boolean {
+  return (
+    before !== null &&
+    after !== null &&
+    (before.network_id !== after.network_id || before.vrf_id !== after.vrf_id)
+  )
+}
+
+/** A run that was opened returns by its own change, once its range is deleted. */
+function undoRange(change: NetChange): readonly UndoStep[] | Why {
+  const { id, revision, before, after } = change
+  if (before === null)
+    return after === null
+      ? []
+      : [{ command: { type: 'range.delete', id, ifRevision: revision }, frees: true }]
+  if (hasMoved(change)) return becauseIt('undo-moved')
+  if (after !== null) return asUpdateSteps([undoRangeEdit(change)])
+  const { name, description, tags, custom_fields: customFields } = before
+  const command = {
+    type: 'range.create',
+    ...{ networkId: Number(before.network_id), vrf: '', outside: false },
+    ...{ first: String(before.first), last: String(before.last) },
+    details: { name, description, tags, customFields } as Command<'range.create'>['details'],
+  } as const
+  return [{ command, frees: false }]
+}
+
+function undoReservation(change: NetChange, context: UndoContext): readonly UndoStep[] | Why {
+  const { id, revision, before, after } = change
+  if (before?.status === 'active' && after?.status === 'active') {
+    const set = reservationChanges(before, after)
+    if (Object.keys(set).length === 0) return 'it only moved'
+    return asUpdateSteps([{ type: 'reservation.update', id, ifRevision: revision, set }])
+  }
+  const image = after ?? before
+  // It must not return as somebody's own, which would last for good. The next scan reserves the address again.
+  if (image?.discovered) return after?.status === 'active' ? SCANS_DECIDE : []
+  const { ip, holder, holder_id: holderId, reason } = image ?? {}
+  if (!isAddressInNetwork(image))
+    return 'it reserves a range, or lies in no network: use /api/v1/reservations'
+  const networkId = context.networkIdOf(change)
+  if (networkId === null)
+    return 'its network was replaced, and history does not tell in which VRF it is now'
+  const place = { networkId, ip: String(ip) }
+  if (after?.status === 'active') {
+    const command = { type: 'reservation.drop', ...place } as const
+    return [{ command, frees: true }]
+  }
+  if (image?.kept) {
+    const mentionedAs = image.mentioned_as as MentionedAs | undefined
+    const fields = { uid: randomUUID(), reason: String(reason), expiresMs: null }
+    const command = {
+      type: 'reservation.add',
+      ...place,
+      ...fields,
+      keptBy: String(holder),
+      ...(mentionedAs && { mentionedAs }),
+    } as const
+    return [{ command, frees: false }]
+  }
+  const isCallersReservation =
+    holderId === null ? context.userId === null : holderId === context.userId
+  if (!isCallersReservation) return because('undo-not-yours', { holder: String(holder) })
+  const expiresMs = typeof image?.expires_at === 'string' ? Date.parse(image.expires_at) : null
+  if (expiresMs !== null && expiresMs <= context.nowMs) return 'it has expired'
+  const details = reservedHostChanges(image, null)
+  const fields = {
+    uid: randomUUID(),
+    reason: typeof reason === 'string' ? reason : null,
+    expiresMs,
+    ...(Object.keys(details).length > 0 && { details }),
+  }
+  const command = { type: 'reservation.add', ...place, ...fields } as const
+  return [{ command, frees: false }]
+}
+
+function undoNumber(change: NetChange): readonly UndoStep[] | Why {
+  const { revision, before, after } = change
+  if (isAllocated(before) && isAllocated(after)) return asUpdateSteps([undoNumberEdit(change)])
+  if (isAllocated(before) === isAllocated(after))
+    return 'the number was neither allocated nor released'
+  const [pool, value] = [String(after?.pool_name), String(after?.value)]
+  if (after?.status === 'allocated') {
+    const command = { type: 'number.release', pool, value, ifRevision: revision } as const
+    return [{ command, frees: true }]
+  }
+  const text = (field: string) => (typeof after?.[field] === 'string' ? after[field] : null)
+  const fields = { description: text('description'), owner: text('owner') }
+  const name = text('name')
+  const { title, tags, custom_fields: customFields } = after ?? {}
+  const [holder] = holdersIn(before)
+  const optionalFields = {
+    ...(holder !== undefined && { holder: String(holder) }),
+    ...(name !== null && { name }),
+    ...(tags !== undefined && { details: { title, tags, customFields } as DetailChanges }),
+  }
+  const command = { type: 'number.allocate', pool, value, ...fields, ...optionalFields } as const
+  return [{ command, frees: false }]
+}
+
+function asUpdateSteps(commands: readonly TransactionStep[] | string): readonly UndoStep[] | Why {
+  if (typeof commands === 'string') return commands
+  return commands.map(command => ({ command, frees: false }))
+}
+
+function isAllocated(image: Image | null): boolean {
+  return image?.status === 'allocated'
+}

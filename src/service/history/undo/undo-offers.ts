@@ -1,0 +1,42 @@
+// Decides for which changes the history offers an undo. Later changes may still prevent that undo.
+import { type Change, DELETION_VERSION, isRestorableDeletion } from '../../../ledger/index.js'
+import type { Access } from '../../access.js'
+import { visitInSlices } from '../../time-slicer.js'
+import type { View } from '../../view.js'
+import { iterateChangesOf } from './reads.js'
+import { mayBeUndone } from './steps.js'
+
+export function canRestoreDeletions({ reads }: View): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= DELETION_VERSION
+}
+
+/**
+ * A deletion cannot be judged by its own change. For example, a merge also deletes networks, but cannot be undone. So
+ * this reads each revision that deleted a network, once.
+ * @returns a test for any of `changes`
+ */
+export async function readUndoOffers(
+  access: Access,
+  changes: readonly Change[],
+): Promise<(change: Change) => boolean> {
+  const deletions = changes.filter(({ action }) => action === 'network.deleted')
+  const restorable = new Set<number>()
+  const { store } = access.service.internal
+  const revisions = new Set(canRestoreDeletions(store) ? deletions.map(one => one.revision) : [])
+  // A revision can have thousands of changes, so this yields after each to let other requests run.
+  function* examineRevisions(): Generator<null> {
+    for (const revision of revisions) {
+      const ofRevision: Change[] = []
+      for (const change of iterateChangesOf(store, revision)) {
+        ofRevision.push(change)
+        yield null
+      }
+      if (isRestorableDeletion(ofRevision)) restorable.add(revision)
+    }
+  }
+  await visitInSlices(access, examineRevisions(), () => {})
+  return change =>
+    change.action === 'network.deleted'
+      ? restorable.has(change.revision)
+      : change.action === 'site.renamed' || mayBeUndone(change)
+}

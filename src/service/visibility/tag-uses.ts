@@ -1,0 +1,73 @@
+// Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations; the rest
+// costs a walk through the scope.
+import { numberKinds, type TagUsesView } from '../../ledger/index.js'
+import { valueAt } from '../../lib/index.js'
+import type { Reads } from '../../store/index.js'
+import { allPages } from '../all-pages.js'
+import { inheritedValues } from '../sites/labels.js'
+import { occupantsOutside } from './plan.js'
+import { closed, type Sight } from './visibility.js'
+
+type TaggableKind = NonNullable<Parameters<TagUsesView['count']>[1]>
+
+/** @param reads the scoped ones */
+export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
+  const uses = new Map<string, Map<TaggableKind, number>>()
+  const add = (kind: TaggableKind, tags: readonly string[] = []) => {
+    for (const tag of tags) {
+      const counts = uses.get(tag) ?? new Map<TaggableKind, number>()
+      uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + 1))
+    }
+  }
+  const networkIds = [...sight.networkIds()]
+  for (const vrf of reads.vrfs()) {
+    add('vrf', vrf.details?.tags)
+    const outside = reads.plan.outsideNetworks(vrf.id)
+    for (const network of [...sight.networks(vrf.id), ...outside]) {
+      add('network', network.tags)
+      // A site or tenant from a hidden parent is listed, but the parent does not count as a use.
+      for (const label of inheritedValues(
+        { tags: network.tags, networkId: network.id },
+        sight.whole,
+      ))
+        valueAt(uses, label.join('='), new Map())
+      for (const range of reads.plan.rangesOf(network.id)) add('range', range.tags)
+    }
+    for (const network of outside) {
+      if (sight.showsNetwork(network)) networkIds.push(network.id)
+      else
+        for (const each of occupantsOutside(sight, network))
+          if (each.kind === 'allocation') add('allocation', each.allocation.tags)
+    }
+  }
+  // Added up only for the tags that are asked for: each address may have a tag of its own.
+  const byNetwork = networkIds.flatMap(id => sight.whole.tagUses().inNetwork(id) ?? [])
+  const sums = new Map<string, number>()
+  const inNetworks = (tag: string) => {
+    const sum = sums.get(tag) ?? byNetwork.reduce((n, counts) => n + (counts.get(tag) ?? 0), 0)
+    if (sum > 0) sums.set(tag, sum)
+    return sum
+  }
+  for (const pool of allPages(page => reads.numberPoolPage(numberKinds.names, page))) {
+    add('number-pool', pool.details?.tags)
+    for (const claim of allPages(page => reads.numberPage(pool.id, page)))
+      add('number', claim.details?.tags)
+  }
+  for (const tag of reads.catalogue().tags()) add('tag', tag.details?.tags)
+  return {
+    count: (tag, kind) =>
+      [...(uses.get(tag) ?? [])]
+        .filter(([used]) => kind === undefined || used === kind)
+        .reduce((sum, [, count]) => sum + count, 0) +
+      (kind === undefined || kind === 'allocation' ? inNetworks(tag) : 0),
+    *names() {
+      const seen = new Set<string>()
+      for (const counts of [uses, ...byNetwork])
+        for (const tag of counts.keys()) {
+          if (!seen.has(tag)) yield tag
+          seen.add(tag)
+        }
+    },
+    inNetwork: closed(sight),
+  }
+}

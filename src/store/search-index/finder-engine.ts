@@ -1,0 +1,243 @@
+// Runs queries on the search index. Each call first spends one time slice updating the index. If the index has then
+// caught up with the state database, the query runs. Both happen in one read transaction on that database.
+import type { Allocation } from '../../ledger/index.js'
+import { removeDatabase } from '../directory-layout.js'
+import type { Database } from '../open.js'
+import { ChangeScope } from '../reads/change-scope.js'
+import type { ChangeRow, Occupant } from '../reads/reads.js'
+import { openFinderDatabase } from './finder-database.js'
+import { FinderFailedError } from './finder-failed-error.js'
+import type { AddressQuery, ChangeQuery, FinderResult, HostQuery } from './finder-queries.js'
+import { HistoryReader } from './indexing/history-reader.js'
+import { IndexUpdater } from './indexing/index-updater.js'
+import { OccupantRows } from './indexing/occupant-rows.js'
+import { ScopeTable } from './indexing/scope-table.js'
+import {
+  type Answers,
+  type FinderQuery,
+  type FinderRequest,
+  isSearch,
+  type Reply,
+} from './messages.js'
+import { OtherVrfIndex } from './other-vrf-index.js'
+import { AddressSearch } from './queries/address-search.js'
+import { ChangeSearch } from './queries/change-search.js'
+import { DaySearch } from './queries/day-search.js'
+import type { CancellationCheck } from './queries/found-ids.js'
+import { HostSearch } from './queries/host-search.js'
+import { ListingSearch } from './queries/listing-search.js'
+import { PeriodSearch } from './queries/period-search.js'
+import { RegionDaySearch } from './queries/region-day-search.js'
+
+/** Query timeout. */
+export const QUERY_TIMEOUT_MS = 10_000
+/** More than a client may ask for: a numbered page is read with the rows around the page before it. */
+const PAGE_MAX = 5000
+/** For more candidates than this, only the ids are sent. */
+const CANDIDATE_ROWS_MAX = 1000
+
+type Tables = {
+  readonly db: Database
+  readonly updater: IndexUpdater
+  readonly scope: ScopeTable
+  readonly addresses: AddressSearch
+  readonly changes: ChangeSearch
+  /** Daily counts of allocations and releases. */
+  readonly days: DaySearch
+  /** Text search outside the default VRF. */
+  readonly elsewhere: OtherVrfIndex
+  readonly hosts: HostSearch
+  readonly listing: ListingSearch
+  readonly periods: PeriodSearch
+  /** Daily counts of regions and hosts that were added and removed. */
+  readonly regionDays: RegionDaySearch
+}
+
+export class FinderEngine {
+  readonly #state: Database
+  readonly #path: string | null
+  readonly #rows: OccupantRows
+  /** Reads the history, which is a hash chain of changes. */
+  readonly #chain: HistoryReader
+  readonly #changeScope: ChangeScope
+  #tables: Tables | null = null
+
+  /**
+   * @param state only read from; stays open when the engine is closed
+   * @param path the index file; null for an in-memory index
+   */
+  constructor(state: Database, path: string | null) {
+    this.#state = state
+    this.#path = path
+    this.#rows = new OccupantRows(state)
+    this.#chain = new HistoryReader(state)
+    this.#changeScope = new ChangeScope(state)
+  }
+
+  /** @throws FinderFailedError if SQLite or the disk fails, after discarding the index so that the next call rebuilds it */
+  call(request: FinderRequest): Reply {
+    const deadlineMs = performance.now() + QUERY_TIMEOUT_MS
+    const checkDeadline = () => {
+      if (Atomics.load(request.cancelFlag, 0) !== 0) throw new Error('The query was cancelled.')
+      if (performance.now() > deadlineMs) throw new Error('The query took too long.')
+    }
+    try {
+      return this.#inStateTransaction(() => this.#step(request, checkDeadline))
+    } catch (error) {
+      const { code, syscall, message } = error as NodeJS.ErrnoException
+      if (syscall !== undefined) throw new FinderFailedError(message)
+      if (!String(code).startsWith('SQLITE')) throw error
+      this.#discardIndex()
+      throw new FinderFailedError(`${message} (${code})`)
+    }
+  }
+
+  close(): void {
+    this.#tables?.db.close()
+    this.#tables = null
+  }
+
+  /** An in-memory state needs no transaction: it has one connection, and calls are synchronous. */
+  #inStateTransaction<T>(work: () => T): T {
+    return this.#state.memory ? work() : this.#state.transaction(work)()
+  }
+
+  #step({ question, isSearchWaiting }: FinderRequest, checkDeadline: CancellationCheck): Reply {
+    const tables = this.#ensureOpen()
+    const { updater } = tables
+    const before = updater.status()
+    // A search for periods gives history one slice, so that it finds what has just ended.
+    const skipsHistory = isSearchWaiting && question?.type !== 'periods'
+    if (!(skipsHistory ? before.hasOccupants : before.isCurrent)) updater.advance(skipsHistory)
+    const status = updater.status()
+    // Cleanup runs only when there is no query and the index is current. `tidy()` returns whether more remains.
+    const isTidy = question !== null || !status.isCurrent || !updater.tidy()
+    const isReady =
+      question !== null && (isSearch(question) ? status.hasOccupants : status.isCurrent)
+    const answer = isReady ? this.#answer(tables, question, checkDeadline) : null
+    return { ...status, answer, isTidy }
+  }
+
+  #ensureOpen(): Tables {
+    this.#tables ??= this.#open()
+    if (this.#tables.updater.matchesState()) return this.#tables
+    this.#discardIndex()
+    this.#tables = this.#open()
+    return this.#tables
+  }
+
+  #open(): Tables {
+    const db = openFinderDatabase(this.#path)
+    const elsewhere = new OtherVrfIndex(db, this.#rows)
+    return {
+      db,
+      elsewhere,
+      scope: new ScopeTable(db),
+      updater: new IndexUpdater(db, { state: this.#state, rows: this.#rows, elsewhere }),
+      addresses: new AddressSearch(db),
+      changes: new ChangeSearch(db),
+      days: new DaySearch(db),
+      hosts: new HostSearch(db),
+      listing: new ListingSearch(db),
+      periods: new PeriodSearch(db, { state: this.#state, rows: this.#rows }),
+      regionDays: new RegionDaySearch(db),
+    }
+  }
+
+  #discardIndex(): void {
+    this.close()
+    if (this.#path !== null) removeDatabase(this.#path)
+  }
+
+  #answer(
+    tables: Tables,
+    question: FinderQuery,
+    checkDeadline: CancellationCheck,
+  ): Answers[FinderQuery['type']] {
+    if ('scope' in question.query && question.query.scope) tables.scope.load(question.query.scope)
+    switch (question.type) {
+      case 'addresses':
+        return this.#occupants(tables, question.query, checkDeadline)
+      case 'candidates': {
+        const deleted = tables.updater.deletedNetworks()
+        const ids = tables.listing.candidates(question.query, deleted, checkDeadline)
+        const rows =
+          ids.length > CANDIDATE_ROWS_MAX
+            ? null
+            : ids.flatMap(id => this.#rows.allocation(id) ?? [])
+        return { ids: Float64Array.from(ids), rows }
+      }
+      case 'changes':
+        return this.#changes(tables, question.query, checkDeadline)
+      case 'days':
+        return tables.days.find(question.query)
+      case 'elsewhere': {
+        const found = tables.elsewhere.find(question.query, checkDeadline)
+        return found
+          .map(({ kind, ref }) => this.#rows.occupant(kind, ref))
+          .filter(row => row !== null)
+      }
+      case 'hosts':
+        return this.#hosts(tables, question.query, checkDeadline)
+      case 'listing': {
+        const deleted = tables.updater.deletedNetworks()
+        const { references, ...page } = tables.listing.find(question.query, deleted, checkDeadline)
+        const rows = references.map(({ kind, ref }) => this.#rows.occupant(kind, ref))
+        return { ...page, rows: rows.filter(row => row !== null) }
+      }
+      case 'periods':
+        return tables.periods.find(question.query, checkDeadline)
+      case 'regionDays':
+        return tables.regionDays.find(question.query)
+      case 'vrfs':
+        return tables.changes.vrfsAt(question.query, checkDeadline)
+    }
+  }
+
+  #occupants(
+    { addresses, updater }: Tables,
+    query: AddressQuery,
+    checkDeadline: CancellationCheck,
+  ): FinderResult<Occupant> {
+    const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
+    const { ids, ...found } = addresses.find(bounded, updater.deletedNetworks(), checkDeadline)
+    // An id in the index maps to the occupant's kind and its id in the state (`ref`).
+    const references = ids.map(id => addresses.reference(id))
+    const rows = references.map(([kind, ref]) => this.#rows.occupant(kind, ref))
+    return { ...found, rows: rows.filter(row => row !== null) }
+  }
+
+  #hosts(
+    { hosts, addresses, updater }: Tables,
+    query: HostQuery,
+    checkDeadline: CancellationCheck,
+  ): FinderResult<Allocation> {
+    const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
+    const { ids, ...found } = hosts.find(bounded, updater.deletedNetworks(), checkDeadline)
+    const rows = ids.map(id => this.#rows.allocation(addresses.reference(id)[1]))
+    return { ...found, rows: rows.filter(row => row !== null) }
+  }
+
+  #changes(
+    { changes }: Tables,
+    query: ChangeQuery,
+    checkDeadline: CancellationCheck,
+  ): FinderResult<ChangeRow> {
+    // The anchor is the last change that was pruned from history.
+    const { anchorPosition, changeCount } = this.#chain.ends()
+    const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
+    const retained = { after: anchorPosition, count: changeCount }
+    const read = (position: number) => {
+      const change = this.#chain.at(position)
+      return change && query.scope ? this.#changeScope.seenIn(query.scope, change) : change
+    }
+    const { ids, ...found } = changes.find(
+      bounded,
+      retained,
+      checkDeadline,
+      at => read(at) !== null,
+    )
+    const rows = ids.map(read)
+    return { ...found, rows: rows.filter(row => row !== null) }
+  }
+}

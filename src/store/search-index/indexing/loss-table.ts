@@ -1,0 +1,81 @@
+// Writes the changes in which an address lost a host name or MAC, or something that a firewall's list may have lost a
+// tag. A new allocation loses nothing, so it costs no row.
+import {
+  type Change,
+  type Image,
+  type LabelKey,
+  labelForm,
+  labelKeys,
+  macsOfImage,
+  tagsIn,
+} from '../../../ledger/index.js'
+import { foldCase } from '../../../lib/index.js'
+import type { Database } from '../../open.js'
+import { packChangePosition } from '../../tables/change-encoding.js'
+import { RowInserter } from './row-inserter.js'
+
+export const hostFields = ['mac_address', 'hostname'] as const
+export type HostField = (typeof hostFields)[number]
+
+/** In lower case, without a final dot. */
+export function hostKeyOf(text: string): string {
+  return foldCase(text).replace(/\.$/, '')
+}
+
+/** None if the allocation has ended. */
+export function liveKeysOf(image: Image | null, field: HostField): readonly string[] {
+  if (image?.status !== 'allocated') return []
+  if (field === 'mac_address') return macsOfImage(image)
+  return typeof image.hostname === 'string' ? [hostKeyOf(image.hostname)] : []
+}
+
+/** No host name or MAC begins with a line break. @param tag a whole tag, or the part before its `=` */
+export const lostTagKey = (tag: string): string => `\n${tag.normalize('NFC')}`
+export const lostLabelKey = (key: LabelKey, form: string): string => `\n=${key}=${form}`
+
+/** What changes its place may leave a member's part of the plan, which for them is a loss too. */
+function lostTagKeysOf({ action, entity, before, after }: Change): string[] {
+  if (action === 'site.renamed') return [lostLabelKey('site', labelForm(String(before?.site)))]
+  if (entity !== 'allocation' && entity !== 'network' && entity !== 'range') return []
+  const had = tagsIn(before)
+  if (had.length === 0) return []
+  const hasMoved = ['vrf_id', 'network_id', 'cidr'].some(
+    field => before?.[field] !== after?.[field],
+  )
+  const kept = hasMoved ? [] : tagsIn(after)
+  return had
+    .filter(tag => !kept.includes(tag))
+    .flatMap(tag => {
+      const [name = ''] = tag.split('=', 1)
+      const label = labelKeys.filter(key => key === name)
+      const value = tag.slice(name.length + 1)
+      return [
+        lostTagKey(tag),
+        lostTagKey(name),
+        ...label.map(key => lostLabelKey(key, labelForm(value))),
+      ]
+    })
+}
+
+export class LossTable {
+  readonly #losses: RowInserter
+
+  constructor(db: Database) {
+    this.#losses = new RowInserter(db, 'losses', 'IGNORE')
+  }
+
+  add(changes: readonly Change[]): void {
+    const rows: [string, number][] = []
+    for (const change of changes) {
+      if (change.before === null) continue
+      for (const key of lostTagKeysOf(change)) rows.push([key, packChangePosition(change)])
+      if (change.entity !== 'allocation') continue
+      for (const field of hostFields) {
+        const kept = liveKeysOf(change.after, field)
+        for (const key of liveKeysOf(change.before, field))
+          if (!kept.includes(key)) rows.push([key, packChangePosition(change)])
+      }
+    }
+    this.#losses.insert(rows)
+  }
+}

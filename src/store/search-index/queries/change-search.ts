@@ -1,0 +1,287 @@
+// Searches history, newest first. The most selective condition (the "driver") supplies candidate rows, and the others
+// filter them. A position identifies a change in the history. The `audit` table has one row per change, `places` has
+// the address ranges that it affected, and `names` maps the names of actions and entities to numeric codes.
+import { type Address, type Cidr, networkRange, type Visible } from '../../../ledger/index.js'
+import type { Database, Statement } from '../../open.js'
+import { packChangePosition } from '../../tables/change-encoding.js'
+import type { ChangeQuery, VrfsQuery } from '../finder-queries.js'
+import { DEFAULT_VRF } from '../occupant.js'
+import { addressKey, lowestCoveringStart, type VrfAndFamily, vrfOfClass } from '../row-keys.js'
+import { type Sql, sql } from './conditions.js'
+import { prepareSizeClassLookup } from './enclosing-ranges.js'
+import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
+
+/** Maximum rows counted to estimate selectivity. */
+const ESTIMATE_MAX = 5000
+/** If a scope has more places than this, scanning history fills a page sooner than sorting them. */
+const SCOPE_PLACES_MAX = 200_000
+const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
+
+/** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */
+type Condition = { readonly check: Sql; readonly arms: readonly Sql[] }
+/** A half-open range of history positions. */
+type Range = { readonly from: number; readonly before: number }
+
+export class ChangeSearch {
+  readonly #db: Database
+  readonly #code: Statement<[string], number>
+  readonly #clockSetPositions: Statement<[number], number>
+  readonly #nextChangeTime: Statement<[number], [position: number, timeMs: number]>
+  readonly #sizeClasses: (space: VrfAndFamily) => number[]
+  #isShown: (position: number) => boolean = () => false
+
+  constructor(db: Database) {
+    this.#db = db
+    db.function('is_shown', position => Number(this.#isShown(Number(position))))
+    this.#sizeClasses = prepareSizeClassLookup(db, 'places')
+    this.#code = db.prepare('SELECT code FROM names WHERE name = ?').pluck() as Statement<
+      [string],
+      number
+    >
+    this.#clockSetPositions = db
+      .prepare(
+        `SELECT position FROM audit INDEXED BY audit_by_action
+         WHERE action = (SELECT code FROM names WHERE name = 'clock.set') AND position > ?
+         ORDER BY position`,
+      )
+      .pluck() as Statement<[number], number>
+    this.#nextChangeTime = db
+      .prepare('SELECT position, time_ms FROM audit WHERE position >= ? ORDER BY position LIMIT 1')
+      .raw() as Statement<[number], [position: number, timeMs: number]>
+  }
+
+  /**
+   * @param retained the retained history: `count` changes after position `after`
+   * @param tick called periodically; throws if the query was cancelled or timed out
+   * @param isShown whether the query's scope shows the change at a position
+   * @returns positions
+   */
+  find(
+    query: ChangeQuery,
+    retained: { readonly after: number; readonly count: number },
+    tick: CancellationCheck,
+    isShown: (position: number) => boolean,
+  ): FoundIds {
+    this.#isShown = isShown
+    const ranges = this.#ranges(query, retained.after)
+    const [newest, oldest] = [ranges[0], ranges.at(-1)]
+    const conditions = this.#conditions(query)
+    if (newest === undefined || oldest === undefined) return NO_RESULTS
+    if (conditions.some(({ arms }) => arms.length === 0)) return NO_RESULTS
+    const all = { from: oldest.from, before: newest.before }
+    const driver = this.#mostSelective(conditions, all)
+    const { skip, limit, fromMs, beforeMs, scope } = query
+    const isUnfiltered =
+      conditions.length === 0 && fromMs === null && beforeMs === null && !scope && !query.olderThan
+    const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
+    const others = conditions.filter(other => other !== driver).map(({ check }) => check)
+    if (scope !== undefined) others.push(sql('is_shown(a.position)'))
+    const streams = ranges.map(range => this.#stream(driver, others, range))
+    return findIds(streams, page, tick) ?? NO_RESULTS
+  }
+
+  /** The VRFs that have changes of the address. @param tick as for `find` */
+  vrfsAt({ family, value, among }: VrfsQuery, tick: CancellationCheck): number[] {
+    const covering = this.#db.prepare(
+      'SELECT 1 FROM places WHERE class = ? AND first BETWEEN ? AND ? AND last >= ? AND length(first) = ? LIMIT 1',
+    )
+    const key = addressKey(family, value)
+    const found = new Set<number>()
+    const sizes =
+      among?.flatMap(vrfId => this.#sizeClasses({ vrfId, family })) ?? this.#allClasses()
+    for (const size of sizes) {
+      tick()
+      const lowest = addressKey(family, lowestCoveringStart(size, value))
+      if (covering.get(size, lowest, key, key, key.length)) found.add(vrfOfClass(size))
+    }
+    return [...found]
+  }
+
+  *#allClasses(): Generator<number> {
+    const next = this.#db.prepare('SELECT min(class) FROM places WHERE class > ?').pluck()
+    for (let size = next.get(0); typeof size === 'number'; size = next.get(size)) yield size
+  }
+
+  /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
+  #ranges({ fromMs, beforeMs, olderThan }: ChangeQuery, retainedAfter: number): Range[] {
+    const end = olderThan === undefined ? Number.MAX_SAFE_INTEGER : packChangePosition(olderThan)
+    const whole = { from: retainedAfter + 1, before: end }
+    if (fromMs === null && beforeMs === null) return [whole]
+    const ends = [
+      ...this.#clockSetPositions.all(retainedAfter).map(position => Math.min(position + 1, end)),
+      whole.before,
+    ]
+    const ranges = ends.map((before, index) => {
+      const part = { from: ends[index - 1] ?? whole.from, before }
+      return {
+        from: fromMs === null ? part.from : this.#firstPositionAt(fromMs, part),
+        before: beforeMs === null ? before : this.#firstPositionAt(beforeMs, part),
+      }
+    })
+    return ranges.filter(({ from, before }) => from < before).reverse()
+  }
+
+  /** The first position at or after `timeMs`, or the end of the range if there is none. */
+  #firstPositionAt(timeMs: number, { from, before }: Range): number {
+    let [low, high] = [from, before]
+    while (low < high) {
+      const middle = low + Math.floor((high - low) / 2)
+      const [position = before, foundMs = timeMs] = this.#nextChangeTime.get(middle) ?? []
+      if (position >= before || foundMs >= timeMs) high = middle
+      else low = position + 1
+    }
+    return low
+  }
+
+  #conditions(query: ChangeQuery): Condition[] {
+    const { userId, actions, entities, address, within, vrfId = DEFAULT_VRF } = query
+    const conditions: Condition[] = []
+    if (userId !== null) conditions.push(columnCondition('user_id', 'audit_by_user', [userId]))
+    if (actions !== null) {
+      conditions.push(columnCondition('action', 'audit_by_action', this.#codes(actions)))
+    }
+    if (entities !== null) {
+      conditions.push(columnCondition('entity', 'audit_by_entity', this.#codes(entities)))
+    }
+    if (address !== null) conditions.push(this.#addressCondition(address, vrfId))
+    if (within !== undefined) conditions.push(this.#networkCondition(within, vrfId))
+    if (query.lost !== undefined)
+      conditions.push(
+        placesCondition([sql('SELECT position FROM losses WHERE host = ?', query.lost)]),
+      )
+    if (query.scope !== undefined && address === null && query.lost === undefined)
+      conditions.push(...this.#scopeCandidates(query.scope))
+    return conditions
+  }
+
+  /** Spares reading the changes that cannot be in the scope. `is_shown` decides about the rest. */
+  #scopeCandidates({ vrfIds, cidrs }: Visible): Condition[] {
+    const classes = [...vrfIds, ...cidrs.keys()].flatMap(vrfId =>
+      ([4, 6] as const).flatMap(family =>
+        this.#sizeClasses({ vrfId, family }).map(size => [size, vrfId, family]),
+      ),
+    )
+    const sites = `scope_spans s CROSS JOIN sites ON sites.space = s.space AND sites.first BETWEEN s.first AND s.last`
+    // What has left for another VRF took its places along.
+    const earlier = (moves: string, action: string) => `SELECT earlier.position FROM ${moves}
+      CROSS JOIN places moved ON moved.position = audit.position
+      CROSS JOIN places earlier ON earlier.class = moved.class AND earlier.first = moved.first
+      WHERE action IN (${this.#codes([action])})`
+    const all = [
+      `SELECT position FROM json_each('${JSON.stringify(classes)}') size
+        CROSS JOIN scope_spans s ON s.space = size.value ->> 1 AND s.family = size.value ->> 2
+        CROSS JOIN places ON class = size.value ->> 0
+          AND places.first BETWEEN substr(s.first, 2) AND substr(s.last, 2)`,
+      `SELECT position FROM ${sites}`,
+      earlier(`${sites} CROSS JOIN audit ON audit.position = sites.position`, 'allocation.moved'),
+      // A reservation's images name no VRF, so its moves have no site. Those of others count towards
+      // SCOPE_PLACES_MAX, which bounds them.
+      earlier('audit INDEXED BY audit_by_action', 'reservation.moved'),
+    ].join(' UNION ALL ')
+    const count = this.#db.prepare(`SELECT count(*) FROM (${all} LIMIT ${SCOPE_PLACES_MAX})`)
+    if (count.pluck().get() === SCOPE_PLACES_MAX) return []
+    const arm = sql(`SELECT position FROM audit WHERE position IN (${all})`)
+    return [{ check: sql(`a.position IN (${all})`), arms: [arm] }]
+  }
+
+  #codes(names: readonly string[]): number[] {
+    const codes = [...new Set(names)].map(name => this.#code.get(name))
+    return codes.filter(code => code !== undefined)
+  }
+
+  /** Ranges are grouped by size class, which bounds how far before the address a covering range can start. */
+  #addressCondition({ family, value }: Address, vrfId: number): Condition {
+    const key = addressKey(family, value)
+    const arms = this.#sizeClasses({ vrfId, family }).map(spanClass => {
+      const lowestStart = lowestCoveringStart(spanClass, value)
+      if (lowestStart === value) {
+        return sql('SELECT position FROM places WHERE class = ? AND first = ?', spanClass, key)
+      }
+      const text = `SELECT position FROM places
+        WHERE class = ? AND first BETWEEN ? AND ? AND last >= ?`
+      return sql(text, spanClass, addressKey(family, lowestStart), key, key)
+    })
+    return placesCondition(arms)
+  }
+
+  #networkCondition(cidr: Cidr, vrfId: number): Condition {
+    const { family } = cidr
+    const { first, last } = networkRange(cidr)
+    const arms = this.#sizeClasses({ vrfId, family }).map(spanClass =>
+      sql(
+        // A change of gateway has two places.
+        'SELECT DISTINCT position FROM places WHERE class = ? AND first BETWEEN ? AND ?',
+        spanClass,
+        addressKey(family, first),
+        addressKey(family, last),
+      ),
+    )
+    return placesCondition(arms)
+  }
+
+  /**
+   * Counts the conditions from last to first, because those on addresses and scopes come last and usually match the
+   * fewest rows. Each further count stops once it exceeds the lowest so far.
+   */
+  #mostSelective(conditions: readonly Condition[], range: Range): Condition | null {
+    if (conditions.length <= 1) return conditions[0] ?? null
+    let best: Condition | null = null
+    let fewest = Number.POSITIVE_INFINITY
+    for (const condition of conditions.toReversed()) {
+      const rows = this.#countUpTo(condition, range, Math.min(fewest, ESTIMATE_MAX))
+      if (rows > fewest) continue
+      best = condition
+      fewest = rows
+    }
+    return best
+  }
+
+  #countUpTo({ arms }: Condition, { from, before }: Range, max: number): number {
+    const text = arms
+      .map(arm => `SELECT * FROM (${inPositionRange(arm)} LIMIT ${max + 1})`)
+      .join(' UNION ALL ')
+    const values = arms.flatMap(arm => [...arm.values, from, before])
+    const statement = this.#db.prepare(`SELECT count(*) FROM (${text})`).pluck()
+    return statement.get(...values) as number
+  }
+
+  /** @param driver null scans all history */
+  #stream(
+    driver: Condition | null,
+    checks: readonly Sql[],
+    { from, before }: Range,
+  ): CandidateQuery {
+    const arms = driver?.arms ?? [sql('SELECT position FROM audit WHERE 1')]
+    const merged = `${arms.map(inPositionRange).join(' UNION ALL ')} ORDER BY 1 DESC LIMIT -1`
+    const check = ['1', ...checks.map(({ text }) => `(${text})`)].join(' AND ')
+    // No DISTINCT is needed: `places` lists a change once per address and at most once per nested range. Rows that fail
+    // a check yield 0.
+    const text = `SELECT CASE WHEN ${check} THEN a.position ELSE 0 END
+      FROM (${merged}) c CROSS JOIN audit a ON a.position = c.position`
+    const values = arms.flatMap(arm => [...arm.values, from, before])
+    return {
+      statement: this.#db.prepare(text).raw(),
+      values: [...checks.flatMap(each => each.values), ...values],
+    }
+  }
+}
+
+function placesCondition(arms: readonly Sql[]): Condition {
+  const all = arms.map(({ text }) => text).join(' UNION ALL ')
+  const values = arms.flatMap(arm => arm.values)
+  return { check: sql(`a.position IN (${all})`, ...values), arms }
+}
+
+function columnCondition(column: string, index: string, values: readonly number[]): Condition {
+  const placeholders = values.map(() => '?').join(', ')
+  return {
+    check: sql(`a.${column} IN (${placeholders})`, ...values),
+    arms: values.map(value =>
+      sql(`SELECT position FROM audit INDEXED BY ${index} WHERE ${column} = ?`, value),
+    ),
+  }
+}
+
+function inPositionRange({ text }: Sql): string {
+  return `${text} AND position >= ? AND position < ?`
+}

@@ -1,0 +1,86 @@
+// A network's ranges: named parts of it that hand out addresses of their own.
+import { useMemo } from 'react'
+import { call } from '../../api/call'
+import type { Allocation, Api } from '../../api/types'
+import { formatAddress, parseAddress } from '../../networks/cidr'
+import type { Network } from '../../networks/tree/tree'
+import { useData } from '../../parts/useData'
+import { formatCount, t } from '../../ui/i18n'
+import { showNotice } from '../../ui/Notice'
+import { rangeOf, refresh } from '../actions'
+
+/** Consecutive addresses, both ends included. */
+export type Span = { readonly first: bigint; readonly last: bigint }
+export type NamedRange = Span & { readonly record: Api.Range }
+
+export const spanOf = ({ first, last }: Pick<Api.Range, 'first' | 'last'>): Span => ({
+  first: parseAddress(first)?.value ?? 0n,
+  last: parseAddress(last)?.value ?? 0n,
+})
+
+/** In address order. */
+export function useRanges({ id }: Network): readonly NamedRange[] {
+  const rows = useData(['addresses', id, 'ranges'], {
+    path: '/api/v1/ranges',
+    query: { network_id: id },
+  })
+  return useMemo(
+    () =>
+      (rows ?? [])
+        .map(record => ({ ...spanOf(record), record }))
+        .sort((a, b) => Number(a.first - b.first)),
+    [rows],
+  )
+}
+
+export const nameOfRange = ({ name, first, last }: Api.Range): string => name ?? `${first}–${last}`
+
+export const fullnessOfRange = ({ used, size }: Api.Range): string =>
+  t('usedOfSize', { used: formatCount(used), size: formatCount(size) })
+
+/** Formats a span without repeating the common prefix: "10.64.0.2–9". */
+export function formatSpan({ version }: Network, { first, last }: Span): string {
+  const from = formatAddress(version, first)
+  if (first === last) return from
+  const to = formatAddress(version, last)
+  const sharedLength = to.lastIndexOf(version === 4 ? '.' : ':') + 1
+  const isShared = first >> (version === 4 ? 8n : 16n) === last >> (version === 4 ? 8n : 16n)
+  return `${from}–${isShared && sharedLength < to.length ? to.slice(sharedLength) : to}`
+}
+
+export async function createRange(
+  networkId: string,
+  fields: Omit<Api.NewRange, 'network_id'>,
+): Promise<void> {
+  const range = await call({
+    method: 'POST',
+    path: '/api/v1/ranges',
+    body: { network_id: networkId, ...fields },
+  })
+  showNotice(t('itemCreated', { name: nameOfRange(range) }), () => deleteRange(range))
+  await refresh(networkId)
+}
+
+export async function updateRange({ id }: Api.Range, changed: Api.RangePatch): Promise<void> {
+  const range = await call({
+    method: 'PATCH',
+    path: '/api/v1/ranges/{id}',
+    params: { id },
+    body: changed,
+  })
+  showNotice(t('itemSaved', { name: nameOfRange(range) }))
+  await refresh(range.network_id)
+}
+
+export async function deleteRange(range: Api.Range): Promise<void> {
+  await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id: range.id } })
+  showNotice(t('itemDeleted', { name: nameOfRange(range) }))
+  await refresh(range.network_id)
+}
+
+/** Replaces an allocation of many addresses by a range. */
+export async function openRun(run: Allocation): Promise<void> {
+  await call({ method: 'POST', path: '/api/v1/allocations/{id}/open', params: { id: run.id } })
+  showNotice(t('itemCreated', { name: run.hostname ?? rangeOf(run) }))
+  await refresh(run.network_id)
+}

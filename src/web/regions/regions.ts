@@ -1,0 +1,123 @@
+// Country and region types, and the API calls that create, reserve and release regions. A region is a network
+// 10.X.Y.0/24, and each country owns a range of X.
+
+import { call } from '../api/call'
+import { queryClient } from '../api/client'
+import type { Api } from '../api/types'
+import { liveQueryKey } from '../parts/useData'
+import { t } from '../ui/i18n'
+import { showNotice } from '../ui/Notice'
+
+export type Country = Api.IpamCountry
+export type Region = Api.IpamRegion
+
+/** A region's range, reserved until it is converted or cancelled. */
+export type RegionReservation = Api.IpamReservation
+/** A country's next free region. */
+export type NextFreeRegion = Pick<Api.IpamNextRegion, 'cidr' | 'x_octet' | 'y_octet'>
+
+export const countriesKey = liveQueryKey('countries')
+const refresh = (): Promise<void> => queryClient.invalidateQueries({ queryKey: countriesKey })
+
+/** Creates the country's next free region. @throws Refusal */
+export async function createRegion(country: string, name: string): Promise<void> {
+  const body = { country_code: country, region_name: name }
+  const { region_id: id, cidr } = await call({ method: 'POST', path: '/ipam/regions', body })
+  await announceCreated(id, cidr, name)
+}
+
+async function announceCreated(id: string, cidr: string, name: string): Promise<void> {
+  showNotice(t('namedNetworkCreated', { cidr, name }), async () => {
+    await call({
+      method: 'DELETE',
+      path: '/ipam/regions/{id}',
+      params: { id },
+      query: { reason: t('undo') },
+    })
+    await refresh()
+  })
+  await refresh()
+}
+
+export type RegionFields = {
+  readonly region_name: string
+  readonly owner: string | null
+  readonly description: string | null
+}
+
+/**
+ * @param changed only the fields that changed
+ * @throws Refusal
+ */
+export async function changeRegion(region: Region, changed: Partial<RegionFields>): Promise<void> {
+  const names = Object.keys(changed) as (keyof RegionFields)[]
+  await call({
+    method: 'PATCH',
+    path: '/ipam/regions/{id}',
+    params: { id: region.region_id },
+    body: changed,
+  })
+  showNotice(t('addressUpdated', { ip: region.cidr }), async () => {
+    await call({
+      method: 'PATCH',
+      path: '/ipam/regions/{id}',
+      params: { id: region.region_id },
+      body: Object.fromEntries(names.map(name => [name, region[name]])),
+    })
+    await refresh()
+  })
+  await refresh()
+}
+
+/** Releases every address in the region and cannot be undone. @param reason recorded in history */
+export async function retireRegion({ region_id: id, cidr }: Region, reason: string): Promise<void> {
+  await call({
+    method: 'DELETE',
+    path: '/ipam/regions/{id}',
+    params: { id },
+    query: { cascade: true, reason },
+  })
+  showNotice(t('networkDeleted', { cidr }))
+  await refresh()
+}
+
+/** @throws Refusal */
+export async function reserveRegion(
+  { x_octet, y_octet }: NextFreeRegion,
+  reason: string,
+): Promise<void> {
+  const body = { resource_type: 'region', x_octet, y_octet, reason: reason || null } as const
+  const reservation = await call({ method: 'POST', path: '/ipam/reservations', body })
+  showNotice(t('addressReserved', { ip: reservation.reserved_address }), async () => {
+    await call({
+      method: 'DELETE',
+      path: '/ipam/reservations/{id}',
+      params: { id: reservation.reservation_id },
+    })
+    await refresh()
+  })
+  await refresh()
+}
+
+/** @throws Refusal */
+export async function convertReservation(
+  { reservation_id: id, reserved_address: cidr }: RegionReservation,
+  name: string,
+): Promise<void> {
+  const { resource_id } = await call({
+    method: 'POST',
+    path: '/ipam/reservations/{id}/convert',
+    params: { id },
+    body: { region_name: name },
+  })
+  await announceCreated(resource_id, cidr, name)
+}
+
+export async function cancelReservation(reserved: RegionReservation): Promise<void> {
+  const { reservation_id: id, reserved_address: cidr, x_octet, reason } = reserved
+  await call({ method: 'DELETE', path: '/ipam/reservations/{id}', params: { id } })
+  showNotice(t('addressReleased', { ip: cidr }), () =>
+    reserveRegion({ cidr, x_octet, y_octet: Number(cidr.split('.')[2]) }, reason ?? ''),
+  )
+  await refresh()
+}

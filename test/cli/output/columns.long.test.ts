@@ -1,0 +1,131 @@
+// Tests --columns, and the cells of CSV.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { csvLine, csvOf } from '../../../src/cli/output/csv.js'
+import { formatCell } from '../../../src/cli/output/output.js'
+import { startHarness } from '../../http/harness.js'
+import { PASSWORD, startOffice } from '../../http/subnet/office.js'
+import { ipam } from '../../support/command-line.js'
+import { startImportServer } from '../../support/import-server.js'
+import { t } from '../../support/tap.js'
+
+t.test('--columns picks and orders the columns of CSV and of tables', async t => {
+  const harness = await startHarness(t, {}, '10.0.0.0/24')
+  const cli = (line: string) => ipam(line.split(' '), { IPAM_SERVER: harness.url })
+  t.match(await cli('list -o csv --columns IP,hostname'), { code: 0, out: /^ip,hostname\n$/ })
+  await cli('allocate -n net-1 -H web-1 -t a,b')
+  await cli('allocate -n net-1 -H web-2')
+  for (const [line, out] of [
+    [
+      'list -o csv --columns HostName,ip --sort -id',
+      'hostname,ip\nweb-2,10.0.0.2\nweb-1,10.0.0.1\n',
+    ],
+    ['list -o csv --columns id,mac_address', 'id,mac_address\nalloc-1,\nalloc-2,\n'],
+    ['network list -o csv --columns tenant,id', 'tenant,id\n,net-1\n'],
+    ['list --columns tags,Network_ID', 'TAGS  NETWORK_ID\na,b   net-1\n-     net-1\n'],
+  ] as const)
+    t.same(await cli(line), { code: 0, out, err: '' }, line)
+  for (const [line, err] of [
+    ['list -o csv --columns ip,size', /no column size; choose from: id, network_id, ip,/],
+    ['list --columns colour', /no column colour; choose from: .*hostname/],
+    ['list --columns ip,', /needs names/],
+    ['list --json --columns ip', /for tables and CSV/],
+  ] as const)
+    t.match(await cli(line), { code: 2, out: /^$/, err }, line)
+})
+
+t.test('the --columns of the changelog give the headers of e91f449', async t => {
+  const office = await startOffice(t)
+  const environment = {
+    IPAM_SERVER: office.harness.url,
+    IPAM_API_TOKEN: await office.token('admin'),
+    IPAM_PASSWORD: PASSWORD,
+  }
+  const cli = (line: string) => ipam(line.split(' '), environment)
+  await cli('network add 10.0.0.0/24')
+  await cli('allocate -n net-1')
+  await cli('reservation add 10.0.0.9')
+  await cli('token create --user manager')
+  for (const [line, header] of [
+    [
+      'list',
+      'id,network_id,ip,end_ip,hostname,description,status,allocated_at,expires_at,released_at,allocated_cidr,tags,held_until,revision',
+    ],
+    ['network list', 'id,cidr,description,tags,created_at,updated_at,vrf,hold_hours,revision'],
+    [
+      'reservation list',
+      'id,network_id,ip,cidr,reason,reserved_by,status,created_at,expires_at,revision',
+    ],
+    [
+      'token list --user manager',
+      'token_id,hint,description,expires_at,ip_restrictions,created_at,is_revoked',
+    ],
+  ] as const) {
+    const { out } = await cli(`${line} -o csv --columns ${header}`)
+    t.match(out, new RegExp(`^${header}\n\\w.+\n$`), line)
+  }
+})
+
+t.test(
+  'an import takes --columns, and refuses an unknown one before it changes anything',
+  async t => {
+    const { harness } = await startImportServer(t)
+    const file = join(t.testdir(), 'plan.csv')
+    writeFileSync(file, 'network,ip,hostname\n10.5.0.0/24,10.5.0.5,old-1\n')
+    const cli = (...args: string[]) => ipam([...args, '-o', 'csv'], { IPAM_SERVER: harness.url })
+    t.match(await cli('import', file, '--yes', '--columns', 'size'), { code: 2, err: /no column/ })
+    t.equal((await cli('network', 'list')).out, '\n')
+    const header = 'row,sheet,result,type,value,reason,changes,cells'
+    const { out } = await cli('import', file, '--dry-run', '--columns', header)
+    t.match(out, new RegExp(`^${header}\n.*10.5.0.0/24`))
+  },
+)
+
+t.test('a watched change cannot become a formula in a spreadsheet', async t => {
+  t.equal(csvLine(['7', '=a "b"', '@anna', '']), `"7","'=a ""b""","'@anna",""\n`)
+})
+
+t.test('what 1.3.0 added to a row moves no older column of a later row', async t => {
+  const harness = await startHarness(t, {}, '10.0.0.0/24')
+  const cli = async (line: string) => {
+    const { code, out, err } = await ipam(line.split(' '), { IPAM_SERVER: harness.url })
+    t.equal(code, 0, `${line} ${err}`)
+    return out
+  }
+  const header = async (line: string) => (await cli(`${line} -o csv`)).split('\n')[0]
+  await harness.call('POST', '/api/v1/ip-pools', {
+    name: 'links',
+    pool_type: 'ipv4',
+    cidr: '10.9.0.0/24',
+  })
+  await harness.call('POST', '/api/v1/ip-pools/links/allocate', {
+    prefix_length: 30,
+    allocated_to: 'r1',
+  })
+  t.match(await header('list'), /,revision,assigned_to$/)
+  await cli('allocate -n net-1 -H web --mac 02:00:00:00:00:01')
+  const older = 'revision,mac_address,device_type,location,assigned_to,custom_fields'
+  t.match(await header('list'), new RegExp(`,${older}$`))
+  await cli('move 10.0.0.1 --ip 10.0.0.9')
+  await cli('allocate -n net-1 --holder job')
+  t.match(await header('list'), new RegExp(`,${older},holders,moved_from$`))
+  t.match(
+    await header('zone add a.test --networks 10.0.0.0/24 --reverse'),
+    /,revision,reverse_zones,ns_ttl,left_out_records$/,
+  )
+  await cli('record add a.test zz TXT hello')
+  t.equal(
+    await header('record list a.test --all --sort name'),
+    'name,type,data,allocation_id,ip,network_id,id,zone,created_at,ttl,strings,revision',
+  )
+})
+
+t.test('no control character reaches the terminal, however deep it lies', async t => {
+  const text = 'a\u001b[2J\u009b'
+  const escaped = 'a\\u001b[2J\\u009b'
+  t.equal(
+    csvOf([{ text, list: [text, '\u202e'], nested: { text }, lines: ['a\nb'] }], null),
+    `text,list,nested,lines\n${escaped},"${escaped},\\u202e","{""text"":""${escaped}""}","a\nb"\n`,
+  )
+  t.equal(formatCell({ text }), `{"text":"${escaped}"}`)
+})

@@ -1,0 +1,111 @@
+// Protection against DNS rebinding: where no token is needed, the server rejects an unknown Host header.
+import { request } from 'node:http'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { openGateway, type StoreGateway } from '../../support/store-gateway.js'
+import { t } from '../../support/tap.js'
+import { Harness } from '../harness.js'
+import { startOffice } from '../subnet/office.js'
+
+type Answer = { readonly status: number; readonly text: string }
+
+/** Uses node:http, because fetch does not let the caller set the Host header. */
+function getWithHost(
+  harness: Harness,
+  host: string,
+  path = '/api/v1/networks',
+  headers = {},
+): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    const sent = request({ port: harness.port, path, headers: { host, ...headers } }, answer => {
+      let text = ''
+      answer.on('data', piece => {
+        text += piece
+      })
+      answer.on('end', () => resolve({ status: answer.statusCode ?? 0, text }))
+    })
+    sent.on('error', reject)
+    sent.end()
+  })
+}
+
+t.test('a server that needs no token accepts only its own host names', async t => {
+  const office = await startOffice(t, {
+    allowedHostNames: ['ipam.internal.example.com'],
+    publicUrl: 'https://tools.example.com/ipam',
+  })
+  const { harness } = office
+  for (const host of [
+    ...['127.0.0.1:8080', '[::1]:8080', '192.0.2.7', 'localhost:8080', 'ipam', 'a.localhost'],
+    ...['IPAM.internal.example.com:80', 'ipam.internal.example.com.', 'tools.example.com'],
+  ])
+    t.equal((await getWithHost(harness, host)).status, 200, host)
+  for (const host of ['evil.example.net:8080', 'example.com', '127.0.0.1.example.net']) {
+    const { status, text } = await getWithHost(harness, host)
+    t.equal(status, 403, host)
+    t.match(JSON.parse(text), { reason: 'unknown-host', error: /add it to http\.hosts/ })
+  }
+  const foreign = 'ipam.other.example.com'
+  t.equal(
+    (await getWithHost(harness, foreign, '/readyz')).status,
+    200,
+    'health probes may use any host name',
+  )
+  const authorization = `Bearer ${await office.token('reader')}`
+  t.equal(
+    (await getWithHost(harness, foreign, undefined, { authorization })).status,
+    200,
+    'requests with a token may use any host name',
+  )
+})
+
+t.test('where a token is required, the host name is not checked', async t => {
+  const { harness } = await startOffice(t, { auth: 'required' })
+  t.equal((await getWithHost(harness, 'evil.example.net')).status, 401)
+})
+
+const NAME = 'ipam.example.com'
+const origin = { actor: 'system', clientAddress: null, userAgent: null }
+
+/** What may happen to a cluster after its founding. */
+const events = {
+  upgrade: (gateway: StoreGateway) =>
+    gateway.apply(
+      { type: 'genesis', clusterId: 100, clusterUuid: 'c-1', members: [] },
+      { origin, idempotency: null, timeoutMs: 0, version: COMMAND_VERSION },
+    ),
+  editVrf: (gateway: StoreGateway) =>
+    gateway.apply({ type: 'vrf.update', id: 1, ifRevision: null, set: { description: 'ours' } }),
+  prune: (gateway: StoreGateway) => gateway.pruneAll(),
+}
+
+t.test('only a cluster from before the check accepts any name, whatever came later', async t => {
+  for (const [foundedWith, status] of [
+    [1, 200],
+    [8, 403],
+    [COMMAND_VERSION, 403],
+  ] as const)
+    for (const order of [
+      ['upgrade', 'prune', 'editVrf'],
+      ['editVrf', 'prune', 'upgrade'],
+    ] as const) {
+      const { harness } = await startOffice(t, {}, new Harness(await openGateway(t, foundedWith)))
+      const row = `founded with version ${foundedWith}, ${order.join(', ')}`
+      t.equal((await getWithHost(harness, NAME, '/metrics')).status, status, row)
+      for (const event of order) {
+        events[event](harness.gateway)
+        t.equal((await getWithHost(harness, NAME)).status, status, `${row}: after ${event}`)
+      }
+      const warnings = harness.logged.filter(({ message }) => message.includes('http.hosts'))
+      t.match(warnings, status === 200 ? [{ level: 'warn', fields: { host: NAME } }] : [], row)
+      t.equal(warnings.length, status === 200 ? 1 : 0, row)
+    }
+})
+
+t.test('an older cluster checks the name for web pages, and once http.hosts is set', async t => {
+  const older = async (options: object) =>
+    (await startOffice(t, options, new Harness(await openGateway(t, 1)))).harness
+  const fromPage = await getWithHost(await older({}), NAME, undefined, { origin: `http://${NAME}` })
+  t.match(fromPage, { status: 403, text: /unknown-host/ })
+  const listed = await older({ listsHostNames: true, allowedHostNames: ['other.example.com'] })
+  t.match(await getWithHost(listed, NAME), { status: 403, text: /unknown-host/ })
+})

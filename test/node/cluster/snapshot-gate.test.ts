@@ -1,0 +1,50 @@
+// A leader sends no snapshot that the member's program cannot open.
+import { setImmediate } from 'node:timers/promises'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
+import { RELEASES } from '../../../src/lib/index.js'
+import { SnapshotGate } from '../../../src/node/cluster/snapshot-gate.js'
+import { opensOurState, type ProgramVersion } from '../../../src/node/cluster/versions.js'
+import type { SnapshotMessage } from '../../../src/raft/core/index.js'
+import {
+  SnapshotTraffic,
+  type SnapshotTrafficDependencies,
+} from '../../../src/raft/snapshots/snapshot-traffic.js'
+import { SCHEMA_VERSION } from '../../../src/store/index.js'
+import { recordingLogger } from '../../raft/ws-transport/link-support.js'
+import { t } from '../../support/tap.js'
+
+t.test('a release opens the state if it has our schema', async t => {
+  for (const { version, commandVersion, schema } of RELEASES)
+    t.equal(opensOurState({ program: version, commandVersion }), schema === SCHEMA_VERSION, version)
+  t.ok(opensOurState({ program: '9.0.0', commandVersion: COMMAND_VERSION + 1 }), 'a later one')
+  t.notOk(opensOurState({ program: '', commandVersion: 1 }), 'one that does not say')
+})
+
+t.test('no snapshot is made for an old member, until it is upgraded', async t => {
+  const versions = new Map<number, ProgramVersion>([[3, { program: '1.1.0', commandVersion: 15 }]])
+  const { log, lines } = recordingLogger()
+  const clock = { monotonicMs: () => 0 }
+  const gate = new SnapshotGate({ peerVersions: () => versions, clock, log })
+  const events: string[] = []
+  const take = (): Promise<never> => {
+    events.push('taken')
+    return new Promise(() => {})
+  }
+  const traffic = new SnapshotTraffic({
+    store: { take },
+    streams: {},
+    clock,
+    log,
+    canOpen: (nodeId: number) => gate.canOpen(nodeId),
+    onReported: (_: number, result: string) => events.push(result),
+  } as unknown as SnapshotTrafficDependencies)
+  const offer = (): void => traffic.send({ to: 3 } as SnapshotMessage, 1)
+  offer()
+  offer()
+  t.same([events, gate.waitingIds(), lines.length], [['failed', 'failed'], [3], 1])
+  versions.set(3, { program: '9.0.0', commandVersion: COMMAND_VERSION })
+  t.same(gate.waitingIds(), [])
+  offer()
+  await setImmediate()
+  t.equal(events.at(-1), 'taken')
+})

@@ -1,0 +1,163 @@
+// Readiness of nodes whose leader does not answer or whose disks are slow, on real Raft drivers in virtual time.
+
+import type { NodeFacts } from '../../../src/gateway/index.js'
+import { watchHealthierPeers } from '../../../src/node/health/healthier-peers.js'
+import { onceReady } from '../../../src/node/health/once-ready.js'
+import { canServe, firstFailure, readinessChecks } from '../../../src/node/health/readiness.js'
+import { ReadinessReport } from '../../../src/node/health/readiness-report.js'
+import {
+  allocate,
+  allocationOf,
+  GatewayCluster,
+  type GatewayNode,
+} from '../../support/gateway-cluster.js'
+import { t } from '../../support/tap.js'
+
+const OLD_FACTS: NodeFacts = {
+  name: null,
+  diskUsedBytes: null,
+  diskTotalBytes: null,
+  clockAheadMs: 0,
+}
+
+async function start() {
+  const cluster = new GatewayCluster()
+  const { networkId } = await cluster.begin()
+  const leader = await cluster.leader()
+  const follower = cluster.followersOf(leader)[0] as GatewayNode
+  /** A test replaces `report` to change or drop what peers answer. */
+  const peers = { report: (facts: NodeFacts): NodeFacts | null => facts }
+  async function memberFacts([nodeId = 0]: readonly number[]): Promise<Map<number, NodeFacts>> {
+    const node = cluster.node(nodeId)
+    const { diskSlow } = node.driver.status()
+    const facts = peers.report({ ...OLD_FACTS, diskSlow, canServe: canServe(checksOf(node)) })
+    return new Map(facts === null ? [] : [[nodeId, facts]])
+  }
+  const checks = cluster.nodes.map(({ driver: raft, store, process: clock }) => {
+    const findHealthierPeer = watchHealthierPeers({ raft, clock, gateway: { memberFacts } }).find
+    return readinessChecks({ raft, store, clock, findHealthierPeer, unavailableReason: () => null })
+  })
+  const checksOf = (node: GatewayNode) => checks[cluster.nodes.indexOf(node)] ?? []
+  const failures = (node: GatewayNode) => checksOf(node).flatMap(({ check }) => check() ?? [])
+  const write = (node: GatewayNode) => node.submit(allocate(networkId, 'host'))
+  /** Makes one write take 1.5 s on `nodes`, and returns the distinct readiness states that they had meanwhile. */
+  async function stall(nodes: readonly GatewayNode[]): Promise<boolean[]> {
+    const states = new Set<boolean>()
+    for (const node of nodes) node.disk.hang()
+    const written = write(leader)
+    for (let step = 0; step < 25; step++) {
+      if (step === 15) for (const node of nodes) node.disk.stopHanging()
+      await cluster.clock.run(100)
+      for (const node of nodes) states.add(failures(node).length === 0)
+    }
+    await cluster.runUntilSettled(written)
+    return [...states]
+  }
+  await cluster.clock.runUntil(() => cluster.nodes.flatMap(failures).length === 0)
+  return { cluster, leader, follower, peers, checksOf, failures, write, stall }
+}
+
+t.test('a follower that hears its leader but gets no answers has no leader', async t => {
+  const { cluster, leader, follower, failures, write } = await start()
+  for (const other of cluster.followersOf(follower))
+    cluster.network.cut(follower.nodeId, other.nodeId)
+  await cluster.clock.run(9_000)
+  t.same(failures(follower), [])
+  await cluster.clock.run(3_000)
+  t.match(failures(follower), [/the leader has not answered for 1\d s/])
+  t.match(follower.driver.status(), { leaderId: 0, silentLeaderId: leader.nodeId })
+  const noLeader = { code: 'no-leader', outcome: 'known' }
+  await cluster.runUntilSettled(
+    Promise.all([
+      t.rejects(follower.read(), noLeader),
+      t.rejects(write(follower), noLeader),
+      t.rejects(follower.read({ level: 'none', freshnessMs: 5_000 }), { code: 'too-stale' }),
+      t.resolves(follower.read({ level: 'none' })),
+    ]),
+  )
+
+  const next = cluster.followersOf(leader)[1] as GatewayNode
+  leader.driver.transferLeadership(next.nodeId)
+  await cluster.clock.run(1_000)
+  t.match(failures(follower), [`connect to node ${next.nodeId}`], 'a new leader is not an answer')
+
+  const waiting = write(follower)
+  cluster.network.heal()
+  allocationOf(await cluster.runUntilSettled(waiting))
+  t.same(failures(follower), [])
+})
+
+t.test('a reason is reported when it begins and ends, and its counter every 5 s', async t => {
+  const { cluster, follower, checksOf } = await start()
+  const reasons: (string | null)[] = []
+  const report = new ReadinessReport(follower.process, async reason => void reasons.push(reason))
+  await report.enter(() => firstFailure(checksOf(follower)))
+  for (const other of cluster.followersOf(follower))
+    cluster.network.cut(follower.nodeId, other.nodeId)
+  await cluster.clock.run(19_000)
+  t.equal(reasons.length, 3)
+  t.match(reasons, [null, /not answered for 1[01] s/, /not answered for 1[56] s/])
+  cluster.network.heal()
+  await cluster.clock.run(5_000)
+  t.equal(reasons.at(-1), null)
+  report.close('stopping')
+  await report.enter(() => 'too late')
+  t.equal(reasons.at(-1), 'stopping')
+})
+
+t.test('a slow node is unready only while a peer is known to be healthier', async t => {
+  const { cluster, follower, peers, checksOf, failures, stall } = await start()
+  await stall([follower])
+  t.same(failures(follower), [], 'one stall is not a slow disk')
+  await stall([follower])
+  t.same(await stall([follower]), [false], 'it stays out between stalls')
+  let hasStarted = false
+  onceReady(checksOf(follower), follower.process, () => {
+    hasStarted = true
+  })
+  t.ok(hasStarted, 'systemd is still told that it has started')
+
+  async function isReadyAfter(durationMs: number, report: typeof peers.report): Promise<boolean> {
+    peers.report = report
+    await cluster.clock.run(durationMs)
+    return failures(follower).length === 0
+  }
+  t.ok(await isReadyAfter(1_100, facts => ({ ...facts, canServe: false })), 'unready peers')
+  t.ok(await isReadyAfter(1_100, () => OLD_FACTS), 'peers of an older release')
+  t.notOk(await isReadyAfter(1_100, facts => facts), 'healthy peers')
+  t.notOk(await isReadyAfter(3_000, () => null), 'a lost answer changes nothing')
+  t.ok(await isReadyAfter(2_100, () => null), 'peers that stay silent')
+})
+
+for (const slowSide of ['the voters', 'a non-voter'])
+  t.test(`slow disks at ${slowSide} do not send clients to the other site`, async t => {
+    const { cluster, leader, follower, stall } = await start()
+    const changes = [{ type: 'learner', nodeId: follower.nodeId }] as const
+    const change = { transition: 'auto', changes, context: new Uint8Array() } as const
+    await cluster.runUntilSettled(leader.driver.changeMembership(change, 60_000))
+    const slowNodes = slowSide === 'the voters' ? cluster.followersOf(follower) : [follower]
+    await stall(slowNodes)
+    await stall(slowNodes)
+    t.same(await stall(slowNodes), [true])
+    t.ok(slowNodes.every(node => node.driver.status().diskSlow))
+  })
+
+t.test('if every disk is slow, all nodes stay ready until a disk hangs', async t => {
+  const { cluster, leader, follower, failures, write, stall } = await start()
+  await stall(cluster.nodes)
+  t.same(await stall(cluster.nodes), [true])
+  t.same(await stall(cluster.nodes), [true])
+
+  follower.disk.hang()
+  await cluster.runUntilSettled(write(leader))
+  await cluster.clock.run(1_200)
+  const duringStall = write(follower)
+  follower.disk.stopHanging()
+  t.ok((await cluster.runUntilSettled(duringStall)).ok, 'a ready node accepts writes')
+
+  follower.disk.hang()
+  await cluster.runUntilSettled(write(leader))
+  await cluster.clock.run(5_100)
+  t.same(failures(follower), ['a write to the log has waited 5 s for the disk'])
+  await t.rejects(write(follower), { code: 'disk-stalled' })
+})
