@@ -6,11 +6,11 @@ import { constants, deflateRaw, inflateRaw } from 'node:zlib'
 import { orAborted } from '../lib/index.js'
 import type { Clock, Log, NodeId, Raft } from '../raft/index.js'
 import type {
-  FinderAnswer,
-  FinderPeers,
-  FinderQuery,
   IndexPart,
   PeerQueryOptions,
+  SearchIndexAnswer,
+  SearchIndexPeers,
+  SearchIndexQuery,
   SharedIndex,
 } from '../store/index.js'
 import { isCount } from './frame-fields.js'
@@ -46,7 +46,7 @@ export type PeerSearchDependencies = {
   readonly log: Log
 }
 
-export class PeerSearch implements FinderPeers {
+export class PeerSearch implements SearchIndexPeers {
   readonly #dependencies: PeerSearchDependencies
   readonly #questions: PeerQuestions<Request, Response>
 
@@ -64,7 +64,10 @@ export class PeerSearch implements FinderPeers {
     })
   }
 
-  async query(question: FinderQuery, options: PeerQueryOptions): Promise<FinderAnswer | null> {
+  async query(
+    question: SearchIndexQuery,
+    options: PeerQueryOptions,
+  ): Promise<SearchIndexAnswer | null> {
     const { part, shouldRetry, signal } = options
     const { appliedIndex, peerIds, log } = this.#dependencies
     // The caller has already waited for its read level, so this revision includes every write that it must see.
@@ -106,11 +109,15 @@ export class PeerSearch implements FinderPeers {
     return [...responses].find(([, response]) => isAccepted(response))?.[0] ?? null
   }
 
-  async #queryPeer(peerId: NodeId, request: Request, signal: AbortSignal): Promise<FinderAnswer> {
+  async #queryPeer(
+    peerId: NodeId,
+    request: Request,
+    signal: AbortSignal,
+  ): Promise<SearchIndexAnswer> {
     const responses = await this.#questions.ask([peerId], request, QUERY_TIMEOUT_MS, { signal })
     const response = responses.get(peerId)
     if (!isAccepted(response) || response.answer === null) throw new Error('it gave no answer')
-    const answer = await decode<FinderAnswer>(response.answer)
+    const answer = await decode<SearchIndexAnswer>(response.answer)
     // Callers look up the networks of the results and check their scope again, so the local state must not be older.
     await orAborted(this.#waitApplied(response.revision, QUERY_TIMEOUT_MS), signal)
     return answer
@@ -125,7 +132,7 @@ export class PeerSearch implements FinderPeers {
     const timeout = new AbortController()
     const cancel = clock.after(QUERY_TIMEOUT_MS, () => timeout.abort())
     try {
-      const answer = await index.queryLocally(await decode<FinderQuery>(query), timeout.signal)
+      const answer = await index.queryLocally(await decode<SearchIndexQuery>(query), timeout.signal)
       return { revision: appliedIndex(), answer: await encode(answer) }
     } finally {
       cancel()
@@ -159,7 +166,7 @@ function isAccepted(response: Response | undefined): response is Exclude<Respons
  * Uses the structured clone format, as the index's worker thread does, because it preserves 128-bit integers, sets and
  * typed arrays. The format is versioned: a Node that cannot read it throws, and the next member is asked.
  */
-function encode(value: FinderQuery | FinderAnswer): Promise<Uint8Array> {
+function encode(value: SearchIndexQuery | SearchIndexAnswer): Promise<Uint8Array> {
   const options = { level: constants.Z_BEST_SPEED, maxOutputLength: PAYLOAD_BYTES_MAX }
   return promisify(deflateRaw)(serialize(value), options)
 }

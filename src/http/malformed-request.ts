@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { ApiError } from './answer/api-error.js'
 import { isSendingFile } from './request/upload-timeout.js'
-import { coreSurface } from './surfaces/main/surface.js'
+import { mainSurface } from './surfaces/main/surface.js'
 
 type Refusal = readonly [status: number, phrase: string, reason: string, message: string]
 
@@ -36,7 +36,7 @@ export function refuseUnparsed(
     return
   }
   const [status, phrase, reason, message] = refusals[error.code ?? ''] ?? notHttp
-  const body = coreSurface.envelope(new ApiError(status, reason, message), 'en')
+  const body = mainSurface.envelope(new ApiError(status, reason, message), 'en')
   const head = [`HTTP/1.1 ${status} ${phrase}`]
   for (let index = 0; index < nodeHeaders.length; index += 2)
     head.push(`${nodeHeaders[index]}: ${nodeHeaders[index + 1]}`)
@@ -54,7 +54,7 @@ export function refuseUnrouted(
   response: ServerResponse,
   nodeHeaders: readonly string[],
 ): void {
-  const body = coreSurface.envelope(error, 'en')
+  const body = mainSurface.envelope(error, 'en')
   response.writeHead(error.status, [
     ...nodeHeaders,
     ...['Content-Type', 'application/json; charset=utf-8'],

@@ -8,11 +8,11 @@ import { HttpMetrics } from './metrics.js'
 import { operationsSurface } from './operations/surface.js'
 import type { HttpOptions } from './options.js'
 import type { HttpDependencies, ListenDependencies } from './ports.js'
-import { coreSurface } from './surfaces/main/surface.js'
+import { mainSurface } from './surfaces/main/surface.js'
 import { netboxSurface } from './surfaces/netbox/surface.js'
 import { poolsSurface } from './surfaces/pools/surface.js'
-import { ipamSurface } from './surfaces/region/surface.js'
-import { officeSurface } from './surfaces/subnet/surface.js'
+import { regionSurface } from './surfaces/region/surface.js'
+import { subnetSurface } from './surfaces/subnet/surface.js'
 import { Surfaces } from './surfaces.js'
 import { WaitingRoom } from './waiting-room.js'
 
@@ -40,7 +40,7 @@ export function createHttpServer(
 ): HttpServer {
   const { clock, log, registry, version } = listenDependencies
   const metrics = new HttpMetrics(registry)
-  const documentedSurfaces = [coreSurface, poolsSurface, ipamSurface, officeSurface]
+  const documentedSurfaces = [mainSurface, poolsSurface, regionSurface, subnetSurface]
   const limits = new Limits(options.limits, { clock, limited: metrics.rateLimited })
   const surfaces = new Surfaces(
     [...documentedSurfaces, netboxSurface, operationsSurface(documentedSurfaces, version, options)],

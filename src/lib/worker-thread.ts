@@ -18,3 +18,6 @@ export function startWorker(entry: URL, workerData: unknown, limits: ResourceLim
   const code = `import('tsx/esm/api').then(loader => { loader.register(); return import(${JSON.stringify(entry.href)}) })`
   return new Worker(code, { ...settings, eval: true })
 }
+
+/** For a worker that stays, and spends its time in SQLite. */
+export const SMALL_HEAP = { maxYoungGenerationSizeMb: 12 } as const

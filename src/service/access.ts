@@ -23,7 +23,7 @@ import {
   type Warning,
 } from '../ledger/index.js'
 import type { ChangePosition, Reads } from '../store/index.js'
-import { FinderBusyError } from '../store/index.js'
+import { SearchIndexBusyError } from '../store/index.js'
 import { isSessionOver } from './access/stored-password.js'
 import { MemberWrites } from './addresses/hosts/member-writes.js'
 import { pinRestores } from './addresses/hosts/pin-restores.js'
@@ -33,7 +33,7 @@ import type { Service } from './service.js'
 import type { View } from './view.js'
 import { refusalSeenBy } from './visibility/refusals.js'
 import { scopedView } from './visibility/view.js'
-import { Sight } from './visibility/visibility.js'
+import { Visibility } from './visibility/visibility.js'
 
 /** The holder of a valid token. */
 export type Caller = Authenticated
@@ -70,7 +70,8 @@ export class Access {
   isScoped = false
   /** Of the commands and dry runs so far; null while there are none. */
   warnings: Warning[] | null = null
-  #scope: { readonly sight: Sight; readonly view: View; readonly whole: Reads } | null = null
+  #scope: { readonly visibility: Visibility; readonly view: View; readonly whole: Reads } | null =
+    null
   /** What the request needed so far beyond `read`, in order. */
   readonly #required: Permission[] = []
 
@@ -94,8 +95,8 @@ export class Access {
   }
 
   /** null if the actor sees everything. For the files of this folder only. */
-  get sight(): Sight | null {
-    return this.#currentScope()?.sight ?? null
+  get visibility(): Visibility | null {
+    return this.#currentScope()?.visibility ?? null
   }
 
   /** The name that history gives the caller. */
@@ -208,8 +209,8 @@ export class Access {
 
   /** A refusal that did not come from `submit`, without the holders, networks and pools that the actor may not see. */
   refusalAsSeen(refusal: Refusal): Refusal {
-    const { sight } = this
-    return sight === null ? refusal : refusalSeenBy(sight, refusal)
+    const { visibility } = this
+    return visibility === null ? refusal : refusalSeenBy(visibility, refusal)
   }
 
   /**
@@ -273,8 +274,8 @@ export class Access {
     try {
       return await run(signal)
     } catch (error) {
-      // FinderBusyError (the search index is not ready) explains more than a timeout would.
-      throw signal.aborted && !(error instanceof FinderBusyError) ? signal.reason : error
+      // SearchIndexBusyError (the search index is not ready) explains more than a timeout would.
+      throw signal.aborted && !(error instanceof SearchIndexBusyError) ? signal.reason : error
     } finally {
       cancelTimer()
       unsubscribe()
@@ -283,9 +284,9 @@ export class Access {
 
   /** A result needs no care: the ledger makes and replays it only for a caller who sees its subject. */
   #outcomeAsSeen(outcome: Outcome, isReplay: boolean): Outcome {
-    const sight = outcome.ok ? null : this.sight
-    if (outcome.ok || sight === null) return outcome
-    return { ...outcome, refusal: refusalSeenBy(sight, outcome.refusal, isReplay) }
+    const visibility = outcome.ok ? null : this.visibility
+    if (outcome.ok || visibility === null) return outcome
+    return { ...outcome, refusal: refusalSeenBy(visibility, outcome.refusal, isReplay) }
   }
 
   #note(outcome: Outcome): Outcome {
@@ -349,13 +350,13 @@ export class Access {
     return isGrantable && (rights.levelMax === 'allocate' || rights.levelMax === 'manage')
   }
 
-  #currentScope(): { readonly sight: Sight; readonly view: View } | null {
+  #currentScope(): { readonly visibility: Visibility; readonly view: View } | null {
     const { rights } = this
     if (rights === null || rights.visible === null) return null
     const { store } = this.service.internal
-    if (this.#scope?.sight.rights !== rights || this.#scope.whole !== store.reads) {
-      const sight = new Sight(rights, store)
-      this.#scope = { sight, view: scopedView(store, sight), whole: store.reads }
+    if (this.#scope?.visibility.rights !== rights || this.#scope.whole !== store.reads) {
+      const visibility = new Visibility(rights, store)
+      this.#scope = { visibility, view: scopedView(store, visibility), whole: store.reads }
     }
     return this.#scope
   }

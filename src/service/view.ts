@@ -2,4 +2,7 @@
 import type { StoreView } from '../store/index.js'
 
 /** Take `reads` anew after each await: a snapshot may have replaced the state meanwhile. */
-export type View = Pick<StoreView, 'reads' | 'scans' | 'finder' | 'finderFailure' | 'appliedIndex'>
+export type View = Pick<
+  StoreView,
+  'reads' | 'scans' | 'searchIndex' | 'searchIndexFailure' | 'appliedIndex'
+>

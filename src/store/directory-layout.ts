@@ -18,7 +18,7 @@ const POINTER_FILE = 'CURRENT'
 const STATES_FOLDER = 'state'
 const DATABASE_FILE = 'state.db'
 /** The search index. It is separate from the state, and not part of any snapshot, backup or hash. */
-const FINDER_FILE = 'finder.db'
+const SEARCH_INDEX_FILE = 'finder.db'
 const FRESH_STATE = `${STATES_FOLDER}/0-0`
 const STATE_NAME = /^state\/\d+-\d+$/
 
@@ -82,8 +82,8 @@ export async function setCurrentDatabase(
 export type PointStep = 'sync-folder' | 'write-pointer' | 'rename-pointer' | 'sync-pointer'
 
 /** The search index; it may be deleted while the node is stopped. */
-export function finderFile(directory: string): string {
-  return join(directory, FINDER_FILE)
+export function searchIndexFile(directory: string): string {
+  return join(directory, SEARCH_INDEX_FILE)
 }
 
 /** Path for the database of an installed snapshot. @param name its folder, `<index>-<term>` */

@@ -8,7 +8,7 @@ export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
 export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
-export { finderFile, removeDatabase, syncPath } from './directory-layout.js'
+export { removeDatabase, searchIndexFile, syncPath } from './directory-layout.js'
 export type { Rehearsal } from './dry-run/rehearsals.js'
 export { SCHEMA_VERSION } from './migrations/index.js'
 export {
@@ -46,14 +46,14 @@ export type {
 export { cidrsOverlapping } from './reads/visible-cidrs.js'
 export type { WebhookReads } from './reads/webhook-view.js'
 export { type LongRule, readLongRules } from './restore/long-rules.js'
-export type { NewClusterOptions, OfflineState } from './restore/refound-state.js'
+export type { NewClusterOptions, OfflineState } from './restore/new-cluster-state.js'
 export {
   installAsCurrentState,
   REVISIONS_SKIPPED,
   readOfflineState,
   readStateFile,
   resetStateForNewCluster,
-} from './restore/refound-state.js'
+} from './restore/new-cluster-state.js'
 export type { SealedKind, SealedValue } from './restore/sealed-values.js'
 export {
   inspectSealedValues,
@@ -63,25 +63,7 @@ export {
 export { readStateUsage } from './restore/state-usage.js'
 export { ScanError } from './scan/scan-slots.js'
 export type { CountedSlice, Scans } from './scan/scans.js'
-export { FinderBusyError } from './search-index/finder-busy-error.js'
-export { FinderFailedError } from './search-index/finder-failed-error.js'
-export type {
-  AddressOrder,
-  AddressQuery,
-  ChangeQuery,
-  DayCount,
-  Finder,
-  FinderResult,
-  FinderScope,
-  HostOrder,
-  HostPeriod,
-  HostQuery,
-  OtherVrfQuery,
-  RegionDay,
-  RegionDayQuery,
-  SearchField,
-} from './search-index/finder-queries.js'
-export { addressOrders, periodEnds } from './search-index/finder-queries.js'
+export { SearchIndexBusyError, SearchIndexFailedError } from './search-index/errors.js'
 export { lostLabelKey, lostTagKey } from './search-index/indexing/loss-table.js'
 export {
   type CandidateQuery,
@@ -96,14 +78,31 @@ export {
   listingOrders,
   listingStates,
 } from './search-index/listing-queries.js'
-export type { FinderQuery } from './search-index/messages.js'
+export type { SearchIndexQuery } from './search-index/messages.js'
 export { occupantMatcher, splitSearchWords } from './search-index/occupant-words.js'
 export { beginningSpans, beginningTest } from './search-index/queries/partial-addresses.js'
 export type {
-  FinderAnswer,
-  FinderPeers,
+  AddressOrder,
+  AddressQuery,
+  ChangeQuery,
+  DayCount,
+  HostOrder,
+  HostPeriod,
+  HostQuery,
+  OtherVrfQuery,
+  RegionDay,
+  RegionDayQuery,
+  SearchField,
+  SearchIndex,
+  SearchIndexResult,
+  SearchIndexScope,
+} from './search-index/search-index-queries.js'
+export { addressOrders, periodEnds } from './search-index/search-index-queries.js'
+export type {
   IndexPart,
   PeerQueryOptions,
+  SearchIndexAnswer,
+  SearchIndexPeers,
   SharedIndex,
 } from './search-index/shared-index.js'
 export { assertDiskSpace, NoRoomError, systemDiskSpace } from './snapshot/no-room-error.js'

@@ -15,7 +15,7 @@ import type { BatchResult } from './rule-failures.js'
 import { MemoryScans } from './scan/memory-scans.js'
 import type { Scans } from './scan/scans.js'
 import { MemoryPort } from './search-index/memory-port.js'
-import { StateFinder } from './search-index/state-finder.js'
+import { StateSearchIndex } from './search-index/state-search-index.js'
 import { WorkerPort } from './search-index/worker-port.js'
 import { systemDiskSpace } from './snapshot/no-room-error.js'
 import { clusterTimeMsOf } from './tables/state-row.js'
@@ -205,14 +205,14 @@ export class LiveState {
    * Opens the search index for this state; the caller must close it.
    * @param finderPath ignored for an in-memory state
    */
-  openFinder(finderPath: string): StateFinder {
+  openSearchIndex(searchIndexPath: string): StateSearchIndex {
     const { background } = this
     const { log, clock = systemClock } = this.#dependencies
-    return new StateFinder({
+    return new StateSearchIndex({
       port:
         background === null
           ? new MemoryPort(this.#db)
-          : new WorkerPort({ statePath: this.#db.name, finderPath }),
+          : new WorkerPort({ statePath: this.#db.name, searchIndexPath }),
       whileReading: (work, signal) => background?.whileReadingBriefly(work, signal) ?? work(),
       progress: () => ({ appliedIndex: this.appliedIndex, changeCount: this.#rows.changeCount() }),
       clock,

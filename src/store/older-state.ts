@@ -5,8 +5,8 @@ import { mkdirSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { Release, StateSlice } from '../lib/index.js'
 import {
-  finderFile,
   removeDatabase,
+  searchIndexFile,
   setCurrentDatabase,
   statePath,
   syncPath,
@@ -117,7 +117,7 @@ export function removeDerivedFiles(directory: string, databasePath: string): voi
   // An earlier run may have ended before its change of CURRENT was durable.
   syncPath(directory)
   removeLeftovers(directory, databasePath)
-  removeDatabase(finderFile(directory))
+  removeDatabase(searchIndexFile(directory))
 }
 
 /** An install empties the folder of its snapshot's index. No snapshot has index 0. */

@@ -16,7 +16,7 @@ import {
   systemClock,
 } from '../raft/index.js'
 import { stateFailedError } from './connection-guard.js'
-import { finderFile } from './directory-layout.js'
+import { searchIndexFile } from './directory-layout.js'
 import { FilePreviews, type Preview, type PreviewQuestion } from './dry-run/previews.js'
 import {
   FileRehearsals,
@@ -33,9 +33,9 @@ import type { Reads } from './reads/reads.js'
 import { RuleFailures } from './rule-failures.js'
 import type { Scans } from './scan/scans.js'
 import type { StateHash } from './scan/state-hash.js'
-import type { Finder } from './search-index/finder-queries.js'
+import type { SearchIndex } from './search-index/search-index-queries.js'
 import type { SharedIndex } from './search-index/shared-index.js'
-import { StoreFinder } from './search-index/store-finder.js'
+import { StoreSearchIndex } from './search-index/store-search-index.js'
 import { FileSnapshots } from './snapshot/file-snapshots.js'
 import { MemorySnapshots } from './snapshot/memory-snapshots.js'
 import { systemDiskSpace } from './snapshot/no-room-error.js'
@@ -54,7 +54,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #rehearsals = new FileRehearsals((work, signal) => this.#whileReading(work, signal))
   readonly #previews = new FilePreviews((work, signal) => this.#whileReading(work, signal))
   readonly #listeners = new Set<AppliedListener>()
-  readonly #finder: StoreFinder
+  readonly #searchIndex: StoreSearchIndex
   /** The current state: its SQLite connection, its ledger and, unless it is in memory, its `background` worker. */
   #live: LiveState
   /** States replaced by a snapshot, kept open until their last scan ends. */
@@ -72,7 +72,9 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     this.#dependencies = dependencies
     this.#live = live
     this.#ruleFailures = new RuleFailures(dependencies)
-    this.#finder = new StoreFinder(() => this.#live.openFinder(finderFile(options.directory)))
+    this.#searchIndex = new StoreSearchIndex(() =>
+      this.#live.openSearchIndex(searchIndexFile(options.directory)),
+    )
     this.#snapshots =
       options.directory === IN_MEMORY
         ? new MemorySnapshots({ applied: () => this.applied, serialize: () => this.serialize() })
@@ -118,17 +120,17 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   /** The search index. */
-  get finder(): Finder {
+  get searchIndex(): SearchIndex {
     this.#assertUsable()
-    return this.#finder
+    return this.#searchIndex
   }
 
   get sharedIndex(): SharedIndex {
-    return this.#finder
+    return this.#searchIndex
   }
 
-  finderFailure(): string | null {
-    return this.#finder.failure()
+  searchIndexFailure(): string | null {
+    return this.#searchIndex.failure()
   }
 
   get isLoading(): boolean {
@@ -293,7 +295,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     try {
       await this.#rehearsals.close()
       await this.#previews.close()
-      await this.#finder.close()
+      await this.#searchIndex.close()
       if (this.#snapshots instanceof FileSnapshots) await this.#snapshots.close()
       for (const [state, retired] of this.#retiring) {
         await state.background?.close()
@@ -332,7 +334,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
 
   #retire(state: LiveState): void {
     const { log } = this.#dependencies
-    const retired = this.#finder
+    const retired = this.#searchIndex
       .onStateReplaced()
       .then(() => state.retire())
       // A state in memory has no folder: its "path" would name the working directory.
@@ -348,8 +350,11 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const { directory } = this.#options
     if (directory === IN_MEMORY) return
     const start = async (): Promise<void> => {
-      if (this.#live.searchableRowCount >= INDEX_AHEAD_ROWS || pathExists(finderFile(directory)))
-        await this.#finder.startIndexing()
+      if (
+        this.#live.searchableRowCount >= INDEX_AHEAD_ROWS ||
+        pathExists(searchIndexFile(directory))
+      )
+        await this.#searchIndex.startIndexing()
     }
     start().catch(error => {
       if (!this.#isClosed) this.#dependencies.log.warn({ error: String(error) }, 'indexing failed')

@@ -7,7 +7,7 @@ import type { Preview, PreviewQuestion } from './dry-run/previews.js'
 import type { Rehearsal, RehearsalRoom } from './dry-run/rehearsals.js'
 import type { Reads } from './reads/reads.js'
 import type { Scans } from './scan/scans.js'
-import type { Finder } from './search-index/finder-queries.js'
+import type { SearchIndex } from './search-index/search-index-queries.js'
 import type { InstallStep } from './snapshot/file-snapshots.js'
 import type { DiskSpace } from './snapshot/no-room-error.js'
 
@@ -60,9 +60,9 @@ export interface StoreView {
   /** Long reads, streamed from a worker thread. */
   readonly scans: Scans
   /** The search index. */
-  readonly finder: Finder
+  readonly searchIndex: SearchIndex
   /** Why the search index failed, until it has been built again; otherwise null. */
-  finderFailure(): string | null
+  searchIndexFailure(): string | null
   /** Unused space inside the state's file. */
   freeBytes(): number
   /** After a disk failure every read throws. The node is then stopping, and reports the cause itself. */

@@ -16,7 +16,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['export', () => import('./export.js')],
   ['lists', () => import('./lists.js')],
   ['failover', () => import('./failover.js')],
-  ['finder', () => import('./finder.js')],
+  ['search-index', () => import('./search-index-queries.js')],
   ['flatness', () => import('./flatness.js')],
   ['free-space', () => import('./free-space.js')],
   ['choice', () => import('./choice.js')],

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 import { PeerSearch } from '../../src/gateway/index.js'
 import { AppliedWaiters } from '../../src/raft/applied-waiters.js'
-import type { FinderAnswer } from '../../src/store/index.js'
+import type { SearchIndexAnswer } from '../../src/store/index.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
 
@@ -19,7 +19,7 @@ class Member {
   canServe = true
   hasIndex = true
   isHung = false
-  answer: FinderAnswer
+  answer: SearchIndexAnswer
 
   constructor(id: number, members: Map<number, Member>, clock: SimClock) {
     members.set(id, this)
@@ -46,7 +46,7 @@ class Member {
     })
   }
 
-  ask(shouldRetry = false): Promise<FinderAnswer | null> {
+  ask(shouldRetry = false): Promise<SearchIndexAnswer | null> {
     const { signal } = new AbortController()
     return this.search.query(question, { part: 'history', shouldRetry, signal })
   }

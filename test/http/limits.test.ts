@@ -9,9 +9,9 @@ import { type LimitStatus, WindowCounters } from '../../src/http/limits/windows.
 import { defaultHttpOptions } from '../../src/http/options.js'
 import { defineRoute } from '../../src/http/route.js'
 import type { Surface } from '../../src/http/surface.js'
-import { coreSurface } from '../../src/http/surfaces/main/surface.js'
+import { mainSurface } from '../../src/http/surfaces/main/surface.js'
 import { poolsSurface } from '../../src/http/surfaces/pools/surface.js'
-import { officeSurface } from '../../src/http/surfaces/subnet/surface.js'
+import { subnetSurface } from '../../src/http/surfaces/subnet/surface.js'
 import { rateLimitAddress } from '../../src/service/access/rate-limit-address.js'
 import { t } from '../support/tap.js'
 
@@ -192,7 +192,7 @@ const route = defineRoute({
 })
 /** A group of endpoints with two limits: 'all' on every route, and 'few' on routes that name it. */
 const limitedSurface: Surface = {
-  ...officeSurface,
+  ...subnetSurface,
   limits: () => [
     { name: 'all', points: 3, windowMs: HOUR, key: callerKey, routes: 'all' },
     { name: 'few', points: 1, windowMs: HOUR, key: callerKey, routes: 'named' },
@@ -274,21 +274,21 @@ t.test('a client that disconnects before it is admitted is not served', async t 
 t.test('routes without a limit get no gate', async t => {
   const clock = new ManualClock(t)
   const { limits } = makeLimits(clock)
-  const limitedInCore = [coreSurface, poolsSurface].flatMap(surface =>
+  const limitedInCore = [mainSurface, poolsSurface].flatMap(surface =>
     surface.routes.filter(candidate => limits.gateOf(surface, candidate) !== null),
   )
   t.strictSame(
     limitedInCore.map(({ id }) => id),
     ['createChangeWebhook'],
   )
-  const unlimited = officeSurface.routes.filter(
-    candidate => limits.gateOf(officeSurface, candidate) === null,
+  const unlimited = subnetSurface.routes.filter(
+    candidate => limits.gateOf(subnetSurface, candidate) === null,
   )
   t.same(
     unlimited.map(({ id }) => id),
     ['officeHealth'],
   )
-  t.equal(makeLimits(clock, false).limits.gateOf(officeSurface, route), null, 'limits are off')
+  t.equal(makeLimits(clock, false).limits.gateOf(subnetSurface, route), null, 'limits are off')
   t.throws(
     () => limits.gateOf(limitedSurface, { ...route, limit: 'fwe' }),
     /Route x uses limit fwe, which office does not define/,

@@ -1,5 +1,5 @@
 // Makes a real store slow or failing where a test needs it.
-import { FinderBusyError, type Scans } from '../../src/store/index.js'
+import { type Scans, SearchIndexBusyError } from '../../src/store/index.js'
 import type { Harness } from './harness.js'
 
 /** Lists await `hook` before they hand over each slice of 500 rows. It replaces any earlier hook. */
@@ -16,7 +16,9 @@ export function beforeEachSlice({ gateway }: Harness, hook: () => Promise<void>)
 }
 
 /** From now on every search is told that the index is being built, and is 40 % done. */
-export function makeFinderBusy({ gateway }: Harness): void {
-  const refuse = (): Promise<never> => Promise.reject(new FinderBusyError(40))
-  Object.defineProperty(gateway.store, 'finder', { value: new Proxy({}, { get: () => refuse }) })
+export function makeSearchIndexBusy({ gateway }: Harness): void {
+  const refuse = (): Promise<never> => Promise.reject(new SearchIndexBusyError(40))
+  Object.defineProperty(gateway.store, 'searchIndex', {
+    value: new Proxy({}, { get: () => refuse }),
+  })
 }

@@ -3,9 +3,9 @@ import { ApiError } from '../../src/http/answer/api-error.js'
 import { refusalFields, refusalMessage, refusalStatus } from '../../src/http/refusals/refusals.js'
 import { formatId } from '../../src/http/request/ids.js'
 import type { Surface } from '../../src/http/surface.js'
-import { coreSurface } from '../../src/http/surfaces/main/surface.js'
-import { ipamSurface } from '../../src/http/surfaces/region/surface.js'
-import { officeSurface } from '../../src/http/surfaces/subnet/surface.js'
+import { mainSurface } from '../../src/http/surfaces/main/surface.js'
+import { regionSurface } from '../../src/http/surfaces/region/surface.js'
+import { subnetSurface } from '../../src/http/surfaces/subnet/surface.js'
 import type { Refusal } from '../../src/ledger/index.js'
 import { markdownTable } from '../support/generated-page.js'
 import { refusalSamples } from '../support/refusal-samples.js'
@@ -37,7 +37,7 @@ export function errorsPage(statuses: Statuses): string[] {
   return [
     '# API error codes',
     'This page lists every error code of the REST API, with its HTTP status and meaning. For example, `/api/v1` returns this body if you request an address that is not free:',
-    bodyOf(coreSurface, example),
+    bodyOf(mainSurface, example),
     'Programs should test `reason`, which is the code in the tables below; the message is intended for people. The endpoints for address pools, route targets and route distinguishers return the message in `detail`, and have no `code` field. [`/api`](#codes-under-api), [`/ipam`](#codes-under-ipam) and [the NetBox API](#the-netbox-api) have their own error formats. In the tables, text in quotation marks is an example of the message.',
     'Most errors with the code `invalid`, `address-not-usable` or `not-undoable` also have a `why` field, from which a client can build its own message: `{"code": "minimum", "fields": {"min": "1"}, "text": "it must be >= 1"}`. Many causes, including common mistakes, have no code of their own. `why.code` is then `null`, so a client must be able to fall back on `why.text`. Under `/api` and `/ipam`, the `IPAM-Why` header contains `why` and the refused `value` as JSON, unless that JSON exceeds 1,500 bytes.',
     ...topics.flatMap(topic => topicSection(topic, statuses)),
@@ -61,22 +61,22 @@ function topicSection(topic: Topic, statuses: Statuses): string[] {
 }
 
 function officeSection(statuses: Statuses): string[] {
-  const rows = errorsUnder(officeSurface, statuses).flatMap(({ error, isOtherStatus }) => {
-    const { code } = JSON.parse(officeSurface.envelope(error, 'en')).error
+  const rows = errorsUnder(subnetSurface, statuses).flatMap(({ error, isOtherStatus }) => {
+    const { code } = JSON.parse(subnetSurface.envelope(error, 'en')).error
     const isPlain = code === error.reason.toUpperCase().replaceAll('-', '_') && !isOtherStatus
     return isPlain ? [] : [[`\`${code}\``, String(error.status), `\`${error.reason}\``]]
   })
   return [
     '## Codes under `/api`',
-    bodyOf(officeSurface, noLeader),
+    bodyOf(subnetSurface, noLeader),
     'Under `/api`, codes are written in upper case with underscores, and the message is in English or Chinese. The following codes differ from the tables above in name or status:',
     markdownTable(['code under `/api`', 'status', 'stands for'], merged(rows)),
   ]
 }
 
 function ipamSection(statuses: Statuses): string[] {
-  const codeOf = (error: ApiError): string => JSON.parse(ipamSurface.envelope(error, 'en')).error
-  const rows = errorsUnder(ipamSurface, statuses).flatMap(({ error, isOtherStatus }) => {
+  const codeOf = (error: ApiError): string => JSON.parse(regionSurface.envelope(error, 'en')).error
+  const rows = errorsUnder(regionSurface, statuses).flatMap(({ error, isOtherStatus }) => {
     const { status, reason } = error
     const code = codeOf(error)
     if (code === reason.replaceAll('-', '_') && !isOtherStatus) return []
@@ -85,7 +85,7 @@ function ipamSection(statuses: Statuses): string[] {
   })
   return [
     '## Codes under `/ipam`',
-    bodyOf(ipamSurface, noLeader),
+    bodyOf(regionSurface, noLeader),
     'Under `/ipam`, codes are written with underscores instead of hyphens. The following codes differ from the tables above in name or status:',
     markdownTable(['code under `/ipam`', 'status', 'stands for'], merged(rows)),
   ]

@@ -56,7 +56,7 @@ function notePrepared(t: Test): Prepared[] {
   return prepared
 }
 
-async function search({ finder }: Store): Promise<void> {
+async function search({ searchIndex }: Store): Promise<void> {
   const page = { skip: 0, limit: 10, descending: false, tags: [] }
   const anyTime = { fromMs: null, beforeMs: null }
   const address = { family: 4, value: 0x0a010005n } as const
@@ -68,12 +68,12 @@ async function search({ finder }: Store): Promise<void> {
   const ranges = [{ family: 4, first: 0x0a000000n, last: 0x0affffffn }] as const
   const hosts = { ...anyHost, ...anyTime, ...page, ranges, hostname: 'web' }
   const searches: (() => Promise<unknown>)[] = [
-    () => finder.addresses({ ...web, order: 'hostname' }, neverAborted),
-    () => finder.listing({ ...listed, order: 'owner' }, neverAborted),
-    () => finder.changes(changed, neverAborted),
-    () => finder.hosts({ ...hosts, order: 'created_at' }, neverAborted),
-    () => finder.searchOtherVrfs({ text: 'web', networkId: null, limit: 10 }, neverAborted),
-    () => finder.vrfsWithChanges(address, neverAborted),
+    () => searchIndex.addresses({ ...web, order: 'hostname' }, neverAborted),
+    () => searchIndex.listing({ ...listed, order: 'owner' }, neverAborted),
+    () => searchIndex.changes(changed, neverAborted),
+    () => searchIndex.hosts({ ...hosts, order: 'created_at' }, neverAborted),
+    () => searchIndex.searchOtherVrfs({ text: 'web', networkId: null, limit: 10 }, neverAborted),
+    () => searchIndex.vrfsWithChanges(address, neverAborted),
   ]
   for (const each of searches) await retryWhileBusy(each)
 }

@@ -5,10 +5,10 @@ import { dirname, join } from 'node:path'
 import type { Test } from 'tap'
 import type { Command } from '../../src/ledger/index.js'
 import {
-  finderFile,
   installAsCurrentState,
   readFileSpace,
   type Store,
+  searchIndexFile,
 } from '../../src/store/index.js'
 import { openDatabase, withDatabase } from '../../src/store/open.js'
 import { vacuumStep } from '../../src/store/vacuum/free-pages.js'
@@ -79,10 +79,10 @@ t.test('pruning shrinks the state and the search index, and changes no data', as
     await store.apply(entries)
     await unvacuumed.apply(entries)
     // A query brings the index up to date.
-    await store.finder.days({ networkId: null, fromDay: 0, toDay: 0 }, neverAborted)
+    await store.searchIndex.days({ networkId: null, fromDay: 0, toDay: 0 }, neverAborted)
   }
   const state = stateFileOf(directory)
-  const index = finderFile(directory)
+  const index = searchIndexFile(directory)
   const fullTextBytes = () =>
     withDatabase(
       index,

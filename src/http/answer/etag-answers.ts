@@ -1,4 +1,5 @@
 // Responses that carry the ETag of an entity.
+import { createHash } from 'node:crypto'
 import type { User } from '../../ledger/index.js'
 import { expectResult } from '../../service/index.js'
 import type { Call } from '../call.js'
@@ -35,4 +36,15 @@ export function answerWithEtag(
 ): Answer {
   headers.push('ETag', `"${revision}"`)
   return { status, body: JSON.stringify(body), headers }
+}
+
+/** @param related what the answer shows of other things, which change without the revision; a digest is appended */
+export function etagWith(revision: number, related: readonly unknown[]): string {
+  if (!related.some(Boolean)) return String(revision)
+  const digest = createHash('sha256').update(JSON.stringify(related)).digest()
+  return `${revision}-${digest.readUInt32BE() + 1}`
+}
+
+export function notModified(revision: number | string): Answer {
+  return { status: 304, body: null, headers: ['ETag', `"${revision}"`] }
 }

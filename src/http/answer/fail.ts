@@ -4,11 +4,11 @@
 import { DamagedHistoryError, type Refusal } from '../../ledger/index.js'
 import {
   describeHold,
-  FinderBusyError,
-  FinderFailedError,
   GatewayError,
   Refused,
   ScanError,
+  SearchIndexBusyError,
+  SearchIndexFailedError,
   ServiceRefused,
   TooBusyError,
 } from '../../service/index.js'
@@ -138,12 +138,12 @@ function toApiError(call: Call, error: unknown): ApiError {
     return overloaded(
       `The list cannot be read now: ${error.message}. Try again, or ask for pages with limit.`,
     )
-  if (error instanceof FinderBusyError)
+  if (error instanceof SearchIndexBusyError)
     return new ApiError(503, 'search-not-ready', error.message, { outcome: 'known' }, [
       'Retry-After',
       String(SEARCH_RETRY_SECONDS),
     ])
-  if (error instanceof FinderFailedError)
+  if (error instanceof SearchIndexFailedError)
     return new ApiError(503, 'search-failed', error.message, { outcome: 'known' }, [
       'Retry-After',
       String(SEARCH_RETRY_SECONDS),

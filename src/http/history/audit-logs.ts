@@ -81,7 +81,9 @@ export async function auditLogJson(
   const changeQuery = { ...asked, actions, ...vrfHistoryFilter(call, query.vrf) }
   const { rows, ...paging } = await readPage(call, query, {
     read: window =>
-      withSignal(call, signal => call.view.finder.changes({ ...changeQuery, ...window }, signal)),
+      withSignal(call, signal =>
+        call.view.searchIndex.changes({ ...changeQuery, ...window }, signal),
+      ),
     keyOf: changeId,
   })
   const newer = rows.filter(change => changeId(change) > (query.after_id ?? -1))

@@ -47,8 +47,8 @@ const readyz = defineRoute({
       why === null ? `[+]${name} ok` : `[-]${name} failed: ${why}`,
     )
     // The node stays ready: the cause is likely to hit all nodes alike, and allocation needs no search index.
-    const finderFailure = call.view.finderFailure()
-    if (finderFailure !== null) lines.push(`[!]search failed: ${finderFailure}`)
+    const searchIndexFailure = call.view.searchIndexFailure()
+    if (searchIndexFailure !== null) lines.push(`[!]search failed: ${searchIndexFailure}`)
     lines.push(failed === undefined ? 'ready' : `not ready: ${failed.name}: ${failed.why}`)
     const headers = failed === undefined ? undefined : ['Retry-After', '1']
     sendText(call, failed === undefined ? 200 : 503, `${lines.join('\n')}\n`, TEXT, headers)

@@ -2,7 +2,7 @@
 // unknown paths.
 import type { HttpOptions } from '../options.js'
 import type { Surface } from '../surface.js'
-import { coreSurface } from '../surfaces/main/surface.js'
+import { mainSurface } from '../surfaces/main/surface.js'
 import { consoleRoutes } from './console.js'
 import { documentationRoutes } from './documentation.js'
 import { manualRoutes } from './manual.js'
@@ -15,7 +15,7 @@ export function operationsSurface(
   options: Pick<HttpOptions, 'auth' | 'publicUrl'>,
 ): Surface {
   const operations: Surface = {
-    ...coreSurface,
+    ...mainSurface,
     name: 'operations',
     prefixes: [],
     tags: [],

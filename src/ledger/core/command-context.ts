@@ -25,7 +25,7 @@ import type { Rights } from './access/rights.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
 import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
-import type { Namesakes } from './dns/name-cache.js'
+import type { NameCache } from './dns/name-cache.js'
 import type { Allocation, Origin } from './entities.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
@@ -94,7 +94,7 @@ export class CommandContext {
   /** null while there are none. */
   warnings: Warning[] | null = null
   /** null until the command meets a host name that many have. */
-  namesakes: Namesakes | null = null
+  nameCache: NameCache | null = null
   /** Collects what the running step of an import takes; null at other times. */
   taken: Taken[] | null = null
 
@@ -239,7 +239,7 @@ export class CommandContext {
         return committed
       })
       if (!committed) this.changeCount = changeCount
-      if (!committed) this.namesakes = null
+      if (!committed) this.nameCache = null
       if (!committed && this.version >= CLUSTER_ROLLBACK_VERSION) this.state.cluster = cluster
       return committed
     })

@@ -242,7 +242,7 @@ export function addNodeGauges(
     registry,
     'ipam_search_index_failed',
     '1 from a failure of the search index until it has been built again',
-    () => (store.finderFailure() === null ? 0 : 1),
+    () => (store.searchIndexFailure() === null ? 0 : 1),
   )
   addGauge(
     registry,

@@ -6,10 +6,10 @@ import { pathExists } from '../../lib/index.js'
 import { DirectoryLock, identityFile, readIdentity } from '../../raft/index.js'
 import {
   assertRoomToRewrite,
-  finderFile,
   readFileSpace,
   readOfflineState,
   rewriteFile,
+  searchIndexFile,
 } from '../../store/index.js'
 import { createCheckFolder, removeLeftovers } from '../temporary-files.js'
 
@@ -41,7 +41,7 @@ export async function vacuumDirectory(
     // The copy of an interrupted run may occupy the space that this run needs.
     if (!options.isDryRun) await removeLeftovers(directory)
     const files = [await vacuumFile(directory, state.databasePath, options)]
-    if (pathExists(finderFile(directory))) files.push(await vacuumIndex(directory, options))
+    if (pathExists(searchIndexFile(directory))) files.push(await vacuumIndex(directory, options))
     return files
   } finally {
     await lock.release()
@@ -49,7 +49,7 @@ export async function vacuumDirectory(
 }
 
 async function vacuumIndex(directory: string, options: VacuumOptions): Promise<VacuumedFile> {
-  const path = finderFile(directory)
+  const path = searchIndexFile(directory)
   try {
     return await vacuumFile(directory, path, options)
   } catch (error) {

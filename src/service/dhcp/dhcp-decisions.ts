@@ -116,7 +116,7 @@ export async function gatherDecisions(
   return {
     decisions: rows.slice(0, query.limit),
     unreachableNodeIds: nodeIds.filter(id => survey.silentIds.has(id)),
-    isConfined: access.sight !== null,
+    isConfined: access.visibility !== null,
   }
 }
 
@@ -168,7 +168,7 @@ class Survey {
   async #ask(filter: Omit<DecisionQuestion, 'networkIds'>): Promise<NodeDecision[]> {
     const { access, silentIds } = this
     // Each node selects, so that hidden decisions do not use up the limit.
-    const networkIds = this.query.networkIds ?? access.sight?.networkIds() ?? null
+    const networkIds = this.query.networkIds ?? access.visibility?.networkIds() ?? null
     const question = { ...filter, networkIds }
     const asked = this.nodeIds.filter(id => !silentIds.has(id))
     const answerMs = ANSWER_TIMEOUT_MS + question.limit * DECISION_TRANSFER_MS
@@ -180,7 +180,7 @@ class Survey {
     // Grants may have changed meanwhile.
     const { reads } = await access.read(AS_IT_IS)
     const isShown = ({ networkId }: DhcpDecision) =>
-      access.sight === null || (networkId !== null && reads.network(networkId) !== null)
+      access.visibility === null || (networkId !== null && reads.network(networkId) !== null)
     // Again, as a node of 1.2 ignores the filters that it does not know.
     const isAskedFor = matcherOf(question)
     return [...(answers ?? [])].flatMap(([nodeId, own]) =>

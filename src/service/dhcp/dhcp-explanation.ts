@@ -157,11 +157,11 @@ export function explainClient(
   client: SupposedClient,
   { network: asked, wire, takeOver }: Asked,
 ): DhcpExplanation | null {
-  const { service, view, sight } = access
+  const { service, view, visibility } = access
   assert(service.internal.dhcp != null, 'a node that serves the API has a DHCP desk')
   const [whole, nowMs] = [service.nodeView.reads, service.nowMs()]
   // A rule must not tell a member which MACs the hidden networks have.
-  const asSeen = sight && {
+  const asSeen = visibility && {
     isKnownMac: (mac: string) =>
       view.reads.macPage(mac, null, WITH_MAC_MAX).some(claim => makesKnown(claim, nowMs)),
   }
@@ -186,7 +186,7 @@ export function explainClient(
   return {
     mac: client.mac,
     isAfterTakeOver: scopes.some(one => one.isAfterTakeOver),
-    isConfined: sight !== null,
+    isConfined: visibility !== null,
     notServed: isDhcpOn(stored) ? servingOf(access, stored).notServed : null,
     ...offer,
   }

@@ -50,7 +50,7 @@ export type Serving = {
 /** A leader that stops hands over in less, and no client notices. */
 const HAND_OVER_MS = 500
 
-type Asker = Pick<Access, 'service' | 'sight'>
+type Asker = Pick<Access, 'service' | 'visibility'>
 /** `links` are the places of its `selections`. */
 type Reported = MemberDhcp & { readonly nodeId: number; readonly links: readonly number[] }
 
@@ -118,7 +118,7 @@ export function servingOf(access: Asker, network: Network): Serving {
 
 /** Whether a client could get an answer, as this node sees it. */
 export function isScopeServed(service: Service, network: Network): boolean {
-  return servingOf({ service, sight: null }, network).servers.length > 0
+  return servingOf({ service, visibility: null }, network).servers.length > 0
 }
 
 /** The network whose scope serves that IPv4 address, by this node's state; null if there is none, or no state. */
@@ -161,7 +161,7 @@ function linksOf(selections: readonly string[] | undefined): readonly number[] {
 }
 
 function serverOf(access: Asker, network: Network, report: Reported): ScopeServer | null {
-  const { service, sight } = access
+  const { service, visibility } = access
   const { nodeId, canProbe } = report
   const { networks = [network], places = [] } = service.nodeView.reads.plan.wireOf(network.id) ?? {}
   const spans = [...networks.map(one => wirePlaceOf(formatCidr(one))), ...places]
@@ -173,7 +173,7 @@ function serverOf(access: Asker, network: Network, report: Reported): ScopeServe
   const addresses = report.wires.map(wire => wire.replace(/\/.*/, ''))
   const onWire = addresses.find(text => isOnWire(parseIpv4(text)))
   if (onWire !== undefined) {
-    const isShown = sight === null || scopeIdAt(service, parseIpv4(onWire)) === network.id
+    const isShown = visibility === null || scopeIdAt(service, parseIpv4(onWire)) === network.id
     return { nodeId, address: isShown ? onWire : null, via: 'wire', canProbe }
   }
   const relays = spans.flatMap(span => relaysOverlapping(report.relays, span))
@@ -189,7 +189,7 @@ function serverOf(access: Asker, network: Network, report: Reported): ScopeServe
     )
   const [address] = addresses
   if (address === undefined || !isRelayed) return null
-  return { nodeId, address: sight === null ? address : null, via: 'relay', canProbe }
+  return { nodeId, address: visibility === null ? address : null, via: 'relay', canProbe }
 }
 
 function mayRelay(service: Service, network: Network, { first, last }: Span): boolean {

@@ -45,8 +45,9 @@ export async function readAddressList(
     const selection = select()
     const reading = new ListReading(access, selection)
     // The reading has begun, so a network that grows after this check causes another attempt.
-    const { sight } = access
-    const gap = sight && (await new ScopeGapSearch(access, sight, selection, signal).find())
+    const { visibility } = access
+    const gap =
+      visibility && (await new ScopeGapSearch(access, visibility, selection, signal).find())
     if (gap !== null) return gap
     await reading.consultIndex(signal)
     if (reading.isOfReplacedState()) continue

@@ -58,14 +58,14 @@ async function historyOfLoss(
   site: string | null,
   signal: AbortSignal,
 ): Promise<NameHistory> {
-  const [seen] = (await access.view.finder.changes({ ...ANY_CHANGE, lost }, signal)).rows
+  const [seen] = (await access.view.searchIndex.changes({ ...ANY_CHANGE, lost }, signal)).rows
   if (seen === undefined) return 'unknown'
   if (site === null) return 'known'
   if (siteRenameAt(access, seen.revision) !== null) return 'renamed'
   // A rename also affects networks that inherit the site from a parent whose changes the caller cannot see.
   const { store } = access.service.internal
   const query = { ...ANY_CHANGE, lost: lostLabelKey('site', labelForm(site)) }
-  const [latest] = (await store.finder.changes(query, signal)).rows
+  const [latest] = (await store.searchIndex.changes(query, signal)).rows
   if (latest?.action !== 'site.renamed') return 'known'
   const { plan } = access.view.reads
   return plan.networksLabelled(plan.wantedLabel('site', site)).length > 0 ? 'known' : 'renamed'

@@ -15,7 +15,7 @@ import type { ChangeQuery, ChangeRow } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { occupantPages } from '../addresses/addresses.js'
 import { TimeSlicer } from '../time-slicer.js'
-import type { Sight } from '../visibility/visibility.js'
+import type { Visibility } from '../visibility/visibility.js'
 import { ANY_CHANGE } from './former-tags.js'
 import { type ListSelection, listedKindOf } from './list-entries.js'
 import { contains, overlaps } from './selection.js'
@@ -38,7 +38,7 @@ export class ScopeGapSearch {
 
   constructor(
     private readonly access: Access,
-    private readonly sight: Sight,
+    private readonly visibility: Visibility,
     private readonly selection: ListSelection,
     private readonly signal: AbortSignal,
   ) {
@@ -48,8 +48,10 @@ export class ScopeGapSearch {
   /** @throws the signal's reason */
   async find(): Promise<ScopeGap | null> {
     const { vrf, cidr } = this.selection
-    if (this.sight.showsWholeVrf(vrf.id)) return null
-    const scopes = this.sight.cidrs(vrf.id).filter(scope => cidr === null || overlaps(cidr, scope))
+    if (this.visibility.showsWholeVrf(vrf.id)) return null
+    const scopes = this.visibility
+      .cidrs(vrf.id)
+      .filter(scope => cidr === null || overlaps(cidr, scope))
     // A /0 stands for a family, and firewalls poll both families even if they have only one.
     if (cidr?.prefixLength && scopes.length === 0) return { failure: 'outside-scope', cidr }
     for (const scope of scopes) {
@@ -62,7 +64,7 @@ export class ScopeGapSearch {
 
   async #gapIn(scope: Cidr): Promise<Cidr | null> {
     const { vrf, kinds } = this.selection
-    const { containing, inside } = this.sight.whole.surroundings(vrf.id, scope, 1)
+    const { containing, inside } = this.visibility.whole.surroundings(vrf.id, scope, 1)
     const parent = containing.at(-1)
     if (parent === undefined || !this.#mayLackEntries(scope)) return null
     const hasEntries = await this.#hasEntriesIn(parent, scope)
@@ -89,7 +91,7 @@ export class ScopeGapSearch {
   }
 
   async #hasEntriesIn(parent: Network, area: Cidr): Promise<boolean> {
-    const { whole } = this.sight
+    const { whole } = this.visibility
     const within = networkRange(area)
     const listsRanges = this.selection.kinds.has('named-range')
     const ranges = listsRanges ? whole.plan.rangesOf(parent.id, within) : []
@@ -99,7 +101,7 @@ export class ScopeGapSearch {
         return true
       await this.#slicer.pauseIfDue()
       // A snapshot has replaced the state, so the list is read again.
-      if (whole !== this.sight.whole) break
+      if (whole !== this.visibility.whole) break
     }
     return false
   }
@@ -121,13 +123,15 @@ export class ScopeGapSearch {
     return this.selection.filter.terms.flat().every(term => {
       if (term.type !== 'label' || !passesToNetworks(term.label.key)) return true
       const { key, matches } = term.label
-      return tagValue(tags, key) !== null || matches(this.sight.whole.plan.labelOf(parent.id, key))
+      return (
+        tagValue(tags, key) !== null || matches(this.visibility.whole.plan.labelOf(parent.id, key))
+      )
     })
   }
 
   /** Tells a resize or merge from a deletion, after which the network must leave the list. */
   #hasGrownOver(parent: Network, { revision }: FormerNetwork): boolean {
-    return this.sight.whole.plan
+    return this.visibility.whole.plan
       .networkChangesOf(revision)
       .some(({ entityId, before, after }) => entityId === parent.id && before?.cidr !== after?.cidr)
   }
@@ -140,7 +144,7 @@ export class ScopeGapSearch {
       limit: CHANGES_PER_READ,
     }
     for (let count = 0; count < CHANGES_MAX; count += CHANGES_PER_READ) {
-      const { rows } = await this.access.view.finder.changes(query, this.signal)
+      const { rows } = await this.access.view.searchIndex.changes(query, this.signal)
       for (const { before, after, revision } of rows) {
         // In the caller's history, an image outside the scope is null.
         const cidr = after === null ? this.#cidrOf(before) : null

@@ -85,7 +85,7 @@ export async function whoHad(
   // A network that grows out of a scope takes its addresses along, and no change of theirs says so.
   const isOutOfSight =
     atMs === null &&
-    access.sight !== null &&
+    access.visibility !== null &&
     !present.some(({ entityId }) => entityId === occupant?.id)
   return {
     occupant: isOutOfSight ? null : occupant,
@@ -125,7 +125,7 @@ async function readSteps(
   signal: AbortSignal,
 ): Promise<Step[]> {
   const { view } = access
-  const vrfIds = await view.finder.vrfsWithChanges(address, signal)
+  const vrfIds = await view.searchIndex.vrfsWithChanges(address, signal)
   const slicer = new TimeSlicer(access.service.internal.clock, signal)
   const steps: Step[] = []
   for (const homeId of vrfIds) {
@@ -157,7 +157,7 @@ async function readChanges(
     const last = changes.at(-1)
     const rest = last && { olderThan: { revision: last.revision, n: last.n } }
     const query = { ...ANY_CHANGE, ...filter, ...rest, skip: 0, limit: CHANGES_PER_READ }
-    const { rows } = await view.finder.changes(query, signal)
+    const { rows } = await view.searchIndex.changes(query, signal)
     changes.push(...rows)
     if (rows.length < CHANGES_PER_READ) return changes
   }

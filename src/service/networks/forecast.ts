@@ -55,7 +55,7 @@ export async function forecastOfNetwork(
 ): Promise<Forecast | null> {
   const today = Math.floor(access.service.nowMs() / DAY_MS)
   const query = { networkId, fromDay: today - FORECAST_DAYS + 1, toDay: today }
-  const counts = await access.withSignal(signal => access.view.finder.days(query, signal))
+  const counts = await access.withSignal(signal => access.view.searchIndex.days(query, signal))
   const days = counts.map(count => ({ ...count, hostsAllocated: count.allocated }))
   const [capacity, available] = [Number(addresses.total), Number(addresses.available)]
   return forecastOf({ days, today, capacity, used: capacity - available })

@@ -5,10 +5,10 @@ import { type Allocation, labelForm, type WantedLabel } from '../../ledger/index
 import {
   type CandidateQuery,
   type Candidates,
-  FinderBusyError,
-  FinderFailedError,
   type IndexTerm,
   type Reads,
+  SearchIndexBusyError,
+  SearchIndexFailedError,
 } from '../../store/index.js'
 import type { Access } from '../access.js'
 import type { View } from '../view.js'
@@ -51,14 +51,15 @@ export async function findCandidates(
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       const index = view.appliedIndex()
       const groups = currentGroups()
-      const found = await view.finder.candidates({ groups, order, afterId, withHolds }, signal)
+      const found = await view.searchIndex.candidates({ groups, order, afterId, withHolds }, signal)
       // The index answers from a later state, in which other networks may have a label.
       if (index === view.appliedIndex() || networkIdsIn(groups) === networkIdsIn(currentGroups()))
         return found
     }
   } catch (error) {
     signal.throwIfAborted()
-    if (!(error instanceof FinderBusyError || error instanceof FinderFailedError)) throw error
+    if (!(error instanceof SearchIndexBusyError || error instanceof SearchIndexFailedError))
+      throw error
   }
   return null
 }

@@ -44,7 +44,7 @@ export function hasAllLabels(
 }
 
 /**
- * A page of the addresses that have all the labels. The finder answers from a later state than the one that names the
+ * A page of the addresses that have all the labels. The search index answers from a later state than the one that names the
  * networks, so it is asked again if a split or a new network has come between.
  */
 export async function listingWithLabels(
@@ -53,12 +53,12 @@ export async function listingWithLabels(
   wanted: readonly WantedLabel[],
   signal: AbortSignal,
 ): Promise<ListingPage> {
-  if (wanted.length === 0) return view.finder.listing(query, signal)
+  if (wanted.length === 0) return view.searchIndex.listing(query, signal)
   const currentLabels = () => wanted.map(label => listedLabel(label, view.reads))
   let labels = currentLabels()
   for (let attempt = 1; ; attempt++) {
     const index = view.appliedIndex()
-    const page = await view.finder.listing({ ...query, labels }, signal)
+    const page = await view.searchIndex.listing({ ...query, labels }, signal)
     if (index === view.appliedIndex() || attempt === LISTING_ATTEMPTS_MAX) return page
     const asked = JSON.stringify(labels)
     labels = currentLabels()

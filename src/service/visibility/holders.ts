@@ -9,24 +9,24 @@ import {
   parseHolderCursor,
 } from '../../ledger/index.js'
 import type { Reads } from '../../store/index.js'
-import { networksWithin, type Sight } from './visibility.js'
+import { networksWithin, type Visibility } from './visibility.js'
 
 /** With fewer matching names than this in all, passing over them costs less than a look into each place. */
 const FEW_ROWS = 8
 
-export function scopedHolderPage(sight: Sight): Reads['holderPage'] {
-  const { whole } = sight
+export function scopedHolderPage(visibility: Visibility): Reads['holderPage'] {
+  const { whole } = visibility
   const isSeen = ({ id, placeId, poolId }: HolderEntry) => {
-    if (poolId !== null) return sight.showsPool(poolId)
+    if (poolId !== null) return visibility.showsPool(poolId)
     const network = whole.network(placeId)
-    if (network !== null && !network.isOutside) return sight.showsNetwork(network)
+    if (network !== null && !network.isOutside) return visibility.showsNetwork(network)
     const allocation = whole.allocation(id)
-    return allocation !== null && sight.showsContent(allocation)
+    return allocation !== null && visibility.showsContent(allocation)
   }
   return (filter, page) => {
     // A hidden network matches nothing, as an unknown one does, even if its inner ones are visible.
     const network = filter.networkId == null ? null : whole.network(filter.networkId)
-    if (network !== null && !network.isOutside && !sight.showsNetwork(network)) return []
+    if (network !== null && !network.isOutside && !visibility.showsNetwork(network)) return []
     const isShown = (entry: HolderEntry) => isSeen(entry) && (filter.isShown?.(entry) ?? true)
     const { name, prefix } = filter
     const first: HolderKey = { name: name ?? prefix ?? '', kind: 'allocation', placeId: 0, id: 0 }
@@ -36,7 +36,7 @@ export function scopedHolderPage(sight: Sight): Reads['holderPage'] {
       row !== undefined && row.name === (name ?? row.name) && row.name.startsWith(prefix ?? '')
     if (!matches(whole.holderRows.page(after, null, FEW_ROWS)[FEW_ROWS - 1]))
       return whole.holderPage({ ...filter, isShown }, page)
-    const { networkIds, poolIds } = placesOf(sight, filter)
+    const { networkIds, poolIds } = placesOf(visibility, filter)
     const entries: HolderEntry[] = []
     for (const row of merged(whole, new Set([...networkIds, ...poolIds]), after)) {
       if (entries.length >= page.limit || !matches(row)) break
@@ -55,13 +55,13 @@ export function scopedHolderPage(sight: Sight): Reads['holderPage'] {
   }
 }
 
-function placesOf(sight: Sight, { networkId = null, poolId = null }: HolderFilter) {
-  const { whole } = sight
+function placesOf(visibility: Visibility, { networkId = null, poolId = null }: HolderFilter) {
+  const { whole } = visibility
   const networkIds = (): readonly number[] => {
     if (poolId !== null) return []
     if (networkId === null) {
-      const outside = sight.vrfIds().flatMap(id => whole.plan.outsideNetworks(id))
-      return [...sight.networkIds(), ...outside.map(({ id }) => id)]
+      const outside = visibility.vrfIds().flatMap(id => whole.plan.outsideNetworks(id))
+      return [...visibility.networkIds(), ...outside.map(({ id }) => id)]
     }
     const network = whole.network(networkId)
     if (network === null) return []
@@ -72,7 +72,7 @@ function placesOf(sight: Sight, { networkId = null, poolId = null }: HolderFilte
     networkId === null && id === (poolId ?? id) && whole.numberFigures(id) !== null
   return {
     networkIds: new Set(networkIds()),
-    poolIds: new Set([...sight.visible.poolIds].filter(isWanted)),
+    poolIds: new Set([...visibility.visible.poolIds].filter(isWanted)),
   }
 }
 

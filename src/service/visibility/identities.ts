@@ -1,11 +1,11 @@
 // A confined caller sees their own user, tokens, teams and grants, and nobody else's.
 import type { IdentityView, User } from '../../ledger/index.js'
-import { closed, type Sight } from './visibility.js'
+import { closed, type Visibility } from './visibility.js'
 
-export function scopedIdentities(sight: Sight): IdentityView {
-  const all = sight.whole.identities()
-  const { userId } = sight.rights
-  const refuse = closed(sight)
+export function scopedIdentities(visibility: Visibility): IdentityView {
+  const all = visibility.whole.identities()
+  const { userId } = visibility.rights
+  const refuse = closed(visibility)
   const ifOwn = (user: User | null) => (user?.id === userId ? user : null)
   const [teams, grants] = [() => all.teamsOf(userId), () => all.grantsOf(userId)]
   return {

@@ -1,6 +1,6 @@
 // Takes what a confined caller may not see out of refusals. The ledger words them the same for everybody.
 import { type ClaimHolder, formatCidr, type Refusal } from '../../ledger/index.js'
-import type { Sight } from './visibility.js'
+import type { Visibility } from './visibility.js'
 
 /** Stands for whatever is in the way and may not be named. No entity has the id 0. */
 const SOMETHING: ClaimHolder = { kind: 'allocation', id: 0, hostname: null, until: null }
@@ -10,16 +10,16 @@ const SOMEBODY = 'outside your scope'
  * @param isPast the refusal was stored. Then what is gone counts as hidden; in a new refusal, the refused transaction
  * itself had made it.
  */
-export function refusalSeenBy(sight: Sight, refusal: Refusal, isPast = true): Refusal {
+export function refusalSeenBy(visibility: Visibility, refusal: Refusal, isPast = true): Refusal {
   if (refusal.code === 'step-refused')
-    return { ...refusal, refusal: refusalSeenBy(sight, refusal.refusal, isPast) }
-  const { whole } = sight
+    return { ...refusal, refusal: refusalSeenBy(visibility, refusal.refusal, isPast) }
+  const { whole } = visibility
   const hidesNetwork = (id: number, ifGone = isPast) => {
     const network = whole.network(id)
-    return network === null ? ifGone : !network.isOutside && !sight.showsNetwork(network)
+    return network === null ? ifGone : !network.isOutside && !visibility.showsNetwork(network)
   }
-  const hides = (content: Parameters<Sight['showsContent']>[0] | null, ifGone = isPast) =>
-    content === null ? ifGone : !sight.showsContent(content)
+  const hides = (content: Parameters<Visibility['showsContent']>[0] | null, ifGone = isPast) =>
+    content === null ? ifGone : !visibility.showsContent(content)
   const hidesHolder = ({ kind, id }: ClaimHolder) =>
     kind === 'gateway'
       ? hidesNetwork(id)
@@ -61,23 +61,26 @@ export function refusalSeenBy(sight: Sight, refusal: Refusal, isPast = true): Re
     case 'number-taken': {
       const { holderPoolId, ...rest } = refusal
       if (holderPoolId !== undefined)
-        return sight.showsPool(holderPoolId) ? refusal : { ...rest, holder: SOMEBODY }
+        return visibility.showsPool(holderPoolId) ? refusal : { ...rest, holder: SOMEBODY }
       const claim = whole.number(Number(/^number (\d+) /.exec(refusal.holder)?.[1] ?? 0))
-      const isHidden = claim === null ? isPast : !sight.showsPool(claim.poolId)
+      const isHidden = claim === null ? isPast : !visibility.showsPool(claim.poolId)
       return isHidden ? { ...refusal, holder: SOMEBODY } : refusal
     }
     case 'vlan-in-use':
-      return vlanUseSeenBy(sight, refusal)
+      return vlanUseSeenBy(visibility, refusal)
     default:
       return refusal
   }
 }
 
-function vlanUseSeenBy(sight: Sight, refusal: Extract<Refusal, { code: 'vlan-in-use' }>): Refusal {
-  const pool = sight.whole.numberPool(refusal.pool)
-  const claim = pool && sight.whole.numberAt(pool.id, Number(refusal.value))
-  const users = claim === null ? [] : sight.whole.plan.networksInVlan(claim)
-  const shown = users.filter(network => sight.showsNetwork(network))
+function vlanUseSeenBy(
+  visibility: Visibility,
+  refusal: Extract<Refusal, { code: 'vlan-in-use' }>,
+): Refusal {
+  const pool = visibility.whole.numberPool(refusal.pool)
+  const claim = pool && visibility.whole.numberAt(pool.id, Number(refusal.value))
+  const users = claim === null ? [] : visibility.whole.plan.networksInVlan(claim)
+  const shown = users.filter(network => visibility.showsNetwork(network))
   const cidr = shown[0] === undefined ? `a network ${SOMEBODY}` : formatCidr(shown[0])
   return { ...refusal, cidr, networks: Math.max(shown.length, 1) }
 }

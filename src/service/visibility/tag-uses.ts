@@ -6,12 +6,12 @@ import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import { inheritedValues } from '../sites/labels.js'
 import { occupantsOutside } from './plan.js'
-import { closed, type Sight } from './visibility.js'
+import { closed, type Visibility } from './visibility.js'
 
 type TaggableKind = NonNullable<Parameters<TagUsesView['count']>[1]>
 
 /** @param reads the scoped ones */
-export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
+export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView {
   const uses = new Map<string, Map<TaggableKind, number>>()
   const add = (kind: TaggableKind, tags: readonly string[] = []) => {
     for (const tag of tags) {
@@ -19,29 +19,29 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
       uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + 1))
     }
   }
-  const networkIds = [...sight.networkIds()]
+  const networkIds = [...visibility.networkIds()]
   for (const vrf of reads.vrfs()) {
     add('vrf', vrf.details?.tags)
     const outside = reads.plan.outsideNetworks(vrf.id)
-    for (const network of [...sight.networks(vrf.id), ...outside]) {
+    for (const network of [...visibility.networks(vrf.id), ...outside]) {
       add('network', network.tags)
       // A site or tenant from a hidden parent is listed, but the parent does not count as a use.
       for (const label of inheritedValues(
         { tags: network.tags, networkId: network.id },
-        sight.whole,
+        visibility.whole,
       ))
         valueAt(uses, label.join('='), new Map())
       for (const range of reads.plan.rangesOf(network.id)) add('range', range.tags)
     }
     for (const network of outside) {
-      if (sight.showsNetwork(network)) networkIds.push(network.id)
+      if (visibility.showsNetwork(network)) networkIds.push(network.id)
       else
-        for (const each of occupantsOutside(sight, network))
+        for (const each of occupantsOutside(visibility, network))
           if (each.kind === 'allocation') add('allocation', each.allocation.tags)
     }
   }
   // Added up only for the tags that are asked for: each address may have a tag of its own.
-  const byNetwork = networkIds.flatMap(id => sight.whole.tagUses().inNetwork(id) ?? [])
+  const byNetwork = networkIds.flatMap(id => visibility.whole.tagUses().inNetwork(id) ?? [])
   const sums = new Map<string, number>()
   const inNetworks = (tag: string) => {
     const sum = sums.get(tag) ?? byNetwork.reduce((n, counts) => n + (counts.get(tag) ?? 0), 0)
@@ -68,6 +68,6 @@ export function scopedTagUses(sight: Sight, reads: Reads): TagUsesView {
           seen.add(tag)
         }
     },
-    inNetwork: closed(sight),
+    inNetwork: closed(visibility),
   }
 }

@@ -6,64 +6,64 @@ import type { PageRequest, Reads, Scans, StoreView } from '../../store/index.js'
 import type { View } from '../view.js'
 import { scopedChanges } from './changes.js'
 import { scopedContents } from './contents.js'
-import { scopedFinder } from './finder.js'
 import { scopedHolderPage } from './holders.js'
 import { scopedIdentities } from './identities.js'
 import { scopedNetworks } from './networks.js'
 import { scopedPools } from './pools.js'
+import { scopedSearchIndex } from './search-index.js'
 import { scopedTagUses } from './tag-uses.js'
-import { closed, closedBut, type Sight } from './visibility.js'
+import { closed, closedBut, type Visibility } from './visibility.js'
 
 const SCAN_PAGE_ROWS = 500
 /** How many records with the same data are searched for those that are visible. */
 const RECORDS_SEARCHED_MAX = 2000
 
 /** Valid until a snapshot replaces `store.reads`. */
-export function scopedView(store: StoreView, sight: Sight): View {
-  const reads = scopedReads(sight)
+export function scopedView(store: StoreView, visibility: Visibility): View {
+  const reads = scopedReads(visibility)
   return {
     reads,
-    scans: scopedScans(store.scans, reads, sight),
-    finder: scopedFinder(store, sight),
-    finderFailure: () => store.finderFailure(),
+    scans: scopedScans(store.scans, reads, visibility),
+    searchIndex: scopedSearchIndex(store, visibility),
+    searchIndexFailure: () => store.searchIndexFailure(),
     appliedIndex: () => store.appliedIndex(),
   }
 }
 
-function scopedReads(sight: Sight): Reads {
-  const { whole } = sight
-  const refuse = closed(sight)
+function scopedReads(visibility: Visibility): Reads {
+  const { whole } = visibility
+  const refuse = closed(visibility)
   const shownRecords = (records: Iterable<DnsRecord>) =>
-    [...records].filter(({ zoneId }) => sight.showsZone(zoneId))
+    [...records].filter(({ zoneId }) => visibility.showsZone(zoneId))
   const reads: Reads = {
-    ...scopedNetworks(sight),
-    ...scopedContents(sight),
-    ...scopedPools(sight),
-    ...scopedChanges(sight),
+    ...scopedNetworks(visibility),
+    ...scopedContents(visibility),
+    ...scopedPools(visibility),
+    ...scopedChanges(visibility),
     cluster: () => whole.cluster(),
     catalogue: () => whole.catalogue(),
-    identities: () => scopedIdentities(sight),
-    tagUses: sight.untilNextEntry(() => scopedTagUses(sight, reads)),
+    identities: () => scopedIdentities(visibility),
+    tagUses: visibility.untilNextEntry(() => scopedTagUses(visibility, reads)),
     inNetworks: refuse,
-    holderPage: scopedHolderPage(sight),
-    holderRows: closedBut(sight, {}),
+    holderPage: scopedHolderPage(visibility),
+    holderRows: closedBut(visibility, {}),
     // All zones decide a visible allocation's name. Whoever shows zones takes them from `zonesSeenBy`.
     zones: () => whole.zones(),
-    names: closedBut(sight, {
+    names: closedBut(visibility, {
       hasCname: whole.names.hasCname,
-      claimsNamed: sight.eachUntilNextEntry((key: string) => shownNamesakes(sight, key)),
+      claimsNamed: visibility.eachUntilNextEntry((key: string) => shownNamesakes(visibility, key)),
       otherClaimsNamed: (keys, id) =>
-        whole.names.otherClaimsNamed(keys, id).filter(claim => sight.showsContent(claim)),
+        whole.names.otherClaimsNamed(keys, id).filter(claim => visibility.showsContent(claim)),
       recordsNamed: key => shownRecords(whole.names.recordsNamed(key)),
       recordsBelow: key => shownRecords(whole.names.recordsBelow(key)),
       recordsTo: (type, data, limit) =>
         shownRecords(whole.names.recordsTo(type, data, RECORDS_SEARCHED_MAX)).slice(0, limit),
-      recordPage: (id, page) => (sight.showsZone(id) ? whole.names.recordPage(id, page) : []),
+      recordPage: (id, page) => (visibility.showsZone(id) ? whole.names.recordPage(id, page) : []),
       zoneIdsWithRecords: () =>
-        [...sight.visible.zoneIds]
+        [...visibility.visible.zoneIds]
           .filter(id => whole.names.recordCount(id) > 0)
           .sort((a, b) => a - b),
-      recordCount: id => (sight.showsZone(id) ? whole.names.recordCount(id) : 0),
+      recordCount: id => (visibility.showsZone(id) ? whole.names.recordCount(id) : 0),
     }),
     publishersNamed: refuse,
     together: refuse,
@@ -74,52 +74,52 @@ function scopedReads(sight: Sight): Reads {
     hasHadOtherVrfs: refuse,
     retentionStats: refuse,
     searchPast: refuse,
-    rows: closedBut(sight, {
-      numberPools: closedBut(sight, {
-        byKey: (id: number) => (sight.showsPool(id) ? whole.rows.numberPools.byKey(id) : null),
+    rows: closedBut(visibility, {
+      numberPools: closedBut(visibility, {
+        byKey: (id: number) => (visibility.showsPool(id) ? whole.rows.numberPools.byKey(id) : null),
       }),
     }),
-    regions: closedBut(sight, {
+    regions: closedBut(visibility, {
       reservationByUid: uid => {
         const reservation = whole.regions.reservationByUid(uid)
-        return reservation !== null && sight.showsContent(reservation) ? reservation : null
+        return reservation !== null && visibility.showsContent(reservation) ? reservation : null
       },
       regionAt: address => {
         const region = whole.regions.regionAt(address)
-        return region !== null && sight.showsNetwork(region) ? region : null
+        return region !== null && visibility.showsNetwork(region) ? region : null
       },
     }),
-    personal: closedBut(sight, {}),
-    jobs: closedBut(sight, {}),
+    personal: closedBut(visibility, {}),
+    jobs: closedBut(visibility, {}),
   }
   return reads
 }
 
 /** Of the first that have the name, so that hidden ones cost a bounded time. */
-function shownNamesakes(sight: Sight, key: string): Allocation[] {
+function shownNamesakes(visibility: Visibility, key: string): Allocation[] {
   const first: Allocation[] = []
-  for (const claim of sight.whole.names.claimsNamed(key))
+  for (const claim of visibility.whole.names.claimsNamed(key))
     if (first.push(claim) === PUBLISHERS_MAX) break
-  return first.filter(claim => sight.showsContent(claim))
+  return first.filter(claim => visibility.showsContent(claim))
 }
 
 /** A list that spans networks or pools is read a page at a time, and so not from one transaction. */
-function scopedScans(scans: Scans, reads: Reads, sight: Sight): Scans {
+function scopedScans(scans: Scans, reads: Reads, visibility: Visibility): Scans {
   const byId = ({ id }: { readonly id: number }) => id
   return {
     networks: (vrfId, signal) =>
-      sight.showsWholeVrf(vrfId)
+      visibility.showsWholeVrf(vrfId)
         ? scans.networks(vrfId, signal)
         : paged(page => reads.networkPage(vrfId, page), byId, signal),
     allocations: (filter, signal) =>
       paged(page => reads.allocationPage(filter, page), byId, signal),
     blocks: (id, signal) => (reads.poolFigures(id) ? scans.blocks(id, signal) : nothing()),
-    numbers: (id, signal) => (sight.showsPool(id) ? scans.numbers(id, signal) : nothing()),
+    numbers: (id, signal) => (visibility.showsPool(id) ? scans.numbers(id, signal) : nothing()),
     pools: signal => paged(reads.poolPage, ({ pool }) => pool?.id ?? 0, signal),
     numberPools: (kinds, signal) => paged(page => reads.numberPoolPage(kinds, page), byId, signal),
-    misplacedClaims: closed(sight),
-    zone: closed(sight),
-    stateHash: closed(sight),
+    misplacedClaims: closed(visibility),
+    zone: closed(visibility),
+    stateHash: closed(visibility),
   }
 }
 

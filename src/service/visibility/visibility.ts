@@ -16,7 +16,7 @@ import { Refused } from '../refusals.js'
 /** An allocation, range or reservation. */
 type Content = { readonly networkId: number | null; readonly vrfId: number } & (Span | Cidr)
 
-export class Sight {
+export class Visibility {
   readonly visible: NonNullable<Rights['visible']>
   readonly #store: Pick<StoreView, 'reads' | 'appliedIndex'>
 
@@ -134,7 +134,7 @@ export function* networksWithin(reads: Reads, vrfId: number, cidr: Cidr): Genera
 }
 
 /** Stands for a read that nobody has scoped. The function throws Refused not-permitted. */
-export function closed({ rights: { userId } }: Sight): () => never {
+export function closed({ rights: { userId } }: Visibility): () => never {
   return () => {
     throw new Refused({ code: 'not-permitted', permission: 'read', userId })
   }
@@ -142,22 +142,22 @@ export function closed({ rights: { userId } }: Sight): () => never {
 
 /** A read about one network, which gives `none` if the network is hidden, as it does if there is none. */
 export function ifShown<Rest extends unknown[], Value>(
-  sight: Sight,
+  visibility: Visibility,
   read: (networkId: number, ...rest: Rest) => Value,
   none: NoInfer<Value>,
 ): (networkId: number, ...rest: Rest) => Value {
   return (networkId, ...rest) => {
-    const network = sight.whole.network(networkId)
-    return network !== null && sight.showsNetwork(network) ? read(networkId, ...rest) : none
+    const network = visibility.whole.network(networkId)
+    return network !== null && visibility.showsNetwork(network) ? read(networkId, ...rest) : none
   }
 }
 
 /** For a group of reads that is mostly not for confined callers: using any other member throws. */
 export function closedBut<Group extends object>(
-  sight: Sight,
+  visibility: Visibility,
   open: Partial<NoInfer<Group>>,
 ): Group {
   const get = (_: object, name: string | symbol) =>
-    Object.hasOwn(open, name) ? open[name as keyof Group] : closed(sight)()
+    Object.hasOwn(open, name) ? open[name as keyof Group] : closed(visibility)()
   return new Proxy({}, { get }) as Group
 }

@@ -1,6 +1,6 @@
 // Checks a state file in a worker thread. The check keeps little data but creates much garbage, for which V8 would grow
 // the main thread's heap by over 100 MB. A worker's heap can be sized, which matters next to a running node.
-import { startWorker } from '../worker-thread.js'
+import { startWorker } from '../../lib/index.js'
 import type { CheckOptions, CheckReport } from './check-state.js'
 
 export type CheckJob = CheckOptions & { readonly path: string }

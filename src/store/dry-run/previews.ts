@@ -1,8 +1,7 @@
 // Long dry runs: each in a worker of its own, so that the node goes on answering, and all its memory comes back afterwards.
 import type { Worker } from 'node:worker_threads'
 import type { NetworkCommand, NetworkEffects, Principal, Refusal } from '../../ledger/index.js'
-import { deferred } from '../../lib/index.js'
-import { startWorker } from '../worker-thread.js'
+import { deferred, startWorker } from '../../lib/index.js'
 import type { WhileReading } from './rehearsals.js'
 
 export type PreviewQuestion = {

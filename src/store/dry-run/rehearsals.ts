@@ -5,9 +5,9 @@ import { statSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import type { Worker } from 'node:worker_threads'
 import type { KeptRow, RehearsalTerms, Surprise } from '../../ledger/index.js'
+import { startWorker } from '../../lib/index.js'
 import { openSerializedDatabase } from '../open.js'
 import { asNoRoomError, NoRoomError } from '../snapshot/no-room-error.js'
-import { startWorker } from '../worker-thread.js'
 import { ScratchState } from './scratch-state.js'
 
 export type Rehearsal = {

@@ -1,7 +1,6 @@
 // The main thread's promise-based client for the worker thread that runs long reads, hashes and checkpoints.
 import type { Worker } from 'node:worker_threads'
-import { type Deferred, deferred } from '../../lib/index.js'
-import { SMALL_HEAP, startWorker } from '../worker-thread.js'
+import { type Deferred, deferred, SMALL_HEAP, startWorker } from '../../lib/index.js'
 import type {
   FromWorker,
   ToWorker,

@@ -1,7 +1,7 @@
 // Queries of the listing: the allocations, holds and reservations of all VRFs as one sorted list.
 import type { Allocation, Cidr, LabelKey, Span } from '../../ledger/index.js'
 import type { Occupant } from '../reads/reads.js'
-import type { FinderScope } from './finder-queries.js'
+import type { SearchIndexScope } from './search-index-queries.js'
 
 /** Named as in the HTTP API. */
 export const listingOrders = ['ip', 'hostname', 'owner', 'allocated_at', 'expires_at'] as const
@@ -45,7 +45,7 @@ export type ListedLabel = {
 
 /** Ties are ordered by address. Rows without the sorted value come last in both directions. */
 export type ListingQuery = ListingFilter & {
-  readonly scope?: FinderScope
+  readonly scope?: SearchIndexScope
   /** A row must have all of them. */
   readonly labels?: readonly ListedLabel[]
   readonly order: ListingOrder
@@ -80,7 +80,7 @@ export type IndexTerm =
 
 /** Asks for the live allocations that meet at least one term of each group. */
 export type CandidateQuery = {
-  readonly scope?: FinderScope
+  readonly scope?: SearchIndexScope
   readonly groups: readonly (readonly IndexTerm[])[]
   /** `address` sorts by VRF first. */
   readonly order: 'id' | 'address'

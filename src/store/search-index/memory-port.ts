@@ -1,16 +1,16 @@
 // An in-memory search index for an in-memory state, run on the main thread.
 import type { Database } from '../open.js'
-import { FinderEngine } from './finder-engine.js'
-import type { FinderPort, FinderRequest, Reply } from './messages.js'
+import type { Reply, SearchIndexPort, SearchIndexRequest } from './messages.js'
+import { SearchIndexEngine } from './search-index-engine.js'
 
-export class MemoryPort implements FinderPort {
-  readonly #engine: FinderEngine
+export class MemoryPort implements SearchIndexPort {
+  readonly #engine: SearchIndexEngine
 
   constructor(state: Database) {
-    this.#engine = new FinderEngine(state, null)
+    this.#engine = new SearchIndexEngine(state, null)
   }
 
-  async call(request: FinderRequest): Promise<Reply> {
+  async call(request: SearchIndexRequest): Promise<Reply> {
     return this.#engine.call(request)
   }
 

@@ -1,20 +1,20 @@
 // Requests to the search index and its replies, with or without a worker thread.
 import type { Allocation } from '../../ledger/index.js'
 import type { ChangeRow, Occupant } from '../reads/reads.js'
+import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
 import type {
   AddressQuery,
   ChangeQuery,
   DayCount,
-  FinderResult,
   HostPeriod,
   HostQuery,
   OtherVrfQuery,
   PeriodQuery,
   RegionDay,
   RegionDayQuery,
+  SearchIndexResult,
   VrfsQuery,
-} from './finder-queries.js'
-import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
+} from './search-index-queries.js'
 
 /** Asks for the number of allocations and releases per day. */
 export type DayQuery = {
@@ -24,7 +24,7 @@ export type DayQuery = {
   readonly toDay: number
 }
 
-export type FinderQuery =
+export type SearchIndexQuery =
   | { readonly type: 'addresses'; readonly query: AddressQuery }
   | { readonly type: 'candidates'; readonly query: CandidateQuery }
   | { readonly type: 'changes'; readonly query: ChangeQuery }
@@ -38,18 +38,18 @@ export type FinderQuery =
   | { readonly type: 'vrfs'; readonly query: VrfsQuery }
 
 /** Whether the question needs only the occupants, and so does not wait for the index of history. */
-export function isSearch({ type, query }: FinderQuery): boolean {
+export function isSearch({ type, query }: SearchIndexQuery): boolean {
   if (type === 'periods') return query.isForSearch
   return type !== 'changes' && type !== 'days' && type !== 'regionDays' && type !== 'vrfs'
 }
 
 export type Answers = {
-  addresses: FinderResult<Occupant>
+  addresses: SearchIndexResult<Occupant>
   candidates: Candidates
-  changes: FinderResult<ChangeRow>
+  changes: SearchIndexResult<ChangeRow>
   days: readonly DayCount[]
   elsewhere: readonly Occupant[]
-  hosts: FinderResult<Allocation>
+  hosts: SearchIndexResult<Allocation>
   listing: ListingPage
   periods: readonly HostPeriod[]
   regionDays: readonly RegionDay[]
@@ -69,36 +69,36 @@ export type Reply = {
   readonly percent: number
 }
 
-/** With a null `question`, the finder only indexes for one time slice. Set `cancelFlag[0]` to 1 to cancel. */
-export type FinderRequest = {
-  readonly question: FinderQuery | null
+/** With a null `question`, the search index only indexes for one time slice. Set `cancelFlag[0]` to 1 to cancel. */
+export type SearchIndexRequest = {
+  readonly question: SearchIndexQuery | null
   readonly cancelFlag: Int32Array
   /** If so, the slice is spent on the occupants alone. */
   readonly isSearchWaiting: boolean
 }
 
 /** Access to the index, on a worker or on this thread. */
-export interface FinderPort {
+export interface SearchIndexPort {
   /** The caller must first commit the state's open transaction. */
-  call(request: FinderRequest): Promise<Reply>
-  /** Resolves once the finder no longer uses the state's database. */
+  call(request: SearchIndexRequest): Promise<Reply>
+  /** Resolves once the search index no longer uses the state's database. */
   close(): Promise<void>
 }
 
-export type FinderPaths = {
+export type SearchIndexPaths = {
   /** The state's database. */
   readonly statePath: string
-  readonly finderPath: string
+  readonly searchIndexPath: string
 }
 
 /** Messages to and from the worker thread. The number `call` pairs a reply with its request. */
-export type ToFinder =
-  | { readonly type: 'call'; readonly call: number; readonly request: FinderRequest }
+export type ToSearchIndex =
+  | { readonly type: 'call'; readonly call: number; readonly request: SearchIndexRequest }
   | { readonly type: 'stop' }
-export type FromFinder =
+export type FromSearchIndex =
   | { readonly call: number; readonly reply: Reply }
   | { readonly call: number; readonly error: Error }
   /** The message of a DamagedHistoryError, whose class would be lost between threads. */
   | { readonly call: number; readonly damage: string }
-  /** Likewise the reason of a FinderFailedError. */
+  /** Likewise the reason of a SearchIndexFailedError. */
   | { readonly call: number; readonly failure: string }

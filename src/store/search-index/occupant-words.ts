@@ -2,7 +2,6 @@
 import { formatAddress, parseAddress } from '../../ledger/index.js'
 import { foldCase, vlanMention } from '../../lib/index.js'
 import type { Occupant } from '../reads/reads.js'
-import type { OtherVrfQuery } from './finder-queries.js'
 import { otherMacParts } from './full-text.js'
 import {
   allocationOccupant,
@@ -11,6 +10,7 @@ import {
   reservationOccupant,
 } from './occupant.js'
 import { beginningTest } from './queries/partial-addresses.js'
+import type { OtherVrfQuery } from './search-index-queries.js'
 
 const WORDS_MAX = 10
 /** Marks a word as one whole address, not the beginning of others. */

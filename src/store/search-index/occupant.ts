@@ -26,7 +26,7 @@ export const STATUS_RESERVED = 1
  */
 export const DEFAULT_VRF = 1
 
-/** Network id for a reservation outside any network. 0 already means all networks (finder-database.ts). */
+/** Network id for a reservation outside any network. 0 already means all networks (search-index-database.ts). */
 const NO_NETWORK = -1
 
 export type IndexedOccupant = {

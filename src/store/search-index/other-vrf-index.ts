@@ -2,7 +2,6 @@
 // the table `elsewhere`, so each candidate is read from the state and checked.
 
 import type { Database, Statement } from '../open.js'
-import type { FinderScope, OtherVrfQuery } from './finder-queries.js'
 import { indexedText, macQuery, wordQuery } from './full-text.js'
 import { KINDS, listingId } from './indexing/listing-row.js'
 import type { OccupantRows } from './indexing/occupant-rows.js'
@@ -18,6 +17,7 @@ import type { CancellationCheck } from './queries/found-ids.js'
 import { extentOf } from './queries/listing-scope.js'
 import { beginningSpans, canonicalBeginning } from './queries/partial-addresses.js'
 import { isListedIn } from './queries/scope-checks.js'
+import type { OtherVrfQuery, SearchIndexScope } from './search-index-queries.js'
 
 /** Maximum number of candidates to check. */
 const SCANNED_MAX = 20_000
@@ -79,7 +79,7 @@ export class OtherVrfIndex {
     return found.sort(byAddress)
   }
 
-  #scopeCheck(scope: FinderScope): string {
+  #scopeCheck(scope: SearchIndexScope): string {
     const { rowCount, ids } = extentOf(this.#db, scope, [], `s.space <> ${DEFAULT_VRF}`)
     if (rowCount === 0) return '0'
     const check = isListedIn(scope, 'elsewhere.rowid')

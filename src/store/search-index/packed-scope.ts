@@ -2,20 +2,20 @@
 // would hold up the main thread.
 import type { Visible } from '../../ledger/index.js'
 import { visibleOfKey } from '../reads/visible-cidrs.js'
-import type { FinderScope } from './finder-queries.js'
-import type { FinderRequest } from './messages.js'
+import type { SearchIndexRequest } from './messages.js'
+import type { SearchIndexScope } from './search-index-queries.js'
 
 const KEPT_MAX = 8
 
 /** Only for `unpackScope`: the scope lacks its sets. */
-export function packScope(request: FinderRequest): FinderRequest {
+export function packScope(request: SearchIndexRequest): SearchIndexRequest {
   return withScope(request, ({ key, parentIds }) => ({ key, parentIds }))
 }
 
 const kept: Visible[] = []
 
 /** A key that was used of late gives the same sets again. */
-export function unpackScope(request: FinderRequest): FinderRequest {
+export function unpackScope(request: SearchIndexRequest): SearchIndexRequest {
   return withScope(request, ({ key, parentIds }) => {
     const index = kept.findIndex(visible => visible.key === key)
     const [visible = visibleOfKey(key)] = index < 0 ? [] : kept.splice(index, 1)
@@ -25,11 +25,11 @@ export function unpackScope(request: FinderRequest): FinderRequest {
 }
 
 function withScope(
-  request: FinderRequest,
-  replace: (scope: FinderScope) => Partial<FinderScope>,
-): FinderRequest {
+  request: SearchIndexRequest,
+  replace: (scope: SearchIndexScope) => Partial<SearchIndexScope>,
+): SearchIndexRequest {
   const { question } = request
   if (question === null || !('scope' in question.query) || !question.query.scope) return request
-  const query = { ...question.query, scope: replace(question.query.scope as FinderScope) }
-  return { ...request, question: { ...question, query } } as FinderRequest
+  const query = { ...question.query, scope: replace(question.query.scope as SearchIndexScope) }
+  return { ...request, question: { ...question, query } } as SearchIndexRequest
 }

@@ -2,32 +2,31 @@
 // fatal to the node: the next call starts a new one.
 import type { Worker } from 'node:worker_threads'
 import { DamagedHistoryError } from '../../ledger/index.js'
-import { type Deferred, deferred } from '../../lib/index.js'
-import { SMALL_HEAP, startWorker } from '../worker-thread.js'
-import { FinderFailedError } from './finder-failed-error.js'
+import { type Deferred, deferred, SMALL_HEAP, startWorker } from '../../lib/index.js'
+import { SearchIndexFailedError } from './errors.js'
 import type {
-  FinderPaths,
-  FinderPort,
-  FinderRequest,
-  FromFinder,
+  FromSearchIndex,
   Reply,
-  ToFinder,
+  SearchIndexPaths,
+  SearchIndexPort,
+  SearchIndexRequest,
+  ToSearchIndex,
 } from './messages.js'
 import { packScope } from './packed-scope.js'
 
 type Thread = { readonly worker: Worker; readonly ended: Promise<void> }
 
-export class WorkerPort implements FinderPort {
-  readonly #paths: FinderPaths
+export class WorkerPort implements SearchIndexPort {
+  readonly #paths: SearchIndexPaths
   readonly #pendingCalls = new Map<number, Deferred<Reply>>()
   #thread: Thread | null = null
   #nextCallId = 1
 
-  constructor(paths: FinderPaths) {
+  constructor(paths: SearchIndexPaths) {
     this.#paths = paths
   }
 
-  call(request: FinderRequest): Promise<Reply> {
+  call(request: SearchIndexRequest): Promise<Reply> {
     this.#thread ??= this.#start()
     const call = this.#nextCallId++
     const reply = deferred<Reply>()
@@ -36,7 +35,7 @@ export class WorkerPort implements FinderPort {
       type: 'call',
       call,
       request: packScope(request),
-    } satisfies ToFinder)
+    } satisfies ToSearchIndex)
     return reply.promise
   }
 
@@ -44,13 +43,13 @@ export class WorkerPort implements FinderPort {
   async close(): Promise<void> {
     const thread = this.#thread
     if (thread === null) return
-    thread.worker.postMessage({ type: 'stop' } satisfies ToFinder)
+    thread.worker.postMessage({ type: 'stop' } satisfies ToSearchIndex)
     await thread.ended
   }
 
   #start(): Thread {
     const worker = startWorker(
-      new URL('./finder-worker.js', import.meta.url),
+      new URL('./search-index-worker.js', import.meta.url),
       this.#paths,
       SMALL_HEAP,
     )
@@ -60,21 +59,21 @@ export class WorkerPort implements FinderPort {
       if (this.#thread?.worker !== worker) return
       this.#thread = null
       for (const call of this.#pendingCalls.values())
-        call.reject(new FinderFailedError(error.message))
+        call.reject(new SearchIndexFailedError(error.message))
       this.#pendingCalls.clear()
     }
-    worker.on('message', (message: FromFinder) => this.#onMessage(message))
+    worker.on('message', (message: FromSearchIndex) => this.#onMessage(message))
     worker.on('error', end)
     worker.on('exit', code => end(new Error(`its thread exited with code ${code}`)))
     return { worker, ended: ended.promise }
   }
 
-  #onMessage(message: FromFinder): void {
+  #onMessage(message: FromSearchIndex): void {
     const call = this.#pendingCalls.get(message.call)
     this.#pendingCalls.delete(message.call)
     if ('error' in message) call?.reject(message.error)
     else if ('damage' in message) call?.reject(new DamagedHistoryError(message.damage))
-    else if ('failure' in message) call?.reject(new FinderFailedError(message.failure))
+    else if ('failure' in message) call?.reject(new SearchIndexFailedError(message.failure))
     else call?.resolve(message.reply)
   }
 }

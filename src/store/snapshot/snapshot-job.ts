@@ -1,7 +1,7 @@
 // Defines and runs jobs for the snapshot worker.
 import type { Release } from '../../lib/index.js'
+import { startWorker } from '../../lib/index.js'
 import type { SnapshotHeader } from '../../raft/index.js'
-import { startWorker } from '../worker-thread.js'
 
 export type SnapshotJob =
   /** Copies the state at `databasePath` into a new file at `path`, and makes that durable. */

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { type Command, formatIpv4, Ledger, type Result } from '../../../src/ledger/index.js'
 import { identityFile } from '../../../src/raft/data-directory/identity.js'
 import { createLogForNewCluster } from '../../../src/raft/index.js'
-import { finderFile, removeDatabase } from '../../../src/store/directory-layout.js'
+import { removeDatabase, searchIndexFile } from '../../../src/store/directory-layout.js'
 import { readLedgerImage } from '../../../src/store/ledger-image.js'
 import type { Database } from '../../../src/store/open.js'
 import { SqliteRows } from '../../../src/store/rows.js'
@@ -35,7 +35,7 @@ export async function addHistory(data: string, changes: number): Promise<void> {
   const { identity } = JSON.parse(readFileSync(join(data, identityFile), 'utf8'))
   const startCount = identity.startCount + 1
   withDatabase(data, db => addLeases(db, changes, { nodeId: identity.nodeId, start: startCount }))
-  removeDatabase(finderFile(data))
+  removeDatabase(searchIndexFile(data))
   // The Raft log must continue where the state ends.
   rmSync(join(data, 'raft'), { recursive: true })
   const { appliedIndex: index, appliedTerm: term, appliedTimeMs: timeMs } = stateOf(data)

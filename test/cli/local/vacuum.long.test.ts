@@ -17,10 +17,15 @@ import type { Test } from 'tap'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { vacuumDirectory } from '../../../src/node/index.js'
 import { DirectoryLock } from '../../../src/raft/index.js'
-import { finderFile, NoRoomError, readFileSpace, rewriteFile } from '../../../src/store/index.js'
+import {
+  NoRoomError,
+  readFileSpace,
+  rewriteFile,
+  searchIndexFile,
+} from '../../../src/store/index.js'
 import { openDatabase, withDatabase } from '../../../src/store/open.js'
 import { hashState } from '../../../src/store/scan/state-hash.js'
-import { openFinderDatabase } from '../../../src/store/search-index/finder-database.js'
+import { openSearchIndexDatabase } from '../../../src/store/search-index/search-index-database.js'
 import {
   createNetwork,
   EntryMaker,
@@ -46,7 +51,7 @@ function vacuum(directory: string, ...flags: string[]) {
 }
 
 function filesOf(directory: string): string[] {
-  return [stateFileOf(directory), finderFile(directory)]
+  return [stateFileOf(directory), searchIndexFile(directory)]
 }
 
 function contentOf(directory: string): Buffer {
@@ -55,7 +60,7 @@ function contentOf(directory: string): Buffer {
 
 async function olderNode(t: Test, directory = temporaryDirectory(t), used = 1): Promise<string> {
   await foundAtVersion(directory, COMMAND_VERSION)
-  openFinderDatabase(finderFile(directory)).close()
+  openSearchIndexDatabase(searchIndexFile(directory)).close()
   for (const path of filesOf(directory)) {
     disableIncrementalVacuum(path)
     addPages(path, { free: 3, used })
@@ -97,7 +102,7 @@ t.test('it converts both files, and keeps their owner and mode', async t => {
 
 t.test('what a crash left in the write-ahead log survives', async t => {
   const running = await olderNode(t)
-  rmSync(finderFile(running))
+  rmSync(searchIndexFile(running))
   const store = await openStoreAsItIs(t, running)
   await store.apply([new EntryMaker(1).command(createNetwork('10.0.0.0/24'))])
   const { hash } = await store.scans.stateHash(neverAborted)
@@ -119,7 +124,7 @@ t.test(
     await t.rejects(vacuumDirectory(directory, FOR_REAL), /Another program has .* open/)
     other.close()
     t.equal(readFileSpace(stateFileOf(directory)).isIncremental, false)
-    writeFileSync(finderFile(directory), 'not a database')
+    writeFileSync(searchIndexFile(directory), 'not a database')
     await t.rejects(vacuumDirectory(directory, FOR_REAL), /You can delete .*finder\.db/)
     const empty = temporaryDirectory(t)
     await t.rejects(vacuumDirectory(empty, FOR_REAL), /holds no node/)

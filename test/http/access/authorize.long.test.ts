@@ -6,9 +6,9 @@ import { issueAccessToken, makeSigningKey, systemRandom } from '../../../src/aut
 import { GatewayError } from '../../../src/gateway/index.js'
 import type { Call } from '../../../src/http/call.js'
 import { answerOf, type Route } from '../../../src/http/route.js'
-import { coreSurface } from '../../../src/http/surfaces/main/surface.js'
+import { mainSurface } from '../../../src/http/surfaces/main/surface.js'
 import { poolsSurface } from '../../../src/http/surfaces/pools/surface.js'
-import { officeSurface } from '../../../src/http/surfaces/subnet/surface.js'
+import { subnetSurface } from '../../../src/http/surfaces/subnet/surface.js'
 import type { Command } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
 import { leaderlessFollower } from '../harness.js'
@@ -272,7 +272,7 @@ t.test('a watch ends when its user is deactivated or logs out', async t => {
 
 // `reads`: the route accepts a read consistency level. `direct`: it concerns only this node.
 t.test('every GET route that needs a token declares `reads` or `direct`', async t => {
-  for (const surface of [coreSurface, poolsSurface, officeSurface])
+  for (const surface of [mainSurface, poolsSurface, subnetSurface])
     for (const route of surface.routes) {
       if (route.permission === 'open' || route.method !== 'GET') continue
       t.ok(route.reads || route.direct, `${route.method} ${route.paths[0]}`)

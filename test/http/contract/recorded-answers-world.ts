@@ -6,11 +6,11 @@ import type { Test } from 'tap'
 import { defaultHttpOptions, type HttpOptions } from '../../../src/http/index.js'
 import { operationsSurface } from '../../../src/http/operations/surface.js'
 import type { Route } from '../../../src/http/route.js'
-import { coreSurface } from '../../../src/http/surfaces/main/surface.js'
+import { mainSurface } from '../../../src/http/surfaces/main/surface.js'
 import { netboxSurface } from '../../../src/http/surfaces/netbox/surface.js'
 import { poolsSurface } from '../../../src/http/surfaces/pools/surface.js'
-import { ipamSurface } from '../../../src/http/surfaces/region/surface.js'
-import { officeSurface } from '../../../src/http/surfaces/subnet/surface.js'
+import { regionSurface } from '../../../src/http/surfaces/region/surface.js'
+import { subnetSurface } from '../../../src/http/surfaces/subnet/surface.js'
 import type { Admission } from '../../../src/service/index.js'
 import { type IpamHarness, startIpam } from '../region/ipam.js'
 import { OpenApiValidator } from './openapi-validator.js'
@@ -27,7 +27,7 @@ export type Reply = {
 /** A stream of changes never ends, so only its first events are read. */
 const STREAM_EVENTS = 100
 
-const apis = [coreSurface, poolsSurface, ipamSurface, officeSurface, netboxSurface]
+const apis = [mainSurface, poolsSurface, regionSurface, subnetSurface, netboxSurface]
 export const routes: readonly Route[] = [
   ...apis,
   operationsSurface([], '1.0.0', defaultHttpOptions),

@@ -3,13 +3,13 @@ import type { TSchema } from '@sinclair/typebox'
 import fastJson from 'fast-json-stringify'
 import { querySchemaOf } from '../../../src/http/endpoint.js'
 import { compileCheck } from '../../../src/http/request/validation.js'
-import { coreSurface } from '../../../src/http/surfaces/main/surface.js'
+import { mainSurface } from '../../../src/http/surfaces/main/surface.js'
 import { poolsSurface } from '../../../src/http/surfaces/pools/surface.js'
-import { ipamSurface } from '../../../src/http/surfaces/region/surface.js'
-import { officeSurface } from '../../../src/http/surfaces/subnet/surface.js'
+import { regionSurface } from '../../../src/http/surfaces/region/surface.js'
+import { subnetSurface } from '../../../src/http/surfaces/subnet/surface.js'
 import { t } from '../../support/tap.js'
 
-const routes = [coreSurface, poolsSurface, ipamSurface, officeSurface].flatMap(
+const routes = [mainSurface, poolsSurface, regionSurface, subnetSurface].flatMap(
   surface => surface.routes,
 )
 

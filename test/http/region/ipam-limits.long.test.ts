@@ -2,7 +2,7 @@
 import type { Test } from 'tap'
 import { defaultHttpOptions, type IpamLimits } from '../../../src/http/index.js'
 import { limitTable } from '../../../src/http/surfaces/region/limits.js'
-import { ipamSurface } from '../../../src/http/surfaces/region/surface.js'
+import { regionSurface } from '../../../src/http/surfaces/region/surface.js'
 import { t } from '../../support/tap.js'
 import type { Reply } from '../harness.js'
 import { PASSWORD } from '../subnet/office.js'
@@ -23,7 +23,7 @@ t.test('each limit applies to the intended routes', async t => {
     const limit = limitTable(limits).find(({ name }) => name === wanted)
     if (typeof limit?.routes !== 'function') throw new Error(`${wanted} has no route predicate`)
     const { routes } = limit
-    return ipamSurface.routes
+    return regionSurface.routes
       .filter(route => routes(route))
       .map(({ method, paths }) => `${method} ${paths[0]}`)
   }

@@ -1,7 +1,7 @@
 // `/ipam/search`: what each filter matches, the order of results, and paging over regions (/24 networks) and hosts
 // together.
 import type { Test } from 'tap'
-import { FinderBusyError } from '../../../src/store/index.js'
+import { SearchIndexBusyError } from '../../../src/store/index.js'
 import { t } from '../../support/tap.js'
 import { type IpamHarness, startIpam, statusAndCode } from './ipam.js'
 
@@ -393,7 +393,7 @@ t.test('invalid filters and parameters are refused', async t => {
 
 t.test('while the search index is rebuilt, the answer is 503', async t => {
   const { ipam } = await startWithRegions(t)
-  ipam.gateway.store.finder.hosts = () => Promise.reject(new FinderBusyError(40))
+  ipam.gateway.store.searchIndex.hosts = () => Promise.reject(new SearchIndexBusyError(40))
   const { status, headers } = await search(ipam, { hostname: 'web' })
   t.equal(status, 503)
   t.ok(Number(headers.get('retry-after')) > 0)

@@ -3,7 +3,7 @@ import type { Test } from 'tap'
 import { t } from '../../support/tap.js'
 import { type Ask, startScoped } from '../access/scoped.js'
 import { lease } from '../dhcp/dhcp-leases.js'
-import { makeFinderBusy } from '../store-faults.js'
+import { makeSearchIndexBusy } from '../store-faults.js'
 
 const ADDRESSES = '/api/ipam/ip-addresses/'
 const HOSTS = '/api/virtualization/virtual-machines/'
@@ -88,7 +88,7 @@ t.test('a list is the same with the search index and while that is being built',
   ]
   const indexed = new Map<string, string[]>()
   for (const path of INDEXED_PATHS) indexed.set(path, await answersOf(path))
-  makeFinderBusy(office.harness)
+  makeSearchIndexBusy(office.harness)
   for (const [path, answers] of indexed) {
     t.match(answers[0], /\d\.\d+\.\d+\.\d|2001:/, `${path} finds an address`)
     t.strictSame(answers, await answersOf(path), path)
@@ -118,9 +118,9 @@ t.test('a selective filter reads no network, and sees the latest write', async t
 t.test('a firewall list includes what changes after the index has answered', async t => {
   const { admin, make, gateway } = await startScoped(t)
   const old = await make('allocations', { ip: '10.2.0.1', tags: ['web'] })
-  const { finder } = gateway.store
-  const candidates = finder.candidates.bind(finder)
-  finder.candidates = async (query, signal) => {
+  const { searchIndex } = gateway.store
+  const candidates = searchIndex.candidates.bind(searchIndex)
+  searchIndex.candidates = async (query, signal) => {
     const found = await candidates(query, signal)
     await make(`allocations/${old.id}/move`, { ip: '10.1.2.9' })
     return found
@@ -150,7 +150,7 @@ t.test('pages from counters equal those of a scan', async t => {
     }))
     await make('allocations/bulk', { steps })
   }
-  makeFinderBusy(office.harness)
+  makeSearchIndexBusy(office.harness)
   const queries = `status=active status=dhcp status=dhcp&status=reserved tag=web tag=web&status=active tag=web&offset=450
     status=active&parent=10.1.0.0/16&offset=700`
   for (const path of pathsOf(`${ADDRESSES}?fields=id&limit=600&`, queries))

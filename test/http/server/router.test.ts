@@ -7,11 +7,11 @@ import { defaultHttpOptions } from '../../../src/http/options.js'
 import type { Route } from '../../../src/http/route.js'
 import { createRouter } from '../../../src/http/router.js'
 import type { Surface } from '../../../src/http/surface.js'
-import { coreSurface } from '../../../src/http/surfaces/main/surface.js'
+import { mainSurface } from '../../../src/http/surfaces/main/surface.js'
 import { netboxSurface } from '../../../src/http/surfaces/netbox/surface.js'
 import { poolsSurface } from '../../../src/http/surfaces/pools/surface.js'
-import { ipamSurface } from '../../../src/http/surfaces/region/surface.js'
-import { officeSurface } from '../../../src/http/surfaces/subnet/surface.js'
+import { regionSurface } from '../../../src/http/surfaces/region/surface.js'
+import { subnetSurface } from '../../../src/http/surfaces/subnet/surface.js'
 import { t } from '../../support/tap.js'
 
 type Outcome = { readonly route?: Route; readonly error?: unknown }
@@ -30,9 +30,9 @@ function createLookup({ prefixes, routes }: Surface): Lookup {
     })
 }
 
-const documented = [coreSurface, poolsSurface, ipamSurface, officeSurface]
+const documented = [mainSurface, poolsSurface, regionSurface, subnetSurface]
 const operations = operationsSurface(documented, '1.0.0', defaultHttpOptions)
-const lookUpCore = createLookup(coreSurface)
+const lookUpCore = createLookup(mainSurface)
 
 t.test('no route is shadowed by an earlier one', async t => {
   for (const surface of [...documented, netboxSurface, operations]) {

@@ -5,7 +5,7 @@ import { addressOrders } from '../../../src/store/index.js'
 import { StoreGateway } from '../../support/store-gateway.js'
 import { t } from '../../support/tap.js'
 import { Harness } from '../harness.js'
-import { makeFinderBusy } from '../store-faults.js'
+import { makeSearchIndexBusy } from '../store-faults.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 
 const PATH = '/api/ips'
@@ -199,16 +199,16 @@ t.test('a total that hits the counting limit is flagged as a minimum', async t =
   const office = await startWithAddresses(t)
   const reader = await office.token('reader')
   // As if the index stopped counting at 2, not at 10,000.
-  const { finder } = office.harness.gateway.store
-  const search = finder.addresses.bind(finder)
-  finder.addresses = async (query, signal) => ({
+  const { searchIndex } = office.harness.gateway.store
+  const search = searchIndex.addresses.bind(searchIndex)
+  searchIndex.addresses = async (query, signal) => ({
     ...(await search(query, signal)),
     total: 2,
     totalIsExact: false,
   })
   const { json } = await office.callWithToken(reader, 'GET', `${PATH}?size=1`)
   t.match(json, { pagination: { total: 2, pages: 2 }, total_is_minimum: true })
-  makeFinderBusy(office.harness)
+  makeSearchIndexBusy(office.harness)
   const busy = await office.callWithToken(reader, 'GET', PATH, undefined, {
     'accept-language': 'zh',
   })

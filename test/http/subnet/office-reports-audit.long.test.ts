@@ -1,6 +1,6 @@
 // The audit log and alerts in the `/api` endpoints (the "office" API). `addSampleData` creates the sample data.
 import { t } from '../../support/tap.js'
-import { makeFinderBusy } from '../store-faults.js'
+import { makeSearchIndexBusy } from '../store-faults.js'
 import { type OfficeHarness, PASSWORD, startOffice, statusAndCode } from './office.js'
 import { addSampleData, apply, DAY_MS } from './office-reports-samples.js'
 
@@ -110,7 +110,7 @@ t.test('only managers and admins read the audit log; wrong filters are refused',
     t.equal(statusAndCode(answer), '422 INVALID_REQUEST', query)
     t.match(answer.json.error.details, { field, reason }, query)
   }
-  makeFinderBusy(office.harness)
+  makeSearchIndexBusy(office.harness)
   t.equal(
     (await office.callWithToken(manager, 'GET', LOGS)).status,
     503,

@@ -3,7 +3,7 @@
 
 import { defaultHttpOptions } from '../../../src/http/index.js'
 import { t } from '../../support/tap.js'
-import { makeFinderBusy } from '../store-faults.js'
+import { makeSearchIndexBusy } from '../store-faults.js'
 import { type OfficeHarness, startOffice, statusAndCode } from './office.js'
 import { addSampleData, apply } from './office-reports-samples.js'
 
@@ -297,7 +297,7 @@ t.test('an invalid parameter is refused and named, in both languages', async t =
 
 t.test('while the search index is rebuilt, only what needs it answers 503', async t => {
   const office: OfficeHarness = await startOffice(t)
-  makeFinderBusy(office.harness)
+  makeSearchIndexBusy(office.harness)
   const reader = await office.token('reader')
   for (const format of ['json', 'csv', 'pdf']) {
     const answer = await office.callWithToken(reader, 'GET', `${UTILIZATION}?format=${format}`)

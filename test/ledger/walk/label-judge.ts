@@ -3,9 +3,9 @@
 import { deepStrictEqual } from 'node:assert'
 import { tagValue } from '../../../src/lib/index.js'
 import { inheritedValues, listedLabel } from '../../../src/service/sites/labels.js'
-import { scopedFinderScope } from '../../../src/service/visibility/finder.js'
+import { scopedSearchIndexScope } from '../../../src/service/visibility/search-index.js'
 import { scopedView } from '../../../src/service/visibility/view.js'
-import { Sight } from '../../../src/service/visibility/visibility.js'
+import { Visibility } from '../../../src/service/visibility/visibility.js'
 import type {
   ListingPage,
   ListingQuery,
@@ -14,7 +14,7 @@ import type {
   StoreView,
 } from '../../../src/store/index.js'
 import type { Database } from '../../../src/store/open.js'
-import { FinderEngine } from '../../../src/store/search-index/finder-engine.js'
+import { SearchIndexEngine } from '../../../src/store/search-index/search-index-engine.js'
 import { inheritedLabel } from '../slow-choice.js'
 import { ALL } from './plan-checks.js'
 
@@ -28,11 +28,11 @@ export class LabelJudge {
   /** What the last check has seen. */
   events: string[] = []
   readonly #reads: Reads
-  readonly #finder: FinderEngine
+  readonly #searchIndex: SearchIndexEngine
 
   constructor(db: Database, reads: Reads) {
     this.#reads = reads
-    this.#finder = new FinderEngine(db, null)
+    this.#searchIndex = new SearchIndexEngine(db, null)
   }
 
   /** The rows must have been flushed. @throws what is wrong */
@@ -45,14 +45,14 @@ export class LabelJudge {
       const rights = whole.identities().rightsOf(id, null)
       if (role !== 'member' || rights.visible === null) continue
       const store = { reads: whole, appliedIndex: () => 0 } as StoreView
-      const sight = new Sight(rights, store)
-      const query = { ...EVERYTHING, scope: scopedFinderScope(sight) }
-      this.#checkAs('a member', scopedView(store, sight).reads, query)
+      const visibility = new Visibility(rights, store)
+      const query = { ...EVERYTHING, scope: scopedSearchIndexScope(visibility) }
+      this.#checkAs('a member', scopedView(store, visibility).reads, query)
     }
   }
 
   close(): void {
-    this.#finder.close()
+    this.#searchIndex.close()
   }
 
   #checkAs(who: string, reads: Reads, query: ListingQuery): void {
@@ -89,7 +89,7 @@ export class LabelJudge {
     const question = { type: 'listing', query } as const
     for (;;) {
       const request = { question, cancelFlag: new Int32Array(1), isSearchWaiting: true }
-      const { answer } = this.#finder.call(request)
+      const { answer } = this.#searchIndex.call(request)
       if (answer !== null) return answer as ListingPage
     }
   }

@@ -1,4 +1,4 @@
-// Address search in the finder (the search index), checked against brute force after random commands. An occupant is
+// Address search in the search index, checked against brute force after random commands. An occupant is
 // whatever uses an address: an allocation, a hold, a reservation or a gateway.
 import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
@@ -191,7 +191,7 @@ async function compare(t: Test, store: Store, random: (below: number) => number)
   for (let at = 0; at < QUERY_COUNT; at++) {
     const query = randomQuery(random)
     const { rows, total, totalIsExact } = await retryWhileBusy(() =>
-      store.finder.addresses(query, neverAborted),
+      store.searchIndex.addresses(query, neverAborted),
     )
     const bruteForce = expectedSearchResult(occupants, query)
     const label = JSON.stringify(query)

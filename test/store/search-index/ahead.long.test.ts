@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
-import { finderFile } from '../../../src/store/directory-layout.js'
+import { searchIndexFile } from '../../../src/store/directory-layout.js'
 import { SimClock } from '../../support/sim-clock.js'
 import { t } from '../../support/tap.js'
 import {
@@ -31,13 +31,13 @@ const anImport: readonly Command[] = [
 async function openNode(t: Test, directory = temporaryDirectory(t)) {
   const clock = new SimClock()
   const store = await openStore(t, directory, {}, { clock: clock.node() })
-  const hasIndex = () => existsSync(finderFile(directory))
+  const hasIndex = () => existsSync(searchIndexFile(directory))
   return {
     store,
     directory,
     /** The index is on disk by the time that the store has closed, if its thread was given any work. */
     async beginsIndex(): Promise<boolean> {
-      // The finder sets its timer from a promise.
+      // The search index sets its timer from a promise.
       await setImmediate()
       await clock.run(5000)
       await store.close()

@@ -1,7 +1,7 @@
 // Tests when the search index waits for a burst of writes to end.
 
 import type { Reply } from '../../../src/store/search-index/messages.js'
-import { StateFinder } from '../../../src/store/search-index/state-finder.js'
+import { StateSearchIndex } from '../../../src/store/search-index/state-search-index.js'
 import { SimClock } from '../../support/sim-clock.js'
 import { t } from '../../support/tap.js'
 import { silentLog } from '../support.js'
@@ -18,14 +18,14 @@ async function updatesDuring(historyCount: number, seconds: readonly Second[]): 
     updates.push(second)
     return { answer: null, hasOccupants: true, isCurrent: true, isTidy: true, percent: 99 } as Reply
   }
-  const finder = new StateFinder({
+  const searchIndex = new StateSearchIndex({
     port: { call, close: async () => {} },
     whileReading: work => work(),
     progress: () => ({ ...progress }),
     clock: clock.node(),
     log: silentLog,
   })
-  finder.startIndexing()
+  searchIndex.startIndexing()
   await clock.run(1500)
   for (const [entries, changes] of seconds) {
     second++
@@ -33,7 +33,7 @@ async function updatesDuring(historyCount: number, seconds: readonly Second[]): 
     progress.changeCount += changes
     await clock.run(1000)
   }
-  await finder.close(new Error('over'))
+  await searchIndex.close(new Error('over'))
   return updates.slice(1)
 }
 

@@ -1,4 +1,4 @@
-// Searching history records (Changes) and daily allocation counts in the finder (the search index), checked against
+// Searching history records (Changes) and daily allocation counts in the search index, checked against
 // brute force.
 import type { Test } from 'tap'
 import type { Change, Cidr, Command } from '../../../src/ledger/index.js'
@@ -97,7 +97,7 @@ async function check(
   isMatch: (change: Change) => boolean,
 ) {
   const query = { ...matchAll, ...filters }
-  const found = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
+  const found = await retryWhileBusy(() => store.searchIndex.changes(query, neverAborted))
   const hits = allChanges(store).filter(isMatch)
   const name = JSON.stringify(filters, (_, value) =>
     typeof value === 'bigint' ? `${value}` : value,
@@ -207,7 +207,7 @@ for (const where of ['on disk', 'in memory']) {
     const counted = countDays(allChanges(store))
     const firstDay = Math.floor(START_MS / DAY_MS)
     const days = (networkId: number | null, fromDay: number, toDay: number) =>
-      retryWhileBusy(() => store.finder.days({ networkId, fromDay, toDay }, neverAborted))
+      retryWhileBusy(() => store.searchIndex.days({ networkId, fromDay, toDay }, neverAborted))
     t.strictSame(await days(null, 0, firstDay + 1000), counted)
     t.strictSame(
       await days(3, firstDay + 1, firstDay + 3),
@@ -264,17 +264,17 @@ t.test('history and daily counts separate VRFs that have the same addresses', as
   store.apply(commands.map(command => entries.command(command)))
   const revisions = async (vrfId: number) => {
     const query = { ...matchAll, address: parseAddress('10.1.0.1'), vrfId }
-    const { rows } = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
+    const { rows } = await retryWhileBusy(() => store.searchIndex.changes(query, neverAborted))
     return rows.map(({ revision }) => revision)
   }
   t.strictSame(await revisions(1), [5])
   t.strictSame(await revisions(2), [6])
   const within = { ...matchAll, within: cidrOf('10.1.0.0/24'), vrfId: 2 }
-  const inNetwork = await retryWhileBusy(() => store.finder.changes(within, neverAborted))
+  const inNetwork = await retryWhileBusy(() => store.searchIndex.changes(within, neverAborted))
   t.match(inNetwork.rows, [{ revision: 6 }])
   const days = async (networkId: number | null) => {
     const query = { networkId, fromDay: 0, toDay: 100_000 }
-    return (await store.finder.days(query, neverAborted)).map(day => day.networkId)
+    return (await store.searchIndex.days(query, neverAborted)).map(day => day.networkId)
   }
   t.strictSame(await days(null), [1], 'without a network id, only the default VRF')
   t.strictSame(await days(2), [2])
@@ -305,7 +305,7 @@ t.test('the history of an address includes reservations and gateway changes', as
   store.apply(commands.map(command => entries.command(command)))
   const historyOf = async (text: string) => {
     const query = { ...matchAll, address: parseAddress(text) }
-    const { rows } = await retryWhileBusy(() => store.finder.changes(query, neverAborted))
+    const { rows } = await retryWhileBusy(() => store.searchIndex.changes(query, neverAborted))
     return rows.map(({ action, revision }) => `${revision} ${action}`)
   }
   t.strictSame(await historyOf('10.1.0.1'), [

@@ -1,4 +1,4 @@
-// Text search for addresses in use outside the default VRF, through the finder (the search index).
+// Text search for addresses in use outside the default VRF, through the search index.
 
 import type { Command } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
@@ -39,7 +39,9 @@ for (const where of ['on disk', 'in memory']) {
     }
     const find = async (text: string, networkId: number | null = null, limit = 100) => {
       const query = { text, networkId, limit }
-      const found = await retryWhileBusy(() => store.finder.searchOtherVrfs(query, neverAborted))
+      const found = await retryWhileBusy(() =>
+        store.searchIndex.searchOtherVrfs(query, neverAborted),
+      )
       return found.map(each => ('allocation' in each ? each.allocation.hostname : each.kind))
     }
     apply(...setup)

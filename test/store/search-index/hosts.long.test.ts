@@ -1,17 +1,17 @@
-// Host search in the finder (the search index), checked against brute force. Hosts are the addresses allocated in a
+// Host search in the search index, checked against brute force. Hosts are the addresses allocated in a
 // region, a 10.X.Y.0/24 network. A region's key is X * 256 + Y.
 import type { Test } from 'tap'
 import type { Allocation, Command } from '../../../src/ledger/index.js'
 import { formatAddress } from '../../../src/ledger/index.js'
 import type { HostQuery, Store } from '../../../src/store/index.js'
-import {
-  OCCUPANT_INDEXES,
-  openFinderDatabase,
-} from '../../../src/store/search-index/finder-database.js'
 import { AddressTable } from '../../../src/store/search-index/indexing/address-table.js'
 import { allocationOccupant } from '../../../src/store/search-index/occupant.js'
 import { type HostLimits, HostSearch } from '../../../src/store/search-index/queries/host-search.js'
 import { RegionBits } from '../../../src/store/search-index/region-bits.js'
+import {
+  OCCUPANT_INDEXES,
+  openSearchIndexDatabase,
+} from '../../../src/store/search-index/search-index-database.js'
 import { cases, isDeep } from '../../support/depth.js'
 import { t } from '../../support/tap.js'
 import {
@@ -265,7 +265,9 @@ function nameMatchRank(host: Allocation, { order, hostname }: HostQuery): number
 }
 
 async function searchHosts(store: Store, query: HostQuery) {
-  const { rows, ...found } = await retryWhileBusy(() => store.finder.hosts(query, neverAborted))
+  const { rows, ...found } = await retryWhileBusy(() =>
+    store.searchIndex.hosts(query, neverAborted),
+  )
   return { rows: rows.map(({ id }) => id), ...found }
 }
 
@@ -365,7 +367,7 @@ const lowLimits: HostLimits[] = [
 for (const limits of lowLimits) {
   t.test(`results are the same with gatherMax ${limits.gatherMax}`, async t => {
     const random = randomFrom(limits.gatherMax + 1)
-    const db = openFinderDatabase(null)
+    const db = openSearchIndexDatabase(null)
     t.teardown(() => db.close())
     const table = new AddressTable(db)
     const hosts = manyHosts(random)

@@ -1,12 +1,12 @@
 // The search index writes its own files and no temporary ones, with either version of SQLite.
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import {
-  openFinderDatabase,
-  writeInTransaction,
-} from '../../../src/store/search-index/finder-database.js'
 import { RowInserter } from '../../../src/store/search-index/indexing/row-inserter.js'
 import { ScopeTable } from '../../../src/store/search-index/indexing/scope-table.js'
+import {
+  openSearchIndexDatabase,
+  writeInTransaction,
+} from '../../../src/store/search-index/search-index-database.js'
 import { t } from '../../support/tap.js'
 import { temporaryDirectory } from '../support.js'
 
@@ -18,7 +18,7 @@ const bytesWritten = (): number =>
   Number(/^wchar: (\d+)/m.exec(readFileSync(COUNTERS, 'utf8'))?.[1])
 
 t.test('rows that are scattered over an index are written once', { skip }, async t => {
-  const db = openFinderDatabase(join(temporaryDirectory(t), 'finder.db'))
+  const db = openSearchIndexDatabase(join(temporaryDirectory(t), 'finder.db'))
   t.teardown(() => void db.close())
   new ScopeTable(db)
   const audit = new RowInserter(db, 'audit')

@@ -39,8 +39,9 @@ function addAllocations(store: Store, entries: EntryMaker, count: number): void 
 
 async function countMatches(store: Store, set: Partial<AddressQuery> = {}): Promise<number> {
   const { signal } = new AbortController()
-  return (await retryWhileBusy(() => store.finder.addresses({ ...everything, ...set }, signal)))
-    .total
+  return (
+    await retryWhileBusy(() => store.searchIndex.addresses({ ...everything, ...set }, signal))
+  ).total
 }
 
 async function initialize(store: Store, entries: EntryMaker, count: number): Promise<void> {
@@ -157,7 +158,7 @@ t.test('a corrupt or foreign index file is rebuilt', async t => {
     writeFileSync(path, damaged)
     const store = await openStore(t, directory)
     // Corruption that is only detected during a read may fail this one query, but no later one.
-    await store.finder.addresses(everything, neverAborted).catch(() => {})
+    await store.searchIndex.addresses(everything, neverAborted).catch(() => {})
     t.equal(
       await countMatches(store, { text: 'web-1' }),
       10,
@@ -176,10 +177,10 @@ t.test('an index of format 7, which lacks custom fields, is rebuilt', async t =>
   const db = connect(join(directory, 'finder.db'))
   db.exec('DELETE FROM places; PRAGMA user_version = 7')
   db.close()
-  const { finder } = await openStore(t, directory)
+  const { searchIndex } = await openStore(t, directory)
   const anyChange = { userId: null, actions: null, entities: null, fromMs: null, beforeMs: null }
   const query = { ...anyChange, address: parseAddress('10.0.0.1'), skip: 0, limit: 10 }
-  t.match(await retryWhileBusy(() => finder.changes(query, neverAborted)), { total: 1 })
+  t.match(await retryWhileBusy(() => searchIndex.changes(query, neverAborted)), { total: 1 })
 })
 
 t.test('an index file from another state is not trusted', async t => {
@@ -206,7 +207,7 @@ for (const where of ['on disk', 'in memory']) {
     const target = await openStore(t, location())
     await initialize(target, new EntryMaker(), 5)
     t.equal(await countMatches(target), 5)
-    const pending = target.finder.addresses(everything, neverAborted)
+    const pending = target.searchIndex.addresses(everything, neverAborted)
     pending.catch(() => {})
     await installSnapshot(source, target)
     const { total } = await pending
@@ -224,7 +225,7 @@ t.test('pruned history is removed from the index too', async t => {
   const changes = () =>
     retryWhileBusy(() => {
       const query = { userId: null, actions: null, entities: null, address: null }
-      return store.finder.changes(
+      return store.searchIndex.changes(
         { ...query, fromMs: null, beforeMs: null, skip: 0, limit: 1000 },
         neverAborted,
       )
@@ -256,17 +257,20 @@ t.test('an aborted query, or one on a closed store, is rejected', async t => {
   const store = await openStore(t, temporaryDirectory(t))
   await initialize(store, new EntryMaker(), 1000)
   const controller = new AbortController()
-  const pending = store.finder.addresses(everything, controller.signal)
+  const pending = store.searchIndex.addresses(everything, controller.signal)
   controller.abort(new Error('nobody listens'))
   await t.rejects(pending, { message: 'nobody listens' })
-  await t.rejects(store.finder.addresses(everything, AbortSignal.abort(new Error('too late'))), {
-    message: 'too late',
-  })
-  const last = store.finder.addresses(everything, neverAborted)
+  await t.rejects(
+    store.searchIndex.addresses(everything, AbortSignal.abort(new Error('too late'))),
+    {
+      message: 'too late',
+    },
+  )
+  const last = store.searchIndex.addresses(everything, neverAborted)
   last.catch(() => {})
-  const { finder } = store
+  const { searchIndex } = store
   await store.close()
   await t.rejects(last, { message: 'The state was closed.' })
-  t.throws(() => store.finder)
-  await t.rejects(finder.addresses(everything, neverAborted))
+  t.throws(() => store.searchIndex)
+  await t.rejects(searchIndex.addresses(everything, neverAborted))
 })

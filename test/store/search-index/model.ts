@@ -1,4 +1,4 @@
-// A brute-force reference for address search in the finder (the search index). An occupant is whatever uses an address:
+// A brute-force reference for address search in the search index. An occupant is whatever uses an address:
 // an allocation, a hold, a reservation or a gateway.
 import {
   type Allocation,
@@ -130,7 +130,7 @@ function knownAllocation(allocation: Allocation): ModelOccupant {
   }
 }
 
-/** The answer that the finder should give to the query, with each row as its key. */
+/** The answer that the search index should give to the query, with each row as its key. */
 export function expectedSearchResult(known: readonly ModelOccupant[], query: AddressQuery) {
   const hits = known.filter(each => matchesQuery(each, query)).sort(comparing(query))
   const rows = hits.slice(query.skip, query.skip + query.limit)
@@ -223,7 +223,7 @@ function comparing({
   }
 }
 
-/** The finder's tie-breaker for IPv6 occupants: id * 4 + kind (0: allocation or hold, 1: reservation, 2: gateway). */
+/** The search index's tie-breaker for IPv6 occupants: id * 4 + kind (0: allocation or hold, 1: reservation, 2: gateway). */
 function tieBreakerOf({ key, occupant }: ModelOccupant): number {
   const kind = ['reservation', 'gateway'].indexOf(occupant.kind) + 1
   return Number(key.split(' ')[1]) * 4 + kind

@@ -5,18 +5,24 @@ import type { Test } from 'tap'
 import type { Command } from '../../../src/ledger/index.js'
 import { currentDatabasePath } from '../../../src/store/directory-layout.js'
 import { openDatabase } from '../../../src/store/open.js'
-import { openFinderDatabase } from '../../../src/store/search-index/finder-database.js'
-import { FinderEngine } from '../../../src/store/search-index/finder-engine.js'
 import { INDEXED_TEXT_SQL, indexedText } from '../../../src/store/search-index/full-text.js'
-import type { FinderQuery } from '../../../src/store/search-index/messages.js'
+import type { SearchIndexQuery } from '../../../src/store/search-index/messages.js'
+import { openSearchIndexDatabase } from '../../../src/store/search-index/search-index-database.js'
+import { SearchIndexEngine } from '../../../src/store/search-index/search-index-engine.js'
 import { t } from '../../support/tap.js'
 import { createAllocation, EntryMaker, openStore, temporaryDirectory } from '../support.js'
 import { indexRows } from './index-rows.js'
 import { variedCommands } from './varied-commands.js'
 
 const cancelFlag = new Int32Array(1)
-const search: FinderQuery = { type: 'elsewhere', query: { networkId: null, text: 'web', limit: 1 } }
-const trend: FinderQuery = { type: 'days', query: { networkId: null, fromDay: 0, toDay: 100_000 } }
+const search: SearchIndexQuery = {
+  type: 'elsewhere',
+  query: { networkId: null, text: 'web', limit: 1 },
+}
+const trend: SearchIndexQuery = {
+  type: 'days',
+  query: { networkId: null, fromDay: 0, toDay: 100_000 },
+}
 
 /** A state, and indexes of it that the test drives slice by slice. */
 async function openState(t: Test) {
@@ -32,14 +38,14 @@ async function openState(t: Test) {
       mode: 'read',
       cacheBytes: 1 << 20,
     })
-    const engine = new FinderEngine(state, join(directory, name))
+    const engine = new SearchIndexEngine(state, join(directory, name))
     t.teardown(() => {
       engine.close()
       state.close()
     })
-    const call = (question: FinderQuery | null) =>
+    const call = (question: SearchIndexQuery | null) =>
       engine.call({ question, cancelFlag, isSearchWaiting: question === search })
-    const ask = (question: FinderQuery) => {
+    const ask = (question: SearchIndexQuery) => {
       for (;;) {
         const reply = call(question)
         if (reply.answer !== null) return reply
@@ -106,7 +112,7 @@ t.test('history that is pruned before it was indexed does not restart the build'
 })
 
 t.test('SQL makes the same text to index as `indexedText`', async t => {
-  const db = openFinderDatabase(null)
+  const db = openSearchIndexDatabase(null)
   t.teardown(() => db.close())
   const select = db.prepare(`SELECT ${INDEXED_TEXT_SQL}
     FROM (SELECT ifnull(?, x'') AS hostname, ? AS description, ifnull(?, x'') AS mac)`)

@@ -1,4 +1,4 @@
-// Daily counts of regions (10.X.Y.0/24 networks) and their hosts in the finder (the search index), checked against a
+// Daily counts of regions (10.X.Y.0/24 networks) and their hosts in the search index, checked against a
 // recount of all history records (Changes).
 
 import type { Change, Command } from '../../../src/ledger/index.js'
@@ -140,12 +140,12 @@ t.test('daily region counts match a recount of the history', async t => {
     if (step % 100 !== 99) continue
     const changes = allChanges(store)
     for (const query of queries) {
-      const found = await retryWhileBusy(() => store.finder.regionDays(query, neverAborted))
+      const found = await retryWhileBusy(() => store.searchIndex.regionDays(query, neverAborted))
       t.same(found, recounted(changes, query))
     }
   }
   const [all] = queries as [RegionDayQuery]
-  const sums = (await store.finder.regionDays(all, neverAborted)).reduce(
+  const sums = (await store.searchIndex.regionDays(all, neverAborted)).reduce(
     (sum, day) => ({
       released: sum.released + day.hostsReleased,
       retired: sum.retired + day.regionsRetired,
@@ -153,6 +153,6 @@ t.test('daily region counts match a recount of the history', async t => {
     { released: 0, retired: 0 },
   )
   t.ok(sums.released > 10 && sums.retired > 0, 'there was something to count')
-  const network = await store.finder.regionDays({ ...all, regionId: 1 }, neverAborted)
+  const network = await store.searchIndex.regionDays({ ...all, regionId: 1 }, neverAborted)
   t.same(network, [], 'a plain network has no daily region counts')
 })

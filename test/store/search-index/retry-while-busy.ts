@@ -1,6 +1,6 @@
-// Retries a query, as a client would, while the finder (the search index) reports that it is busy.
+// Retries a query, as a client would, while the search index reports that it is busy.
 import { setTimeout } from 'node:timers/promises'
-import { FinderBusyError } from '../../../src/store/index.js'
+import { SearchIndexBusyError } from '../../../src/store/index.js'
 
 const PAUSE_MS = 50
 
@@ -9,7 +9,7 @@ export async function retryWhileBusy<T>(ask: () => Promise<T>): Promise<T> {
     try {
       return await ask()
     } catch (error) {
-      if (!(error instanceof FinderBusyError)) throw error
+      if (!(error instanceof SearchIndexBusyError)) throw error
       await setTimeout(PAUSE_MS)
     }
   }

@@ -89,7 +89,7 @@ function openInMemory(image?: Uint8Array): Promise<Store> {
 async function changes(store: Store, filter: Partial<ChangeQuery>): Promise<readonly ChangeRow[]> {
   const anyChange = { userId: null, actions: null, entities: null, address: null }
   const query = { ...anyChange, fromMs: null, beforeMs: null, skip: 0, limit: 1000, ...filter }
-  return (await retryWhileBusy(() => store.finder.changes(query, neverAborted))).rows
+  return (await retryWhileBusy(() => store.searchIndex.changes(query, neverAborted))).rows
 }
 
 const nameOf = ({ revision, n, action }: ChangeRow) => `${revision}.${n} ${action}`
@@ -107,16 +107,19 @@ async function answersOf(store: Store): Promise<Record<string, unknown>> {
       answers[`${address(at)} in VRF ${vrfId}`] = found.map(nameOf)
     }
   }
-  const { finder } = store
+  const { searchIndex } = store
   const search = { networkId: null, text: 'host', limit: 1000 }
-  answers.elsewhere = (await finder.searchOtherVrfs(search, neverAborted)).map(keyOfOccupant)
+  answers.elsewhere = (await searchIndex.searchOtherVrfs(search, neverAborted)).map(keyOfOccupant)
   // Once a part of a day's history is pruned, only the index that saw it still counts it.
   if (store.reads.oldestRevision() === 0)
-    answers.days = await finder.days({ networkId: null, fromDay: 0, toDay: 100_000 }, neverAborted)
+    answers.days = await searchIndex.days(
+      { networkId: null, fromDay: 0, toDay: 100_000 },
+      neverAborted,
+    )
   for (const text of [null, 'host']) {
     const filters = { ...search, text, status: null, fields: [], tags: [], skip: 0 }
     const query = { ...filters, order: 'ip_address', descending: false } as const
-    const { rows, total } = await finder.addresses(query, neverAborted)
+    const { rows, total } = await searchIndex.addresses(query, neverAborted)
     answers[`addresses with ${text}`] = { rows: rows.map(keyOfOccupant), total }
   }
   return answers

@@ -55,7 +55,7 @@ import { renameSite } from './sites/site-rename.js'
 import { siteRoutes } from './sites/sites.js'
 import { transactionRoutes } from './transactions/transactions.js'
 
-export const coreSurface: Surface = {
+export const mainSurface: Surface = {
   name: 'core',
   prefixes: ['/api/v1', '/cluster'],
   tags: [

@@ -20,7 +20,7 @@ import { searchRoutes } from './search/search.js'
 import { statisticsRoutes } from './statistics/statistics.js'
 import { webhookRoutes } from './webhooks.js'
 
-export const ipamSurface: Surface = {
+export const regionSurface: Surface = {
   name: 'ipam',
   prefixes: ['/ipam', '/api/v1/ipam'],
   tags: [],

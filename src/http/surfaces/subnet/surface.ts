@@ -20,7 +20,7 @@ import { systemConfigRoutes } from './system-config.js'
 import { tagRoutes } from './tags.js'
 import { userRoutes } from './users.js'
 
-export const officeSurface: Surface = {
+export const subnetSurface: Surface = {
   name: 'office',
   // Handles every path under /api that is not matched by a longer prefix.
   prefixes: ['/api'],

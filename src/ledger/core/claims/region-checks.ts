@@ -46,7 +46,7 @@ export function recordAllocationChange(
   const regionId = node === null ? null : (regionOf(node)?.network.id ?? null)
   const images = [before === null ? null : allocationImage(before), allocationImage(after)] as const
   context.state.holdings.allocationChanged(before, after)
-  context.namesakes?.allocationChanged(before, after)
+  context.nameCache?.allocationChanged(before, after)
   advanceSerials(context, before, after)
   context.record(action, 'allocation', after.id, ...images, regionId)
 }

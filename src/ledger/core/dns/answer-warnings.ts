@@ -10,7 +10,7 @@ import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { spendReads } from '../read-budget.js'
 import { displaceClients } from './lease-names.js'
-import { Namesakes } from './name-cache.js'
+import { NameCache } from './name-cache.js'
 import { keysOf } from './name-rule.js'
 import { keyOfName } from './names.js'
 import { fqdnOf, NAMESAKES_MAX } from './published.js'
@@ -30,8 +30,8 @@ export function publishName(context: CommandContext, claim: Allocation, before?:
     displaceClients(context, [claim])
     return
   }
-  const others = (context.namesakes ?? rows.names).otherClaimsNamed(keysOf(name), claim.id)
-  if (others.length >= MANY_NAMESAKES) context.namesakes ??= new Namesakes(context)
+  const others = (context.nameCache ?? rows.names).otherClaimsNamed(keysOf(name), claim.id)
+  if (others.length >= MANY_NAMESAKES) context.nameCache ??= new NameCache(context)
   spendReads(context, 'names', others.length)
   const rival = others.find(other => !isSameHost(claim, other) && isSeenAs(context, other, name))
   if (rival !== undefined) warnOfRival(context, name, rival)
@@ -60,7 +60,7 @@ function warnOfRival(context: CommandContext, name: string, rival: Allocation): 
 
 function warnOfRecordNamed(context: CommandContext, claim: Allocation, name: string): void {
   let readCount = 0
-  for (const record of (context.namesakes ?? context.rows.names).recordsNamed(keyOfName(name))) {
+  for (const record of (context.nameCache ?? context.rows.names).recordsNamed(keyOfName(name))) {
     const isRival = record.type === typeOf(claim) && record.data !== ipOf(claim)
     if (isRival && seesZone(context, record))
       context.warn({ code: 'name-shared', name, ip: record.data })

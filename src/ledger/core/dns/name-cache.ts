@@ -10,7 +10,7 @@ import { NAMESAKES_MAX, publishedKeyOf } from './published.js'
 /** One more, as the claim that asks may be among them. */
 const KEPT_MAX = NAMESAKES_MAX + 1
 
-export class Namesakes {
+export class NameCache {
   readonly #byKey = new Map<string, Allocation[]>()
   readonly #recordsByKey = new Map<string, DnsRecord[]>()
 

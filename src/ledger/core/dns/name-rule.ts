@@ -36,7 +36,7 @@ export function readNameUse(context: CommandContext, name: string): NameUse {
   const use = { name, hasRecord: hasRecord === true, namesakes: [] as Allocation[] }
   let readCount = 0
   for (const key of keysOf(name))
-    for (const other of (context.namesakes ?? context.rows.names).claimsNamed(key)) {
+    for (const other of (context.nameCache ?? context.rows.names).claimsNamed(key)) {
       spendReads(context, 'names', 1)
       if (fqdnOf(withBothRecords(other), context.state.zones) === name) use.namesakes.push(other)
       if (++readCount === NAMESAKES_MAX) return { ...use, isComplete: false }
@@ -97,9 +97,9 @@ function isUnderWildcard(context: CommandContext, name: string): boolean {
 }
 
 /** null if there are too many other records to tell. */
-function hasRecordAt({ rows, namesakes }: CommandContext, name: string): boolean | null {
+function hasRecordAt({ rows, nameCache }: CommandContext, name: string): boolean | null {
   let readCount = 0
-  for (const { type } of (namesakes ?? rows.names).recordsNamed(keyOfName(name))) {
+  for (const { type } of (nameCache ?? rows.names).recordsNamed(keyOfName(name))) {
     if (drawsTraffic(type)) return true
     if (++readCount === NAMESAKES_MAX) return null
   }

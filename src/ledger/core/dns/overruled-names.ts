@@ -49,9 +49,9 @@ export function warnOfHostsBelow(context: CommandContext, record: DnsRecord): vo
     }
 }
 
-function firstRecordsOf({ rows, namesakes }: CommandContext, name: string): DnsRecord[] {
+function firstRecordsOf({ rows, nameCache }: CommandContext, name: string): DnsRecord[] {
   const records: DnsRecord[] = []
-  for (const record of (namesakes ?? rows.names).recordsNamed(keyOfName(name)))
+  for (const record of (nameCache ?? rows.names).recordsNamed(keyOfName(name)))
     if (records.push(record) === NAMESAKES_MAX) break
   return records
 }

@@ -84,7 +84,7 @@ function checkInReach(
 ): Refused | null {
   const { rights, rows } = context
   const taken = refuse({ code: 'dns-name-taken', name })
-  const [record] = (context.namesakes ?? rows.names).recordsNamed(keyOfName(name))
+  const [record] = (context.nameCache ?? rows.names).recordsNamed(keyOfName(name))
   if (record !== undefined && !rights.allows('manage', { zoneId: record.zoneId })) return taken
   for (const other of namesakes)
     if (!rights.allows('allocate', placeOf(context, other))) return taken

@@ -44,7 +44,7 @@ export function advanceSerials(
 ): void {
   const { zones } = context.state
   if (zones.isEmpty || (before !== null && publishesTheSame(context, before, after))) return
-  const { hasCname } = context.namesakes ?? context.rows.names
+  const { hasCname } = context.nameCache ?? context.rows.names
   const old = before === null ? [] : recordsOf(before, zones, hasCname)
   const now = recordsOf(after, zones, hasCname)
   // Here, as the CNAME has just been looked up.

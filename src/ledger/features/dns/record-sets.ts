@@ -94,7 +94,7 @@ export class RecordSets {
   }
 
   #note(record: DnsRecord, difference: 1 | -1): void {
-    this.context.namesakes?.recordChanged(record)
+    this.context.nameCache?.recordChanged(record)
     const named = this.#byNameKey.get(record.nameKey)
     if (difference === 1) named?.add(record)
     else named?.remove(record)

@@ -130,7 +130,7 @@ export class HostNameRule {
     const reads = this.#reads
     const stray = namesakes.find(one => !one.isPublished)
     if (stray === undefined || reads.zones().longestFor(name) === null) return []
-    if (this.access.sight === null) return []
+    if (this.access.visibility === null) return []
     return reads.names
       .otherClaimsNamed(keysOf(name), stray.id)
       .filter(other => other.vrfId === stray.vrfId && !isLease(other))

@@ -19,7 +19,7 @@ export function* namesakeReadings(
 ): Generator<Reading | null> {
   // The scoped index of names stops after a fixed number of rows, which could hide the owner of a name.
   const whole = access.service.internal.store.reads
-  const { view, sight } = access
+  const { view, visibility } = access
   let position: ChangePosition | undefined = { revision: view.appliedIndex(), n: WHOLE_REVISION }
   const readKeys = new Set<string>()
   for (const name of fullNames)
@@ -28,7 +28,9 @@ export function* namesakeReadings(
       if (readKeys.has(key)) continue
       readKeys.add(key)
       for (const address of whole.names.claimsNamed(key))
-        yield sight === null || sight.showsContent(address) ? { id: address.id, address } : null
+        yield visibility === null || visibility.showsContent(address)
+          ? { id: address.id, address }
+          : null
     }
   while (position !== undefined) {
     const changes = whole.changesAfter(position, CHANGES_PER_READ)

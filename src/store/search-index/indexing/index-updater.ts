@@ -5,7 +5,6 @@ import type { Change, Network } from '../../../ledger/index.js'
 import type { Database } from '../../open.js'
 import { parseChangeLine } from '../../tables/change-encoding.js'
 import { IndexVacuum } from '../../vacuum/index-vacuum.js'
-import { OCCUPANT_INDEXES, writeInTransaction } from '../finder-database.js'
 import {
   DEFAULT_VRF,
   type IndexedOccupant,
@@ -15,6 +14,7 @@ import {
 } from '../occupant.js'
 import type { OtherVrfIndex } from '../other-vrf-index.js'
 import { RegionBits, regionKeyOf } from '../region-bits.js'
+import { OCCUPANT_INDEXES, writeInTransaction } from '../search-index-database.js'
 import { AddressTable } from './address-table.js'
 import { ChangeTable } from './change-table.js'
 import { type HistoryBounds, HistoryReader } from './history-reader.js'

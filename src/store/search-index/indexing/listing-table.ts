@@ -1,8 +1,8 @@
 // Writes the table `listing`, which has the allocations, holds and reservations of every VRF.
 import type { Database, Statement } from '../../open.js'
-import { blockKeyOf } from '../finder-database.js'
 import { DEFAULT_VRF, type IndexedOccupant } from '../occupant.js'
 import { BLOCK_BITS } from '../queries/scope-checks.js'
+import { blockKeyOf } from '../search-index-database.js'
 import { listingId, listingRow } from './listing-row.js'
 import { RowInserter } from './row-inserter.js'
 

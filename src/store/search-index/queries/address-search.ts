@@ -2,10 +2,10 @@
 // condition, they are filtered and sorted; otherwise rows are scanned in the requested order until the page is full.
 
 import type { Database, Statement } from '../../open.js'
-import type { AddressOrder, AddressQuery } from '../finder-queries.js'
 import { FactCodes } from '../indexing/fact-codes.js'
 import { STATUS_ALLOCATED, STATUS_RESERVED } from '../occupant.js'
 import { FIRST_IPV6_ROW_ID } from '../row-keys.js'
+import type { AddressOrder, AddressQuery } from '../search-index-queries.js'
 import {
   allOr,
   type CandidateSources,

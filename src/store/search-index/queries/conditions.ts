@@ -1,11 +1,11 @@
 // Translates a search for occupants (allocations, holds, reservations and gateways; `o` in the SQL) to a per-row check
 // and, where an index applies, a source of candidates. "Facts" are tags, device types and owners, as numeric codes.
 import { foldCase } from '../../../lib/index.js'
-import type { AddressQuery, SearchField } from '../finder-queries.js'
 import { macQuery, otherMacParts, wordQuery } from '../full-text.js'
 import { FACT_TAG, type FactCodes, factSearchToken } from '../indexing/fact-codes.js'
 import { KIND_GATEWAY, STATUS_ALLOCATED, STATUS_RESERVED } from '../occupant.js'
 import { addressKey, FIRST_IPV6_ROW_ID, ipv4Id, lastRowIdOfAddress } from '../row-keys.js'
+import type { AddressQuery, SearchField } from '../search-index-queries.js'
 import { type AddressSpan, partialAddressRanges } from './partial-addresses.js'
 
 export type Sql = { readonly text: string; readonly values: readonly SqlValue[] }

@@ -1,9 +1,9 @@
 // Queries the daily counts of allocations and releases.
 
 import type { Database, Statement } from '../../open.js'
-import type { DayCount } from '../finder-queries.js'
 import type { DayQuery } from '../messages.js'
 import { DEFAULT_VRF } from '../occupant.js'
+import type { DayCount } from '../search-index-queries.js'
 
 const COLUMNS = `network_id AS networkId, day, allocated, released,
   addresses_allocated AS addressesAllocated, addresses_released AS addressesReleased`

@@ -1,9 +1,9 @@
 // Translates a host query's non-address filters to SQL: a per-row check (the row's alias is `h`) and, where an index
 // applies, a source of candidates. "Facts" are tags, owners and device types, stored as numeric codes.
 import { foldCase } from '../../../lib/index.js'
-import type { HostQuery } from '../finder-queries.js'
 import { pairQuery, wordQuery } from '../full-text.js'
 import { FACT_DEVICE, FACT_OWNER, FACT_TAG, type FactCodes } from '../indexing/fact-codes.js'
+import type { HostQuery } from '../search-index-queries.js'
 import { factsCheck, factsQuery, joinSql, type Sql, sql } from './conditions.js'
 
 /**

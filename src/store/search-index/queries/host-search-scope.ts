@@ -1,9 +1,10 @@
 // Translates a host query's regions, region order and address ranges to ranges of index row ids, which are in address
 // order (see row-keys.ts). A region is a 10.X.Y.0/24 network. Its key is X * 256 + Y, and its rank is its place in the
 // requested order.
-import type { HostQuery } from '../finder-queries.js'
+
 import { hasBit, REGION_KEYS } from '../region-bits.js'
 import { ipv4Id, lastRowIdOfAddress } from '../row-keys.js'
+import type { HostQuery } from '../search-index-queries.js'
 import type { FindEnclosing } from './conditions.js'
 import { type AddressMatches, type AddressSpan, partialAddressRanges } from './partial-addresses.js'
 

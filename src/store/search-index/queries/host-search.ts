@@ -4,9 +4,9 @@
 // regions and addresses that the query is limited to, as ranges of row ids, which are in address order.
 
 import type { Database, Statement } from '../../open.js'
-import type { HostQuery } from '../finder-queries.js'
 import { FactCodes } from '../indexing/fact-codes.js'
 import { RegionBits } from '../region-bits.js'
+import type { HostQuery } from '../search-index-queries.js'
 import { type FindEnclosing, type Sql, sql } from './conditions.js'
 import { prepareFindEnclosing } from './enclosing-ranges.js'
 import { type CancellationCheck, type FoundIds, findIds, type Ids } from './found-ids.js'

@@ -1,8 +1,8 @@
 // Where a scope's rows are in the table `listing`, and how many, found from the counts in `listing_blocks`.
 
 import type { Database } from '../../open.js'
-import { blockOf } from '../finder-database.js'
-import type { FinderScope } from '../finder-queries.js'
+import { blockOf } from '../search-index-database.js'
+import type { SearchIndexScope } from '../search-index-queries.js'
 import { type Sql, sql } from './conditions.js'
 import { BLOCK_BITS } from './scope-checks.js'
 
@@ -24,7 +24,7 @@ export const endOf = (block: string) => `CAST(${block} || x'${'ff'.repeat(16)}' 
 /** @param vrfCheck tests `s.space`, to leave VRFs out */
 export function extentOf(
   db: Database,
-  scope: FinderScope,
+  scope: SearchIndexScope,
   deletedNetworks: readonly number[],
   vrfCheck = '1',
 ): ListingExtent {

@@ -1,7 +1,7 @@
 // The timeout and cancellation of one query of the search index.
 import type { Clock } from '../../../raft/index.js'
 import { ScanError } from '../../scan/scan-slots.js'
-import { QUERY_TIMEOUT_MS } from '../finder-engine.js'
+import { QUERY_TIMEOUT_MS } from '../search-index-engine.js'
 
 export class QueryDeadline {
   readonly #controller = new AbortController()

@@ -2,7 +2,7 @@
 // 10.X.Y.0/24 network; `x_days` sums the counts by X.
 
 import type { Database, Statement } from '../../open.js'
-import type { RegionDay, RegionDayQuery } from '../finder-queries.js'
+import type { RegionDay, RegionDayQuery } from '../search-index-queries.js'
 
 const COLUMNS = [
   'regions_created AS regionsCreated',

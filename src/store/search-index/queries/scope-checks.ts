@@ -1,10 +1,10 @@
 // A confined caller's scope as SQL. The table `listing` decides for every search, as it has the VRF, the network and
 // both ends of each row. The scope must have been loaded (scope-table.ts).
 import { lastAddress } from '../../../ledger/index.js'
-import type { FinderScope } from '../finder-queries.js'
 import { KINDS } from '../indexing/listing-row.js'
 import { DEFAULT_VRF } from '../occupant.js'
 import { addressKey, ipv4Id, lastRowIdOfAddress } from '../row-keys.js'
+import type { SearchIndexScope } from '../search-index-queries.js'
 import { type Condition, type Sql, sql } from './conditions.js'
 
 /** A block is a /24 or a /64; `listing_blocks` counts the rows of each. */
@@ -19,19 +19,19 @@ const JOINED_SOURCES = [
 )
 
 /** Tests a row of `listing`. Only the last span that starts before it can hold it. */
-export function scopeCheck({ parentIds }: FinderScope): Sql {
+export function scopeCheck({ parentIds }: SearchIndexScope): Sql {
   return sql(`listing.last <= (SELECT s.last FROM scope_spans s
       WHERE s.space = listing.vrf_id AND s.first <= listing.first ORDER BY s.first DESC LIMIT 1)
     AND listing.network_id NOT IN (${parentIds})`)
 }
 
 /** @param id SQL for a row id of `listing` */
-export function isListedIn(scope: FinderScope, id: string): string {
+export function isListedIn(scope: SearchIndexScope, id: string): string {
   return `EXISTS (SELECT 1 FROM listing WHERE listing.id = ${id} AND (${scopeCheck(scope).text}))`
 }
 
 /** For the table `occupants`. Gateways never match, as `listing` has none. */
-export function scopeCondition(scope: FinderScope): Condition {
+export function scopeCondition(scope: SearchIndexScope): Condition {
   const check = sql(isListedIn(scope, `o.ref * ${KINDS} + o.kind`))
   const cidrs = scope.cidrs.get(DEFAULT_VRF) ?? []
   if (scope.vrfIds.has(DEFAULT_VRF)) return { check, sources: null }

@@ -187,7 +187,7 @@ async function matcherOf(
     !(isByExpiry(query) && isDhcpLease(row))
 }
 
-/** Asks the finder, since the state's index of names lacks those that are not published in DNS. */
+/** Asks the search index, since the state's index of names lacks those that are not published in DNS. */
 export async function* named(call: Call, hostname: string): Batches {
   const unset = { vlanId: null, vrfId: null, within: null, owner: null, field: null }
   const filter = { ...unset, text: '', states: [], tags: [], hostname }
@@ -200,7 +200,9 @@ export async function* named(call: Call, hostname: string): Batches {
       after,
       limit: BATCH_ROWS,
     }
-    const { rows, next } = await withSignal(call, signal => call.view.finder.listing(query, signal))
+    const { rows, next } = await withSignal(call, signal =>
+      call.view.searchIndex.listing(query, signal),
+    )
     yield rows.flatMap(row => (row.kind === 'allocation' ? [row.allocation] : []))
     after = next
   } while (after !== null)

@@ -82,7 +82,7 @@ const listRanges = defineRoute({
     const vrfIds = new Set(vrfs.map(({ id }) => id))
     const matches = ({ vrfId, name }: Row) => vrfIds.has(vrfId) && name === (query.name ?? name)
     const isNarrowed =
-      call.access.sight !== null || query.network_id !== undefined || query.ip !== undefined
+      call.access.visibility !== null || query.network_id !== undefined || query.ip !== undefined
     const candidates = isNarrowed
       ? (await findRanges(call, vrfs, query)).sort((a, b) => a.id - b.id)
       : call.view.reads.plan.allRanges()

@@ -90,8 +90,8 @@ async function requestFor(call: Call, { nodeId }: Member): Promise<ChangeRow | n
   const noFilters = { userId: null, entities: null, address: null, fromMs: null, beforeMs: null }
   const query = { ...noFilters, actions: REQUEST_ACTIONS, skip: 0, limit: REQUESTS_SEARCHED_MAX }
   try {
-    const { finder } = call.view
-    const { rows } = await finder.changes(query, AbortSignal.timeout(SEARCH_TIMEOUT_MS))
+    const { searchIndex } = call.view
+    const { rows } = await searchIndex.changes(query, AbortSignal.timeout(SEARCH_TIMEOUT_MS))
     return (
       rows
         .filter(startsChange)

@@ -117,7 +117,7 @@ async function latestInScope(call: Call, limit: number, fromMs: number): Promise
   const entries = new Set<string>()
   for (let skip = 0; entries.size < limit; ) {
     const query = { ...any, fromMs, skip, limit: limit - entries.size }
-    const { rows } = await withSignal(call, signal => call.view.finder.changes(query, signal))
+    const { rows } = await withSignal(call, signal => call.view.searchIndex.changes(query, signal))
     if (rows.length === 0) break
     for (const entry of rows.flatMap(row => auditEntry(row) ?? [])) entries.add(entry)
     skip += rows.length

@@ -212,6 +212,6 @@ function placeAsked(
 
 /** A member is told the same whether or not a hidden scope lies around her network. */
 function noScope({ access }: Call, network: Network): never {
-  const seen = access.sight === null ? '' : ' that you may see'
+  const seen = access.visibility === null ? '' : ' that you may see'
   throw new ApiError(404, 'dhcp-is-off', `No DHCP scope${seen} serves ${formatCidr(network)}.`)
 }

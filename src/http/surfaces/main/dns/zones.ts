@@ -11,11 +11,11 @@ import {
 import { isFailure, omitUndefined } from '../../../../lib/index.js'
 import { expectResult, requireZone } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
+import { etagWith, notModified } from '../../../answer/etag-answers.js'
 import type { Call } from '../../../call.js'
 import { submit, throwWithoutStep } from '../../../commands/submit.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
-import { etagWith, notModified } from '../networks/networks.js'
 import { listZonesRoute } from './zone-list.js'
 import { CreatedZone, NewZone, type ShownZone, Zone, ZonePatch } from './zone-views.js'
 

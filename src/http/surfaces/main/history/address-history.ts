@@ -70,7 +70,9 @@ const addressHistory = defineRoute({
       skip: 0,
       limit: query.limit ?? LIMIT,
     }
-    const { rows } = await withSignal(call, signal => call.view.finder.changes(changeQuery, signal))
+    const { rows } = await withSignal(call, signal =>
+      call.view.searchIndex.changes(changeQuery, signal),
+    )
     const events = `[${rows.flatMap(row => watchEvent(row)?.json ?? []).join(',')}]`
     if (query.at === undefined) return { status: 200, body: events }
     const question = { vrfId, address, atMs }

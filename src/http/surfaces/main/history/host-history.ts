@@ -82,7 +82,7 @@ const hostHistory = defineRoute({
     await call.awaitRead()
     const vrfId = vrf === undefined ? null : (vrfHistoryFilter(call, vrf).vrfId ?? null)
     const query = { ...host, vrfId, limit, isForSearch: false }
-    const periods = await withSignal(call, signal => call.view.finder.periods(query, signal))
+    const periods = await withSignal(call, signal => call.view.searchIndex.periods(query, signal))
     const rows = periods.map(period => HostPeriod.toJson(period, call.view.reads))
     return { status: 200, body: `[${rows.join(',')}]` }
   },

@@ -1,10 +1,10 @@
 // /api/v1/networks: create, read, update, delete and statistics.
 
-import { createHash } from 'node:crypto'
 import { Type } from '@sinclair/typebox'
 import { COMMAND_ROWS_MAX, type Network } from '../../../../ledger/index.js'
 import { gatewayHostOf, Refused } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
+import { etagWith, notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { REPEATED } from '../../../commands/holder-fields.js'
@@ -228,13 +228,6 @@ function etagOf({ view: { reads } }: Call, network: Network): string {
     : `${revision}-${vrfRevision}`
 }
 
-/** @param related what the answer shows of other things, which change without the revision; a digest is appended */
-export function etagWith(revision: number, related: readonly unknown[]): string {
-  if (!related.some(Boolean)) return String(revision)
-  const digest = createHash('sha256').update(JSON.stringify(related)).digest()
-  return `${revision}-${digest.readUInt32BE() + 1}`
-}
-
 /**
  * The network revision that If-Match requires, or null. If the ETag includes a VRF revision, that is checked here.
  * @throws ApiError 400, 412
@@ -255,10 +248,6 @@ export async function ifMatchNetwork(call: Call): Promise<number | null> {
     expected: revision ?? 0,
     actual: network.revision,
   })
-}
-
-export function notModified(revision: number | string): Answer {
-  return { status: 304, body: null, headers: ['ETag', `"${revision}"`] }
 }
 
 export const networkRoutes: readonly Route[] = [

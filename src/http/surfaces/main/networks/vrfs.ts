@@ -2,6 +2,7 @@
 import { Type } from '@sinclair/typebox'
 import { VRFS_MAX, type Vrf } from '../../../../ledger/index.js'
 import { omitUndefined } from '../../../../lib/index.js'
+import { notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { expectVrf, submit } from '../../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
@@ -11,7 +12,6 @@ import { ifMatchRevision, isNotModified } from '../../../request/request-headers
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import * as schemas from '../schemas.js'
 import * as views from '../views.js'
-import { notModified } from './networks.js'
 
 const tag = 'VRFs'
 

@@ -10,12 +10,12 @@ import {
   fqdnOf,
 } from '../../../../ledger/index.js'
 import {
-  type FinderResult,
   indexTerms,
   type Occupant,
   onlyWord,
   type Reads,
   rangeOfOccupant,
+  type SearchIndexResult,
   type SearchWord,
   searchTerms,
   visitInSlices,
@@ -41,7 +41,7 @@ export type AddressSearch = {
 export async function findAddresses(
   call: Call,
   search: AddressSearch,
-): Promise<FinderResult<Result>> {
+): Promise<SearchIndexResult<Result>> {
   const { reads } = call.view
   const word = search.networkId === null ? onlyWord(searchTerms(search.q)) : null
   const address = word && addressOf(word)
@@ -87,7 +87,7 @@ async function findByFullName(call: Call, { q, networkId }: AddressSearch): Prom
     ...({ order: 'ip', descending: false, after: null, limit: ROWS_MAX } as const),
     hostname: word.text.slice(0, word.text.indexOf('.')),
   }
-  const { rows } = await withSignal(call, signal => call.view.finder.listing(query, signal))
+  const { rows } = await withSignal(call, signal => call.view.searchIndex.listing(query, signal))
   return rows
     .flatMap(row => (row.kind === 'allocation' ? [row.allocation] : []))
     .filter(row => networkId === null || row.networkId === networkId)
@@ -114,8 +114,8 @@ async function exactMatches(call: Call, address: Address): Promise<Map<number, R
 function findOccupants(
   call: Call,
   { q, networkId, count }: AddressSearch,
-): Promise<FinderResult<Occupant>> {
-  const { finder, reads } = call.view
+): Promise<SearchIndexResult<Occupant>> {
+  const { searchIndex, reads } = call.view
   const vrfId = networkId === null ? null : (reads.network(networkId)?.vrfId ?? DEFAULT_VRF_ID)
   const query = { ...indexTerms(searchTerms(q)), networkId, limit: ROWS_MAX }
   // `isClaimed` leaves out gateways, which would match on their network's text and so repeat that network's result.
@@ -124,9 +124,13 @@ function findOccupants(
   return withSignal(call, async signal => {
     const { rows, total, totalIsExact } =
       vrfId === null || vrfId === DEFAULT_VRF_ID
-        ? await finder.addresses({ ...query, ...filters, ...page, order: 'ip_address' }, signal)
+        ? await searchIndex.addresses(
+            { ...query, ...filters, ...page, order: 'ip_address' },
+            signal,
+          )
         : { rows: [], total: 0, totalIsExact: true }
-    const elsewhere = vrfId === DEFAULT_VRF_ID ? [] : await finder.searchOtherVrfs(query, signal)
+    const elsewhere =
+      vrfId === DEFAULT_VRF_ID ? [] : await searchIndex.searchOtherVrfs(query, signal)
     return {
       rows: [...rows, ...elsewhere],
       total: total + elsewhere.length,

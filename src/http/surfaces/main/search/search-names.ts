@@ -74,13 +74,13 @@ export async function findRecords(call: Call, terms: SearchTerms): Promise<SomeR
 /** Each address once, with its latest period: a laptop may have had the same one every day. */
 export async function findFormer(call: Call, q: string): Promise<SomeResults> {
   const query = { ...hostOf(q), vrfId: null, limit: PERIODS_MAX, isForSearch: true }
-  const periods = await withSignal(call, signal => call.view.finder.periods(query, signal)).catch(
-    error => {
-      // The other kinds need no history, and are still worth an answer.
-      if (error instanceof DamagedHistoryError) return null
-      throw error
-    },
-  )
+  const periods = await withSignal(call, signal =>
+    call.view.searchIndex.periods(query, signal),
+  ).catch(error => {
+    // The other kinds need no history, and are still worth an answer.
+    if (error instanceof DamagedHistoryError) return null
+    throw error
+  })
   if (periods === null) return { rows: [], isCut: true }
   const places = periods.map(({ image }) => `${image.vrf_id} ${image.ip}`)
   const rows = periods

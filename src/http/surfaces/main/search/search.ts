@@ -4,11 +4,11 @@ import { Type } from '@sinclair/typebox'
 import type { Network, Range as RangeRow, Vrf } from '../../../../ledger/index.js'
 import {
   allPages,
-  type FinderResult,
   matchesTerms,
   networksOf,
   onlyWord,
   type Reads,
+  type SearchIndexResult,
   type SearchTerms,
   searchableRange,
   searchTerms,
@@ -37,7 +37,7 @@ const LIMIT_MAX = 100
 const LIMIT_DEFAULT = 20
 /** The others are found only on request: programs expect a VRF in each result, and these kinds. */
 const KINDS_DEFAULT = 'address,range,network'
-const NOTHING: FinderResult<Result> = { rows: [], total: 0, totalIsExact: true }
+const NOTHING: SearchIndexResult<Result> = { rows: [], total: 0, totalIsExact: true }
 const NONE: SomeResults = { rows: [], isCut: false }
 
 const search = defineRoute({
@@ -109,7 +109,7 @@ const search = defineRoute({
 })
 
 type Found = {
-  readonly addresses: FinderResult<Result>
+  readonly addresses: SearchIndexResult<Result>
   readonly others: readonly Result[]
   readonly isCut: boolean
 }

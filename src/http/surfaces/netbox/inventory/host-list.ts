@@ -179,7 +179,7 @@ async function findIds(
       throw new ApiError(400, 'invalid', `There are more than ${HOSTS_MAX} hosts: add a filter.`)
   })
   // A member's scan covers only the member's own addresses, whereas a lookup by name also reads those of other teams.
-  const hasScannedOwn = indexHits === null && context.call.access.sight !== null
+  const hasScannedOwn = indexHits === null && context.call.access.visibility !== null
   const method = hasScannedOwn || byName.size > NAME_LOOKUPS_MAX ? 'scan' : 'lookup'
   await addCandidates(context, byName, selection, method)
   const rule = hostNameRuleOf(context.call)

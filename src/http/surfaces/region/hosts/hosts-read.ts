@@ -88,7 +88,7 @@ const listHosts = defineRoute({
         matchesNothing
           ? { rows: [], total: 0 }
           : withSignal(call, signal =>
-              call.view.finder.hosts({ ...hostQuery, ...window, total: hostCount }, signal),
+              call.view.searchIndex.hosts({ ...hostQuery, ...window, total: hostCount }, signal),
             ),
       keyOf: ({ id }) => id,
     })

@@ -2,7 +2,7 @@
 
 import { type Allocation, formatAddress, formatCidr } from '../../../../ledger/index.js'
 import { foldCase } from '../../../../lib/index.js'
-import { type FinderResult, type HostQuery, visitInSlices } from '../../../../service/index.js'
+import { type HostQuery, type SearchIndexResult, visitInSlices } from '../../../../service/index.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
@@ -39,7 +39,7 @@ type HostHit = Sortable & {
   readonly regionHit: RegionHit
 }
 type Hit = RegionHit | HostHit
-type Results = FinderResult<ReturnType<typeof presentHit>>
+type Results = SearchIndexResult<ReturnType<typeof presentHit>>
 type Search = {
   readonly call: Call
   readonly query: SearchQuery
@@ -95,7 +95,7 @@ async function findResults(
   return { ...found, rows: found.rows.map(hit => presentHit(call, hit)) }
 }
 
-async function pageOf(search: Search, window: Window): Promise<FinderResult<Hit>> {
+async function pageOf(search: Search, window: Window): Promise<SearchIndexResult<Hit>> {
   const { order, regions, hostCount } = search
   const { topMatches: regionHits, matchCount: regionCount } = regions
   const hostTotal = { total: 0, isExact: true }
@@ -121,13 +121,13 @@ async function pageOf(search: Search, window: Window): Promise<FinderResult<Hit>
   }
 }
 
-async function findHosts(search: Search, window: Window): Promise<FinderResult<Allocation>> {
+async function findHosts(search: Search, window: Window): Promise<SearchIndexResult<Allocation>> {
   const { call, query, regions } = search
   // `hostRegions` lists the regions to search for hosts; null means all of them.
   const matchesNothing = query.type === 'region' || regions.hostRegions?.keys.length === 0
   if (matchesNothing || hasEmptyRange(query)) return { rows: [], total: 0, totalIsExact: true }
-  const finderQuery = hostQuery(search, window)
-  return withSignal(call, signal => call.view.finder.hosts(finderQuery, signal))
+  const searchIndexQuery = hostQuery(search, window)
+  return withSignal(call, signal => call.view.searchIndex.hosts(searchIndexQuery, signal))
 }
 
 /** True if `cidr` and `ip_range` were both given and do not overlap. */

@@ -38,10 +38,10 @@ export async function dashboardJson(call: Call): Promise<string> {
 }
 
 async function recentlyCreatedCount(call: Call, today: number): Promise<number> {
-  const { finder } = call.view
+  const { searchIndex } = call.view
   const allRegions = { regionId: null, xFirst: 0, xLast: X_MAX }
   const query = { ...allRegions, fromDay: today - RECENT_DAYS + 1, toDay: today }
-  const days = await withSignal(call, signal => finder.regionDays(query, signal))
+  const days = await withSignal(call, signal => searchIndex.regionDays(query, signal))
   return sum(days.map(({ regionsCreated, hostsAllocated }) => regionsCreated + hostsAllocated))
 }
 

@@ -131,7 +131,7 @@ async function forecastText(call: Call, type: string, id: string): Promise<strin
 
 function dailyCounts(call: Call, scope: NonNullable<Usage['scope']>, today: number) {
   const query = { ...scope, fromDay: today - FORECAST_DAYS + 1, toDay: today }
-  return withSignal(call, signal => call.view.finder.regionDays(query, signal))
+  return withSignal(call, signal => call.view.searchIndex.regionDays(query, signal))
 }
 
 function insufficientData(days: readonly RegionDay[]) {

@@ -49,7 +49,7 @@ export async function trendsJson(call: Call, params: TrendQuery, period: Period)
   const countsOf = counterFor(params.resource_type)
   for (const range of xRangesOf(call, params)) {
     const query = { regionId: null, ...range, fromDay: period.from, toDay: period.to }
-    const days = await withSignal(call, signal => call.view.finder.regionDays(query, signal))
+    const days = await withSignal(call, signal => call.view.searchIndex.regionDays(query, signal))
     for (const day of days) series.add(day.day, countsOf(day))
   }
   const buckets = series.buckets()

@@ -96,7 +96,9 @@ async function takenAddresses(
   const terms = isLiteral ? { text } : indexTerms(searchTerms(text))
   const query = { networkId, status, ...terms, fields, tags, order, descending, skip, limit }
   const { view } = call
-  const { rows, ...totals } = await withSignal(call, signal => view.finder.addresses(query, signal))
+  const { rows, ...totals } = await withSignal(call, signal =>
+    view.searchIndex.addresses(query, signal),
+  )
   return { rows: rows.map(row => presentOccupant(view.reads, row)), ...totals }
 }
 

@@ -185,11 +185,11 @@ const readIpHistory = defineRoute({
   handle: async (call, { query }) => {
     const address = addressOf(call)
     await call.awaitRead()
-    const { finder, reads } = call.view
+    const { searchIndex, reads } = call.view
     const { rows, ...paging } = await readPage(call, query, {
       read: window =>
         withSignal(call, signal =>
-          finder.changes({ ...addressChangeFilter, address, ...window }, signal),
+          searchIndex.changes({ ...addressChangeFilter, address, ...window }, signal),
         ),
       keyOf: changeId,
     })

@@ -64,9 +64,9 @@ export async function loadAllocationActivity(
   call: Call,
   { networkId, period, slicer }: { networkId: number | null; period: Period; slicer: TimeSlicer },
 ): Promise<AllocationActivity> {
-  const { finder, reads } = call.view
+  const { searchIndex, reads } = call.view
   const movements = new AllocationActivity(period)
-  const rows = await withSignal(call, signal => finder.days({ networkId, ...period }, signal))
+  const rows = await withSignal(call, signal => searchIndex.days({ networkId, ...period }, signal))
   for (const [index, row] of rows.entries()) {
     const vrfId = reads.network(row.networkId)?.vrfId ?? DEFAULT_VRF_ID
     if (vrfId === DEFAULT_VRF_ID && !reads.plan.isOutside(row.networkId))

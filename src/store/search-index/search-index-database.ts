@@ -8,7 +8,7 @@ import { APPLICATION_ID, type Database, openDatabase } from '../open.js'
 import { nonAsciiPairs } from './full-text.js'
 
 /** Bump whenever the format or what is indexed changes. Files with another version are deleted. */
-const FINDER_VERSION = 15
+const SEARCH_INDEX_VERSION = 15
 /** A large sort takes as much again, and the C library does not return that memory to the system. */
 const CACHE_BYTES = 8 << 20
 const CHECKPOINT_PAGES = 4000
@@ -230,11 +230,11 @@ export const OCCUPANT_INDEXES: readonly string[] = [
 ]
 
 /** Opens the existing file or creates an empty one. @param path null for an in-memory database */
-export function openFinderDatabase(path: string | null): Database {
+export function openSearchIndexDatabase(path: string | null): Database {
   if (path === null) return createSchema(open(MEMORY))
   try {
     const db = open(path)
-    if (db.pragma('user_version', { simple: true }) === FINDER_VERSION) return db
+    if (db.pragma('user_version', { simple: true }) === SEARCH_INDEX_VERSION) return db
     db.close()
   } catch {
     // Corrupt, or not our database. It can be rebuilt from the state.
@@ -280,6 +280,6 @@ function open(path: string): Database {
 function createSchema(db: Database): Database {
   db.pragma(`application_id = ${APPLICATION_ID}`)
   db.exec(TABLES)
-  db.pragma(`user_version = ${FINDER_VERSION}`)
+  db.pragma(`user_version = ${SEARCH_INDEX_VERSION}`)
   return db
 }

@@ -6,35 +6,34 @@ import { type Allocation, DamagedHistoryError } from '../../ledger/index.js'
 import { type Deferred, deferred, orAborted } from '../../lib/index.js'
 import type { Clock, Log } from '../../raft/index.js'
 import type { ChangeRow, Occupant } from '../reads/reads.js'
-import { FinderBusyError } from './finder-busy-error.js'
-import { FinderFailedError } from './finder-failed-error.js'
+import { SearchIndexBusyError, SearchIndexFailedError } from './errors.js'
+import { BurstPause, type WriteProgress } from './indexing/burst-pause.js'
+import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
+import {
+  type Answers,
+  type DayQuery,
+  isSearch,
+  type Reply,
+  type SearchIndexPort,
+  type SearchIndexQuery,
+  type SearchIndexRequest,
+} from './messages.js'
+import { QueryDeadline } from './queries/query-deadline.js'
 import type {
   AddressQuery,
   ChangeQuery,
   DayCount,
-  Finder,
-  FinderResult,
   HostPeriod,
   HostQuery,
   OtherVrfQuery,
   PeriodQuery,
   RegionDay,
   RegionDayQuery,
+  SearchIndex,
+  SearchIndexResult,
   VrfsQuery,
-} from './finder-queries.js'
-import { BurstPause, type WriteProgress } from './indexing/burst-pause.js'
-import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
-import {
-  type Answers,
-  type DayQuery,
-  type FinderPort,
-  type FinderQuery,
-  type FinderRequest,
-  isSearch,
-  type Reply,
-} from './messages.js'
-import { QueryDeadline } from './queries/query-deadline.js'
-import type { FinderPeers, IndexPart } from './shared-index.js'
+} from './search-index-queries.js'
+import type { IndexPart, SearchIndexPeers } from './shared-index.js'
 
 /** How often the index is brought up to date. */
 const CATCH_UP_INTERVAL_MS = 1000
@@ -46,9 +45,9 @@ const CANDIDATES_BUILD_WAIT_MS = 100
 /** A cancellation flag that is never set, for index updates, which belong to no single query. */
 const NEVER_CANCELLED = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 
-export type StateFinderDependencies = {
+export type StateSearchIndexDependencies = {
   /** The channel to the engine that holds the index and runs the queries. */
-  readonly port: FinderPort
+  readonly port: SearchIndexPort
   /** Runs work that reads the state, once all applied entries are visible to other connections. */
   readonly whileReading: <T>(work: () => Promise<T>, signal: AbortSignal) => Promise<T>
   readonly progress: () => WriteProgress
@@ -56,10 +55,10 @@ export type StateFinderDependencies = {
   readonly log: Log
 }
 
-export class StateFinder implements Finder {
+export class StateSearchIndex implements SearchIndex {
   /** The members to ask while the index is being built; null on a standalone node. */
-  peers: FinderPeers | null = null
-  readonly #dependencies: StateFinderDependencies
+  peers: SearchIndexPeers | null = null
+  readonly #dependencies: StateSearchIndexDependencies
   readonly #closing = new AbortController()
   readonly #pendingQueries = new Set<Promise<unknown>>()
   readonly #deadlines = new Set<QueryDeadline>()
@@ -80,17 +79,17 @@ export class StateFinder implements Finder {
   #caughtUpIndex = 0
   #cancelCatchUpTimer: (() => void) | null = null
   #pauseMs = CATCH_UP_INTERVAL_MS
-  #failure: FinderFailedError | null = null
+  #failure: SearchIndexFailedError | null = null
 
-  constructor(dependencies: StateFinderDependencies) {
+  constructor(dependencies: StateSearchIndexDependencies) {
     this.#dependencies = dependencies
   }
 
-  addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>> {
+  addresses(query: AddressQuery, signal: AbortSignal): Promise<SearchIndexResult<Occupant>> {
     return this.#query({ type: 'addresses', query }, signal)
   }
 
-  changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>> {
+  changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<ChangeRow>> {
     return this.#query({ type: 'changes', query }, signal)
   }
 
@@ -112,7 +111,7 @@ export class StateFinder implements Finder {
     return this.#query({ type: 'elsewhere', query }, signal)
   }
 
-  hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>> {
+  hosts(query: HostQuery, signal: AbortSignal): Promise<SearchIndexResult<Allocation>> {
     return this.#query({ type: 'hosts', query }, signal)
   }
 
@@ -156,7 +155,7 @@ export class StateFinder implements Finder {
     await Promise.allSettled([this.#catchingUp, ...this.#pendingQueries])
   }
 
-  async #query<Q extends FinderQuery>(
+  async #query<Q extends SearchIndexQuery>(
     question: Q,
     signal: AbortSignal,
   ): Promise<Answers[Q['type']]> {
@@ -165,7 +164,7 @@ export class StateFinder implements Finder {
   }
 
   /** Asks other members until the local build has got far enough or has failed. @returns null to query locally */
-  async #queryPeers<Q extends FinderQuery>(
+  async #queryPeers<Q extends SearchIndexQuery>(
     question: Q,
     signal: AbortSignal,
   ): Promise<Answers[Q['type']] | null> {
@@ -190,7 +189,7 @@ export class StateFinder implements Finder {
     }
   }
 
-  #missingPart(question: FinderQuery): IndexPart | null {
+  #missingPart(question: SearchIndexQuery): IndexPart | null {
     if (isSearch(question) && !this.#isBuilt) return 'occupants'
     const readsHistory = !isSearch(question) || question.type === 'periods'
     return readsHistory && !this.#isHistoryBuilt ? 'history' : null
@@ -203,7 +202,7 @@ export class StateFinder implements Finder {
     for (const [stop, part] of this.#peerQueries) if (this.has(part)) stop.abort()
   }
 
-  async queryLocally<Q extends FinderQuery>(
+  async queryLocally<Q extends SearchIndexQuery>(
     question: Q,
     signal: AbortSignal,
   ): Promise<Answers[Q['type']]> {
@@ -225,12 +224,15 @@ export class StateFinder implements Finder {
     }
   }
 
-  #busyError(): FinderBusyError {
-    return new FinderBusyError(this.#percent)
+  #busyError(): SearchIndexBusyError {
+    return new SearchIndexBusyError(this.#percent)
   }
 
   /** While the index is being built, only the caller's signal applies, not the query timeout. */
-  async #answer(question: FinderQuery, deadline: QueryDeadline): Promise<Answers[keyof Answers]> {
+  async #answer(
+    question: SearchIndexQuery,
+    deadline: QueryDeadline,
+  ): Promise<Answers[keyof Answers]> {
     const { signal } = deadline
     const cancelFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
     signal.addEventListener('abort', () => Atomics.store(cancelFlag, 0, 1), { once: true })
@@ -248,23 +250,23 @@ export class StateFinder implements Finder {
     }
   }
 
-  #call(request: FinderRequest, signal: AbortSignal): Promise<Reply> {
+  #call(request: SearchIndexRequest, signal: AbortSignal): Promise<Reply> {
     const { port, whileReading } = this.#dependencies
     return whileReading(async () => {
       signal.throwIfAborted()
       this.#closing.signal.throwIfAborted()
       return port.call(request).catch(error => {
         // A query may also fail for reasons of its own, and damaged history has its own answer.
-        const isOfIndex = request.question === null || error instanceof FinderFailedError
+        const isOfIndex = request.question === null || error instanceof SearchIndexFailedError
         const isExplained = error instanceof DamagedHistoryError || this.#closing.signal.aborted
         throw isOfIndex && !isExplained ? this.#recordFailure(error) : error
       })
     }, signal)
   }
 
-  #recordFailure(error: Error): FinderFailedError {
+  #recordFailure(error: Error): SearchIndexFailedError {
     const failure =
-      error instanceof FinderFailedError ? error : new FinderFailedError(error.message)
+      error instanceof SearchIndexFailedError ? error : new SearchIndexFailedError(error.message)
     this.#failure = failure
     this.#dependencies.log.error({ error: failure.reason }, 'the search index failed')
     this.startIndexing()
@@ -328,7 +330,7 @@ export class StateFinder implements Finder {
         if (this.#failure !== null || isDue) await this.#catchUp()
       } catch (error) {
         this.#pauseMs = Math.min(2 * this.#pauseMs, RETRY_PAUSE_MS_MAX)
-        if (!(error instanceof FinderFailedError) && !this.#closing.signal.aborted)
+        if (!(error instanceof SearchIndexFailedError) && !this.#closing.signal.aborted)
           log.warn({ error: String(error) }, 'the search index could not be updated')
       }
       this.#cancelCatchUpTimer = null

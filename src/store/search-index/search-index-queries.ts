@@ -14,14 +14,14 @@ import type { ChangeRow, Occupant, OffsetPage } from '../reads/reads.js'
 import type { CandidateQuery, Candidates, ListingPage, ListingQuery } from './listing-queries.js'
 
 /** `total` is the number of matches. It is a lower bound if the search hit its counting limit. */
-export type FinderResult<Row> = {
+export type SearchIndexResult<Row> = {
   readonly rows: readonly Row[]
   readonly total: number
   readonly totalIsExact: boolean
 }
 
 /** What a confined caller sees. `parentIds` are the networks around its CIDRs, whose own contents are hidden. */
-export type FinderScope = Visible & { readonly parentIds: readonly number[] }
+export type SearchIndexScope = Visible & { readonly parentIds: readonly number[] }
 
 export type SearchField = 'ip_address' | 'hostname' | 'mac_address' | 'description'
 /** Sort keys for addresses, named as in the HTTP API. */
@@ -46,7 +46,7 @@ export type AddressOrder = (typeof addressOrders)[number]
 /** Searches the default VRF's occupants. All conditions must match; null or empty ones are ignored. */
 export type AddressQuery = {
   /** Leaves out gateways too. */
-  readonly scope?: FinderScope
+  readonly scope?: SearchIndexScope
   readonly networkId: number | null
   /** If true, gateways are left out. They would match whenever their network's text does. */
   readonly isClaimed?: boolean
@@ -70,7 +70,7 @@ export type AddressQuery = {
 
 /** Searches all VRFs except the default one. */
 export type OtherVrfQuery = {
-  readonly scope?: FinderScope
+  readonly scope?: SearchIndexScope
   /** Each word must occur in the hostname, description, address or a tag, or be a prefix or suffix of the MAC. */
   readonly text: string
   /** As in `AddressQuery`. */
@@ -203,13 +203,13 @@ export type VrfsQuery = Address & { readonly among?: readonly number[] }
 /**
  * Searches a node-local index that is derived from the state and never replicated. The index catches up with the
  * applied state before answering.
- * @throws FinderBusyError while it is being rebuilt
+ * @throws SearchIndexBusyError while it is being rebuilt
  */
-export interface Finder {
-  addresses(query: AddressQuery, signal: AbortSignal): Promise<FinderResult<Occupant>>
+export interface SearchIndex {
+  addresses(query: AddressQuery, signal: AbortSignal): Promise<SearchIndexResult<Occupant>>
   /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
   searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
-  changes(query: ChangeQuery, signal: AbortSignal): Promise<FinderResult<ChangeRow>>
+  changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<ChangeRow>>
   /** Those that last, then the latest to end. */
   periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]>
   /** The VRFs in which `changes` may find something for the address. */
@@ -219,9 +219,9 @@ export interface Finder {
     query: { readonly networkId: number | null; readonly fromDay: number; readonly toDay: number },
     signal: AbortSignal,
   ): Promise<readonly DayCount[]>
-  hosts(query: HostQuery, signal: AbortSignal): Promise<FinderResult<Allocation>>
+  hosts(query: HostQuery, signal: AbortSignal): Promise<SearchIndexResult<Allocation>>
   listing(query: ListingQuery, signal: AbortSignal): Promise<ListingPage>
-  /** For callers that can scan instead: it waits only briefly before it throws FinderBusyError. */
+  /** For callers that can scan instead: it waits only briefly before it throws SearchIndexBusyError. */
   candidates(query: CandidateQuery, signal: AbortSignal): Promise<Candidates>
   /** Days with activity, in order. */
   regionDays(query: RegionDayQuery, signal: AbortSignal): Promise<readonly RegionDay[]>

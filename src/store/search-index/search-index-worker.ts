@@ -3,20 +3,25 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { DamagedHistoryError } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
 import { openDatabase } from '../open.js'
-import { FinderEngine } from './finder-engine.js'
-import { FinderFailedError } from './finder-failed-error.js'
-import type { FinderPaths, FinderRequest, FromFinder, ToFinder } from './messages.js'
+import { SearchIndexFailedError } from './errors.js'
+import type {
+  FromSearchIndex,
+  SearchIndexPaths,
+  SearchIndexRequest,
+  ToSearchIndex,
+} from './messages.js'
 import { unpackScope } from './packed-scope.js'
+import { SearchIndexEngine } from './search-index-engine.js'
 
 const STATE_CACHE_BYTES = 4 << 20
 
-assert(parentPort !== null, 'the finder has a worker thread')
+assert(parentPort !== null, 'the search index has a worker thread')
 const port = parentPort
-const { statePath, finderPath } = workerData as FinderPaths
+const { statePath, searchIndexPath } = workerData as SearchIndexPaths
 const state = openDatabase(statePath, { mode: 'read', cacheBytes: STATE_CACHE_BYTES })
-const engine = new FinderEngine(state, finderPath)
+const engine = new SearchIndexEngine(state, searchIndexPath)
 
-port.on('message', (message: ToFinder) => {
+port.on('message', (message: ToSearchIndex) => {
   if (message.type === 'stop') {
     engine.close()
     state.close()
@@ -24,12 +29,12 @@ port.on('message', (message: ToFinder) => {
   } else port.postMessage(handleCall(message.call, message.request))
 })
 
-function handleCall(call: number, request: FinderRequest): FromFinder {
+function handleCall(call: number, request: SearchIndexRequest): FromSearchIndex {
   try {
     return { call, reply: engine.call(unpackScope(request)) }
   } catch (error) {
     if (error instanceof DamagedHistoryError) return { call, damage: error.message }
-    if (error instanceof FinderFailedError) return { call, failure: error.reason }
+    if (error instanceof SearchIndexFailedError) return { call, failure: error.reason }
     return { call, error: error as Error }
   }
 }

@@ -1,6 +1,6 @@
-// Measures the finder (the search index) on a million allocations: building it, and the first page of each list, filter
+// Measures the search index on a million allocations: building it, and the first page of each list, filter
 // and search.
-// npm run bench -- finder
+// npm run bench -- search-index
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,8 +11,8 @@ import { currentDatabasePath } from '../../src/store/directory-layout.js'
 import {
   type AddressQuery,
   type ChangeQuery,
-  FinderBusyError,
   type ListingQuery,
+  SearchIndexBusyError,
   Store,
 } from '../../src/store/index.js'
 import { openDatabase } from '../../src/store/open.js'
@@ -172,7 +172,7 @@ async function retryWhileBusy<T>(ask: () => Promise<T>): Promise<T> {
     try {
       return await ask()
     } catch (error) {
-      if (!(error instanceof FinderBusyError)) throw error
+      if (!(error instanceof SearchIndexBusyError)) throw error
       await setTimeout(100)
     }
   }
@@ -197,7 +197,7 @@ async function measure(
 }
 
 /** The same addresses, once by their network and once by its site. */
-async function measureListing({ finder, reads }: Store, signal: AbortSignal): Promise<void> {
+async function measureListing({ searchIndex, reads }: Store, signal: AbortSignal): Promise<void> {
   const everything: ListingQuery = {
     ...{ text: '', vlanId: null, vrfId: null, within: null, states: [], tags: [] },
     ...{ owner: null, field: null, order: 'ip', descending: false, after: null, limit: 100 },
@@ -209,7 +209,10 @@ async function measureListing({ finder, reads }: Store, signal: AbortSignal): Pr
   for (const order of ['ip', 'hostname'] as const)
     for (const [name, filterOf] of Object.entries(filters)) {
       const list = async (after: ListingQuery['after']) => {
-        const page = await finder.listing({ ...everything, ...filterOf(), order, after }, signal)
+        const page = await searchIndex.listing(
+          { ...everything, ...filterOf(), order, after },
+          signal,
+        )
         return { ...page, total: page.total ?? 0 }
       }
       await measure(`list of a ${name} by ${order}`, () => list(null))
@@ -218,15 +221,15 @@ async function measureListing({ finder, reads }: Store, signal: AbortSignal): Pr
     }
 }
 
-const directory = mkdtempSync(join(tmpdir(), 'ipam-finder-'))
+const directory = mkdtempSync(join(tmpdir(), 'ipam-search-index-'))
 try {
   await fill(directory)
   const store = await openStore(directory)
-  const { finder } = store
+  const { searchIndex } = store
   const { signal } = new AbortController()
   const before = process.memoryUsage().rss
   const started = performance.now()
-  await retryWhileBusy(() => finder.addresses(defaultQuery, signal))
+  await retryWhileBusy(() => searchIndex.addresses(defaultQuery, signal))
   const seconds = ((performance.now() - started) / 1000).toFixed(1)
   const mebibytes = (bytes: number) => (bytes / MEBIBYTE).toFixed(0)
   const file = mebibytes(statSync(join(directory, 'finder.db')).size)
@@ -235,13 +238,13 @@ try {
     `made of ${CLAIMS} claims and ${CHANGES} Changes in ${seconds} s; ${file} MiB on disk, ${memory} MiB of memory`,
   )
   for (const [name, overrides] of Object.entries(addressQueries)) {
-    await measure(name, () => finder.addresses({ ...defaultQuery, ...overrides }, signal))
+    await measure(name, () => searchIndex.addresses({ ...defaultQuery, ...overrides }, signal))
   }
   await measureListing(store, signal)
   const all = { userId: null, actions: null, entities: null, address: null }
   const history: ChangeQuery = { ...all, fromMs: null, beforeMs: null, skip: 0, limit: 20 }
   for (const [name, overrides] of Object.entries(historyQueries)) {
-    await measure(name, () => finder.changes({ ...history, ...overrides }, signal))
+    await measure(name, () => searchIndex.changes({ ...history, ...overrides }, signal))
   }
   await store.close()
 } finally {

@@ -5,19 +5,17 @@ import { removeDatabase } from '../directory-layout.js'
 import type { Database } from '../open.js'
 import { ChangeScope } from '../reads/change-scope.js'
 import type { ChangeRow, Occupant } from '../reads/reads.js'
-import { openFinderDatabase } from './finder-database.js'
-import { FinderFailedError } from './finder-failed-error.js'
-import type { AddressQuery, ChangeQuery, FinderResult, HostQuery } from './finder-queries.js'
+import { SearchIndexFailedError } from './errors.js'
 import { HistoryReader } from './indexing/history-reader.js'
 import { IndexUpdater } from './indexing/index-updater.js'
 import { OccupantRows } from './indexing/occupant-rows.js'
 import { ScopeTable } from './indexing/scope-table.js'
 import {
   type Answers,
-  type FinderQuery,
-  type FinderRequest,
   isSearch,
   type Reply,
+  type SearchIndexQuery,
+  type SearchIndexRequest,
 } from './messages.js'
 import { OtherVrfIndex } from './other-vrf-index.js'
 import { AddressSearch } from './queries/address-search.js'
@@ -28,6 +26,13 @@ import { HostSearch } from './queries/host-search.js'
 import { ListingSearch } from './queries/listing-search.js'
 import { PeriodSearch } from './queries/period-search.js'
 import { RegionDaySearch } from './queries/region-day-search.js'
+import { openSearchIndexDatabase } from './search-index-database.js'
+import type {
+  AddressQuery,
+  ChangeQuery,
+  HostQuery,
+  SearchIndexResult,
+} from './search-index-queries.js'
 
 /** Query timeout. */
 export const QUERY_TIMEOUT_MS = 10_000
@@ -53,7 +58,7 @@ type Tables = {
   readonly regionDays: RegionDaySearch
 }
 
-export class FinderEngine {
+export class SearchIndexEngine {
   readonly #state: Database
   readonly #path: string | null
   readonly #rows: OccupantRows
@@ -74,8 +79,8 @@ export class FinderEngine {
     this.#changeScope = new ChangeScope(state)
   }
 
-  /** @throws FinderFailedError if SQLite or the disk fails, after discarding the index so that the next call rebuilds it */
-  call(request: FinderRequest): Reply {
+  /** @throws SearchIndexFailedError if SQLite or the disk fails, after discarding the index so that the next call rebuilds it */
+  call(request: SearchIndexRequest): Reply {
     const deadlineMs = performance.now() + QUERY_TIMEOUT_MS
     const checkDeadline = () => {
       if (Atomics.load(request.cancelFlag, 0) !== 0) throw new Error('The query was cancelled.')
@@ -85,10 +90,10 @@ export class FinderEngine {
       return this.#inStateTransaction(() => this.#step(request, checkDeadline))
     } catch (error) {
       const { code, syscall, message } = error as NodeJS.ErrnoException
-      if (syscall !== undefined) throw new FinderFailedError(message)
+      if (syscall !== undefined) throw new SearchIndexFailedError(message)
       if (!String(code).startsWith('SQLITE')) throw error
       this.#discardIndex()
-      throw new FinderFailedError(`${message} (${code})`)
+      throw new SearchIndexFailedError(`${message} (${code})`)
     }
   }
 
@@ -102,7 +107,10 @@ export class FinderEngine {
     return this.#state.memory ? work() : this.#state.transaction(work)()
   }
 
-  #step({ question, isSearchWaiting }: FinderRequest, checkDeadline: CancellationCheck): Reply {
+  #step(
+    { question, isSearchWaiting }: SearchIndexRequest,
+    checkDeadline: CancellationCheck,
+  ): Reply {
     const tables = this.#ensureOpen()
     const { updater } = tables
     const before = updater.status()
@@ -127,7 +135,7 @@ export class FinderEngine {
   }
 
   #open(): Tables {
-    const db = openFinderDatabase(this.#path)
+    const db = openSearchIndexDatabase(this.#path)
     const elsewhere = new OtherVrfIndex(db, this.#rows)
     return {
       db,
@@ -151,9 +159,9 @@ export class FinderEngine {
 
   #answer(
     tables: Tables,
-    question: FinderQuery,
+    question: SearchIndexQuery,
     checkDeadline: CancellationCheck,
-  ): Answers[FinderQuery['type']] {
+  ): Answers[SearchIndexQuery['type']] {
     if ('scope' in question.query && question.query.scope) tables.scope.load(question.query.scope)
     switch (question.type) {
       case 'addresses':
@@ -198,7 +206,7 @@ export class FinderEngine {
     { addresses, updater }: Tables,
     query: AddressQuery,
     checkDeadline: CancellationCheck,
-  ): FinderResult<Occupant> {
+  ): SearchIndexResult<Occupant> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const { ids, ...found } = addresses.find(bounded, updater.deletedNetworks(), checkDeadline)
     // An id in the index maps to the occupant's kind and its id in the state (`ref`).
@@ -211,7 +219,7 @@ export class FinderEngine {
     { hosts, addresses, updater }: Tables,
     query: HostQuery,
     checkDeadline: CancellationCheck,
-  ): FinderResult<Allocation> {
+  ): SearchIndexResult<Allocation> {
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
     const { ids, ...found } = hosts.find(bounded, updater.deletedNetworks(), checkDeadline)
     const rows = ids.map(id => this.#rows.allocation(addresses.reference(id)[1]))
@@ -222,7 +230,7 @@ export class FinderEngine {
     { changes }: Tables,
     query: ChangeQuery,
     checkDeadline: CancellationCheck,
-  ): FinderResult<ChangeRow> {
+  ): SearchIndexResult<ChangeRow> {
     // The anchor is the last change that was pruned from history.
     const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
