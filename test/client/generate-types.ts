@@ -1,8 +1,11 @@
-// Turns the OpenAPI document into TypeScript, with one line for each schema and each path. openapi-typescript writes
-// tens of thousands of lines for the same document, mostly the error answers of each operation.
+// Turns the OpenAPI document into TypeScript, with one field per line. openapi-typescript writes tens of thousands of
+// lines for the same document, mostly the error answers of each operation.
+import { execFileSync } from 'node:child_process'
+import { createRequire } from 'node:module'
 
 import { EXACT_SUFFIX, LARGE_COUNT } from '../../src/http/answer/large-counts.js'
 import type { OpenApiDocument, OpenApiOperation } from '../../src/http/operations/openapi.js'
+import { projectRoot } from '../support/processes.js'
 
 type Schema = {
   readonly $ref?: string
@@ -38,7 +41,7 @@ export function generateTypes(document: OpenApiDocument): { schemas: string[]; p
       const methods = Object.entries(operations).map(
         ([method, operation]) => `${method.toUpperCase()}: ${operationType(operation)}`,
       )
-      return `  '${path}': { ${methods.join('; ')} }`
+      return `'${path}': ${braced(methods)}`
     })
     .sort()
   // A Set's iterator also visits what is added meanwhile, so this finds the schemas that schemas refer to.
@@ -50,9 +53,28 @@ export function generateTypes(document: OpenApiDocument): { schemas: string[]; p
     schemas.push(`export type ${name} = ${type.replaceAll(/\bApi\./g, '')}`)
   }
   return {
-    schemas: schemas.sort(),
-    paths: ["import type * as Api from './schemas.js'", 'export type Paths = {', ...paths, '}'],
+    schemas: formatted(schemas.sort()),
+    paths: formatted([
+      "import type * as Api from './schemas.js'",
+      `export type Paths = ${braced(paths)}`,
+    ]),
   }
+}
+
+/** The line break after the opening brace makes the formatter keep each field on its own line. */
+function braced(fields: readonly string[]): string {
+  return `{\n${fields.join('\n')}\n}`
+}
+
+/** @returns the lines of a file with these declarations, in the project's format */
+function formatted(declarations: readonly string[]): string[] {
+  const biome = createRequire(import.meta.url).resolve('@biomejs/biome/bin/biome')
+  const text = execFileSync(process.execPath, [biome, 'format', '--stdin-file-path=src/types.ts'], {
+    cwd: projectRoot(),
+    input: declarations.join('\n\n'),
+    encoding: 'utf8',
+  })
+  return text.trimEnd().split('\n')
 }
 
 /** The schemas that no route uses any more. Programs may still use their types. */
@@ -75,7 +97,7 @@ function operationType({ parameters, requestBody, responses }: OpenApiOperation)
   const parts: string[] = []
   const inPath = parameters.filter(parameter => parameter.in === 'path')
   if (inPath.length > 0)
-    parts.push(`params: { ${inPath.map(({ name }) => `${name}: string | number`).join('; ')} }`)
+    parts.push(`params: ${braced(inPath.map(({ name }) => `${name}: string | number`))}`)
   const inQuery = parameters.filter(parameter => parameter.in === 'query')
   if (inQuery.length > 0) {
     const required = inQuery.filter(parameter => parameter.required).map(({ name }) => name)
@@ -84,14 +106,14 @@ function operationType({ parameters, requestBody, responses }: OpenApiOperation)
   }
   const body = requestBody?.content['application/json']?.schema as Schema | undefined
   if (body !== undefined) parts.push(`body${requestBody?.required ? '' : '?'}: ${typeOf(body)}`)
-  else if (requestBody !== undefined) parts.push('file: Uint8Array; fileType?: string')
+  else if (requestBody !== undefined) parts.push('file: Uint8Array', 'fileType?: string')
   const answers = Object.entries(responses)
     .filter(([status]) => status.startsWith('2'))
     .map(([, { content }]) => {
       if (content === undefined) return 'undefined'
       return typeOf((content['application/json']?.schema ?? {}) as Schema)
     })
-  return `{ ${[...parts, `answer: ${union(answers)}`].join('; ')} }`
+  return braced([...parts, `answer: ${union(answers)}`])
 }
 
 function typeOf(schema: Schema): string {
@@ -120,7 +142,7 @@ function objectType(schema: Schema): string {
       ? `readonly ${key}: ${typeOf(property)}`
       : `readonly ${key}?: ${typeOf(property)} | undefined`
   })
-  if (fields.length > 0) return `{ ${fields.join('; ')} }`
+  if (fields.length > 0) return braced(fields)
   const values = [...Object.values(schema.patternProperties ?? {}), schema.additionalProperties]
   const types = values.filter(value => typeof value === 'object').map(typeOf)
   return `{ readonly [name: string]: ${union(types)} }`

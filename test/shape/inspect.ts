@@ -4,6 +4,8 @@ import { dirname, join, normalize } from 'node:path/posix'
 import {
   aboveSurfaces,
   arrows,
+  filesPerFolderMax,
+  generatedFiles,
   impureWords,
   ledgerFloors,
   linesMax,
@@ -26,7 +28,7 @@ export function inspectShape(sources: Sources): string[] {
       findings.push(`${path}: belongs to no room of test/shape/rooms.ts`)
       continue
     }
-    if (text.split('\n').length > linesMax + 1) {
+    if (text.split('\n').length > linesMax + 1 && !generatedFiles.includes(path)) {
       findings.push(`${path}: longer than ${linesMax} lines`)
     }
     for (const specifier of importsOf(text)) findings.push(...checkImport(path, room, specifier))
@@ -39,6 +41,19 @@ export function inspectShape(sources: Sources): string[] {
     if (/^\s*export default/m.test(text)) findings.push(`${path}: a default export has no name`)
   }
   return [...findings, ...findCircles(sources), ...checkLedgerFloors(sources)]
+}
+
+/** @param paths of files of any type, from the project's root */
+export function inspectFolders(paths: readonly string[]): string[] {
+  const counts = new Map<string, number>()
+  for (const folder of paths.filter(path => !path.endsWith('.md')).map(dirname))
+    counts.set(folder, (counts.get(folder) ?? 0) + 1)
+  return [...counts]
+    .filter(([, count]) => count > filesPerFolderMax)
+    .map(
+      ([folder, count]) =>
+        `${folder}: has ${count} files, more than ${filesPerFolderMax}; divide it by topic`,
+    )
 }
 
 /** In a circle of imports, one file runs before the values that it imports exist. */

@@ -102,6 +102,15 @@ export const impureWords: readonly { readonly pattern: RegExp; readonly what: st
 /** Maximum lines per source file. */
 export const linesMax = 400
 
+/** `npm run record` writes these files, so they are exempt from `linesMax`. */
+export const generatedFiles: readonly string[] = [
+  'src/client/types/paths.ts',
+  'src/client/types/schemas.ts',
+]
+
+/** Maximum files per folder, without its subfolders and Markdown files. Divide a full folder by topic. */
+export const filesPerFolderMax = 40
+
 /**
  * The only file that may use `export *`: it exports the ledger's types, the vocabulary that all modules share.
  * Elsewhere `export *` is forbidden, because it hides what is exported.

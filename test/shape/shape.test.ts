@@ -1,10 +1,10 @@
 // Tests that the source tree follows the architecture rules in rooms.ts, where a "room" is a module.
 // A room's "door" is its index.ts. A "pure" room does no I/O, reads no clock and has no async code.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { t } from '../support/tap.js'
-import { inspectShape, type Sources } from './inspect.js'
+import { inspectFolders, inspectShape, type Sources } from './inspect.js'
 
 /** The project root, found by its tsconfig.json, wherever this file was compiled to. */
 function projectRoot(): string {
@@ -13,27 +13,36 @@ function projectRoot(): string {
   return directory
 }
 
+/** @returns paths from the root */
+function filesIn(root: string, folder: string): string[] {
+  // The web console has its own node_modules.
+  const names = readdirSync(join(root, folder)).filter(name => name !== 'node_modules')
+  return names.sort().flatMap(name => {
+    const path = `${folder}/${name}`
+    return statSync(join(root, path)).isDirectory() ? filesIn(root, path) : [path]
+  })
+}
+
 function readSources(root: string): Map<string, string> {
-  const sources = new Map<string, string>()
-  const walk = (directory: string): void => {
-    // The web console has its own node_modules.
-    const names = readdirSync(directory).filter(name => name !== 'node_modules')
-    for (const name of names.sort()) {
-      const path = join(directory, name)
-      if (name === 'node_modules') continue
-      if (statSync(path).isDirectory()) walk(path)
-      else if (/\.tsx?$/.test(name)) sources.set(relative(root, path), readFileSync(path, 'utf8'))
-    }
-  }
-  walk(join(root, 'src'))
-  walk(join(root, 'bin'))
-  return sources
+  const paths = ['src', 'bin']
+    .flatMap(folder => filesIn(root, folder))
+    .filter(path => /\.tsx?$/.test(path))
+  return new Map(paths.map(path => [path, readFileSync(join(root, path), 'utf8')]))
 }
 
 t.test('the code follows the architecture rules', async t => {
   const sources = readSources(projectRoot())
   t.ok(sources.size > 10, 'the sources were found')
   t.same(inspectShape(sources), [])
+})
+
+t.test('no folder has more than 40 files', async t => {
+  const paths = ['src', 'test/http'].flatMap(folder => filesIn(projectRoot(), folder))
+  t.same(inspectFolders(paths), [])
+
+  const forty = Array.from({ length: 40 }, (_, n) => `src/lib/${n}.ts`)
+  t.same(inspectFolders([...forty, 'src/lib/README.md', 'src/lib/tls/one.ts']), [])
+  t.match(inspectFolders([...forty, 'src/lib/one.css']), [/^src\/lib: has 41 files/])
 })
 
 const violations: readonly { path: string; text: string; finding: RegExp }[] = [
@@ -105,6 +114,7 @@ const violations: readonly { path: string; text: string; finding: RegExp }[] = [
   },
   { path: 'src/utils/planted.ts', text: '', finding: /belongs to no room/ },
   { path: 'src/lib/planted.ts', text: 'x\n'.repeat(500), finding: /longer than 400 lines/ },
+  { path: 'src/client/types/index.ts', text: 'x\n'.repeat(500), finding: /longer than 400 lines/ },
   { path: 'src/lib/planted.ts', text: "export * from './assert.js'", finding: /export \*/ },
 ]
 

@@ -53,10 +53,8 @@ t.test('every field of the API has a place among the columns', async t => {
   }
 })
 
-/** The top-level fields of a generated type, which is on one line. */
+/** The top-level fields of a generated type. */
 function fieldsOf(name: string, types: string): string[] {
-  const innermost = /\{[^{}]*\}/
-  let body = new RegExp(`^export type ${name} = \\{(.*)\\}$`, 'm').exec(types)?.[1] ?? ''
-  while (innermost.test(body)) body = body.replace(innermost, '')
-  return body.match(/(?<=readonly )\w+/g) ?? []
+  const body = new RegExp(`^export type ${name} = \\{$(.*?)^\\}`, 'ms').exec(types)?.[1] ?? ''
+  return body.match(/(?<=^ {2}readonly )\w+/gm) ?? []
 }
