@@ -27,8 +27,11 @@ export class Call implements Client {
   consistency: Consistency = LINEARIZABLE
   /** Extra response headers, as a flat name/value list. */
   extraHeaders: string[] | null = null
-  /** What the client sent, if it gave CIDRs that have been replaced by the ids of networks. */
-  sentInPlaceOfIds: { readonly vrf: unknown; readonly body?: unknown } | null = null
+  /**
+   * The `vrf` parameter and the body as the client sent them, before CIDRs were replaced by network ids; null if the
+   * request names no network by its CIDR. The hash for the Idempotency-Key is computed from these original values.
+   */
+  inputWithCidrs: { readonly vrf: unknown; readonly body?: unknown } | null = null
   #language: Language | null = null
 
   constructor(
@@ -44,12 +47,15 @@ export class Call implements Client {
     this.access = app.service.as(this, app.options.outcomeTimeoutMs)
   }
 
-  /** The signed-in user; null = none, or no token was needed. */
+  /** The signed-in user, or null if the request is anonymous or has not been authenticated yet. */
   get caller(): Caller | null {
     return this.access.caller
   }
 
-  /** What the caller may see. Use it after `awaitRead`, and before the next await. */
+  /**
+   * The data that the caller may see. Get it after `awaitRead`, and do not keep it across an await, because a snapshot
+   * may replace the state in the meantime.
+   */
   get view(): View {
     return this.access.view
   }

@@ -23,7 +23,7 @@ export class Connections {
     readonly gauge: Gauge,
   ) {}
 
-  /** May be called twice for one socket: ignoring an upgrade offer hands it to the server again. */
+  /** May be called twice for one socket: when an Upgrade header is ignored, the socket is given back to the server. */
   add(socket: Socket): void {
     if (this.#accepted.has(socket)) return
     this.lastChangeMs = this.clock.monotonicMs()

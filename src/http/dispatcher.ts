@@ -10,7 +10,10 @@ import type { Handler } from './listener.js'
 import { requestIdOf } from './request/request-headers.js'
 import { allowedMethods, type MountedSurface, type Surfaces } from './surfaces.js'
 
-/** Its slash is escaped, so that routes take the CIDR for one segment. */
+/**
+ * Matches a path such as `/api/v1/networks/10.0.0.0/24`. `originForm` escapes the slash in the CIDR, so that the router
+ * treats the CIDR as a single path segment.
+ */
 const CIDR_IN_PATH = /^(\/api\/v1\/networks\/[\da-f]*[.:][\da-f.:]*)\/(\d{1,3})(?=$|[/?])/i
 
 export function createDispatcher(app: App, surfaces: Surfaces): Handler {

@@ -1,4 +1,5 @@
-// Runs one route: authentication, rate limits, validation, the wait for a read, then its handler.
+// Runs one route. It authenticates the caller, applies the rate limits, validates the query and the body, calls the
+// route's handler, and sends the response.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { authorize } from './access/authorize.js'
 import { ApiError } from './answer/api-error.js'
@@ -63,11 +64,15 @@ export class Endpoint {
       .map(([name]) => name)
   }
 
-  /** Never rejects: errors are sent as responses. */
+  /**
+   * Never rejects, because errors are sent as responses. Several steps return null instead of a promise when they have
+   * nothing to wait for, so that a typical request skips those awaits.
+   */
   async run(call: Call): Promise<void> {
     call.endpoint = this
     try {
-      // Routes also read the ledger without `awaitRead`, for example to check the caller.
+      // After a rule has thrown, the ledger reloads its in-memory state and must not be read. Waiting in `awaitRead`
+      // would not be enough, because some code reads the ledger without it, for example to authenticate the caller.
       const loading = this.route.permission === 'open' ? null : call.access.whenLoaded()
       if (loading !== null) await loading
       const authorization =
@@ -80,24 +85,24 @@ export class Endpoint {
       const search = queryStart < 0 ? '' : url.slice(queryStart + 1)
       const query = this.#safety?.parseQuery(search, this.#parseQuery) ?? this.#parseQuery(search)
       if (this.route.reads && queryStart >= 0) call.consistency = consistencyOf(query)
-      const inPath = this.#cidrs?.replaceInPath(call, query)
-      if (inPath) await inPath
-      const reading = this.#readBody(call, query)
-      const body = reading === null ? undefined : await reading
-      const inFields = this.#cidrs?.replaceInFields(call, query, body)
-      if (inFields) await inFields
+      const pathLookup = this.#cidrs?.replaceInPath(call, query)
+      if (pathLookup) await pathLookup
+      const pendingBody = this.#readBody(call, query)
+      const body = pendingBody === null ? undefined : await pendingBody
+      const fieldLookup = this.#cidrs?.replaceInFields(call, query, body)
+      if (fieldLookup) await fieldLookup
       const answer = await answerOf(this.route, call, { query, body })
       if (answer === null) return
       const { warnings } = call.access
-      const tell = call.surface.givesWarnings ? withWarnings : withFieldWarnings
-      send(call, warnings ? tell(answer, warnings) : answer)
+      const addWarnings = call.surface.givesWarnings ? withWarnings : withFieldWarnings
+      send(call, warnings ? addWarnings(answer, warnings) : answer)
     } catch (error) {
       sendFailure(call, error)
     }
   }
 
   #authorize(call: Call): Promise<void> | null {
-    // Applies the Request-Timeout header.
+    // The timeout is set first, because authentication may already have to wait for the leader.
     applyRequestTimeout(call)
     return authorize(call, this.route)
   }
@@ -127,9 +132,9 @@ export class Endpoint {
 
 /** The route's query schema, including the parameters common to all reads. */
 export function querySchemaOf(route: Route) {
-  const forCidrs = NetworkCidrs.of(route)?.parameters
-  if (!route.reads && route.query === null && forCidrs === undefined) return null
-  const routeParameters = { ...route.query?.properties, ...forCidrs }
+  const cidrParameters = NetworkCidrs.of(route)?.parameters
+  if (!route.reads && route.query === null && cidrParameters === undefined) return null
+  const routeParameters = { ...route.query?.properties, ...cidrParameters }
   return Type.Object(
     { ...routeParameters, ...(route.reads ? consistencyParameters : {}) },
     { additionalProperties: false },

@@ -93,7 +93,8 @@ export class Listener {
     await Promise.all(this.#closing)
     cancelTimeout()
     stopSweeping()
-    // Ends Node's timer that checks for slow connections. Any earlier, it would also cut off responses.
+    // `close` stops Node's timer that checks for slow connections. It is called last, because it would also cut off
+    // responses that are still being sent.
     for (const server of this.#servers) server.close()
   }
 
@@ -117,7 +118,8 @@ export class Listener {
     const server = tls === null ? createServer(http) : this.#createTlsServer(http, tls)
     server.timeout = options.socketIdleTimeoutMs
     server.maxConnections = options.connectionsMax
-    // One more, so that the dispatcher sees that there are too many: Node 24 drops all beyond this count.
+    // Allow one header more than the limit, so that the dispatcher can detect an excess and refuse the request. Node 24
+    // drops all headers beyond this count.
     server.maxHeadersCount = options.headersMax + 1
     const handle: Handler = (request, response, prepare) => {
       if (this.#joiningName?.forbids(request))
@@ -189,7 +191,8 @@ function secureContextOf({ cert, key, ca }: HttpTls) {
 function joiningNameOf(tls: HttpTls | null): JoiningName | null {
   const joining = tls?.joining
   if (tls === null || joining === undefined) return null
-  // The same CA for clients under every name, because a session can be resumed under another.
+  // Client certificates are checked against the same CA for every server name (SNI), because a TLS session that was
+  // established under one name can be resumed under another.
   return new JoiningName(() =>
     secureContextOf({ cert: joining.cert, key: joining.key, ca: tls.ca }),
   )

@@ -87,13 +87,15 @@ type RouteMetadata = {
   readonly description?: string
   readonly permission: Permission
   /**
-   * Open to confined callers (members and narrowed tokens), and to users whose grants give what their role lacks. The
-   * handler must read only through `call.view`, and share no cache between callers. Any other route gives them 403.
+   * The route respects grants and token scopes. It may therefore be used by confined callers (members and scoped
+   * tokens), and by users who have the permission through a grant but not through their role. Other routes answer these
+   * callers with 403. The handler must read only through `call.view`, and must share no cache between callers.
    */
   readonly scoped?: true
   /**
    * Accepts the read consistency parameters `level`, `freshness` and `min_revision`. With `true`, the handler is called
-   * once the node is that fresh. With `in-handler` it calls `awaitRead` itself, as when it checks its input first.
+   * once this node's state is as recent as they require. With `in-handler`, the handler calls `awaitRead` itself, for
+   * example because it validates its input first.
    */
   readonly reads?: boolean | 'in-handler'
   /** Whether the documentation lists If-None-Match and 304. Default: true for a read whose path ends with `/:id`. */
@@ -105,8 +107,8 @@ type RouteMetadata = {
   /** Every client needs a token, and its role counts, even with `auth.core: open`. */
   readonly signedIn?: true
   /**
-   * Whether this request may give a permanent token as the password of Basic authentication. Browsers send such a
-   * password again by themselves, so it is never for a write.
+   * Whether this request may send a permanent API token as the password of Basic authentication. Never allow that for a
+   * write: browsers resend Basic credentials automatically, which would permit cross-site request forgery.
    */
   readonly takesBasic?: (call: Call) => boolean
   /** Exempt from rate limits. */
@@ -128,15 +130,18 @@ type RouteMetadata = {
   readonly reader?: Reader
   /** Accepts If-Match. */
   readonly conditional?: boolean
-  /** Request headers that it reads, beside those that follow by rule (operations/header-rules.ts). */
+  /**
+   * For the documentation: the request headers that the route reads, in addition to those that
+   * operations/header-rules.ts derives from its definition.
+   */
   readonly takes?: readonly RequestHeader[]
-  /** Likewise, headers that a success may have. */
+  /** Like `takes`, for the headers of a successful response. */
   readonly sends?: readonly AnswerHeader[]
   /** Example value of the path's last parameter; also used for longer paths that start with this one. */
   readonly exampleId?: Example<string>
   /** OpenAPI links: operationId → its parameters, as expressions over this route's response. */
   readonly links?: { readonly [id: string]: { readonly [parameter: string]: string } }
-  /** Schemas that the route no longer uses. They stay in the OpenAPI document, because clients name types after them. */
+  /** Schemas that the route no longer uses. They stay in the OpenAPI document, as clients name types after them. */
   readonly formerSchemas?: readonly TSchema[]
   readonly answers: { readonly [status: number]: AnswerNote }
 }
@@ -178,7 +183,7 @@ export function defineRoute<Query extends TProperties, Body extends TSchema>(
   }
 }
 
-/** Calls the handler, after the read that the route asks for. */
+/** Calls the handler. With `reads: true`, it first waits until this node can serve the requested consistency level. */
 export function answerOf(
   route: Route,
   call: Call,

@@ -29,9 +29,9 @@ export type Surface = {
   readonly headers?: readonly string[]
   /** Also accepts `Authorization: Token …` and returns 403 instead of 401, like Django REST framework. */
   readonly takesTokenScheme?: true
-  /** Its answers to writes carry `warnings`. */
+  /** Responses to writes include all warnings. Other surfaces send only a few kinds, in a header. */
   readonly givesWarnings?: true
-  /** Its error bodies have no place for `why`. */
+  /** The machine-readable reason for an error (`why`) is sent in a header, as the error body has no field for it. */
   readonly givesWhyInHeader?: true
   /** Whether messages follow Accept-Language. If not, they are in English. */
   readonly localizesMessages: boolean

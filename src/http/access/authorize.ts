@@ -1,5 +1,5 @@
-// Decides whether a request is allowed. Permissions are checked again when
-// the request reads the state or its command is applied.
+// Authenticates a request and checks the permission that its route requires. Permissions are checked again when the
+// request reads the state or its command is applied.
 
 import {
   type Permission as LedgerPermission,
@@ -29,7 +29,11 @@ const BEARER = /^bearer(?: +(.*))?$/i
 const BASIC = /^basic +(\S+)$/i
 const BEARER_OR_TOKEN = /^(?:bearer|token)(?: +(.*))?$/i
 
-/** @returns null if there is nothing to await @throws (or rejects with) ApiError 401, 403; Refused; ServiceRefused; GatewayError */
+/**
+ * Identifies the caller by a token or the session cookie, and checks the route's permission.
+ * @returns null if there is nothing to await
+ * @throws (or rejects with) ApiError 401, 403; Refused; ServiceRefused; GatewayError
+ */
 export function authorize(call: Call, route: Route): Promise<void> | null {
   call.access.isScoped = route.scoped === true
   const bearer = bearerOf(call) ?? (route.takesBasic?.(call) ? basicTokenOf(call) : null)
@@ -38,8 +42,9 @@ export function authorize(call: Call, route: Route): Promise<void> | null {
   if (route.permission === 'open') return null
   if (bearer !== null) return authorizeToken(call, route, route.permission, bearer)
   const session = sessionTokenOf(call)
-  if (session !== null) return continueSession(call, route, route.permission, session)
-  if (needsToken(call, route)) throw unauthorized(route.permission, isForProxy(call, route))
+  if (session !== null) return authorizeSession(call, route, route.permission, session)
+  if (needsToken(call, route))
+    throw unauthorized(route.permission, needsTokenBecauseOfProxy(call, route))
   requireKnownHost(call)
   return null
 }
@@ -52,7 +57,10 @@ export async function requirePermission(call: Call, permission: LedgerPermission
   await call.access.require(permission)
 }
 
-/** Refuses early what the ledger would refuse. @throws as `authorize` */
+/**
+ * Checks the permission for each step, so that a command which the ledger would refuse is not submitted.
+ * @throws as `authorize`
+ */
 export async function requireStepPermissions(
   call: Call,
   steps: readonly TransactionStep[],
@@ -62,7 +70,7 @@ export async function requireStepPermissions(
 }
 
 /** @throws as `authorize` */
-async function continueSession(
+async function authorizeSession(
   call: Call,
   route: Route,
   permission: LedgerPermission,
@@ -97,7 +105,10 @@ function bearerOf({ request, surface }: Call): string | null {
   return match === null ? null : (match[1] ?? '').trim()
 }
 
-/** The user's name does not count. Any other password may be meant for a proxy, and is never tried as a user's. */
+/**
+ * The API token that was sent as the password of Basic authentication; the user name is ignored. A password without the
+ * token prefix may be meant for a proxy, so it is ignored too, and is never tried as a user's password.
+ */
 function basicTokenOf(call: Call): string | null {
   const encoded = BASIC.exec(call.request.headers.authorization ?? '')?.[1]
   const credentials = Buffer.from(encoded ?? '', 'base64').toString()
@@ -106,8 +117,8 @@ function basicTokenOf(call: Call): string | null {
 }
 
 /**
- * With the option `auth.core: open`, a token is needed only by APIs that always require sign-in, and by sensitive
- * routes (`guarded`, such as backup) when called from another machine or through a proxy.
+ * With the option `auth.core: open`, a token is needed only by APIs and routes that always require sign-in, and by
+ * sensitive routes (`guarded`, such as backup) when called from another machine or through a proxy.
  */
 function needsToken(call: Call, route: Route): boolean {
   if (call.surface.signIn === 'always' || !isOpenTo(call)) return true
@@ -116,7 +127,7 @@ function needsToken(call: Call, route: Route): boolean {
 }
 
 /** Whether the request needs a token only because a proxy brought it from another machine. */
-function isForProxy(call: Call, route: Route): boolean {
+function needsTokenBecauseOfProxy(call: Call, route: Route): boolean {
   const isOpenRoute = call.surface.signIn !== 'always' && !route.signedIn && !route.guarded
   return isOpenRoute && call.app.options.auth === 'open' && !isOpenTo(call)
 }

@@ -2,7 +2,10 @@
 import type { Call } from '../call.js'
 import { isLoopback } from './loopback.js'
 
-/** Proxies add at least one of these. They need no trust here: whoever forges one only loses by it. */
+/**
+ * Proxies add at least one of these headers. They are believed from any sender, because forging one can only make a
+ * local request count as remote, which gives it fewer rights.
+ */
 const PROXY_HEADERS = [
   'x-forwarded-for',
   'x-forwarded-proto',
@@ -12,7 +15,7 @@ const PROXY_HEADERS = [
   'via',
 ] as const
 
-/** Whether a program on this machine sent the request itself. What a proxy passes on is never local. */
+/** Whether a program on this machine sent the request directly. A request through a proxy never counts as local. */
 export function isLocal({ request: { socket, headers } }: Call): boolean {
   return (
     isLoopback(socket.remoteAddress ?? '') &&
@@ -23,11 +26,14 @@ export function isLocal({ request: { socket, headers } }: Call): boolean {
 /** Whether this client may use /api/v1 without a token. */
 export function isOpenTo(call: Call): boolean {
   const { auth, isOpenOnlyLocally } = call.app.options
-  return auth === 'open' && (!isOpenOnlyLocally || isLocal(call) || isRelayedFromHere(call))
+  return auth === 'open' && (!isOpenOnlyLocally || isLocal(call) || isForwardedFromLoopback(call))
 }
 
-/** Whether a balancer names only this machine as the client, as for a try in front of `npm run cluster`. */
-function isRelayedFromHere({ request }: Call): boolean {
+/**
+ * Whether X-Forwarded-For lists only loopback addresses, as when someone tries out a local load balancer in front of
+ * `npm run cluster`.
+ */
+function isForwardedFromLoopback({ request }: Call): boolean {
   const hops = String(request.headers['x-forwarded-for'] ?? '').split(',')
   return hops.every(hop => isLoopback(hop.trim()))
 }

@@ -28,7 +28,10 @@ export function requireKnownHost({ request, app }: Call): void {
   )
 }
 
-/** An upgrade must not lock out the programs of a cluster that never had to list its names. Warns once. */
+/**
+ * A cluster that was created before the Host check existed accepts any name until its host names are configured, so
+ * that an upgrade does not lock out its existing clients. The first such request logs a warning.
+ */
 function admitsAnyName(app: App, name: string): boolean {
   if (app.options.listsHostNames || !predatesHostCheck(app.service.nodeView.reads)) return false
   if (!app.hasWarnedOfHostName)

@@ -18,12 +18,12 @@ export function sessionHeaders(call: Call, token: IssuedToken | null): string[] 
   )
 }
 
-/** The sealed sign-in that this browser has under way at the identity provider. */
+/** The encrypted state of the sign-in that this browser has started at the identity provider. */
 export function flowCookieOf(call: Call): string | null {
   return cookieOf(call, `${cookieName(call)}_flow`)
 }
 
-/** Lax, since the browser must send it when the provider's site leads back here. */
+/** This cookie is SameSite=Lax, because the browser must send it when the identity provider redirects back here. */
 export function flowHeaders(call: Call, sealedFlow: string, ttlSeconds: number): string[] {
   return cookieHeaders(call, `${cookieName(call)}_flow=${sealedFlow}`, ttlSeconds, 'Lax')
 }
@@ -59,7 +59,8 @@ const BACKGROUND_HEADER = 'ipam-background'
 /** Renews the token in the second half of its lifetime, except on WebSocket upgrades and background requests. */
 export async function renewSession(call: Call): Promise<void> {
   const { caller, app } = call
-  // Any other token that was put into the cookie would be exchanged for one without its limits.
+  // Only access tokens are renewed. Otherwise, a client could put a restricted API token into the cookie and receive an
+  // access token without those restrictions.
   if (caller?.principal.kind !== 'access') return
   if (caller.expiresMs === null || call.upgrade !== null) return
   if (call.header(BACKGROUND_HEADER) !== undefined) return

@@ -38,7 +38,10 @@ export function answerWithEtag(
   return { status, body: JSON.stringify(body), headers }
 }
 
-/** @param related what the answer shows of other things, which change without the revision; a digest is appended */
+/**
+ * The value of an ETag: the entity's revision, followed by a hash of `related` if any of those values is set.
+ * @param related values in the response that can change while the revision stays the same, such as inherited labels
+ */
 export function etagWith(revision: number, related: readonly unknown[]): string {
   if (!related.some(Boolean)) return String(revision)
   const digest = createHash('sha256').update(JSON.stringify(related)).digest()

@@ -1,4 +1,5 @@
-// What the requests and answers of addresses, blocks, networks and numbers have in common about holders.
+// The request and response fields for holders, shared by addresses, blocks, networks and numbers. A holder is a name
+// that the client chooses. Repeating a request with the same holder returns the same resource instead of a new one.
 import { Type } from '@sinclair/typebox'
 import { HOLDER_BYTES_MAX, holdersOf, type Result } from '../../ledger/index.js'
 import { singleLineOptions } from '../answer/schema-parts.js'
@@ -8,7 +9,7 @@ export const holderName = Type.String({
   examples: ['prod/web-1'],
 })
 
-/** An empty name is refused: a script with an unset variable would else take something new on each run. */
+/** An empty name is refused. Otherwise, a script with an unset variable would allocate something new on each run. */
 export const holderInput = {
   holder: Type.Optional(
     Type.String({
@@ -37,6 +38,7 @@ export function isRepeated({ repeated }: Result): boolean {
   return repeated === true
 }
 
+/** 201 if the request created something, or 200 if it returned what the holder already had. */
 export function takenStatus(result: Result): 200 | 201 {
   return isRepeated(result) ? 200 : 201
 }

@@ -29,7 +29,8 @@ export async function submit(
   const outcome = await submitOnce(call, command, body, scopeSuffix)
   const revision = 'ifRevision' in command ? alternativeRevision(call, outcome) : null
   if (revision === null) return resultOrThrow(call, outcome)
-  // Use a different idempotency key: the first one would replay the refusal.
+  // A command carries only one expected revision, but If-Match also listed the current one, so try again with that. The
+  // second attempt needs its own idempotency key, because the first key would replay the refusal.
   const retry = { ...command, ifRevision: revision } as Command
   return resultOrThrow(
     call,
@@ -66,8 +67,8 @@ function submitOnce(
 }
 
 /**
- * Submits a command that is planned from the latest state. If what the request names is gone, the request may be a
- * retry of the one that removed it, and then gets the stored outcome.
+ * Submits the command that `plan` builds from the latest state. If `plan` fails with 404, the request may be a retry of
+ * the request that deleted the entity. In that case, the outcome stored under its Idempotency-Key is returned.
  * @throws ApiError 404 from `plan`, and what `submit` throws
  */
 export async function submitOrReplay(
@@ -87,7 +88,11 @@ export async function submitOrReplay(
   return submit(call, command, body)
 }
 
-/** Answers with a `storedOutcome`. Its two revisions are equal if nothing was written since. @throws Refused */
+/**
+ * Turns a `storedOutcome` into a replayed result. `resultOrThrow` cannot do that: it recognises a replay by `revision`
+ * differing from `originalRevision`, but here the two are equal if nothing has been written since.
+ * @throws Refused
+ */
 export function replay(call: Call, stored: Outcome): CommandResult {
   const { originalRevision } = stored
   if (stored.ok) {
@@ -112,7 +117,10 @@ export function resultOrThrow(call: Call, outcome: Outcome): CommandResult {
   return { result: resultOf(outcome), headers: replayHeaders(replayedFrom(outcome)) }
 }
 
-/** For a transaction whose steps the client did not write: throws the step's own refusal. */
+/**
+ * For a transaction that the server built itself. The client knows nothing of its steps, so this throws the refusal of
+ * the failed step without the `step-refused` wrapper.
+ */
 export function throwWithoutStep(error: unknown): never {
   if (!(error instanceof Refused) || error.refusal.code !== 'step-refused') throw error
   throw new Refused(error.refusal.refusal, error.replayedFrom)

@@ -11,7 +11,7 @@ import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
 import { readAhead } from './read-ahead.js'
 
-/** Longer lists are read in a thread and streamed. */
+/** An unpaginated list with more items than this is read with `scan`, usually in a worker thread, and streamed. */
 const SHORT_LIST_MAX = 200
 const ITEMS_PER_SLICE = 100
 
@@ -99,7 +99,10 @@ export async function answerList<T>(
   return null
 }
 
-/** Like `answerList`, for items that are slow to render. A large page is read at once, but rendered in time slices. */
+/**
+ * Like `answerList`, for items that are slow to render. A large page is read in one synchronous call, but rendered in
+ * time slices, so that other requests are served in between.
+ */
 export async function answerSlowList<T>(
   call: Call,
   query: PagingQuery,
@@ -144,7 +147,11 @@ export function answerPage<T>(call: Call, query: PagingQuery, source: PageSource
   return pageAnswer(call, query, source, body => `[${body}]`)
 }
 
-/** The rows to read for a page: one more than it shows, which tells whether another follows. @throws ApiError 400 */
+/**
+ * The rows to read for a page. The limit is one more than the page size, because the extra row shows whether there is a
+ * next page.
+ * @throws ApiError 400
+ */
 export function pageRequestOf(
   { app }: Call,
   { limit = app.options.pageLimit, cursor }: PagingQuery,
@@ -188,7 +195,7 @@ export function pathAndParameters({ request }: Call): [string, URLSearchParams] 
   return [path, new URLSearchParams(query.join('?'))]
 }
 
-/** The next page as a URL, and as the bare cursor that a generated client passes on. */
+/** Headers that point to the next page: `Link` with its URL, and the cursor alone for generated API clients. */
 export function nextPageHeaders(call: Call, cursor: string, limit: number): string[] {
   const [path, parameters] = pathAndParameters(call)
   parameters.set('limit', String(limit))
@@ -247,7 +254,7 @@ export function streamResponse(
   return asLongList(call, () => sendChunks(call, chunks, headers, type))
 }
 
-/** Only so many long lists are made at a time. @throws ApiError 503 */
+/** Runs `work`, unless `listsMax` long lists are already being produced. @throws ApiError 503 */
 export async function asLongList<T>({ app }: Call, work: () => Promise<T>): Promise<T> {
   if (app.streamingListCount >= app.options.listsMax)
     throw new ApiError(

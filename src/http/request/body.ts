@@ -7,8 +7,11 @@ import { jsonErrorPosition } from './json-position.js'
 /** A body that is too large is still read, up to this many times the limit, so that the client gets the error. */
 const DISCARD_FACTOR = 16
 
-/** A larger body is copied to its place as it arrives, as joining all its chunks at the end would block the node. */
-const JOINED_BYTES_MAX = 4 << 20
+/**
+ * A body that declares a larger size is copied into a preallocated buffer as it arrives, because concatenating all its
+ * chunks at the end would block the event loop.
+ */
+const CONCAT_BYTES_MAX = 4 << 20
 
 /** The client disconnected before its request was complete. */
 export class ClientGone extends Error {
@@ -70,12 +73,12 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
     let chunks: Buffer[] = []
     let size = 0
     const declared = Number(request.headers['content-length'])
-    const isLarge = declared > JOINED_BYTES_MAX && declared <= bytesMax
-    const whole = isLarge ? Buffer.alloc(declared) : null
+    const isLarge = declared > CONCAT_BYTES_MAX && declared <= bytesMax
+    const preallocated = isLarge ? Buffer.alloc(declared) : null
     const tooLarge = (headers: string[]) => reject(bodyTooLarge(bytesMax, headers))
     request.on('data', (chunk: Buffer) => {
       size += chunk.length
-      if (whole !== null) chunk.copy(whole, size - chunk.length)
+      if (preallocated !== null) chunk.copy(preallocated, size - chunk.length)
       else if (size <= bytesMax) chunks.push(chunk)
       else if (size <= bytesMax * DISCARD_FACTOR) chunks = []
       else {
@@ -85,7 +88,7 @@ export function readBytes(request: IncomingMessage, bytesMax: number): Promise<B
     })
     request.on('end', () => {
       if (size > bytesMax) tooLarge([])
-      else if (whole !== null) resolve(whole)
+      else if (preallocated !== null) resolve(preallocated)
       else resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks.splice(0)))
     })
     // No 'error' listener is needed: without one the event is not emitted, and 'close' follows anyway.

@@ -1,4 +1,5 @@
-// /api/v1 takes a CIDR wherever it takes a network's id. This puts the id in its place before a handler sees the request.
+// /api/v1 accepts a CIDR wherever it accepts a network id. This file replaces each such CIDR with the network's id
+// before the route's handler sees the request.
 import { type TSchema, Type } from '@sinclair/typebox'
 import { visitInSlices } from '../../service/index.js'
 import { invalidValueError } from '../answer/api-error.js'
@@ -10,14 +11,18 @@ import { formatId } from './ids.js'
 
 type Json = { [name: string]: unknown }
 
-/** The fields of an object that name networks, and those that hold further such objects. */
-type Places = ReadonlyMap<string, Places | 'network'>
-/** A field that has a CIDR, alone or in a list. */
-type Found = { readonly holder: Json; readonly name: string }
+/** The fields of a schema that refer to a network ('network'), or that contain nested objects with such fields. */
+type NetworkFields = ReadonlyMap<string, NetworkFields | 'network'>
+/** A field of a request, `parent[name]`, whose value is a CIDR or a list that contains one. */
+type CidrField = { readonly parent: Json; readonly name: string }
 
-const PATH = '/api/v1/networks/:id'
-/** No network has it. With it, the ledger replays the first answer to a request whose network is gone. */
-const NO_NETWORK = formatId.network(10 ** 15 - 1)
+const NETWORK_PATH = '/api/v1/networks/:id'
+/**
+ * A well-formed id that no network has. It replaces an unknown CIDR when a request is retried with its Idempotency-Key
+ * after the network was deleted. The route then submits its command instead of answering 404, and the ledger replays
+ * the stored outcome.
+ */
+const UNUSED_NETWORK_ID = formatId.network(10 ** 15 - 1)
 
 const vrfParameter = Type.Optional(
   Type.String({
@@ -27,44 +32,47 @@ const vrfParameter = Type.Optional(
 )
 
 export class NetworkCidrs {
-  /** What the route takes beside its own query. */
+  /** The query parameters that the route accepts in addition to its own. */
   readonly parameters: { readonly vrf?: typeof vrfParameter }
 
   private constructor(
     private readonly route: Route,
-    private readonly inQuery: Places,
-    private readonly inBody: Places,
+    private readonly inQuery: NetworkFields,
+    private readonly inBody: NetworkFields,
   ) {
     this.parameters = route.query?.properties.vrf === undefined ? { vrf: vrfParameter } : {}
   }
 
-  /** null if the route names no network. */
+  /** @returns null if the route takes no network in its path, query or body */
   static of(route: Route): NetworkCidrs | null {
     const [path] = route.paths
     if (!path.startsWith('/api/v1/')) return null
-    const inQuery = placesIn(route.query)
-    const inBody = placesIn(route.body)
-    const namesAny = path.startsWith(PATH) || inQuery.size + inBody.size > 0
-    return namesAny ? new NetworkCidrs(route, inQuery, inBody) : null
+    const inQuery = networkFieldsOf(route.query)
+    const inBody = networkFieldsOf(route.body)
+    const takesNetwork = path.startsWith(NETWORK_PATH) || inQuery.size + inBody.size > 0
+    return takesNetwork ? new NetworkCidrs(route, inQuery, inBody) : null
   }
 
-  /** Call it before the body is read, whose check may read the network. @returns null if there is nothing to await */
+  /**
+   * Call this before the body is validated, because validation may read the network that the path refers to.
+   * @returns null if there is nothing to await
+   */
   replaceInPath(call: Call, query: Json): Promise<void> | null {
     if (!this.#isCidrInPath(call)) return null
-    return this.#read(call).then(async () => {
+    return this.#awaitRead(call).then(async () => {
       const text = call.param('id')
       const vrfName = vrfNameOf(query.vrf)
       const ids = await findNetworkIds(call, new Map([[vrfName, new Set([text])]]))
       call.request.params.id = ids.get(vrfName)?.get(text) ?? text
-      call.sentInPlaceOfIds = { vrf: query.vrf }
+      call.inputWithCidrs = { vrf: query.vrf }
     })
   }
 
   /** Changes `query` and `body`. @returns null if there is nothing to await @throws ApiError 400, 404, 409 */
   replaceInFields(call: Call, query: Json, body: unknown): Promise<void> | null {
-    const found = [...cidrsIn(query, this.inQuery), ...cidrsIn(body, this.inBody)]
-    if (found.length > 0 || call.sentInPlaceOfIds !== null)
-      return this.#replace(call, found, query, body)
+    const cidrFields = [...cidrsIn(query, this.inQuery), ...cidrsIn(body, this.inBody)]
+    if (cidrFields.length > 0 || call.inputWithCidrs !== null)
+      return this.#replace(call, cidrFields, query, body)
     if (this.parameters.vrf !== undefined && query.vrf !== undefined)
       throw invalidValueError(
         'vrf',
@@ -74,82 +82,93 @@ export class NetworkCidrs {
     return null
   }
 
-  async #replace(call: Call, found: readonly Found[], query: Json, body: unknown): Promise<void> {
+  async #replace(
+    call: Call,
+    cidrFields: readonly CidrField[],
+    query: Json,
+    body: unknown,
+  ): Promise<void> {
     const { vrf } = query
-    // A retry must be the same request, though its CIDRs may name other networks by then.
-    call.sentInPlaceOfIds = { vrf, body: structuredClone(body) }
-    if (found.length > 0) await this.#read(call)
-    const fields = found.map(field => ({ vrfName: vrfNameOf(field.holder.vrf ?? vrf), ...field }))
+    // The idempotency hash must use the CIDRs rather than the ids. A retry then still matches the first request, even
+    // if its CIDRs belong to other networks by that time.
+    call.inputWithCidrs = { vrf, body: structuredClone(body) }
+    if (cidrFields.length > 0) await this.#awaitRead(call)
+    const fields = cidrFields.map(field => ({
+      vrfName: vrfNameOf(field.parent.vrf ?? vrf),
+      ...field,
+    }))
     const cidrs = new Map<string | null, Set<string>>()
-    await visitInSlices(call.access, fields, ({ holder, name, vrfName }) => {
+    await visitInSlices(call.access, fields, ({ parent, name, vrfName }) => {
       const texts = cidrs.get(vrfName) ?? new Set<string>()
-      const parts = [holder[name] as string | string[]].flat().flatMap(text => text.split(','))
+      const parts = [parent[name] as string | string[]].flat().flatMap(text => text.split(','))
       for (const part of parts.filter(isCidr)) texts.add(part)
       cidrs.set(vrfName, texts)
     })
     const ids = await findNetworkIds(call, cidrs)
     let isRetry: boolean | undefined
     // Unless the request is a retry, an unknown CIDR stays as it is, and the route reports it.
-    const orNone = (text: string): string => {
+    const fallbackFor = (text: string): string => {
       if (!isCidr(text) || this.route.method === 'GET') return text
       // This hashes the whole body, so it must not run for each CIDR.
       isRetry ??= storedOutcome(call, body, 0) !== null
-      return isRetry ? NO_NETWORK : text
+      return isRetry ? UNUSED_NETWORK_ID : text
     }
-    await visitInSlices(call.access, fields, ({ holder, name, vrfName }) => {
+    await visitInSlices(call.access, fields, ({ parent, name, vrfName }) => {
       const replaced = (text: string) =>
         text
           .split(',')
-          .map(part => ids.get(vrfName)?.get(part) ?? orNone(part))
+          .map(part => ids.get(vrfName)?.get(part) ?? fallbackFor(part))
           .join(',')
-      const value = holder[name] as string | string[]
-      holder[name] = Array.isArray(value) ? value.map(replaced) : replaced(value)
-      // The id says which VRF is meant, and a route refuses to be told twice.
-      delete holder.vrf
+      const value = parent[name] as string | string[]
+      parent[name] = Array.isArray(value) ? value.map(replaced) : replaced(value)
+      // The id already determines the VRF, and routes refuse a `vrf` that is combined with a network id.
+      delete parent.vrf
     })
-    if (this.#isCidrInPath(call)) call.request.params.id = orNone(call.param('id'))
+    if (this.#isCidrInPath(call)) call.request.params.id = fallbackFor(call.param('id'))
   }
 
   #isCidrInPath(call: Call): boolean {
-    return this.route.paths[0].startsWith(PATH) && isCidr(call.param('id'))
+    return this.route.paths[0].startsWith(NETWORK_PATH) && isCidr(call.param('id'))
   }
 
-  #read(call: Call): Promise<unknown> {
+  #awaitRead(call: Call): Promise<unknown> {
     return this.route.method === 'GET' ? call.awaitRead() : call.awaitLinearizableRead()
   }
 }
 
-/** A field names a network if it is called so, or if its example is a network's id. */
-function placesIn(schema: TSchema | null): Places {
-  const places = new Map<string, Places | 'network'>()
-  for (const form of formsOf(schema))
-    for (const [name, field] of Object.entries<TSchema>(form.properties ?? {})) {
+/** A field refers to a network if its name is `network_id` or `network_ids`, or if its example is a network id. */
+function networkFieldsOf(schema: TSchema | null): NetworkFields {
+  const networkFields = new Map<string, NetworkFields | 'network'>()
+  for (const variant of variantsOf(schema))
+    for (const [name, field] of Object.entries<TSchema>(variant.properties ?? {})) {
       const isNetwork =
-        /^network_ids?$/.test(name) || formsOf(field).some(one => /^net-\d/.test(one.examples?.[0]))
-      const inner = isNetwork ? 'network' : placesIn(field)
-      if (inner === 'network' || inner.size > 0) places.set(name, inner)
+        /^network_ids?$/.test(name) ||
+        variantsOf(field).some(one => /^net-\d/.test(one.examples?.[0]))
+      const inner = isNetwork ? 'network' : networkFieldsOf(field)
+      if (inner === 'network' || inner.size > 0) networkFields.set(name, inner)
     }
-  return places
+  return networkFields
 }
 
 /** The schema itself, its alternatives, and the items of a list. */
-function formsOf(schema: TSchema | null | undefined): TSchema[] {
+function variantsOf(schema: TSchema | null | undefined): TSchema[] {
   if (schema === null || schema === undefined) return []
-  return [schema, ...[schema.items, ...(schema.anyOf ?? [])].flatMap(formsOf)]
+  return [schema, ...[schema.items, ...(schema.anyOf ?? [])].flatMap(variantsOf)]
 }
 
-function cidrsIn(value: unknown, places: Places): Found[] {
-  if (Array.isArray(value)) return value.flatMap(item => cidrsIn(item, places))
+function cidrsIn(value: unknown, networkFields: NetworkFields): CidrField[] {
+  if (Array.isArray(value)) return value.flatMap(item => cidrsIn(item, networkFields))
   if (typeof value !== 'object' || value === null) return []
-  const holder = value as Json
-  const found: Found[] = []
-  for (const [name, inner] of places) {
-    const field = holder[name]
+  const parent = value as Json
+  const cidrFields: CidrField[] = []
+  for (const [name, inner] of networkFields) {
+    const field = parent[name]
     if (field === undefined) continue
-    if (inner !== 'network') found.push(...cidrsIn(field, inner))
-    else if (Array.isArray(field) ? field.some(isCidr) : isCidr(field)) found.push({ holder, name })
+    if (inner !== 'network') cidrFields.push(...cidrsIn(field, inner))
+    else if (Array.isArray(field) ? field.some(isCidr) : isCidr(field))
+      cidrFields.push({ parent, name })
   }
-  return found
+  return cidrFields
 }
 
 function isCidr(value: unknown): boolean {

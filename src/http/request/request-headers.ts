@@ -61,7 +61,7 @@ export function idempotencyOf(call: Call, scope: string, body: unknown): Idempot
   return {
     scopeHash: sha256(`${scope}\n${call.request.method}\n${path}\n${key}`),
     requestHash: sha256(
-      `${canonicalJson(call.sentInPlaceOfIds ?? withoutSecrets(call, body))}\n${call.request.headers['if-match'] ?? ''}`,
+      `${canonicalJson(call.inputWithCidrs ?? withoutSecrets(call, body))}\n${call.request.headers['if-match'] ?? ''}`,
     ),
   }
 }

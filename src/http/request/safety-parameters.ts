@@ -12,7 +12,10 @@ const DRY_RUN_NAME = /^dry[-_]?run$/i
 /** For text of an unknown format, such as a form. It skips a `dry_run` that is followed by `false`. */
 const SAFETY_NAME_IN_TEXT = /dry[-_]?run(?![\s"':=]+(?:false|0)\b)|if[-_]?contents/i
 const BARE_DRY_RUN = /(?<=^|&)dry_run(?=&|$)/g
-/** The keys of these maps are users' data, which a client may send back with the rest of an object. */
+/**
+ * These fields are not searched. Their keys are user data, so a custom field named `dry_run` is not a parameter, and a
+ * client may send it back with the rest of an object.
+ */
 const USER_MAPS: readonly string[] = ['custom_fields', 'tags']
 
 export class SafetyParameters {
@@ -96,8 +99,8 @@ export class SafetyParameters {
         value,
         'this request does not support it, so nothing was changed',
       )
-    const cure = isEmpty ? 'give it a value or leave it out' : 'send it in the query string'
-    return invalidValueError(name, value, `${cure}; nothing was changed`)
+    const advice = isEmpty ? 'give it a value or leave it out' : 'send it in the query string'
+    return invalidValueError(name, value, `${advice}; nothing was changed`)
   }
 }
 
@@ -122,7 +125,7 @@ function parseJsonObject(text: string): JsonObject | null {
   }
 }
 
-/** It keeps its own stack, because JSON can be nested more deeply than function calls. */
+/** Uses an explicit stack, because recursion would overflow the call stack on deeply nested JSON. */
 function* fieldsAtAnyDepth(root: JsonObject): Generator<readonly [string, unknown]> {
   const pending = [root]
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {

@@ -168,7 +168,7 @@ function clauseOf({ keyword, parentSchema, params, message }: ErrorObject): Why 
       return (parentSchema as TSchema)[ERROR_CLAUSE] ?? becauseIt('maximum', { max: params.limit })
     case 'type': {
       const { type, [ERROR_CLAUSE]: clause } = parentSchema as TSchema
-      // The clause of a text or number is about its value.
+      // The custom message of a string or number describes its valid values, so it would not explain a wrong type.
       if (['array', 'object'].includes(type) && clause) return clause
       return typeReasons[params.type] ?? `it ${message ?? 'is not valid'}`
     }

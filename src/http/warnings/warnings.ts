@@ -1,4 +1,5 @@
-// The sentence for each warning, and how an answer carries them. A warning without a sentence does not compile.
+// Turns the ledger's warnings into messages and adds them to responses. A warning code without a message is a compile
+// error.
 
 import { Type } from '@sinclair/typebox'
 import { snakeCase, type Warning } from '../../ledger/index.js'
@@ -61,7 +62,7 @@ export function shownWarning(warning: Warning): object {
   return { code, message: sentence(warning), details: Object.fromEntries(details) }
 }
 
-/** They are the last field of a body that is an object. Any other answer has them in a header, as JSON in ASCII. */
+/** Appends `warnings` to a body that is a JSON object. Any other response gets them in a header, as ASCII-only JSON. */
 export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answer {
   const { body, headers = [] } = answer
   if (body?.startsWith('{"'))
@@ -69,7 +70,10 @@ export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answ
   return { ...answer, headers: [...headers, ...warningsHeader(warnings)] }
 }
 
-/** These say that a value does not count as written, or that an address may be in use. No answer shows that. */
+/**
+ * The warnings that every API reports. They say that a field's value does not take effect as it was sent, or that the
+ * chosen address may be in use. The client could not tell either from the response body.
+ */
 const FIELD_WARNINGS = [
   'dns-ttl-capped',
   'dns-ttl-ignored',
@@ -77,13 +81,16 @@ const FIELD_WARNINGS = [
   'referenced-address-chosen',
 ] as const
 
-/** For the APIs whose bodies have no place for warnings. One of each code, as proxies limit the size of headers. */
+/**
+ * For the APIs whose response bodies have no field for warnings. Sends the `FIELD_WARNINGS` in a header, and at most
+ * one for each code, because proxies limit the size of headers.
+ */
 export function withFieldWarnings(answer: Answer, warnings: readonly Warning[]): Answer {
-  const told = FIELD_WARNINGS.flatMap(code => warnings.find(one => one.code === code) ?? [])
-  return { ...answer, headers: [...(answer.headers ?? []), ...warningsHeader(told)] }
+  const reported = FIELD_WARNINGS.flatMap(code => warnings.find(one => one.code === code) ?? [])
+  return { ...answer, headers: [...(answer.headers ?? []), ...warningsHeader(reported)] }
 }
 
-/** Its name and value; nothing if there is no warning. */
+/** The header as a name/value list, which is empty if there are no warnings. */
 export function warningsHeader(warnings: readonly Warning[]): string[] {
   return warnings.length === 0 ? [] : [WARNINGS_HEADER, headerJson(warnings.map(shownWarning))]
 }

@@ -111,7 +111,7 @@ export const inheritedField = [
     inheritedOf({ networkId: id, tags }, reads),
 ] as const
 
-/** Fields that a network has in the tree too. */
+/** The fields that a network also has in the response for the network tree. */
 export const planFields: ViewFields<NetworkRow, { readonly reads: Reads }> = {
   tenant: labelField('tenant', 'Its slug; omitted if it has none.'),
   site: labelField('site', 'Its slug; omitted if it has none.'),
@@ -136,7 +136,10 @@ export const planFields: ViewFields<NetworkRow, { readonly reads: Reads }> = {
   ],
 }
 
-/** A single network leaves out its fullness, which changes without its ETag. */
+/**
+ * `fullness` is included only in lists (`isListed`). The response for a single network omits it, because it changes
+ * without changing the network's ETag.
+ */
 export type NetworkContext = {
   readonly reads: Reads
   readonly isListed?: true

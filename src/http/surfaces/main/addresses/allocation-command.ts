@@ -43,6 +43,7 @@ export function allocationCommand<Ref extends StepReference>(
   }
   return {
     type: 'allocation.create' as const,
+    // 0 means that the ledger finds the network, from `place` or among the candidate networks in `among`.
     networkId: id === undefined ? 0 : requireIdOrStepRef<Ref>('Network', id),
     place:
       id === undefined && among === null
@@ -137,7 +138,9 @@ export function moveCommand(
   }
 }
 
-/** The next free address of a range, or `ip` in whichever network has it. */
+/**
+ * For a request that selects no network: the next free address of `range_id`, or `ip` in the network that contains it.
+ */
 function placeWithoutNetwork<Ref>(
   body: NewAllocationInput<Ref>,
   prefix: string,
@@ -164,7 +167,11 @@ function placeWithoutNetwork<Ref>(
   return { vrf, address: formatAddress(family, value), outside: false }
 }
 
-/** A `count` of 1 asks for nothing special. @throws ApiError 400 for the first of the fields that is given */
+/**
+ * Refuses fields that conflict with the rest of the request. A `count` of 1 is allowed, because it is the default.
+ * @param clause the reason in the error message, such as 'it needs network_id'
+ * @throws ApiError 400 for the first of the fields that is given
+ */
 export function refuseFields<Body extends object>(
   body: Body,
   fields: readonly (keyof Body & string)[],

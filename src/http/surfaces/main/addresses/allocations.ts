@@ -55,7 +55,8 @@ const createAllocation = defineRoute({
     201: { description: 'What was allocated.', schema: views.Allocation.schema },
   },
   handle: async (call, { body }) => {
-    // `never`: unlike in a transaction, no id can refer to an earlier step. '' is the prefix of field names in errors.
+    // The type argument is `never` because only a transaction can refer to the result of an earlier step. The empty
+    // string means that field names in error messages get no prefix.
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
     const allocation = expectAllocation(result)
     headers.push('Location', `/api/v1/allocations/${formatId.allocation(allocation.id)}`)
@@ -122,7 +123,7 @@ const deleteAllocation = defineRoute({
     const command = { ...releaseCommand<never>({ id }), ifRevision: ifMatchRevision(call) }
     const { headers } = await submitForHosts(call, command, null).catch(error => {
       if (!(error instanceof Refused) || error.refusal.code !== 'allocation-ended') throw error
-      // Tools such as Terraform take only a 404 to mean that a thing is gone already.
+      // Tools such as Terraform recognise only a 404 as meaning that the resource has already been deleted.
       const replayed = replayHeaders(error.replayedFrom)
       throw new ApiError(404, 'allocation-not-found', `Allocation ${id} has ended.`, {}, replayed)
     })
@@ -359,7 +360,7 @@ function etagOf({ view: { reads } }: Call, allocation: Allocation): string {
     views.duplicatesOf(allocation, reads),
     fqdnOf(allocation, reads.zones()),
   ]
-  // A client renews its lease without a new revision.
+  // A DHCP renewal changes the expiry without changing the revision, so the ETag must include the expiry.
   if (isDhcpLease(allocation)) related.push(String(allocation.expiresMs))
   const inherited = inheritedOf(allocation, reads)
   if (inherited) related.push(inherited)

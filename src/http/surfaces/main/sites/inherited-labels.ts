@@ -1,4 +1,5 @@
-// Tenant, site and role with what is inherited: the fields that show them, and the parameters that filter by them.
+// The labels tenant, site and role, including values inherited from an enclosing network: their response fields, and
+// the query parameters that filter by them.
 import { Type } from '@sinclair/typebox'
 import { type LabelKey, labelKeys, type WantedLabel } from '../../../../ledger/index.js'
 import { inheritedValues, type Labelled, type Reads } from '../../../../service/index.js'
