@@ -1,5 +1,5 @@
-// Submits and reads as one actor, for one request. The actor is checked on arrival, and again against the current
-// state at each read and when its command is applied.
+// `Access` submits commands and reads the state on behalf of one caller, for one request. The caller is checked on
+// arrival, and again against the current state at each read and when its command is applied.
 
 import type { Authenticated } from '../auth/index.js'
 import { GatewayError, type ReadContext } from '../gateway/index.js'
@@ -53,6 +53,7 @@ export const LINEARIZABLE: Consistency = {
   freshnessMs: null,
   minRevision: 0,
 }
+/** Reads this node's state without contacting the leader, so the result may be stale. */
 export const AS_IT_IS: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
 
 const USER_AGENT_CHARS_MAX = 256
@@ -60,19 +61,20 @@ const USER_AGENT_CHARS_MAX = 256
 const ANONYMOUS = 'system'
 
 export class Access {
-  /** The signed-in user; null = none, or no token was needed. */
+  /** The signed-in user, or null if the request is anonymous or has not been authenticated yet. */
   caller: Caller | null = null
-  /** The revision that the last read saw or the last command got; -1 before either. */
+  /** The revision (Raft log index) of the last read or command; -1 before the first. */
   revision = -1
   /** Whether anonymous callers may make this request too. Then the caller's role does not limit it. */
   isOpen = false
-  /** Whether the request keeps to a scope. If not, a confined caller is refused, and grants count for nothing. */
+  /** Whether the route respects scopes. If it does not, confined callers are refused and grants are ignored. */
   isScoped = false
-  /** Of the commands and dry runs so far; null while there are none. */
+  /** The warnings from this request's commands and dry runs; null if there are none. */
   warnings: Warning[] | null = null
-  #scope: { readonly visibility: Visibility; readonly view: View; readonly whole: Reads } | null =
+  /** Caches the filtered view until the caller's rights change or a snapshot replaces the store's `reads`. */
+  #scope: { readonly visibility: Visibility; readonly view: View; readonly reads: Reads } | null =
     null
-  /** What the request needed so far beyond `read`, in order. */
+  /** The permissions other than `read` that were passed to `require`, in order. */
   readonly #required: Permission[] = []
 
   constructor(
@@ -82,39 +84,40 @@ export class Access {
     public timeoutMs: number,
   ) {}
 
-  /** The state as it is now on this node. It is only as fresh as the last `read` made it. */
+  /** This node's current state, filtered for the caller. It may be stale unless `read` has just been awaited. */
   get view(): View {
     return this.#currentScope()?.view ?? this.service.internal.store
   }
 
-  /** By this node's current state. null if there is no caller, or if anonymous callers may do the same. */
+  /** The caller's rights in this node's current state; null if there is no caller or the request needs no token. */
   get rights(): Rights | null {
     if (this.caller === null || this.isOpen) return null
     const { reads } = this.service.internal.store
     return rightsOfPrincipal(reads.identities(), { permission: 'read', ...this.caller.principal })
   }
 
-  /** null if the actor sees everything. For the files of this folder only. */
+  /** Decides which entities the caller may see; null if the caller may see everything. */
   get visibility(): Visibility | null {
     return this.#currentScope()?.visibility ?? null
   }
 
-  /** The name that history gives the caller. */
+  /** The caller's name in the audit log. */
   get actor(): string {
     return this.caller?.user.username ?? ANONYMOUS
   }
 
-  /** The namespace of the actor's idempotency keys. Uses the id, as names may be reused; `#` avoids clashes with names. */
+  /** The namespace of the caller's idempotency keys. Uses the id, as names get reused; `#` avoids name clashes. */
   get idempotencyScope(): string {
     if (this.caller === null) return ANONYMOUS
     const { user, principal } = this.caller
-    // A narrowed token must not get the answers that its user got elsewhere.
+    // A scoped token has its own namespace, so that it cannot replay responses that its user got with wider rights.
     const isNarrowed = principal.kind === 'api' && this.rights?.narrowing
     return isNarrowed ? `#${user.id}/${principal.apiTokenId}` : `#${user.id}`
   }
 
   /**
-   * Waits until this node is fresh enough. Use the view before the next await.
+   * Waits until this node's state is as recent as `consistency` requires, and checks the caller against that state. Do
+   * not keep the view across an await, because a snapshot may replace the state.
    * @throws GatewayError, Refused
    */
   async read(consistency = LINEARIZABLE, timeoutMs = this.timeoutMs): Promise<View> {
@@ -127,9 +130,9 @@ export class Access {
   }
 
   /**
-   * Sends the sink every change after the position, as the actor may see it, until the actor loses its right. All checks
-   * run before `open`, so that a refusal is an ordinary answer.
-   * @param position null = now
+   * Streams every change after `position` that the caller may see, until the caller is no longer authorized. All checks
+   * run before `open` is called, so that a refusal can still be sent as an ordinary error response.
+   * @param position null to start at the current revision
    * @returns a function to call when the connection closes
    * @throws ServiceRefused history-pruned, too-many-watchers; GatewayError stopping
    */
@@ -137,18 +140,22 @@ export class Access {
     return this.service.watchHub.begin(this, position, open)
   }
 
-  /** null unless the ledger's memory is being loaded again after a bug in a rule. Then nothing may read it. */
+  /** A promise to await before any read if the ledger is reloading its state after a rule threw; otherwise null. */
   whenLoaded(): Promise<unknown> | null {
     const { store, gateway } = this.service.internal
     return store.isLoading ? gateway.read({ ...AS_IT_IS, timeoutMs: this.timeoutMs }) : null
   }
 
-  /** @param version the lowest command version to apply it under @throws GatewayError, Refused */
+  /**
+   * Submits a command with the caller's identity, which the ledger checks when it applies the command.
+   * @param version the lowest command version to apply it under @throws GatewayError, Refused
+   */
   async submit(
     command: Command,
     idempotency: IdempotencyKey | null,
     version = 1,
   ): Promise<Outcome> {
+    // Some writes by members could affect the Ansible inventory, and are checked before they are proposed.
     const writes = MemberWrites.ofCommand(this, command)
     let proposed = command
     if (writes?.needsCheck(command)) {
@@ -160,20 +167,21 @@ export class Access {
       if (refusal !== null) return { ok: false, refusal, revision, originalRevision: revision }
     }
     const { timeoutMs } = this
-    const permission = this.#namedPermission()
+    const permission = this.#permissionToSend()
     const [origin, principal] = [this.#origin(), this.#principal(permission)]
     const context = { origin, principal, idempotency, timeoutMs, version }
-    const outcome = this.#note(await this.service.internal.gateway.submit(proposed, context))
-    // The cluster's version may have risen while the command was on its way. It does so only once.
+    const outcome = this.#record(await this.service.internal.gateway.submit(proposed, context))
+    // If the cluster reached DERIVED_PERMISSION_VERSION while the command was in flight, `read` no longer stands for
+    // `open`, so submit it again. The cluster passes that version only once, so this does not loop.
     const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
-    const isOutdated = isDenied && permission !== this.#namedPermission()
+    const isOutdated = isDenied && permission !== this.#permissionToSend()
     if (isOutdated) return this.submit(command, idempotency, version)
-    return this.#outcomeAsSeen(outcome, replayedFrom(outcome) !== null)
+    return this.#redactOutcome(outcome, replayedFrom(outcome) !== null)
   }
 
   /** What the command would do. Call `read` first. @throws Refused as the command would be */
   async preview(command: NetworkCommand): Promise<NetworkEffects> {
-    const principal = this.#principal(this.#namedPermission())
+    const principal = this.#principal(this.#permissionToSend())
     const question = { command, principal, nowMs: this.service.nowMs() }
     const gone = new AbortController()
     const unsubscribe = this.client.onGone(reason => gone.abort(reason))
@@ -194,20 +202,20 @@ export class Access {
 
   /** What the command would delete. Call `read` first. @throws Refused as the command would be */
   previewDeletion(command: DeletionCommand): DeletionPreview {
-    const principal = this.#principal(this.#namedPermission())
+    const principal = this.#principal(this.#permissionToSend())
     const { plan } = this.service.internal.store.reads
     const preview = plan.previewDeletion(command, principal, this.service.nowMs())
     if ('refusal' in preview) throw new Refused(this.refusalAsSeen(preview.refusal))
     return preview
   }
 
-  /** Adds to what the answer tells the actor. A warning names only what its command touches, so none is hidden. */
+  /** Adds warnings to the response. They need no filtering, as a warning names only what its command touches. */
   warn(warnings: readonly Warning[] | undefined): void {
     if (warnings === undefined || warnings.length === 0) return
     this.warnings = [...(this.warnings ?? []), ...warnings].slice(0, WARNINGS_MAX)
   }
 
-  /** A refusal that did not come from `submit`, without the holders, networks and pools that the actor may not see. */
+  /** Removes from a refusal the entities that the caller may not see. `submit` does this for its own refusals. */
   refusalAsSeen(refusal: Refusal): Refusal {
     const { visibility } = this
     return visibility === null ? refusal : refusalSeenBy(visibility, refusal)
@@ -225,30 +233,35 @@ export class Access {
   ): Promise<Outcome> {
     const { timeoutMs } = this
     const context = { origin: this.#origin(actor), principal: null, idempotency, timeoutMs }
-    return this.#note(await this.service.internal.gateway.submit(command, context))
+    return this.#record(await this.service.internal.gateway.submit(command, context))
   }
 
   /**
-   * What `submit` would replay for the key, or the refusal of a key that was used for another request; null if the key
-   * is new. Call `read` first: it brings the outcomes up to date, and refuses a caller who has lost the right.
+   * The outcome that `submit` would replay for the key, or a refusal if the key was used for another request; null if
+   * the key is new. Call `read` first: it updates the stored outcomes, and refuses a caller who is no longer
+   * authorized.
    */
   storedOutcome(key: IdempotencyKey): Outcome | null {
     const { plan } = this.service.internal.store.reads
-    const outcome = plan.storedOutcome(key, this.#principal(this.#namedPermission()), this.revision)
-    return outcome && this.#outcomeAsSeen(outcome, true)
+    const outcome = plan.storedOutcome(
+      key,
+      this.#principal(this.#permissionToSend()),
+      this.revision,
+    )
+    return outcome && this.#redactOutcome(outcome, true)
   }
 
-  /** Adds to what the caller must be permitted, from now on. @throws GatewayError, Refused not-permitted */
+  /** Requires a permission now and at every later read of this request. @throws GatewayError, Refused not-permitted */
   async require(permission: Permission): Promise<void> {
     if (permission !== 'read' && !this.#required.includes(permission))
       this.#required.push(permission)
     // The role may be stale. A read catches up with the leader, and throws if the permission is still missing.
-    if (!this.#mayAskFor(permission)) await this.read()
+    if (!this.#mayAttempt(permission)) await this.read()
   }
 
   /** Checks that this node's current state still allows the request. @throws Refused not-signed-in, not-permitted */
   requireStillAuthorized(): void {
-    const refusal = this.#refusal()
+    const refusal = this.#authorizationRefusal()
     if (refusal !== null) throw new Refused(refusal)
   }
 
@@ -256,7 +269,7 @@ export class Access {
   isStillAuthorized(): boolean {
     const expiresMs = this.caller?.expiresMs ?? null
     if (expiresMs !== null && expiresMs <= this.service.nowMs()) return false
-    return this.#refusal() === null
+    return this.#authorizationRefusal() === null
   }
 
   /**
@@ -282,14 +295,14 @@ export class Access {
     }
   }
 
-  /** A result needs no care: the ledger makes and replays it only for a caller who sees its subject. */
-  #outcomeAsSeen(outcome: Outcome, isReplay: boolean): Outcome {
+  /** Only refusals need filtering: the ledger returns or replays a result only to a caller who may see its entity. */
+  #redactOutcome(outcome: Outcome, isReplay: boolean): Outcome {
     const visibility = outcome.ok ? null : this.visibility
     if (outcome.ok || visibility === null) return outcome
     return { ...outcome, refusal: refusalSeenBy(visibility, outcome.refusal, isReplay) }
   }
 
-  #note(outcome: Outcome): Outcome {
+  #record(outcome: Outcome): Outcome {
     this.revision = outcome.revision
     if (outcome.ok) this.warn(outcome.warnings)
     return outcome
@@ -310,16 +323,19 @@ export class Access {
     return this.caller === null ? null : { permission, ...this.caller.principal }
   }
 
-  /** Earlier releases cannot read `open`, and their ledger asks for no more than the principal names. */
-  #namedPermission(): Principal['permission'] {
+  /**
+   * The permission to send with a command. It is `open` if the request needs no token. Older releases cannot decode
+   * `open`, but they check only the permission that is sent, so `read` has the same effect there.
+   */
+  #permissionToSend(): Principal['permission'] {
     const [first = 'read'] = this.#required
-    // What grants allow, the ledger decides by the command.
-    if (!this.isOpen) return this.#passesByGrants(first) ? 'read' : first
+    // If the caller relies on a grant, send only `read`: the ledger checks the grants against the command itself.
+    if (!this.isOpen) return this.#reliesOnGrants(first) ? 'read' : first
     const version = this.view.reads.cluster()?.commandVersion ?? 1
     return version >= DERIVED_PERMISSION_VERSION ? 'open' : 'read'
   }
 
-  #refusal(): Refusal | null {
+  #authorizationRefusal(): Refusal | null {
     // `open` asks only whether the caller is still signed in.
     const principal = this.#principal('open')
     if (principal === null) return null
@@ -332,17 +348,20 @@ export class Access {
     )
       return { code: 'not-signed-in' }
     const required = this.#required.length > 0 ? this.#required : (['read'] as const)
-    const permission = required.find(each => !this.#mayAskFor(each))
+    const permission = required.find(each => !this.#mayAttempt(each))
     if (permission === undefined) return null
     return { code: 'not-permitted', permission, userId: principal.userId }
   }
 
-  #mayAskFor(permission: Permission): boolean {
-    return (this.rights?.permits(permission) ?? true) || this.#passesByGrants(permission)
+  #mayAttempt(permission: Permission): boolean {
+    return (this.rights?.permits(permission) ?? true) || this.#reliesOnGrants(permission)
   }
 
-  /** Whether the role lacks the permission, but a grant may give it somewhere. Editing an address is `update` too. */
-  #passesByGrants(permission: Permission): boolean {
+  /**
+   * Whether the caller's role lacks the permission, but a grant may provide it for some scope. `update` can be granted
+   * too, because editing an address requires it.
+   */
+  #reliesOnGrants(permission: Permission): boolean {
     const { rights } = this
     if (!this.isScoped || rights === null || rights.permits(permission)) return false
     if (permission === 'read') return true
@@ -354,9 +373,9 @@ export class Access {
     const { rights } = this
     if (rights === null || rights.visible === null) return null
     const { store } = this.service.internal
-    if (this.#scope?.visibility.rights !== rights || this.#scope.whole !== store.reads) {
+    if (this.#scope?.visibility.rights !== rights || this.#scope.reads !== store.reads) {
       const visibility = new Visibility(rights, store)
-      this.#scope = { visibility, view: scopedView(store, visibility), whole: store.reads }
+      this.#scope = { visibility, view: scopedView(store, visibility), reads: store.reads }
     }
     return this.#scope
   }

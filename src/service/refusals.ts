@@ -1,4 +1,5 @@
-// How the service says no: a code with data, which each protocol puts into its own words.
+// The errors with which the service refuses a request. Each has a code and data, from which each protocol builds its
+// own message.
 
 import type { WorkloadRefusal } from '../auth/index.js'
 import type { Outcome, Refusal, Result } from '../ledger/index.js'
@@ -17,7 +18,7 @@ export class Refused extends Error {
   override readonly name = 'Refused'
   constructor(
     readonly refusal: Refusal,
-    /** The revision of the first request, if this is its answer again for a repeated idempotency key. */
+    /** The revision of the original request, if this refusal is replayed for a repeated idempotency key. */
     readonly replayedFrom: number | null = null,
   ) {
     super(refusal.code)

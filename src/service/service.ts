@@ -1,4 +1,5 @@
-// The application under every protocol. A protocol gets one `Access` for each request, and through it reads and writes.
+// The service layer that HTTP, DNS and DHCP share. A protocol gets one `Access` object for each request, and does its
+// reads and writes through that object.
 
 import type { IdentityView, KeyRing } from '../auth/index.js'
 import type { LeaderView, NodeFacts } from '../gateway/index.js'
@@ -22,7 +23,7 @@ export class Service {
 
   constructor(
     readonly options: ServiceOptions,
-    /** For the files of this folder only: a protocol that used it would pass by every check of access. */
+    /** Only for use within src/service. A protocol that used it would bypass all access checks. */
     readonly internal: ServiceDependencies,
   ) {
     this.raft = internal.raft
@@ -33,12 +34,12 @@ export class Service {
     this.startedMs = internal.clock.monotonicMs()
   }
 
-  /** For one request. Nobody is signed in until `authenticate` has accepted a token. */
+  /** Creates the `Access` for one request. It is anonymous until the protocol sets its `caller`. */
   as(client: Client, timeoutMs: number): Access {
     return new Access(this, client, timeoutMs)
   }
 
-  /** The state as the node itself sees it, for facts about the cluster that belong to no actor. */
+  /** This node's state without any filtering by caller, for information about the cluster itself. */
   get nodeView(): View {
     return this.internal.store
   }
@@ -77,7 +78,7 @@ export class Service {
   }
 }
 
-/** A view for `authenticate` that always reads the current state. @param keys decrypts ("opens") the signing keys */
+/** A view for `authenticate` that always reads the current state. @param keys decrypts the signing keys */
 function identityView(store: StoreView, keys: KeyRing): IdentityView {
   const identities = () => store.reads.identities()
   return {

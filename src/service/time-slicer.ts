@@ -33,7 +33,10 @@ export class TimeSlicer {
   }
 }
 
-/** The state may change between slices. @throws the reason why the client is gone */
+/**
+ * Calls `visit` for each item, and yields to the event loop between time slices, so the state may change in between.
+ * @throws the error from `onGone` if the client disconnects
+ */
 export async function visitInSlices<T>(
   access: Access,
   items: Iterable<T>,

@@ -1,7 +1,8 @@
-// What one actor may see of this node's state: the store itself, or for a confined caller the view of `scope/`.
+// The part of this node's state that one caller may see. It is the store itself, or for a confined caller the filtered
+// view from `visibility/view.ts`.
 import type { StoreView } from '../store/index.js'
 
-/** Take `reads` anew after each await: a snapshot may have replaced the state meanwhile. */
+/** Get `reads` again after each await, because a snapshot may have replaced the state in the meantime. */
 export type View = Pick<
   StoreView,
   'reads' | 'scans' | 'searchIndex' | 'searchIndexFailure' | 'appliedIndex'

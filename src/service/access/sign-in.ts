@@ -32,7 +32,8 @@ export type SignInRefusal =
   | { readonly code: 'no-users-yet' }
 
 /**
- * The holder of the token. Before refusing one on possibly stale state, this node catches up with the leader.
+ * Verifies a bearer token and returns its user. If a token fails only because this node's state may be stale, as when
+ * it was just created on another node, this node catches up with the leader and checks it again.
  * @throws ServiceRefused token-refused; GatewayError
  */
 export async function callerOfToken(access: Access, text: string): Promise<Caller> {
@@ -64,7 +65,10 @@ function mayBeStale(failure: AuthenticationFailure): boolean {
   }
 }
 
-/** A sign-in at a provider, perhaps on another node, makes the user's tokens work again. */
+/**
+ * The tokens of a user from an identity provider expire some time after that user's last sign-in there. A new sign-in,
+ * possibly through another node, makes them valid again.
+ */
 function mayBeRenewed(service: Service, { code }: AuthenticationFailure): boolean {
   return code === 'token-expired' && hasProvider(service.internal.identity)
 }
@@ -88,7 +92,7 @@ export async function signIn(
   const account = access.view.reads.identities().userNamed(username)
   const attempt = { username, user: account, password }
   const { providers } = access.service.internal.identity
-  // A name that has a password here is never tried at the directory, which thus sees no password of ours.
+  // A user with a locally stored password is never tried against LDAP, so the directory never sees local passwords.
   const user =
     providers?.ldap != null && !usesStoredPassword(access, account)
       ? await signInAtDirectory(access, providers.ldap, providers.rules, attempt)
@@ -118,22 +122,26 @@ async function signInAtDirectory(
   access: Access,
   ldap: LdapDirectory,
   rules: ProviderRules,
-  typed: Attempt,
+  entered: Attempt,
 ): Promise<User | null> {
-  const { password } = typed
-  requireBelowLimits(access, { ...typed, user: null })
-  const entry = await fromProvider(access, ldap.find(typed.username))
-  // A directory finds one entry under many spellings of its name, so failures are counted for the entry.
+  const { password } = entered
+  requireBelowLimits(access, { ...entered, user: null })
+  const entry = await fromProvider(access, ldap.find(entered.username))
+  // LDAP matches many spellings of a name to one entry, so failures are counted per entry and not per spelling.
   const user =
     entry &&
     access.view.reads.identities().userWithIdentity(entry.identity.issuer, entry.identity.subject)
-  const attempt = { username: user?.username ?? entry?.username ?? typed.username, user, password }
+  const attempt = {
+    username: user?.username ?? entry?.username ?? entered.username,
+    user,
+    password,
+  }
   const person = await withinLimits(access, attempt, async () => {
     const verified = entry && (await fromProvider(access, ldap.verify(entry, password)))
     // An unknown name may be a password in the wrong field, so it is not logged.
-    const facts = { client: access.client.address, dn: entry?.dn ?? null }
+    const logFields = { client: access.client.address, dn: entry?.dn ?? null }
     if (verified === null)
-      access.service.internal.log.info(facts, 'the directory has no such name and password')
+      access.service.internal.log.info(logFields, 'the directory has no such name and password')
     return verified
   })
   return person && admit(access, rules, person, nameAndAddressKey(access, attempt))
@@ -204,7 +212,10 @@ async function withinLimits<Result>(
   return null
 }
 
-/** The response reveals neither whether the user exists nor which limit was hit. @throws ServiceRefused too-many-attempts */
+/**
+ * The response reveals neither whether the user exists nor which limit was hit.
+ * @throws ServiceRefused too-many-attempts
+ */
 function requireBelowLimits(access: Access, { username, user }: Attempt): void {
   const { service } = access
   const { failuresMax, windowMs, lockAfter, lockMs } = service.options.login
@@ -303,14 +314,15 @@ function requireSigningKey({ service }: Access): SigningKey {
 /** The key that counts failures for this name from this address. */
 function nameAndAddressKey(access: Access, { username, user }: Omit<Attempt, 'password'>): string {
   const text = `${lowerCase(username)}\n${rateLimitAddress(access.client.address)}`
-  // A user's name is no secret, and nodes of older releases must count under the same key.
+  // The name of an existing user is not secret, so a plain hash is enough. Nodes of older releases use that hash too,
+  // and all nodes must count under the same key.
   if (user !== null) return createHash('sha256').update(text).digest('base64url')
   return access.service.internal.identity.sealer.digest(text)
 }
 
 /**
- * The key that counts failures for an unknown name, from any address. Such a name may be a password typed into the wrong
- * field, which could be guessed from a plain hash in a backup.
+ * The key that counts failures for an unknown name, from any address. It is a keyed hash, because such a name may be a
+ * password typed into the wrong field, which could be brute-forced from a plain hash in a backup.
  */
 function nameKey({ service }: Access, username: string): string {
   return service.internal.identity.sealer.digest(lowerCase(username))

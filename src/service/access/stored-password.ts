@@ -1,4 +1,5 @@
-// Who may sign in with a password that is stored here, and whose sessions therefore outlast the provider's time.
+// Decides which users may sign in with a locally stored password. The sessions of those users do not depend on a recent
+// sign-in at an identity provider.
 import { lossOf, NO_PASSWORD, type User } from '../../ledger/index.js'
 import type { IdentityTools } from '../ports.js'
 import type { Service } from '../service.js'
@@ -8,8 +9,9 @@ export function hasProvider({ providers }: IdentityTools): boolean {
 }
 
 /**
- * A provider's user has none, or it would outlast leaving the company. `auth.password_users` can name exceptions, and
- * without a provider nothing else is left.
+ * By default, a user from an identity provider may not use a stored password, because it would still work after the
+ * user has left the company. The exception is when no provider is configured any more, which leaves no other way to
+ * sign in. If `auth.password_users` is set, exactly the users that it lists may use one.
  */
 export function mayUseStoredPassword(tools: IdentityTools, user: User): boolean {
   const named = tools.providers?.rules.passwordUsers ?? null
@@ -22,10 +24,13 @@ export function dependsOnProvider(tools: IdentityTools, user: User): boolean {
   return user.passwordHash === NO_PASSWORD || !mayUseStoredPassword(tools, user)
 }
 
-/** Else somebody whom the provider no longer knows could stay signed in for good. */
+/**
+ * Whether the user was deleted or deactivated, or depends on an identity provider and has not signed in there recently
+ * enough. Without that time limit, someone who was removed from the provider could stay signed in forever.
+ */
 export function isSessionOver(service: Service, user: User | null): boolean {
-  const isBound = user?.identity && dependsOnProvider(service.internal.identity, user)
-  return lossOf(user, { timeMs: isBound ? service.nowMs() : null }) !== null
+  const needsProvider = user?.identity && dependsOnProvider(service.internal.identity, user)
+  return lossOf(user, { timeMs: needsProvider ? service.nowMs() : null }) !== null
 }
 
 /** Lowercases only ASCII letters, matching how user names are compared in the replicated state. */

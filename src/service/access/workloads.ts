@@ -15,7 +15,7 @@ export async function callerOfWorkload(access: Access, text: string): Promise<Ca
   // The account may have been made or activated a moment ago, through another node.
   if (!findUser()?.isActive) await access.read()
   const user = findUser()
-  // Never a person, who may have got this name from an identity provider.
+  // Only a service account is accepted, because a person could have been given the same name by an identity provider.
   if (!user?.isService) {
     const why = `auth.workloads names ${serviceAccount}, but there is no such service account`
     throw new ServiceRefused({ code: 'workload-refused', why })

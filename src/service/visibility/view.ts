@@ -1,5 +1,5 @@
-// The view of a confined caller. Each method of the store is named here or in a neighbour, so a new one does not
-// compile until somebody has said how it is scoped.
+// The filtered view of the store for a confined caller. Every method of the store is listed here or in another file of
+// this folder, so a new method is a compile error until its filtering has been defined.
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Allocation, type DnsRecord, PUBLISHERS_MAX } from '../../ledger/index.js'
 import type { PageRequest, Reads, Scans, StoreView } from '../../store/index.js'
@@ -33,7 +33,7 @@ export function scopedView(store: StoreView, visibility: Visibility): View {
 function scopedReads(visibility: Visibility): Reads {
   const { whole } = visibility
   const refuse = closed(visibility)
-  const shownRecords = (records: Iterable<DnsRecord>) =>
+  const visibleRecords = (records: Iterable<DnsRecord>) =>
     [...records].filter(({ zoneId }) => visibility.showsZone(zoneId))
   const reads: Reads = {
     ...scopedNetworks(visibility),
@@ -47,17 +47,20 @@ function scopedReads(visibility: Visibility): Reads {
     inNetworks: refuse,
     holderPage: scopedHolderPage(visibility),
     holderRows: closedBut(visibility, {}),
-    // All zones decide a visible allocation's name. Whoever shows zones takes them from `zonesSeenBy`.
+    // The zones are not filtered, because any of them can determine the DNS name of a visible allocation. Code that
+    // shows zones to the caller must get them from `zonesSeenBy`.
     zones: () => whole.zones(),
     names: closedBut(visibility, {
       hasCname: whole.names.hasCname,
-      claimsNamed: visibility.eachUntilNextEntry((key: string) => shownNamesakes(visibility, key)),
+      claimsNamed: visibility.eachUntilNextEntry((key: string) =>
+        visibleAllocationsNamed(visibility, key),
+      ),
       otherClaimsNamed: (keys, id) =>
         whole.names.otherClaimsNamed(keys, id).filter(claim => visibility.showsContent(claim)),
-      recordsNamed: key => shownRecords(whole.names.recordsNamed(key)),
-      recordsBelow: key => shownRecords(whole.names.recordsBelow(key)),
+      recordsNamed: key => visibleRecords(whole.names.recordsNamed(key)),
+      recordsBelow: key => visibleRecords(whole.names.recordsBelow(key)),
       recordsTo: (type, data, limit) =>
-        shownRecords(whole.names.recordsTo(type, data, RECORDS_SEARCHED_MAX)).slice(0, limit),
+        visibleRecords(whole.names.recordsTo(type, data, RECORDS_SEARCHED_MAX)).slice(0, limit),
       recordPage: (id, page) => (visibility.showsZone(id) ? whole.names.recordPage(id, page) : []),
       zoneIdsWithRecords: () =>
         [...visibility.visible.zoneIds]
@@ -95,15 +98,18 @@ function scopedReads(visibility: Visibility): Reads {
   return reads
 }
 
-/** Of the first that have the name, so that hidden ones cost a bounded time. */
-function shownNamesakes(visibility: Visibility, key: string): Allocation[] {
+/**
+ * The visible allocations with this name. Only the first `PUBLISHERS_MAX` allocations are examined, so that a large
+ * number of hidden ones cannot make the lookup slow.
+ */
+function visibleAllocationsNamed(visibility: Visibility, key: string): Allocation[] {
   const first: Allocation[] = []
   for (const claim of visibility.whole.names.claimsNamed(key))
     if (first.push(claim) === PUBLISHERS_MAX) break
   return first.filter(claim => visibility.showsContent(claim))
 }
 
-/** A list that spans networks or pools is read a page at a time, and so not from one transaction. */
+/** A list that spans networks or pools is read one page at a time, so it does not come from a single transaction. */
 function scopedScans(scans: Scans, reads: Reads, visibility: Visibility): Scans {
   const byId = ({ id }: { readonly id: number }) => id
   return {

@@ -1,6 +1,6 @@
-// Refuses the writes by which a member could steer Ansible: a custom field that is an Ansible setting, and a change that
-// takes over another team's host. The checks run before a command is proposed, so they need no command version and
-// also apply under an upgrade hold.
+// Refuses the writes with which a member could influence Ansible through its inventory: setting a custom field that is
+// an Ansible setting, or taking over another team's host. The checks run before a command is proposed, so they need no
+// command version and also apply under an upgrade hold.
 import {
   type Command,
   type CustomFieldChanges,
@@ -128,7 +128,10 @@ export class MemberWrites {
     return null
   }
 
-  /** A step could guess the id that an earlier step will assign, and so escape the checks. */
+  /**
+   * Refuses an id that the caller cannot see yet. Otherwise, a step could escape the checks by guessing the id that an
+   * earlier step of the same command will assign.
+   */
   #checkTarget(step: Step, forecast: AddressForecast): Refusal | null {
     const { reads } = this.access.view
     if (step.type === 'network.move' && reads.network(step.id) === null)
