@@ -1,4 +1,4 @@
-// The errors that the gateway gives, and their messages.
+// The errors that the gateway throws, and their messages.
 import { RaftError } from '../raft/index.js'
 import type { PendingCommand } from './pending.js'
 import { GatewayError } from './types.js'

@@ -1,5 +1,5 @@
-// Messages between gateways: commands for the leader, and its refusals. Success needs none: a node learns a command's
-// outcome by applying it.
+// Messages between gateways: commands forwarded to the leader, and the leader's refusals. There is no message for
+// success, because a node learns a command's outcome by applying the command itself.
 import { FRAME_LIST_MAX, isCount, isCounts, packr, unpackFrame } from './frame-fields.js'
 
 /** Maximum commands per frame, to bound the burst after an election. */
@@ -14,8 +14,8 @@ const REFUSED = 2
 export type ForwardedCommand = { readonly sequence: number; readonly bytes: Uint8Array }
 
 /**
- * `unreadable`: the leader cannot decode it. `too-new`: the leader can, but not every member. Either would stop a node
- * if it were in the log.
+ * `unreadable` means that the leader cannot decode the command. `too-new` means that the leader can, but that some
+ * member may not support its version. In the log, such a command would halt the nodes that cannot apply it.
  */
 const refusalReasons = ['not-leader', 'overloaded', 'unreadable', 'too-new'] as const
 export type RefusalReason = (typeof refusalReasons)[number]

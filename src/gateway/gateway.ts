@@ -74,7 +74,7 @@ export class Gateway implements GatewayView {
   /** Commands to forward to the leader at the end of this event loop turn, if they are still pending. */
   readonly #outbox = new Set<PendingCommand>()
   readonly #recentFailures = new RecentFailures()
-  /** Outcomes that wait while this node doubts its state: if it is damaged, they could give an address out twice. */
+  /** Outcomes held back while `raft.isInDoubt`, because a damaged state could allocate an address twice. */
   readonly #withheld = new Map<number, Outcome>()
   #nextSequence = 1
   #availability: Availability = null
@@ -88,7 +88,7 @@ export class Gateway implements GatewayView {
     this.memberFacts = (nodeIds, timeoutMs) => this.#memberFacts.ask(nodeIds, timeoutMs)
     this.peerLinks = dependencies.peerLinks
     this.#unsubscribe = [
-      dependencies.store.onApplied(requests => this.#onApplied(requests)),
+      dependencies.store.onApplied(requests => this.#onRequestsApplied(requests)),
       dependencies.raft.onStatus(status => this.#onStatus(status)),
     ]
   }
@@ -138,9 +138,9 @@ export class Gateway implements GatewayView {
         this.#assertDiskNotStalled()
         await raft.waitApplied(index, deadlineMs)
       }
-      // Level `none` must work without a majority, and only a majority ends a doubt.
+      // Only a quorum can clear `isInDoubt`, and a read at level `none` must work without a quorum.
       while (store.isLoading || (raft.isInDoubt && context.level !== 'none'))
-        await this.#pause(deadlineMs)
+        await this.#waitBeforeRecheck(deadlineMs)
       return store.appliedIndex()
     } catch (error) {
       throw asGatewayError(error)
@@ -227,8 +227,8 @@ export class Gateway implements GatewayView {
     throw new GatewayError('too-stale', 'known', message)
   }
 
-  /** Waits a moment for the state to become usable. */
-  async #pause(deadlineMs: number): Promise<void> {
+  /** Waits `sweepMs` before the caller checks the state again, or throws if the deadline has passed. */
+  async #waitBeforeRecheck(deadlineMs: number): Promise<void> {
     const { clock } = this.#dependencies
     if (clock.monotonicMs() >= deadlineMs)
       throw new GatewayError('timeout', 'known', 'this node is checking its state after an error')
@@ -236,10 +236,10 @@ export class Gateway implements GatewayView {
     this.#assertAvailable()
   }
 
-  #onApplied(requests: readonly AppliedRequest[]): void {
+  #onRequestsApplied(requests: readonly AppliedRequest[]): void {
     const { nodeId, sessionStart } = this.#options
     // An empty list means a snapshot was installed, so the entries it covers were never seen here.
-    if (requests.length === 0) this.#checkSession()
+    if (requests.length === 0) this.#detectStartCountRollback()
     for (const { session, sequence, outcome } of requests) {
       if (session.nodeId !== nodeId || session.start < sessionStart) continue
       if (session.start > sessionStart || sequence >= this.#nextSequence) {
@@ -254,15 +254,15 @@ export class Gateway implements GatewayView {
   #releaseWithheld(): void {
     const { raft, store } = this.#dependencies
     if (this.#withheld.size === 0) return
-    const isSound = !raft.isInDoubt && !store.isLoading
+    const canTrustState = !raft.isInDoubt && !store.isLoading
     for (const [sequence, outcome] of this.#withheld) {
-      if (isSound) this.#pending.resolve(sequence, outcome)
+      if (canTrustState) this.#pending.resolve(sequence, outcome)
       if (this.#pending.get(sequence) === undefined) this.#withheld.delete(sequence)
     }
   }
 
   /** Detects a rolled-back start count by comparing it with this node's session in the installed snapshot. */
-  #checkSession(): void {
+  #detectStartCountRollback(): void {
     const { nodeId, sessionStart } = this.#options
     const session = this.#dependencies.store.session(nodeId)
     if (session === null || session.start < sessionStart) return
@@ -271,7 +271,7 @@ export class Gateway implements GatewayView {
     this.#dependencies.onForgottenStart?.(session.start)
   }
 
-  /** A new leader may lack what was sent to the old one. A leader that was merely silent for a moment does not. */
+  /** Resends commands last sent in another term, which a new leader may lack. The same leader still has them. */
   #onStatus({ leaderId, term }: RoleStatus): void {
     if (leaderId === 0) return
     for (const command of [...this.#pending.all()])
@@ -340,7 +340,7 @@ export class Gateway implements GatewayView {
     }
   }
 
-  /** An entry that a node cannot decode stops that node, so it is decoded before it enters the log. */
+  /** The leader decodes a command before proposing it, since an undecodable log entry would halt every node. */
   #proposeForwarded(from: NodeId, bytes: Uint8Array): 'accepted' | RefusalReason {
     const { raft, log } = this.#dependencies
     let version: number
@@ -354,10 +354,10 @@ export class Gateway implements GatewayView {
     return this.#isVersionSupported(version) ? raft.propose(bytes) : 'too-new'
   }
 
-  /** An entry that a member cannot apply stops that member. */
+  /** Whether every member can apply this command version. A member halts at an entry that is too new for it. */
   #isVersionSupported(version: number): boolean {
     const { versionLimit, store } = this.#dependencies
-    // Every member supports what is in use already, so the members need not be looked at for each command.
+    // Every member supports the version that the cluster already uses, so only newer ones need `versionLimit`.
     if (version === 1 || version <= (store.reads.cluster()?.commandVersion ?? 1)) return true
     return version <= (versionLimit?.() ?? COMMAND_VERSION)
   }
@@ -374,7 +374,7 @@ export class Gateway implements GatewayView {
     this.#pending.reject(command, new GatewayError(code, 'known', message))
   }
 
-  /** An outcome does not cancel the timer, so that commands share it. It lapses once a sweep leaves nothing. */
+  /** All pending commands share one timer. An outcome does not cancel it; it stops when a sweep leaves none. */
   #scheduleSweep(): void {
     this.#cancelSweep ??= this.#dependencies.clock.after(this.#options.sweepMs, () => {
       this.#cancelSweep = null

@@ -2,8 +2,8 @@
 import type { Outcome } from '../ledger/index.js'
 import { type Deferred, deferred } from '../lib/index.js'
 
-/** Somewhat less than 2 Mbit/s, the thinnest link that we support. */
-const THIN_LINK_BYTES_PER_MS = 150
+/** Somewhat less than 2 Mbit/s, the slowest link that is supported. */
+const SLOW_LINK_BYTES_PER_MS = 150
 
 export type PendingCommand = {
   readonly sequence: number
@@ -30,7 +30,7 @@ export class PendingCommands {
    * adds to the congestion: three copies of a 512 KiB command occupy a 2 Mbit/s link for six seconds each way.
    */
   get transferMs(): number {
-    return (2 * this.#bytes) / THIN_LINK_BYTES_PER_MS
+    return (2 * this.#bytes) / SLOW_LINK_BYTES_PER_MS
   }
 
   get size(): number {

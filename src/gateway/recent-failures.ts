@@ -1,5 +1,6 @@
-// After a bug in a rule every node loads its memory again, which takes seconds in a large plan. So that nobody can
-// repeat that at will, this node refuses the same type of command from the same caller for a while.
+// When a ledger rule throws because of a bug, every node reloads the ledger from SQLite, which takes seconds for a
+// large address plan. To keep a caller from triggering that repeatedly, this node refuses the same type of command from
+// the same caller for a while.
 import type { Command } from '../ledger/index.js'
 import { GatewayError, type SubmitContext } from './types.js'
 

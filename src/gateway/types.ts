@@ -19,7 +19,10 @@ export type SubmitContext = {
   readonly idempotency: IdempotencyKey | null
   /** Minimum command version for the request. Defaults to the version that introduced the command. */
   readonly version?: number
-  /** How many commands of this type and caller may meet a bug before this node refuses them for a while. Default 1. */
+  /**
+   * How many of this caller's commands of this type may hit a bug in a ledger rule before this node refuses further
+   * ones for a while. Defaults to 1.
+   */
   readonly failuresMax?: number
   /** How long the caller waits for an outcome, from now. */
   readonly timeoutMs: number
@@ -51,7 +54,7 @@ export class GatewayError extends Error {
       | 'version-gate'
       /** This node's disk is stalled and it is not the leader. */
       | 'disk-stalled'
-      /** The same caller's last command of this type met a bug in a rule. */
+      /** The same caller's last command of this type hit a bug in a ledger rule. */
       | 'recently-failed'
       | 'stopping'
       /** The last contact with a leader is older than the read's `freshnessMs`. */
@@ -98,31 +101,34 @@ export type MachineFacts = {
   /** Usage of the disk that holds the data directory. */
   readonly diskUsedBytes: number | null
   readonly diskTotalBytes: number | null
-  /** What the node may still write there, and yet copy its state. Earlier releases do not say. */
+  /** How much the node can still write to that disk and keep room to copy its state. Earlier releases omit it. */
   readonly diskRoomBytes?: number
-  /** When the first of its certificates ends. Absent without TLS, and from earlier releases. */
+  /** When the first of its certificates expires. Absent without TLS, and in earlier releases. */
   readonly certificateEndMs?: number
   /** The node has checked its own state, and found damage. */
   readonly isStateDamaged?: true
-  /** Its state differs from the majority's, so it serves nothing. Earlier releases do not say. */
+  /** Its state differs from the majority's, so it refuses all requests. Earlier releases omit it. */
   readonly hasDiverged?: true
-  /** Those that it has met in the last seconds. Earlier releases do not say. */
+  /** The foreign nodes that it has encountered in the last few seconds. Earlier releases omit it. */
   readonly foreignNodes?: readonly ForeignNode[]
-  /** The address at which a restored or recovered node could not reach itself. Only a sole member has it, so it is never sent. */
+  /**
+   * The address at which a restored or recovered node could not reach itself. Only the sole member of a cluster has
+   * this field, so it is never sent to another node.
+   */
   readonly unconfirmedAddress?: string
-  /** Second processes with a member's id that it has refused in the last seconds. Earlier releases do not say. */
+  /** Duplicate processes with a member's id that it has recently refused. Earlier releases omit it. */
   readonly copies?: readonly RefusedCopy[]
-  /** The options that decide who gets in, each with its value or a digest of it. Earlier releases do not say. */
+  /** The options that control sign-in, each with its value or a digest of it. Earlier releases omit it. */
   readonly signIn?: readonly (readonly [key: string, value: string])[]
-  /** How long idempotency keys last. Only if its `idempotency.keys_max` cuts that short. */
+  /** How long it retains idempotency keys. Present only if its `idempotency.keys_max` shortens that time. */
   readonly keyLifeMs?: number
-  /** Since when its `upgrade.hold` has kept something back. */
+  /** Since when its `upgrade.hold` option has been holding back an upgrade. */
   readonly heldSinceMs?: number
   /** From a leader: the members that need a snapshot which their older program cannot open. */
   readonly tooOldIds?: readonly number[]
-  /** When each of its certificate files stops being of use. Earlier releases do not say. */
+  /** When each of its certificate files expires. Earlier releases omit it. */
   readonly certificateEnds?: readonly CertificateEnd[]
-  /** Those of `dns.listen` on which it cannot listen yet, with the system's code for why. */
+  /** The addresses in `dns.listen` that it cannot bind yet, each with the system's error code. */
   readonly dnsWaiting?: readonly (readonly [address: string, code: string])[]
   /** Whether its disk is persistently slow. This and the following facts are absent up to release 1.4.0. */
   readonly diskSlow?: boolean
