@@ -77,7 +77,7 @@ export class ApplyLoop {
     if (!this.idle) clock.soon(() => guard(() => this.#applySlice()))
   }
 
-  /** Only halves or doubles the size, since one slow slice says little about the next. */
+  /** The size is only ever halved or doubled, because the duration of one slice is a poor predictor of the next. */
   #adjustSliceSize(entryCount: number, tookMs: number): void {
     if (tookMs > SLICE_MS) this.#sliceEntries = Math.max(1, Math.floor(entryCount / 2))
     else if (entryCount === this.#sliceEntries && tookMs < SLICE_MS / 2) {

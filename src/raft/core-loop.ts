@@ -1,4 +1,6 @@
-// A node's main loop: each "turn" takes work from the Raft core, then sends, writes and applies it, and reports back.
+// A node's main loop. Each iteration ("turn") feeds received messages and clock ticks to the Raft core, and takes a
+// batch of work (`Ready`) from it. The loop sends the batch's messages, writes its new entries to the log and applies
+// its committed entries, and tells the core when a write or an apply has finished.
 
 import { assert } from '../lib/index.js'
 import { ApplyLoop } from './apply-loop.js'
@@ -44,7 +46,7 @@ export class CoreLoop {
   readonly #entryClock: EntryClock
   /** Issues the timestamps of log entries. */
   readonly ledgerClock: LedgerClock
-  readonly #campaigns: EarlyElections
+  readonly #earlyElections: EarlyElections
   readonly contact = new LeaderContact()
   /** null when snapshots are not sent. */
   readonly #snapshots: SnapshotCoordinator | null
@@ -97,7 +99,7 @@ export class CoreLoop {
     this.ledgerClock = new LedgerClock({ core, clock, entryClock, stateMachine })
     const heartbeatMs = core.options.heartbeatTicks * tickMs
     const onCampaign = () => this.schedule()
-    this.#campaigns = new EarlyElections(
+    this.#earlyElections = new EarlyElections(
       { heartbeatMs },
       { core, clock, random, guard, onCampaign },
     )
@@ -114,7 +116,7 @@ export class CoreLoop {
       guard: work => this.guard(work),
       schedule: () => this.schedule(),
       isIdle: () => this.#applyLoop.idle,
-      onInstalled: (write, mark) => this.#installed(write, mark),
+      onInstalled: (write, mark) => this.#onSnapshotInstalled(write, mark),
       onOffered: message =>
         this.contact.recordMessage(message, this.#dependencies.clock.monotonicMs()),
     })
@@ -131,7 +133,7 @@ export class CoreLoop {
   start(): void {
     this.#running = true
     this.#ticker.start()
-    this.guard(() => this.#campaigns.campaignIfAlone())
+    this.guard(() => this.#earlyElections.campaignIfAlone())
     this.schedule()
   }
 
@@ -139,7 +141,7 @@ export class CoreLoop {
   end(): Promise<void> {
     this.#running = false
     this.#ticker.stop()
-    this.#campaigns.stop()
+    this.#earlyElections.stop()
     this.#inbox = []
     this.#outbox.close()
     this.#snapshots?.close()
@@ -156,7 +158,7 @@ export class CoreLoop {
     return result
   }
 
-  /** Like `guard`, for work that does not change the role, membership or commit index. */
+  /** Like `guard`, but keeps the cached status. Use it for work that changes no role, membership or commit index. */
   attempt<T>(work: () => T): T | undefined {
     if (!this.#running) return undefined
     try {
@@ -178,7 +180,7 @@ export class CoreLoop {
   }
 
   campaignIfAlone(): void {
-    this.#campaigns.campaignIfAlone()
+    this.#earlyElections.campaignIfAlone()
   }
 
   get diskStalled(): boolean {
@@ -195,7 +197,7 @@ export class CoreLoop {
     const core = this.#coreStatus()
     // A stopped loop reports no leader, whatever the core's last state was.
     const role = this.#running ? core.role : 'follower'
-    const leads = role === 'leader'
+    const isLeader = role === 'leader'
     return {
       nodeId: core.nodeId,
       role,
@@ -215,12 +217,12 @@ export class CoreLoop {
       diskHung: this.#diskWatch.hung,
       diskSlow: this.#diskWatch.slow,
       fsyncMs: this.#diskWatch.fsyncMs,
-      leaderHeardMs: leads
+      leaderHeardMs: isLeader
         ? core.quorumSilentTicks * this.#options.tickMs
         : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),
-      leaderCommit: leads ? core.commit : this.contact.commit,
-      clockSkewMs: leads ? this.#entryClock.skewMs(core.membership) : undefined,
-      clocksAheadMs: leads ? (this.ledgerClock.reading()?.differenceMs ?? null) : undefined,
+      leaderCommit: isLeader ? core.commit : this.contact.commit,
+      clockSkewMs: isLeader ? this.#entryClock.skewMs(core.membership) : undefined,
+      clocksAheadMs: isLeader ? (this.ledgerClock.reading()?.differenceMs ?? null) : undefined,
       conflicts,
     }
   }
@@ -232,10 +234,10 @@ export class CoreLoop {
   }
 
   readonly onPeer: TransportHandlers['onPeer'] = (nodeId, state) => {
-    if (state === 'connected') this.#campaigns.peerConnected(nodeId)
+    if (state === 'connected') this.#earlyElections.peerConnected(nodeId)
     else {
       this.guard(() => {
-        this.#campaigns.peerDisconnected(nodeId)
+        this.#earlyElections.peerDisconnected(nodeId)
         this.#core.peerUnreachable(nodeId)
         this.#snapshots?.peerLost(nodeId)
       })
@@ -265,7 +267,7 @@ export class CoreLoop {
       this.#snapshots?.startPendingInstall()
       this.#compactIfWorthwhile()
       if (!this.#core.hasReady(this.#wanted)) break
-      this.#perform(this.#core.ready(this.#wanted))
+      this.#handleReady(this.#core.ready(this.#wanted))
     }
     this.#outbox.send()
     if (this.#core.hasReady(this.#wanted)) this.schedule()
@@ -297,13 +299,13 @@ export class CoreLoop {
       this.#core.tick()
     }
     // At startup, a committed but unapplied membership may have prevented an election.
-    this.#campaigns.campaignIfAlone()
+    this.#earlyElections.campaignIfAlone()
     this.ledgerClock.tick()
     this.#events.onTime(this.#dependencies.clock.monotonicMs())
   }
 
   /** Sends before writing locally, so that leader and followers write in parallel (Ongaro's thesis, 10.2.1). */
-  #perform(ready: Ready): void {
+  #handleReady(ready: Ready): void {
     // `sendSnapshotMessages` starts a transfer for each snapshot message, and returns the other messages.
     this.#outbox.add(this.#snapshots?.sendSnapshotMessages(ready.messages) ?? ready.messages)
     this.#outbox.send()
@@ -322,11 +324,11 @@ export class CoreLoop {
       this.#snapshots.install(write)
       return
     }
-    if (write.entries.length === 0 && !write.mustSync) this.#written(write)
-    else this.#logWriter.write(write, () => this.guard(() => this.#written(write)))
+    if (write.entries.length === 0 && !write.mustSync) this.#onWritePersisted(write)
+    else this.#logWriter.write(write, () => this.guard(() => this.#onWritePersisted(write)))
   }
 
-  #written(write: Write): void {
+  #onWritePersisted(write: Write): void {
     this.#core.persisted(write)
     this.#outbox.add(write.messages)
     this.schedule()
@@ -337,7 +339,9 @@ export class CoreLoop {
     this.#events.onEntry(entry)
   }
 
-  /** Runs at most once per tick, and never during a write. Followers still need the entries after `held`. */
+  /**
+   * Runs at most once per tick, and never during a write. `held` is the highest index that followers no longer need.
+   */
   #compactIfWorthwhile(): void {
     if (!this.#compactionDue || this.#logWriter.busy) return
     this.#compactionDue = false
@@ -352,8 +356,8 @@ export class CoreLoop {
     this.#dependencies.log.debug({ cut }, 'the log was compacted')
   }
 
-  #installed(write: Write, mark: SnapshotMark): void {
-    this.#written(write)
+  #onSnapshotInstalled(write: Write, mark: SnapshotMark): void {
+    this.#onWritePersisted(write)
     this.#entryClock.retain(mark.membership)
     this.#events.onApplied(mark.index)
   }

@@ -44,8 +44,9 @@ export type RaftStatus = RaftNodeStatus & {
   /** The leader that Raft follows, if it does not answer this node. `leaderId` is 0 then. */
   readonly silentLeaderId?: NodeId | undefined
   /**
-   * Highest commit index heard from the leader; on the leader, its own commit index. On a follower it may be far too
-   * low, as a heartbeat's ends at the follower's log. `readIndex` gives the leader's own.
+   * The highest commit index heard from the leader; on the leader, its own commit index. On a follower it may be far
+   * too low, because the commit index in a heartbeat is capped at what that follower is known to have stored. Use
+   * `readIndex` to get the leader's real commit index.
    */
   readonly leaderCommit: Index
   /** Difference between the fastest and slowest known clock of a voter; only on the leader. */
@@ -89,7 +90,10 @@ export interface Raft {
   roleStatus(): RoleStatus
   /** The log's disk is stalled, so this node applies nothing new. */
   readonly diskStalled: boolean
-  /** A command threw here, and no majority is known yet to have the same history: the state may be wrong. */
+  /**
+   * This node's state may be wrong: a ledger rule threw an exception here, and no quorum has yet been confirmed to have
+   * the same history as this node.
+   */
   readonly isInDoubt: boolean
   /** Called after role, term or leader changed. Returns a function that unsubscribes. */
   onStatus(listener: (status: RoleStatus) => void): () => void

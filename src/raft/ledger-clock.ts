@@ -40,7 +40,10 @@ export type ClockReading = {
   readonly isStart: boolean
 }
 
-/** How much of the clocks' lead over the last entry's time counts as downtime: all, or nothing if it is implausible. */
+/**
+ * Returns how long the cluster was down, given how far the voters' clocks are ahead of the last entry's time. That is
+ * the whole difference, or 0 if the difference is more likely a clock error.
+ */
 export function downtimeMsOf(
   differenceMs: number,
   { stampMs, setBackMs }: { readonly stampMs: number; readonly setBackMs: number | null },
@@ -139,8 +142,9 @@ export class LedgerClock {
       this.#advance(Math.max(-slewMsMax, Math.min(slewMsMax, differenceMs)))
     }
     const lastMs = core.lastEntry.timeMs
-    // `beat` appends an empty entry. `lastMs` is 0 while no entry has a timestamp.
-    if (lastMs > 0 && this.#unroundedStampMs() - lastMs >= IDLE_ENTRY_MS) core.beat(this.stampMs())
+    // `lastMs` is 0 while no entry has a timestamp.
+    if (lastMs > 0 && this.#unroundedStampMs() - lastMs >= IDLE_ENTRY_MS)
+      core.appendEmptyEntry(this.stampMs())
   }
 
   /** Whether this node leads and can issue timestamps. Until then its time may not account for downtime. */

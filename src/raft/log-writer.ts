@@ -10,7 +10,7 @@ export type LogWriterDependencies = {
   readonly clock: Clock
   readonly metrics: RaftMetrics
   readonly watch: DiskWatch
-  /** After a failure the disk is not used again: what it holds is unknown. */
+  /** Called when a log store call fails. The log must not be used afterwards, since its content is unknown. */
   readonly onError: (error: Error) => void
 }
 

@@ -63,7 +63,7 @@ export class RaftDriver implements Raft {
   /** The role as reported to callers: the core's, but without a leader that is silent. */
   #role: RoleStatus
   #leaderSilentSinceMs: number | null = null
-  #announced: RoleStatus
+  #lastAnnouncedRole: RoleStatus
 
   constructor(options: RaftDriverOptions, dependencies: RaftDriverDependencies) {
     const { core, clock, random, stateMachine, transport, metrics = {} } = dependencies
@@ -106,13 +106,13 @@ export class RaftDriver implements Raft {
     const { role, term, leaderId } = core.status()
     this.#coreRole = { role, term, leaderId }
     this.#role = this.#coreRole
-    this.#announced = this.#role
+    this.#lastAnnouncedRole = this.#role
     this.#history = this.#watchHistory(metrics)
     transport.handlers = {
-      onMessages: this.#failingOnThrow((from, messages) => {
+      onMessages: this.#withFatalErrors((from, messages) => {
         if (this.#history?.admits(from, messages) !== false) this.#loop.onMessages(from, messages)
       }),
-      onApplication: this.#failingOnThrow((from, frame) => {
+      onApplication: this.#withFatalErrors((from, frame) => {
         if (!this.#loop.running || this.#history?.onFrame(from, frame)) return
         dependencies.onApplication?.(from, frame)
       }),
@@ -122,7 +122,7 @@ export class RaftDriver implements Raft {
         })
         this.#loop.schedule()
       },
-      onPeer: this.#failingOnThrow((nodeId, state) => {
+      onPeer: this.#withFatalErrors((nodeId, state) => {
         this.#history?.onPeer(nodeId, state)
         this.#loop.onPeer(nodeId, state)
       }),
@@ -130,7 +130,7 @@ export class RaftDriver implements Raft {
   }
 
   /** A failed state machine throws when a handler reads it. That must stop the loop, not crash the transport. */
-  #failingOnThrow<Value>(handle: (nodeId: NodeId, value: Value) => void): typeof handle {
+  #withFatalErrors<Value>(handle: (nodeId: NodeId, value: Value) => void): typeof handle {
     return (nodeId, value) => {
       try {
         handle(nodeId, value)
@@ -338,9 +338,9 @@ export class RaftDriver implements Raft {
    * once it can issue timestamps.
    */
   #announce(): void {
-    if (this.#announced === this.#role) return
+    if (this.#lastAnnouncedRole === this.#role) return
     if (this.#role.role === 'leader' && !this.#clock.canStamp) return
-    this.#announced = this.#role
+    this.#lastAnnouncedRole = this.#role
     const { role, term, leaderId } = this.#role
     this.#dependencies.log.info({ role, term, leaderId }, 'role, term or leader changed')
     for (const listener of [...this.#listeners]) listener(this.#role)

@@ -1,15 +1,17 @@
-// What a follower does with its leader's messages: appends, heartbeats and snapshots (Raft figure 2, §7).
+// Handles the leader's messages on a follower: appends, heartbeats and snapshots (Raft figure 2, §7).
 import { memberIds, membershipFault } from './membership.js'
 import type { NodeState } from './node-state.js'
 import type { AppendMessage, HeartbeatMessage, Index, NodeId, SnapshotMessage } from './types.js'
 
 export function handleAppend(node: NodeState, message: AppendMessage): void {
   const { log } = node
-  // The log is being replaced: what is accepted now would be promised before the snapshot is there.
+  // While a snapshot is being installed, appends are ignored: their acknowledgement would vouch for earlier entries
+  // that are not on disk yet.
   if (log.snapshot !== null || node.contradictedAt !== null || !isContiguous(message)) return
   const { from, previousIndex, previousTerm, entries } = message
   if (previousIndex < log.commit) {
-    // It answers for what it has compared, and for nothing else: the end of this append, not its commit index.
+    // The append overlaps entries that are committed here, so it must agree with them. The response acknowledges only
+    // what was compared, which is the end of this append and not this node's commit index.
     const previous = { index: previousIndex, term: previousTerm }
     node.contradictedAt = log.contradictedBy([previous, ...entries])
   } else if (log.termAt(previousIndex) !== previousTerm) {
@@ -18,7 +20,7 @@ export function handleAppend(node: NodeState, message: AppendMessage): void {
     return
   }
   if (node.contradictedAt !== null) return
-  // What is here already is left alone: a late, shorter append must not cut off what came after it.
+  // Entries that the log already has are skipped, so that a delayed, shorter append cannot truncate later entries.
   const firstNew = log.findNew(entries)
   if (firstNew >= 0) log.append(firstNew === 0 ? entries : entries.slice(firstNew))
   const lastIndex = previousIndex + entries.length
@@ -38,7 +40,10 @@ export function handleHeartbeat(node: NodeState, message: HeartbeatMessage): voi
   })
 }
 
-/** The snapshot's bytes are here. It is installed, unless the log already reaches that far or the node has no part in it. */
+/**
+ * Called when a snapshot has been received completely. It replaces the log, unless the log already contains the
+ * snapshot's last entry or this node is not in the snapshot's membership.
+ */
 export function handleSnapshot(node: NodeState, message: SnapshotMessage): void {
   const { log } = node
   const { snapshot, from } = message
@@ -61,7 +66,10 @@ function accept(node: NodeState, to: NodeId, matchIndex: Index): void {
   })
 }
 
-/** The hint skips every index that the leader's entry of `previousTerm` cannot match. */
+/**
+ * Rejects an append whose previous entry does not match. The hint is the highest index at which the logs can still
+ * agree, which lets the leader skip back over all entries here with a term above `previousTerm`.
+ */
 function reject(node: NodeState, message: AppendMessage): void {
   const { log } = node
   const { previousIndex, previousTerm } = message
@@ -78,7 +86,7 @@ function reject(node: NodeState, message: AppendMessage): void {
   })
 }
 
-/** Whether the entries follow each other as a leader of this term would send them. */
+/** Whether the indexes are consecutive, and the terms never decrease or exceed the term of the message. */
 function isContiguous(message: AppendMessage): boolean {
   let index = message.previousIndex
   let term = message.previousTerm

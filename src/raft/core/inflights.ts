@@ -1,10 +1,10 @@
-// The window of appends under way to one follower: first in, first out, bounded in messages and in bytes.
+// The flow control window for one follower: a queue of its unacknowledged appends, limited in messages and in bytes.
 import type { Index } from './types.js'
 
 export type InflightsOptions = { readonly messagesMax: number; readonly bytesMax: number }
 
 export class Inflights {
-  /** Last entry index of each message, ascending; those before `#head` are answered. */
+  /** The last entry index of each message, ascending. The messages before `#head` have been acknowledged. */
   #lastIndexes: Index[] = []
   #sizes: number[] = []
   #head = 0
@@ -20,7 +20,7 @@ export class Inflights {
     return this.#bytes
   }
 
-  /** A window that has room may be overfilled in bytes by one message, or a large entry could never pass. */
+  /** The last message may exceed the byte limit. Otherwise, an entry larger than the limit could never be sent. */
   get full(): boolean {
     return this.messageCount >= this.options.messagesMax || this.#bytes >= this.options.bytesMax
   }
@@ -38,7 +38,7 @@ export class Inflights {
       this.#head++
     }
     if (this.#head === this.#lastIndexes.length) this.clear()
-    else if (this.#head >= this.options.messagesMax) this.#forgetAnswered()
+    else if (this.#head >= this.options.messagesMax) this.#dropAcknowledged()
   }
 
   clear(): void {
@@ -48,7 +48,7 @@ export class Inflights {
     this.#bytes = 0
   }
 
-  #forgetAnswered(): void {
+  #dropAcknowledged(): void {
     this.#lastIndexes = this.#lastIndexes.slice(this.#head)
     this.#sizes = this.#sizes.slice(this.#head)
     this.#head = 0

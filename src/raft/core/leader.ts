@@ -1,4 +1,5 @@
-// What a leader does with its followers' answers and with time: progress, heartbeats, quorum checks, handing over.
+// Handles responses and clock ticks on the leader: it tracks each follower's progress, sends heartbeats, checks that a
+// quorum still responds, and transfers leadership.
 
 import { isVoter } from './membership.js'
 import type { NodeState } from './node-state.js'
@@ -34,7 +35,7 @@ export function tickLeader(node: NodeState): void {
     broadcastHeartbeat(node)
     leaveJointWhenDue(node)
   }
-  if (node.diskStalled && node.transferee === 0) leaveToWhoWrites(node)
+  if (node.diskStalled && node.transferee === 0) transferAwayFromStalledDisk(node)
 }
 
 /**
@@ -42,16 +43,16 @@ export function tickLeader(node: NodeState): void {
  * stored an entry that it has not stored itself, which proves that their disks work. If all nodes share one hung storage
  * system, for example, nobody could be elected, and this leader can at least go on serving reads.
  */
-function leaveToWhoWrites(node: NodeState): void {
+function transferAwayFromStalledDisk(node: NodeState): void {
   const { nodeId: self, peers, log, membership } = node
   const writing = peers.list.filter(
     peer => peer.nodeId !== self && peer.recentlyActive && peer.match > log.durable,
   )
   const isWriting = (nodeId: NodeId) => writing.some(peer => peer.nodeId === nodeId)
   if (jointVote(membership, isWriting) !== 'won') return
-  const heirs = writing.filter(peer => !peer.learner && isVoter(membership, peer.nodeId))
-  const [heir] = heirs.sort((left, right) => right.match - left.match)
-  if (heir !== undefined) transferTo(node, heir.nodeId)
+  const successors = writing.filter(peer => !peer.learner && isVoter(membership, peer.nodeId))
+  const [successor] = successors.sort((left, right) => right.match - left.match)
+  if (successor !== undefined) transferTo(node, successor.nodeId)
 }
 
 /**
@@ -101,8 +102,9 @@ export function handleAppendResponse(node: NodeState, message: AppendResponseMes
   if (message.accepted) acknowledge(node, peer, message.matchIndex)
   else {
     const { rejectedIndex, hintIndex, hintTerm } = message
-    const agreed = hintTerm > 0 ? node.log.findConflictByTerm(hintIndex, hintTerm).index : hintIndex
-    if (peer.reject(rejectedIndex, agreed)) {
+    const mayMatch =
+      hintTerm > 0 ? node.log.findConflictByTerm(hintIndex, hintTerm).index : hintIndex
+    if (peer.reject(rejectedIndex, mayMatch)) {
       peer.appendDue = true
       node.replicationDue = true
     }
@@ -111,14 +113,15 @@ export function handleAppendResponse(node: NodeState, message: AppendResponseMes
 
 function acknowledge(node: NodeState, peer: Progress, matchIndex: Index): void {
   const { log } = node
-  // Beyond the end of this log nothing can match: such an answer is not of this term's making.
+  // An index beyond the end of this log cannot acknowledge an append that this leader has sent.
   if (matchIndex > log.lastIndex) return
   const moved = peer.acknowledge(matchIndex)
   if (!moved && !(peer.match === matchIndex && peer.state === 'probe')) return
   if (peer.state === 'probe') {
     peer.becomeReplicate()
   } else if (peer.state === 'snapshot') {
-    // Whichever way it came so far: as soon as the log reaches on from there, it is used.
+    // Normal replication resumes as soon as the log has the follower's next entry, even if the follower caught up by
+    // some other means than this snapshot.
     if (peer.match + 1 >= log.firstIndex) peer.becomeReplicate()
   } else {
     peer.inflights.freeTo(matchIndex)
@@ -140,7 +143,7 @@ export function handleHeartbeatResponse(node: NodeState, message: HeartbeatRespo
   acknowledgeRound(node, message)
 }
 
-/** Entries of this leader's own log are on disk: it counts itself, and only now. Thesis 10.2.1. */
+/** The leader counts itself toward the quorum for an entry only once the entry is on its own disk (thesis 10.2.1). */
 export function ownLogPersisted(node: NodeState, write: Write): void {
   if (node.role !== 'leader' || write.entries.length === 0) return
   if (node.peers.get(node.nodeId)?.acknowledge(node.log.durable)) advanceCommit(node)

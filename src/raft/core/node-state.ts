@@ -1,4 +1,4 @@
-// Everything a Raft node remembers, in one place: the step functions beside this file change it, RaftNode shows it.
+// The complete in-memory state of a Raft node. The functions in this folder modify it, and `RaftNode` exposes it.
 import { assert } from '../../lib/index.js'
 import { LeaderWatch } from './leader-watch.js'
 import { membershipFault } from './membership.js'
@@ -30,22 +30,25 @@ export class NodeState {
   /** 0 = unknown. While it is known and was heard lately, votes for others are ignored. */
   leaderId: NodeId = 0
   mayVote: boolean
-  /** The own disk has not answered for long: this node is not to lead. */
+  /** This node's disk is stalled, so it should not be the leader. */
   diskStalled = false
 
-  /** The latest entry that any sound member is known to have committed. */
+  /** The latest entry that a member with an intact history is known to have committed. */
   knownCommitted: EntryId = { index: 0, term: 0 }
-  /** The first committed entry for which a leader has sent another one; null = none. Nothing is answered since. */
+  /**
+   * The first index at which a leader's entry conflicted with one that is committed here; null if that has not
+   * happened. Once it is set, appends are no longer acknowledged.
+   */
   contradictedAt: Index | null = null
 
   /** The configuration in force: the one as of the last membership entry that was applied. */
   membership: Membership
-  /** Where `membership` was decided. */
+  /** The log index as of which `membership` is known to be in force. */
   membershipIndex: Index
 
-  /** Ticks since a leader was heard, or since this leader last counted its quorum. */
+  /** Ticks since a leader was last heard from or, on the leader, since the last quorum check. */
   electionElapsed = 0
-  /** Drawn anew at every change of role, so that candidates do not stay in step. */
+  /** Chosen at random at every change of role, so that candidates do not keep timing out together. */
   electionTimeout = 0
   /** How many terms this node has entered, as a candidate or a voter, since it last knew a leader. */
   leaderlessTerms = 0
@@ -53,7 +56,7 @@ export class NodeState {
   /** Ticks since forwarded reads were last swept. */
   sweepElapsed = 0
 
-  /** Answers of this campaign, the own one included once it counts. */
+  /** The votes or pre-votes received so far. A candidate's own vote is added only once it is on disk. */
   votes = new Map<NodeId, boolean>()
 
   /** The rivals for which this node has abandoned a pre-vote since it last knew a leader or entered a term. */
@@ -67,9 +70,9 @@ export class NodeState {
   transferee: NodeId = 0
   /** Leader: no membership change is accepted until this index is applied. */
   pendingChangeIndex: Index = 0
-  /** Leader: data in the log beyond the commit index. */
+  /** Leader: the total size of the data in uncommitted entries. */
   uncommittedBytes = 0
-  /** Leader: something happened that may let appends or a read round go. */
+  /** Leader: the state has changed in a way that may allow sending appends or starting a ReadIndex round. */
   replicationDue = false
 
   constructor(
@@ -125,14 +128,16 @@ export class NodeState {
     return this.peers.get(this.nodeId)?.learner === true
   }
 
-  /** Whether this node could lead: a voter that may vote, whose disk answers and whose log is not being replaced. */
+  /** Whether this node can campaign: it is a voter that may vote, and has no stalled disk or snapshot to install. */
   get promotable(): boolean {
     const self = this.peers.get(this.nodeId)
     if (!this.mayVote || this.diskStalled || this.log.snapshot !== null) return false
     return self !== undefined && !self.learner
   }
 
-  /** Another node has committed what this log does not reach: this node is not to lead. */
+  /**
+   * Whether this log lacks an entry that another node has committed, in which case this node must not become leader.
+   */
   get lacksCommitted(): boolean {
     const { lastIndex, lastTerm } = this.log
     return endsBefore({ lastIndex, lastTerm }, this.knownCommitted)
@@ -145,13 +150,16 @@ export class NodeState {
     return this.electionElapsed < this.options.electionTicks + graceTicks
   }
 
-  /** Only then is the commit index known to cover all that older leaders committed. Raft §8. */
+  /**
+   * Whether an entry of the current term is committed. Only then is a new leader's commit index known to cover
+   * everything that earlier leaders committed (Raft §8).
+   */
   get ownTermCommitted(): boolean {
     return this.log.termAt(this.log.commit) === this.term
   }
 }
 
-/** Whether a log that ends there cannot hold the entry. */
+/** Whether a log with that last index and term is too old to contain the entry. */
 export function endsBefore(
   { lastIndex, lastTerm }: { readonly lastIndex: Index; readonly lastTerm: Term },
   { index, term }: EntryId,

@@ -1,4 +1,6 @@
-// What a node wants done since it was last asked: messages for now, promises for after the next Write, answers to reads.
+// Collects the Raft core's output until the driver takes it: messages to send at once, messages to send after the next
+// disk write, and the results of ReadIndex requests. The second kind is called a "promise" here, because a vote or an
+// append response assures its receiver that something is on disk. It is unrelated to a DHCP promise.
 import type { Message, ReadState } from './types.js'
 
 const nothing: readonly never[] = []
@@ -20,15 +22,15 @@ export class Outbox {
     return this.#readStates.length > 0
   }
 
-  /** Goes at once. */
+  /** Queues a message that may be sent without waiting for the disk. */
   send(message: Message): void {
     this.#messages.push(message)
   }
 
-  /** Goes when everything known now is on disk. */
+  /** Queues a message that is sent only when the current term, vote and log entries are on disk. */
   promise(message: Message): void {
     const last = this.#promises.at(-1)
-    // Of two acknowledgements in a row the higher says it all, and the leader has half the work.
+    // Acknowledgements are cumulative, so a higher one replaces the one queued before it, which saves the leader work.
     if (
       message.type === 'append-response' &&
       message.accepted &&
@@ -47,7 +49,10 @@ export class Outbox {
     this.#readStates.push(readState)
   }
 
-  /** Promises of an older term are void: what they promised may be overwritten before it was ever on disk. */
+  /**
+   * Called when the term changes. The queued messages must not be sent, because a new leader may overwrite the entries
+   * that they acknowledge before those entries reach the disk.
+   */
   dropPromises(): void {
     this.#promises = []
   }

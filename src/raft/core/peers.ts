@@ -1,4 +1,4 @@
-// Everyone the leader replicates to, itself included: one Progress a member, kept in step with the membership.
+// The replication state (`Progress`) of every member, including the leader itself. It follows membership changes.
 import type { InflightsOptions } from './inflights.js'
 import { memberIds } from './membership.js'
 import { Progress } from './progress.js'
@@ -24,15 +24,15 @@ export class Peers {
   }
 
   /**
-   * Follows a new membership: members keep what is known of them, new ones are probed from `lastIndex`.
-   * They count as heard from, or the next look for a quorum could depose a leader that just added them.
+   * Switches to a new membership. Existing members keep their progress, and new ones are probed from `lastIndex`. New
+   * members start as recently active, or the next quorum check could depose the leader that has just added them.
    */
   follow(membership: Membership, lastIndex: Index): void {
     const start = { next: Math.max(lastIndex, 1), active: true }
     this.#set(membership, nodeId => this.#byId.get(nodeId) ?? this.#create(nodeId, start))
   }
 
-  /** A new leader knows nothing of the others but that they may agree at the end of its log. */
+  /** Discards all progress. A new leader starts by probing each follower at the end of its own log. */
   reset(membership: Membership, lastIndex: Index): void {
     this.#set(membership, nodeId => this.#create(nodeId, { next: lastIndex + 1, active: false }))
   }

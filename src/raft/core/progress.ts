@@ -1,11 +1,11 @@
-// What the leader believes about one follower's log, and how fast it may send to it (after etcd-io/raft's tracker).
+// The leader's view of one follower's log, and the flow control for that follower. Modelled on etcd-io/raft's tracker.
 import { Inflights, type InflightsOptions } from './inflights.js'
 import type { Index, NodeId } from './types.js'
 
 /**
- * probe: the place where the logs agree is not known; one append at a time finds it.
- * replicate: it is known; appends are pipelined ahead of their answers, within the window.
- * snapshot: the follower needs entries that were compacted; nothing is sent until a snapshot has reached it.
+ * probe: the last index at which the logs agree is unknown, and the leader searches for it one append at a time.
+ * replicate: that index is known, and appends are pipelined without waiting for responses, up to the window's size.
+ * snapshot: the follower needs entries that were compacted, and gets no appends until a snapshot has reached it.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot'
 
@@ -17,7 +17,7 @@ const LEARNER_INFLIGHT_BYTES_MAX = 1 << 20
 
 export class Progress {
   state: ProgressState = 'probe'
-  /** Highest index known to be durable there. Invariant: match < next. */
+  /** The highest index known to be on the follower's disk. Invariant: match < next. */
   match: Index = 0
   /** First index to send next. */
   next: Index
@@ -27,14 +27,14 @@ export class Progress {
   silentChecks: number
   /** Its connection has closed, and it has not responded since. */
   disconnected = false
-  /** No append goes until an answer comes: a probe is under way, or the window is full. */
+  /** No append is sent until a response arrives, because a probe is in flight or the window is full. */
   paused = false
-  /** An append is owed even when it would carry no entry. */
+  /** An append must be sent even if it carries no entries. */
   appendDue = false
   /** Last ReadIndex round it answered in this term. */
   round = 0
   readonly inflights: Inflights
-  /** Highest commit index sent: saves empty appends that would say nothing new. */
+  /** The highest commit index sent so far. It avoids empty appends that would only repeat that index. */
   #sentCommit: Index = 0
 
   constructor(
@@ -48,7 +48,7 @@ export class Progress {
     this.silentChecks = start.active ? 0 : Number.POSITIVE_INFINITY
   }
 
-  /** Heard from within about an election timeout, at whatever moment of it one asks. */
+  /** Whether the follower has responded since the quorum check before last: within one to two election timeouts. */
   get recentlyActive(): boolean {
     return this.silentChecks <= 1
   }
@@ -87,14 +87,14 @@ export class Progress {
     this.#sentCommit = index
   }
 
-  /** The snapshot did not arrive: probe from what is known, but not before the follower is heard again. */
+  /** After a failed transfer, probing restarts from `match`, but only once the follower responds again. */
   snapshotFailed(): void {
     this.pendingSnapshot = 0
     this.becomeProbe()
     this.paused = true
   }
 
-  /** The follower has everything up to `index`. @returns false when that is no news */
+  /** Records that the follower has stored all entries up to `index`. @returns false if that was already known */
   acknowledge(index: Index): boolean {
     if (index <= this.match) return false
     this.match = index
@@ -104,8 +104,9 @@ export class Progress {
   }
 
   /**
-   * The follower refused an append after `rejectedIndex`; the logs may agree at `hintIndex`.
-   * @returns false when the answer is older than what is known
+   * Records that the follower rejected an append whose previous entry was `rejectedIndex`. `hintIndex` is the highest
+   * index at which the logs may agree.
+   * @returns false if the response is stale
    */
   reject(rejectedIndex: Index, hintIndex: Index): boolean {
     if (this.state === 'replicate') {
@@ -137,7 +138,7 @@ export class Progress {
     }
   }
 
-  /** Whether the follower's commit index can move when it hears of `commit`. */
+  /** Whether sending `commit` could advance the follower's commit index. */
   canAdvanceCommit(commit: Index): boolean {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1
   }

@@ -1,13 +1,14 @@
-// Majorities, single and joint: the arithmetic that every promise of the cluster rests on (Raft figure 2, thesis 4.3).
+// Quorum calculations for commits and votes (Raft figure 2). During a joint membership change, a quorum needs a
+// majority of both the old and the new voters (thesis 4.3).
 import type { Index, Membership, NodeId } from './types.js'
 
 export type VoteResult = 'pending' | 'won' | 'lost'
 type Voters = Pick<Membership, 'voters' | 'votersOutgoing'>
 
 /**
- * Highest index on a majority of voters.
- * @param matched voter id → last index known there (0 = unknown)
- * @returns 0 if none yet, Infinity for no voters (so that an empty half never holds a joint quorum back). Raft §5.3, figure 2.
+ * Returns the highest index that a majority of the voters have stored (Raft §5.3, figure 2).
+ * @param matched returns the last index that a voter is known to have stored, or 0 if it is unknown
+ * @returns 0 if there is none yet, and Infinity for no voters, so that an empty voter set never blocks a joint quorum
  */
 export function majorityCommitted(
   voters: readonly NodeId[],
@@ -20,14 +21,14 @@ export function majorityCommitted(
   return indexes[voters.length >> 1] ?? 0
 }
 
-/** Highest index on a majority of the incoming and on a majority of the outgoing voters. */
+/** The highest index that both a majority of the incoming voters and a majority of the outgoing voters have stored. */
 export function jointCommitted(voters: Voters, matched: (nodeId: NodeId) => Index): Index {
   const incoming = majorityCommitted(voters.voters, matched)
   if (voters.votersOutgoing.length === 0) return incoming
   return Math.min(incoming, majorityCommitted(voters.votersOutgoing, matched))
 }
 
-/** @param voted voter id → its answer, undefined when it has not answered */
+/** @param voted returns a voter's vote, or undefined if it has not responded */
 export function majorityVote(
   voters: readonly NodeId[],
   voted: (nodeId: NodeId) => boolean | undefined,
@@ -45,7 +46,7 @@ export function majorityVote(
   return granted + missing >= quorum ? 'pending' : 'lost'
 }
 
-/** Won when both halves are won, lost when either is lost. */
+/** The vote is won if both voter sets grant it, and lost if either set rejects it. */
 export function jointVote(
   voters: Voters,
   voted: (nodeId: NodeId) => boolean | undefined,

@@ -1,11 +1,12 @@
-// The log since its last compaction, held in memory, and how far it is written, durable, committed and applied.
+// The in-memory copy of the Raft log since its last compaction, and the indexes up to which it has been written,
+// synced, committed and applied.
 import { assert } from '../../lib/index.js'
 import type { Entry, EntryId, Index, SnapshotMark, Term } from './types.js'
 
-/** Where a log was cut: the last entry that is gone. */
+/** A compaction point: the last entry that was removed from the log. */
 export type LogMark = { readonly index: Index; readonly term: Term; readonly timeMs: number }
 
-/** What an entry costs beside its data, in memory and in messages. */
+/** The size of an entry without its data, as counted for memory use and message limits. */
 const entryOverheadBytes = 32
 
 export function entryBytes(entry: Entry): number {
@@ -20,25 +21,25 @@ function bytesOf(entries: readonly Entry[]): number {
 
 export class RaftLog {
   #compacted: LogMark
-  /** The cut that the disk knows of: behind `#compacted` while a snapshot is being installed. */
-  #durableCut: LogMark
+  /** The compaction point on disk. It lags behind `#compacted` while a snapshot is being installed. */
+  #compactedOnDisk: LogMark
   /** Contiguous from compacted.index + 1. */
   #entries: Entry[]
   /** A snapshot that replaced the log and is not installed yet: until then nothing is appended or applied. */
   #snapshot: SnapshotMark | null = null
   // Invariants: compacted.index <= applied <= applying <= commit <= lastIndex; durable <= writing <= lastIndex.
   #commit: Index
-  /** Given out to be applied. */
+  /** The last index that was handed to the driver to be applied. */
   #applying: Index
   #applied: Index
   /** On disk. */
   #durable: Index
   /** On disk or in the Write in flight. */
   #writing: Index
-  /** Of all entries, as `entryBytes` counts. */
+  /** The total size of the entries, as counted by `entryBytes`. */
   #bytes: number
-  /** The last answer of `slice`: followers that run level are sent the same array. */
-  #sliceMemo: { first: Index; bytesMax: number; entries: readonly Entry[] } | null = null
+  /** Caches the last result of `slice`, so that followers at the same position share one array. */
+  #sliceCache: { first: Index; bytesMax: number; entries: readonly Entry[] } | null = null
 
   /** Everything in `entries` is durable. */
   constructor(start: {
@@ -48,7 +49,7 @@ export class RaftLog {
     readonly applied: Index
   }) {
     this.#compacted = start.compacted
-    this.#durableCut = start.compacted
+    this.#compactedOnDisk = start.compacted
     this.#entries = [...start.entries]
     this.#bytes = bytesOf(start.entries)
     this.#durable = this.lastIndex
@@ -84,7 +85,7 @@ export class RaftLog {
     return (this.#entries.at(-1) ?? this.#compacted).timeMs
   }
 
-  /** What the entries cost in memory. */
+  /** The approximate memory use of the entries. */
   get bytes(): number {
     return this.#bytes
   }
@@ -115,7 +116,7 @@ export class RaftLog {
     return this.#entries[index - this.firstIndex]
   }
 
-  /** Where the entry at `index` stands, for marks; it must not be compacted further than that. */
+  /** The index, term and time of an entry, which must be in the log or be the last compacted entry. */
   markAt(index: Index): LogMark {
     if (index === this.#compacted.index) return this.#compacted
     const entry = this.entryAt(index)
@@ -123,15 +124,16 @@ export class RaftLog {
     return { index, term: entry.term, timeMs: entry.timeMs }
   }
 
-  /** Whether a log that ends at (lastTerm, lastIndex) holds everything that this one could have promised. Raft §5.4.1. */
+  /** Whether a log that ends at (lastTerm, lastIndex) is at least as up to date as this one (Raft §5.4.1). */
   isUpToDate(other: { readonly lastTerm: Term; readonly lastIndex: Index }): boolean {
     if (other.lastTerm !== this.lastTerm) return other.lastTerm > this.lastTerm
     return other.lastIndex >= this.lastIndex
   }
 
   /**
-   * Highest index at or below `index` whose term is at most `term`: the two logs cannot agree above it.
-   * Halves the search for a diverged place to one probe a term. The term is 0 when it is not known any more.
+   * Returns the highest index at or below `index` whose term is at most `term`. Another log that has `term` at `index`
+   * cannot agree with this one above that point. The leader therefore needs one probe per term, rather than one per
+   * entry, to find where the logs diverge. The returned term is 0 if the entry has been compacted.
    */
   findConflictByTerm(index: Index, term: Term): { readonly index: Index; readonly term: Term } {
     for (let at = index; at > 0; at--) {
@@ -142,28 +144,31 @@ export class RaftLog {
     return { index: 0, term: 0 }
   }
 
-  /** Whether this entry is here, or was until the log was cut. */
+  /** Whether the log contains this entry. An index before the compaction point is assumed to match. */
   holds({ index, term }: EntryId): boolean {
     return index < this.#compacted.index || this.termAt(index) === term
   }
 
   /**
-   * First committed entry here that is another one than `entries` have; null when all agree. Of what was cut away only the
-   * last term is known, and nothing before it can be of a later one.
+   * Returns the first index at which `entries` conflict with an entry that is committed here, or null if there is none.
+   * For compacted entries, only the term of the last one is known, so an earlier index conflicts only if its term is
+   * higher than that.
    */
   contradictedBy(entries: readonly EntryId[]): Index | null {
-    const { index: cut, term: cutTerm } = this.#compacted
+    const { index: compactedIndex, term: compactedTerm } = this.#compacted
     const contradicts = ({ index, term }: EntryId) =>
-      index < cut ? term > cutTerm : index <= this.#commit && this.termAt(index) !== term
+      index < compactedIndex
+        ? term > compactedTerm
+        : index <= this.#commit && this.termAt(index) !== term
     return entries.find(contradicts)?.index ?? null
   }
 
-  /** First of `entries` that this log does not hold; -1 when it holds them all. */
+  /** The position in `entries` of the first one that this log does not contain; -1 if it contains them all. */
   findNew(entries: readonly Entry[]): number {
     return entries.findIndex(entry => !this.holds(entry))
   }
 
-  /** Appends entries, deleting what the log holds at the first one's index and beyond. Nothing committed is deleted. */
+  /** Appends entries, after truncating the log from the first one's index. Committed entries are never truncated. */
   append(entries: readonly Entry[]): void {
     const first = entries[0]
     if (first === undefined) return
@@ -175,15 +180,16 @@ export class RaftLog {
     if (first.index <= this.lastIndex) this.#truncate(first.index)
     for (const entry of entries) this.#entries.push(entry)
     this.#bytes += bytesOf(entries)
-    this.#sliceMemo = null
+    this.#sliceCache = null
   }
 
-  /** Entries from `first` on, at least one and no more than `bytesMax`. The array is shared: never change it. */
+  /** Entries from `first` on: at least one, and more up to `bytesMax`. The array is shared and must not be changed. */
   slice(first: Index, bytesMax: number): readonly Entry[] {
-    const memo = this.#sliceMemo
-    if (memo !== null && memo.first === first && memo.bytesMax === bytesMax) return memo.entries
+    const cached = this.#sliceCache
+    if (cached !== null && cached.first === first && cached.bytesMax === bytesMax)
+      return cached.entries
     const entries = this.#between(first, this.lastIndex, bytesMax)
-    this.#sliceMemo = { first, bytesMax, entries }
+    this.#sliceCache = { first, bytesMax, entries }
     return entries
   }
 
@@ -196,12 +202,12 @@ export class RaftLog {
     this.#commit = index
   }
 
-  /** Whether something waits to be put in a Write. */
+  /** Whether there are entries that have not been included in a Write yet. */
   get hasUnwritten(): boolean {
     return this.#writing < this.lastIndex
   }
 
-  /** Everything that no Write has taken yet. */
+  /** Returns the entries for the next Write, and marks them as being written. */
   takeUnwritten(): readonly Entry[] {
     if (!this.hasUnwritten) return []
     const entries = this.#entries.slice(this.#writing + 1 - this.firstIndex)
@@ -210,8 +216,9 @@ export class RaftLog {
   }
 
   /**
-   * The Write that ended with this entry is on disk. When a truncation has replaced the entry since, the Write says
-   * nothing about what stands here now, and the acknowledgement is for nothing: index and term decide.
+   * Records that the Write which ended with this entry is on disk. A new leader may have replaced the entry while the
+   * Write was in flight. The term at that index then differs, and the call is ignored, because the new entry is not on
+   * disk yet.
    */
   persistedTo(last: { readonly index: Index; readonly term: Term }): void {
     if (last.index <= this.#durable || this.termAt(last.index) !== last.term) return
@@ -224,7 +231,7 @@ export class RaftLog {
     return this.#snapshot === null && Math.min(this.#commit, this.#durable) > this.#applying
   }
 
-  /** Entries that are committed and durable here and were not given out yet. */
+  /** Returns the next entries to apply: those that are both committed and on this node's disk. */
   takeCommitted(bytesMax: number): readonly Entry[] {
     if (!this.hasCommitted) return []
     const last = Math.min(this.#commit, this.#durable)
@@ -238,7 +245,7 @@ export class RaftLog {
     this.#applied = Math.max(this.#applied, index)
   }
 
-  /** A committed membership entry that is not applied yet, which may change who may campaign. */
+  /** Whether a membership change is committed but not yet applied. It may change which nodes can campaign. */
   get hasUnappliedMembership(): boolean {
     for (let at = this.#applied + 1; at <= this.#commit; at++) {
       if (this.entryAt(at)?.kind === 'membership') return true
@@ -248,24 +255,24 @@ export class RaftLog {
 
   compact(index: Index): LogMark {
     assert(index <= this.#applied, `a log is cut at ${index}, below what was applied`)
-    if (index <= this.#compacted.index) return this.#durableCut
+    if (index <= this.#compacted.index) return this.#compactedOnDisk
     const mark = this.markAt(index)
     this.#bytes -= bytesOf(this.#entries.slice(0, index + 1 - this.firstIndex))
     this.#entries = this.#entries.slice(index + 1 - this.firstIndex)
     this.#compacted = mark
-    this.#durableCut = mark
-    this.#sliceMemo = null
+    this.#compactedOnDisk = mark
+    this.#sliceCache = null
     return mark
   }
 
-  /** The whole log gives way to a snapshot, conflicting suffix included. */
+  /** Replaces the whole log with a snapshot. Entries after the snapshot's index are discarded too. */
   restore(snapshot: SnapshotMark): void {
     assert(snapshot.index > this.#commit, 'a snapshot replaces only a log that is behind it')
     this.#snapshot = snapshot
     this.#compacted = { index: snapshot.index, term: snapshot.term, timeMs: snapshot.timeMs }
     this.#entries = []
     this.#bytes = 0
-    this.#sliceMemo = null
+    this.#sliceCache = null
     this.#commit = snapshot.index
     this.#durable = Math.min(this.#durable, snapshot.index)
     this.#writing = snapshot.index
@@ -275,7 +282,7 @@ export class RaftLog {
     assert(this.#snapshot !== null, 'a snapshot is being installed')
     const { index } = this.#snapshot
     this.#snapshot = null
-    this.#durableCut = this.#compacted
+    this.#compactedOnDisk = this.#compacted
     this.#durable = index
     this.#applying = index
     this.#applied = index

@@ -1,4 +1,5 @@
-// The Raft algorithm as one deterministic state machine: no I/O, no clock, no await; randomness is passed in.
+// The Raft algorithm as a deterministic state machine. It is synchronous and uses no I/O or clock, and its source of
+// randomness is passed in. The driver feeds it messages and ticks, and carries out the work that `ready` returns.
 import { assert } from '../../lib/index.js'
 import { campaign, learnCommitted, ownVotePersisted, tickElection } from './election.js'
 import { ownLogPersisted, tickLeader, transferTo } from './leader.js'
@@ -38,15 +39,15 @@ import type {
   Write,
 } from './types.js'
 
-/** What the driver can take now: it has one Write and one apply in flight. */
+/** Which work the driver can accept now. It runs at most one Write and one batch of applies at a time. */
 export type Wanted = { readonly write: boolean; readonly apply: boolean }
 
 const noEntries: readonly Entry[] = []
 
 export class RaftNode {
   readonly #node: NodeState
-  /** What the last Ready told of role, term and leader. */
-  #told: NonNullable<Ready['status']>
+  /** The role, term and leader that were last reported in a Ready. */
+  #reportedStatus: NonNullable<Ready['status']>
 
   /** @throws AssertionError when the log, the term or the applied state contradict each other: something was lost */
   constructor(
@@ -55,7 +56,7 @@ export class RaftNode {
     readonly random: () => number,
   ) {
     this.#node = new NodeState(options, start, random)
-    this.#told = { role: 'follower', term: this.#node.term, leaderId: 0 }
+    this.#reportedStatus = { role: 'follower', term: this.#node.term, leaderId: 0 }
   }
 
   /** One tick of elapsed time. */
@@ -67,7 +68,7 @@ export class RaftNode {
     else tickElection(node)
   }
 
-  /** A message from a peer. Never throws on what a peer could send; asserts on what only a bug or lost log could cause. */
+  /** Handles a peer's message. Invalid input never throws; an assertion fails only after a bug or a lost log. */
   step(message: Message): void {
     step(this.#node, message)
   }
@@ -86,24 +87,24 @@ export class RaftNode {
   }
 
   /**
-   * Appends commands at the leader, all or none, each stamped max(last entry's time, timeMs). While leadership is
-   * being transferred the answer is 'not-leader', though `leaderId` names this node until its heir is elected or the
-   * transfer is given up.
+   * Appends all of the commands to the leader's log, or none. Their timestamp is `timeMs`, or the last entry's if that
+   * is later. During a leadership transfer the result is 'not-leader', although `leaderId` still names this node until
+   * its successor is elected or the transfer is abandoned.
    */
   propose(commands: readonly Uint8Array[], timeMs: number): ProposeResult {
     const node = this.#node
     if (!acceptsProposals(node)) return 'not-leader'
     let bytes = 0
     for (const command of commands) bytes += command.length
-    // With nothing uncommitted anything is accepted, or what is larger than the bound would never be.
+    // The limit is waived if nothing is uncommitted. Otherwise, a command larger than it could never be accepted.
     const overloaded = node.uncommittedBytes + bytes > node.options.uncommittedBytesMax
     if (overloaded && node.uncommittedBytes > 0) return 'overloaded'
     appendEntries(node, 'command', commands, timeMs)
     return 'accepted'
   }
 
-  /** Appends an empty entry at the leader, which says no more than what time it is. */
-  beat(timeMs: number): void {
+  /** Appends an empty entry on the leader, only to record the current time in the log. */
+  appendEmptyEntry(timeMs: number): void {
     if (acceptsProposals(this.#node)) appendEntries(this.#node, 'empty', [noData], timeMs)
   }
 
@@ -121,9 +122,10 @@ export class RaftNode {
   }
 
   /**
-   * Asks for a read index; the answer comes as a ReadState with the same context. Index 0 refuses: no leader is known,
-   * leadership was lost, too many reads wait, or the answer got lost. `quorum: false` is answered at once by the leader.
-   * A late or duplicated reply gives a further ReadState for the same context, and its index is valid too.
+   * Requests a read index. The result arrives as a ReadState with the same `context`. Its index is 0 if no leader is
+   * known, leadership was lost, too many reads are pending, or the leader's response was lost. With `quorum: false`,
+   * the leader responds immediately, unless its last quorum check failed. A late or duplicated response produces
+   * another ReadState for the same context, whose index is valid too.
    */
   readIndex(context: number, quorum: boolean): void {
     askReadIndex(this.#node, context, quorum)
@@ -137,11 +139,11 @@ export class RaftNode {
     else if (to !== 0) node.outbox.send({ type: 'transfer', from, to, term, target })
   }
 
-  /** Everything to be done since the last call. A Write is given only when none is in flight. */
+  /** Returns the work produced since the last call. It includes a Write only if none is in flight. */
   ready(want: Wanted): Ready {
     const node = this.#node
     const { log, outbox, writes } = node
-    this.#settle()
+    this.#generateLeaderMessages()
     return {
       messages: outbox.takeMessages(),
       write: want.write ? writes.take(node, log, outbox) : null,
@@ -151,11 +153,11 @@ export class RaftNode {
     }
   }
 
-  /** True when `ready` would give something. */
+  /** Whether `ready` would return any work. */
   hasReady(want: Wanted): boolean {
     const node = this.#node
     const { log, outbox, writes } = node
-    this.#settle()
+    this.#generateLeaderMessages()
     return (
       outbox.hasMessages ||
       outbox.hasReadStates ||
@@ -187,14 +189,17 @@ export class RaftNode {
   }
 
   /**
-   * Forgets entries up to `index` (must be applied); returns the mark for the log store, which is the present
-   * one when the log was cut further already.
+   * Removes the entries up to `index`, which must have been applied. Returns the compaction point for the log store,
+   * which is the existing one if the log has already been compacted that far.
    */
   compact(index: Index): LogMark {
     return this.#node.log.compact(index)
   }
 
-  /** The transport lost the peer: it is probed again, a snapshot announced to it counts as lost, and so do reads sent to it. */
+  /**
+   * Called when the connection to a peer breaks. A leader goes back to probing that peer, and treats a snapshot
+   * transfer to it as failed. If the peer is this node's leader, the reads that were forwarded to it are refused.
+   */
   peerUnreachable(nodeId: NodeId): void {
     const node = this.#node
     if (nodeId === node.leaderId) this.#refuseReads(node.forwarded.drop())
@@ -207,8 +212,8 @@ export class RaftNode {
   }
 
   /**
-   * The bytes of a snapshot announced to `nodeId` were sent, or could not be. Either way it is probed once it answers
-   * a heartbeat: after a sent one from behind the snapshot, after a lost one from where it was.
+   * Reports the end of a snapshot transfer to `nodeId`. The peer is probed after its next heartbeat response: from the
+   * end of the snapshot if the transfer succeeded, and from its previous position if it failed.
    */
   snapshotReported(nodeId: NodeId, result: 'sent' | 'failed'): void {
     const peer = this.#node.role === 'leader' ? this.#node.peers.get(nodeId) : undefined
@@ -234,12 +239,14 @@ export class RaftNode {
     return { index: log.lastIndex, term: log.lastTerm, timeMs: log.lastTimeMs }
   }
 
-  /** What the log in memory costs, bytes. */
+  /** The approximate memory use of the log. */
   get logBytes(): number {
     return this.#node.log.bytes
   }
 
-  /** Whether this node lacks what a snapshot there stands for, and is not just installing another. */
+  /**
+   * Whether this node lacks the last entry that the snapshot covers, and is not already installing another snapshot.
+   */
   needsSnapshot({ index, term }: Pick<SnapshotMark, 'index' | 'term'>): boolean {
     const { log } = this.#node
     return log.snapshot === null && index > log.commit && log.termAt(index) !== term
@@ -250,43 +257,43 @@ export class RaftNode {
     return this.#node.log.snapshot
   }
 
-  /** Whether this entry is in the log, or was until it was cut. */
+  /** Whether the log contains this entry. An index before the compaction point is assumed to match. */
   holds(entry: EntryId): boolean {
     return this.#node.log.holds(entry)
   }
 
-  /** null when the log does not reach that far, or was cut further. */
+  /** null if the index is beyond the end of the log, or before the compaction point. */
   termAt(index: Index): Term | null {
     return this.#node.log.termAt(index) ?? null
   }
 
-  /** Others may be told of it: it survives a power cut. */
+  /** The term on disk. It is safe to report to other nodes, because it survives a power failure. */
   get durableTerm(): Term {
     return this.#node.writes.durableTerm
   }
 
-  /** It leads, and has committed in its term: a majority is behind it. */
+  /** Whether this node is the leader and has committed an entry in its term, which proves that a quorum accepted it. */
   get leadsMajority(): boolean {
     return this.#node.role === 'leader' && this.#node.ownTermCommitted
   }
 
   /**
-   * The latest entry that a sound member has committed. A log that ends before it cannot win an honest election: this
-   * node does not campaign with one, and votes for none.
+   * Records the latest entry that a member with an intact history has committed. A node whose log ends before that
+   * entry must not be elected, so this node neither campaigns with such a log nor votes for a candidate that has one.
    */
   learnCommitted(entry: EntryId): void {
     learnCommitted(this.#node, entry)
   }
 
   /**
-   * A leader has sent another entry than the one committed here, at this index; null = none has. Only a disk that was put
-   * back to an older copy, there or here, makes that possible. The leader was not answered, and must not be.
+   * The index at which a leader's entry conflicted with one that is committed here; null if that has not happened. It
+   * can happen only if the disk of one of the two nodes was rolled back. The append must not be acknowledged.
    */
   get contradictedAt(): Index | null {
     return this.#node.contradictedAt
   }
 
-  /** From now on this node may vote and campaign (its cluster's beginning is complete, or it was added). */
+  /** Allows this node to vote and campaign, once its cluster has been bootstrapped or it has been added to one. */
   allowVote(): void {
     this.#node.mayVote = true
   }
@@ -297,8 +304,8 @@ export class RaftNode {
   }
 
   /**
-   * The own disk has not answered for long, or does so again. Until then this node does not campaign, and as a leader
-   * hands over as soon as the others are seen to be a quorum without it.
+   * Reports that this node's disk has stalled or recovered. While the disk is stalled, the node does not campaign. If
+   * it is the leader, it transfers leadership as soon as the other nodes prove that they form a quorum without it.
    */
   setDiskStalled(stalled: boolean): void {
     this.#node.diskStalled = stalled
@@ -334,8 +341,8 @@ export class RaftNode {
     })
   }
 
-  /** What happened since the last turn becomes messages, once for all of it. */
-  #settle(): void {
+  /** Generates appends and ReadIndex heartbeats for all changes since the last call, so that they are batched. */
+  #generateLeaderMessages(): void {
     const node = this.#node
     if (!node.replicationDue) return
     assert(node.role === 'leader', 'only a leader replicates')
@@ -344,7 +351,7 @@ export class RaftNode {
     replicate(node)
   }
 
-  /** Reads whose answer got lost are given up after one to two election timeouts. */
+  /** Refuses forwarded reads that have had no response for one to two election timeouts. */
   #sweepForwardedReads(): void {
     const node = this.#node
     node.sweepElapsed++
@@ -359,14 +366,14 @@ export class RaftNode {
 
   #statusChanged(): boolean {
     const { role, term, leaderId } = this.#node
-    const told = this.#told
-    return role !== told.role || term !== told.term || leaderId !== told.leaderId
+    const reported = this.#reportedStatus
+    return role !== reported.role || term !== reported.term || leaderId !== reported.leaderId
   }
 
   #takeStatus(): Ready['status'] {
     if (!this.#statusChanged()) return null
     const { role, term, leaderId } = this.#node
-    this.#told = { role, term, leaderId }
-    return this.#told
+    this.#reportedStatus = { role, term, leaderId }
+    return this.#reportedStatus
   }
 }

@@ -1,7 +1,8 @@
-// Reads that wait for their index: at the leader for a round of heartbeats (thesis 6.4), at a follower for the leader's answer.
+// Tracks pending ReadIndex requests (Raft thesis 6.4). On the leader they wait for a quorum to acknowledge a round of
+// heartbeats, and on a follower they wait for the leader's response.
 import type { Index, NodeId } from './types.js'
 
-/** `from` is the node that asked, the leader itself included. */
+/** `from` is the requesting node, which may be the leader itself, and `context` is that node's request id. */
 export type WaitingRead = { readonly from: NodeId; readonly context: number }
 
 type Round = {
@@ -12,22 +13,22 @@ type Round = {
 }
 
 /**
- * The leader's reads. A round of heartbeats is shared by all reads that arrived before it began; later ones gather for
- * the next round. A round proves that no newer leader existed when it began, so its reads must wait for the commit index
- * of that moment.
+ * The reads that wait on the leader. One round of heartbeats serves all reads that arrived before it began, and later
+ * reads are queued for the next round. Once a quorum acknowledges a round, no newer leader can have existed when the
+ * round began, so the commit index of that moment is the read index of its reads.
  */
 export class ReadRounds {
-  #gathered: WaitingRead[] = []
+  #queued: WaitingRead[] = []
   /** The rounds in progress, oldest first. */
   #rounds: Round[] = []
   #lastNumber = 0
 
   get waitingCount(): number {
-    return this.#rounds.reduce((count, { reads }) => count + reads.length, this.#gathered.length)
+    return this.#rounds.reduce((count, { reads }) => count + reads.length, this.#queued.length)
   }
 
-  get hasGathered(): boolean {
-    return this.#gathered.length > 0
+  get hasQueued(): boolean {
+    return this.#queued.length > 0
   }
 
   /** The number of the newest round in progress, which heartbeats carry; 0 if there is none. */
@@ -36,29 +37,35 @@ export class ReadRounds {
   }
 
   add(read: WaitingRead): void {
-    this.#gathered.push(read)
+    this.#queued.push(read)
   }
 
   begin(commit: Index): void {
-    this.#rounds.push({ number: ++this.#lastNumber, index: commit, reads: this.#gathered })
-    this.#gathered = []
+    this.#rounds.push({ number: ++this.#lastNumber, index: commit, reads: this.#queued })
+    this.#queued = []
   }
 
-  /** A quorum has answered this round. That also confirms all earlier rounds, whose responses may have been lost. */
+  /**
+   * Removes and returns the rounds up to `answered`, the newest one that a quorum has acknowledged. That confirms the
+   * earlier rounds too, even if the responses to them were lost.
+   */
   finish(answered: number): readonly Round[] {
     return this.#rounds.splice(0, this.#rounds.findLastIndex(round => round.number <= answered) + 1)
   }
 
-  /** Gives up every read, because this node no longer leads. */
+  /** Removes and returns all reads, so that a node that is no longer the leader can refuse them. */
   drop(): readonly WaitingRead[] {
-    const reads = [...this.#rounds.flatMap(round => round.reads), ...this.#gathered]
+    const reads = [...this.#rounds.flatMap(round => round.reads), ...this.#queued]
     this.#rounds = []
-    this.#gathered = []
+    this.#queued = []
     return reads
   }
 }
 
-/** Reads that a follower sent on to its leader. An answer may get lost, so none is awaited for longer than two sweeps. */
+/**
+ * The ids ("contexts") of the reads that a follower has forwarded to its leader. A response may be lost, so a read
+ * expires at the second call of `sweep` after it was added.
+ */
 export class ForwardedReads {
   #recent = new Set<number>()
   #old = new Set<number>()
@@ -76,7 +83,7 @@ export class ForwardedReads {
     return this.#recent.delete(context) || this.#old.delete(context)
   }
 
-  /** @returns the contexts given up, which were sent before the sweep before this one */
+  /** Expires the reads that were added before the previous sweep. @returns their contexts */
   sweep(): readonly number[] {
     if (this.count === 0) return []
     const overdue = [...this.#old]
@@ -85,7 +92,7 @@ export class ForwardedReads {
     return overdue
   }
 
-  /** @returns all contexts, given up */
+  /** Removes all reads. @returns their contexts */
   drop(): readonly number[] {
     if (this.count === 0) return []
     const contexts = [...this.#old, ...this.#recent]

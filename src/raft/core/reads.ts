@@ -1,4 +1,6 @@
-// ReadIndex (thesis 6.4): at the leader a commit index and proof that it still leads; at a follower the leader's answer.
+// The ReadIndex protocol for linearizable reads (Raft thesis 6.4). The leader notes its commit index, confirms with a
+// round of heartbeats that it is still the leader, and returns that index. A follower asks the leader for the index.
+// The read may be served once the requesting node has applied its log up to the index.
 import type { NodeState } from './node-state.js'
 import { jointCommitted } from './quorum.js'
 import type { WaitingRead } from './read-index.js'
@@ -10,7 +12,10 @@ import type {
   ReadIndexResponseMessage,
 } from './types.js'
 
-/** A read of this node's own. The answer is a ReadState, with index 0 when there is nobody to ask or too much to wait for. */
+/**
+ * Requests a read index for a local read. The result arrives as a ReadState, whose index is 0 if no leader is known or
+ * too many reads are pending.
+ */
 export function askReadIndex(node: NodeState, context: number, quorum: boolean): void {
   const { nodeId: from, leaderId: to, term } = node
   if (node.role === 'leader') {
@@ -23,7 +28,7 @@ export function askReadIndex(node: NodeState, context: number, quorum: boolean):
   }
 }
 
-/** A follower asks. It is answered whatever its term is: an index that is safe for this node is safe for it. */
+/** Handles a follower's request, even one from an older term: a read index is valid for any node that waits for it. */
 export function handleReadIndex(node: NodeState, message: ReadIndexMessage): void {
   const { from, context, quorum } = message
   if (node.role === 'leader') addRead(node, { from, context }, quorum)
@@ -31,8 +36,8 @@ export function handleReadIndex(node: NodeState, message: ReadIndexMessage): voi
 }
 
 /**
- * An index is passed on even if the read was already given up as lost. On a link whose round trip is longer than the
- * election timeout, every reply is that late.
+ * A valid index is delivered even if the request has already expired. On a link whose round trip is longer than the
+ * election timeout, every response arrives that late.
  */
 export function handleReadIndexResponse(node: NodeState, message: ReadIndexResponseMessage): void {
   const { context, index } = message
@@ -56,16 +61,17 @@ function addRead(node: NodeState, read: WaitingRead, quorum: boolean): void {
 }
 
 /**
- * Begins a round for the reads that have gathered, when none is under way and an entry of this term is committed, and
- * ends rounds that a quorum has answered: at once where this node is a quorum alone.
+ * Completes the rounds that a quorum has acknowledged, and starts a round for the queued reads if none is in progress.
+ * A new leader first waits until an entry of its own term is committed, because its commit index may be too low until
+ * then. If this node is the only voter, the new round completes immediately.
  */
 export function advanceReads(node: NodeState): void {
   const { reads } = node
   if (reads.round > 0) finishRounds(node)
-  if (reads.round > 0 || !reads.hasGathered || !node.ownTermCommitted) return
+  if (reads.round > 0 || !reads.hasQueued || !node.ownTermCommitted) return
   reads.begin(node.log.commit)
   finishRounds(node)
-  // A learner's response confirms nothing, and thousands of rounds a second would fill a thin link.
+  // A learner's response confirms nothing, and thousands of rounds a second would saturate a slow link.
   if (reads.round > 0) broadcastHeartbeat(node, 'voters')
 }
 
@@ -74,7 +80,7 @@ export function advanceReads(node: NodeState): void {
  * at a round trip of 600 ms, a read that just missed a round would take 1.2 s instead of 0.65 s.
  */
 export function overlapRound({ reads, log }: NodeState): void {
-  if (reads.round > 0 && reads.hasGathered) reads.begin(log.commit)
+  if (reads.round > 0 && reads.hasQueued) reads.begin(log.commit)
 }
 
 export function acknowledgeRound(node: NodeState, message: HeartbeatResponseMessage): void {

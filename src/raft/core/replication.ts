@@ -1,4 +1,5 @@
-// How the leader's log travels: appends, snapshots for those that are too far behind, heartbeats, and the commit index.
+// The leader's side of log replication: it sends appends and heartbeats, starts snapshot transfers to followers that
+// are too far behind, and advances the commit index.
 import type { NodeState } from './node-state.js'
 import type { Progress } from './progress.js'
 import { jointCommitted } from './quorum.js'
@@ -8,8 +9,9 @@ import type { Entry, Index, SnapshotMark } from './types.js'
 const PROBE_BYTES_MAX = 2 * 1024
 
 /**
- * Sends every follower what it lacks and its window takes. It is called once a turn, not once a proposal, so that
- * entries that came together travel together; a commit index that moved is told even with nothing to append.
+ * Sends each follower the entries that it lacks, as far as its flow control window allows. This runs once per turn of
+ * the main loop rather than once per proposal, so that concurrent proposals share a message. A new commit index is sent
+ * even if there are no entries to go with it.
  */
 export function replicate(node: NodeState): void {
   for (const peer of node.peers.list) {
@@ -22,14 +24,15 @@ export function replicate(node: NodeState): void {
   }
 }
 
-/** What is to be sent although no entry goes with it. */
+/** Reasons to send an append even if it has no entries: a response is needed, or the commit index has advanced. */
 type Due = { readonly appendDue: boolean; readonly commitDue: boolean }
 
 const NOTHING_DUE: Due = { appendDue: false, commitDue: false }
 
 /**
- * One append, or a snapshot when the entries before it are gone. A replicating follower whose window is full still
- * gets an empty one when it is owed: had all that is under way been lost, nothing else would ever free the window.
+ * Sends one append, or starts a snapshot transfer if the entries that the follower needs have been compacted. A
+ * follower whose window is full still gets an empty append when one is due. If all messages in flight were lost,
+ * nothing else would trigger the response that frees the window.
  * @returns whether something was sent
  */
 function sendAppend(node: NodeState, peer: Progress, due: Due): boolean {
@@ -51,7 +54,8 @@ function sendAppend(node: NodeState, peer: Progress, due: Due): boolean {
     previousTerm,
     entries,
     commit: log.commit,
-    // A lost one costs little: the next append or heartbeat tells the commit index, too.
+    // An append that only carries the commit index needs no response. If it is lost, the next append or heartbeat
+    // carries that index too.
     quiet: !hasEntries && !due.appendDue && peer.state === 'replicate',
   })
   let bytes = 0
@@ -73,7 +77,7 @@ function nextEntries({ log, options }: NodeState, peer: Progress): readonly Entr
   return entries.some(entry => entryBytes(entry) > PROBE_BYTES_MAX) ? [] : entries
 }
 
-/** A node that was not heard from is not worth a snapshot yet. */
+/** Starts a snapshot transfer, but only to a follower that has responded recently, because transfers are expensive. */
 function sendSnapshot(node: NodeState, peer: Progress): boolean {
   if (!peer.recentlyActive) return false
   const snapshot = snapshotMark(node)
@@ -88,19 +92,20 @@ function sendSnapshot(node: NodeState, peer: Progress): boolean {
   return true
 }
 
-/** Where this node's state stands, with the membership as of there. */
+/** The log position of this node's applied state, and the membership at that position. */
 function snapshotMark(node: NodeState): SnapshotMark {
   const index = Math.max(node.log.applied, node.membershipIndex)
   return { ...node.log.markAt(index), membership: node.membership }
 }
 
-/** Keeps followers from campaigning, tells each what it may commit, and asks for answers to the read round under way. */
+/** Heartbeats reset the followers' election timers, and carry the commit index and the current ReadIndex round. */
 export function broadcastHeartbeat(node: NodeState, to: 'all' | 'voters' = 'all'): void {
   const { nodeId: from, term, log } = node
   const round = node.reads.round
   for (const peer of node.peers.list) {
     if (peer.nodeId === from || (to === 'voters' && peer.learner)) continue
-    // Never beyond what the follower is known to hold: it could not commit that, and would have to think its log lost.
+    // The commit index is capped at what the follower is known to have stored. A follower treats a commit index beyond
+    // the end of its log as proof that it has lost entries.
     const commit = Math.min(peer.match, log.commit)
     node.outbox.send({
       type: 'heartbeat',
@@ -115,20 +120,21 @@ export function broadcastHeartbeat(node: NodeState, to: 'all' | 'voters' = 'all'
 }
 
 /**
- * Commits what a quorum has on disk, if it is of this term (Raft §5.4.2).
+ * Advances the commit index to the highest entry that a quorum has on disk, provided that the entry is from the current
+ * term (Raft §5.4.2).
  * @returns whether the commit index moved
  */
 export function advanceCommit(node: NodeState): boolean {
   const { log, peers } = node
   const index = jointCommitted(node.membership, nodeId => peers.match(nodeId))
   if (index <= log.commit || log.termAt(index) !== node.term) return false
-  releaseUncommitted(node, index)
+  reduceUncommittedBytes(node, index)
   log.commitTo(index)
   node.replicationDue = true
   return true
 }
 
-function releaseUncommitted(node: NodeState, upTo: Index): void {
+function reduceUncommittedBytes(node: NodeState, upTo: Index): void {
   for (let index = node.log.commit + 1; index <= upTo; index++) {
     node.uncommittedBytes -= node.log.entryAt(index)?.data.length ?? 0
   }

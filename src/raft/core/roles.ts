@@ -1,4 +1,4 @@
-// The four roles and the ways between them (Raft figure 4, with thesis 9.6's pre-candidate).
+// The transitions between follower, pre-candidate, candidate and leader (Raft figure 4; thesis 9.6 for the pre-vote).
 import { assert } from '../../lib/index.js'
 import type { NodeState } from './node-state.js'
 import type { EntryKind, NodeId, Term } from './types.js'
@@ -12,7 +12,7 @@ export function becomeFollower(node: NodeState, term: Term, leaderId: NodeId): v
   followLeader(node, leaderId)
 }
 
-/** Asks whether it would be elected. Term and vote stay as they are, but a leader it may have had is forgotten. */
+/** Starts a pre-vote, which tests whether this node could win. It keeps its term and vote, but forgets its leader. */
 export function becomePreCandidate(node: NodeState): void {
   assert(node.role !== 'leader', 'a leader does not campaign')
   node.role = 'pre-candidate'
@@ -45,7 +45,8 @@ export function becomeLeader(node: NodeState): void {
   self.becomeReplicate()
   self.acknowledge(log.durable)
   self.markActive()
-  // An older leader's change may stand uncommitted in the log; looking for it is not worth the exactness.
+  // The log may contain an uncommitted membership change from an earlier leader. Rather than search for one, this
+  // leader refuses new changes until it has applied all entries that it has now.
   node.pendingChangeIndex = log.lastIndex
   for (let index = log.commit + 1; index <= log.lastIndex; index++) {
     node.uncommittedBytes += log.entryAt(index)?.data.length ?? 0
@@ -53,7 +54,7 @@ export function becomeLeader(node: NodeState): void {
   appendEntries(node, 'empty', [noData], log.lastTimeMs)
 }
 
-/** Sets whom this node follows; reads that were sent to another leader are given up. */
+/** Sets the known leader. Reads that were forwarded to the previous leader are refused, so that they are retried. */
 export function followLeader(node: NodeState, leaderId: NodeId): void {
   if (node.leaderId === leaderId) return
   node.leaderId = leaderId
@@ -69,22 +70,22 @@ function endElectionBackoff(node: NodeState): void {
   if (wasBackedOff) node.drawElectionTimeout()
 }
 
-/** Appends at the leader, each entry stamped no earlier than the one before it. */
+/** Appends entries to the leader's log. Their timestamp is never earlier than that of the previous entry. */
 export function appendEntries(
   node: NodeState,
   kind: EntryKind,
-  datas: readonly Uint8Array[],
+  payloads: readonly Uint8Array[],
   timeMs: number,
 ): void {
   const { log, term } = node
   const stampMs = Math.max(log.lastTimeMs, timeMs)
   const first = log.lastIndex + 1
-  log.append(datas.map((data, at) => ({ index: first + at, term, kind, timeMs: stampMs, data })))
-  for (const data of datas) node.uncommittedBytes += data.length
+  log.append(payloads.map((data, at) => ({ index: first + at, term, kind, timeMs: stampMs, data })))
+  for (const data of payloads) node.uncommittedBytes += data.length
   node.replicationDue = true
 }
 
-/** Answers a read at the node that asked. @param read.index 0 = refused */
+/** Delivers a read index to the node that requested it, which may be this one. An index of 0 is a refusal. */
 export function answerRead(
   node: NodeState,
   read: { readonly from: NodeId; readonly context: number; readonly index: number },
@@ -103,7 +104,7 @@ export function answerRead(
   }
 }
 
-/** What ends with every change of role or term. */
+/** Resets the state that belongs to one role or term. */
 function leaveRole(node: NodeState, term: Term): void {
   if (term !== node.term) {
     assert(term > node.term, 'terms only grow')

@@ -1,4 +1,5 @@
-// One message from a peer: first what its term says (Raft §5.1), then what it asks, by role.
+// Handles one message from a peer: it compares the message's term with this node's (Raft §5.1), and then dispatches the
+// message by its type and this node's role.
 import { answerVote, campaign, handleVote, handleVoteResponse, learnCommit } from './election.js'
 import { handleAppend, handleHeartbeat, handleSnapshot } from './follower.js'
 import { handleAppendResponse, handleHeartbeatResponse, transferTo } from './leader.js'
@@ -14,16 +15,16 @@ const EMPTY_REJECTION = { accepted: false, rejectedIndex: 0, hintIndex: 0, hintT
 
 export function step(node: NodeState, message: Message): void {
   if (message.to !== node.nodeId || message.from === node.nodeId) return
-  // Nobody leads or campaigns in term 0; only one that has never voted may refuse from there.
+  // Term 0 has no leader or candidate. Its only valid message is a vote refusal from a node that is still in term 0.
   if (message.term === 0 && message.type !== 'vote-response') return
-  if (!isForAnyone(message) && node.peers.get(message.from) === undefined) return
-  // An answered read stays true, and what is committed stays so, whatever has happened to the terms since.
+  if (!isAcceptedFromNonMember(message) && node.peers.get(message.from) === undefined) return
+  // A read index and a commit index remain valid in later terms, so they are used before the terms are compared.
   if (message.type === 'read-index-response') handleReadIndexResponse(node, message)
   if (message.type === 'vote-response') learnCommit(node, message)
   if (message.term > node.term) {
-    if (!enterTermOf(node, message)) return
+    if (!handleNewerTerm(node, message)) return
   } else if (message.term < node.term) {
-    answerOlderTerm(node, message)
+    handleOlderTerm(node, message)
     return
   }
   dispatch(node, message)
@@ -43,7 +44,7 @@ export function stepPartialMessage(node: NodeState, sender: NodeId): void {
     return
   }
   if (sender === node.leaderWatch.termLeaderId) {
-    hearLeader(node, sender)
+    recordLeaderContact(node, sender)
     node.leaderWatch.excuseDelay()
   }
   const { nodeId: from, term } = node
@@ -53,10 +54,10 @@ export function stepPartialMessage(node: NodeState, sender: NodeId): void {
 }
 
 /**
- * Requests of a leader or a candidate are heard from anyone, as it may know a newer membership than this node;
- * answers count only from members.
+ * Messages from a leader or a candidate are accepted from any node, because the sender may have been added by a
+ * membership change that this node has not applied yet. All other messages are accepted only from members.
  */
-function isForAnyone(message: Message): boolean {
+function isAcceptedFromNonMember(message: Message): boolean {
   switch (message.type) {
     case 'vote':
     case 'append':
@@ -71,15 +72,16 @@ function isForAnyone(message: Message): boolean {
 }
 
 /** @returns false when the message is to be ignored */
-function enterTermOf(node: NodeState, message: Message): boolean {
+function handleNewerTerm(node: NodeState, message: Message): boolean {
   switch (message.type) {
     case 'vote':
-      // Whoever cannot hear the leader that others hear would only disturb them (thesis 4.2.3).
+      // While this node hears from a leader, it ignores vote requests. Otherwise, a node that is cut off from the
+      // leader could disrupt a healthy cluster (thesis 4.2.3).
       if (!message.force && node.hearsLeader) return false
       if (!message.pre) becomeFollower(node, message.term, 0)
       return true
     case 'vote-response':
-      // A granted pre-vote speaks of the term to come; a refused one of the voter's own.
+      // A granted pre-vote carries the proposed term, which has not begun. A refusal carries the voter's real term.
       if (!(message.pre && message.granted)) becomeFollower(node, message.term, 0)
       return true
     case 'append':
@@ -94,10 +96,11 @@ function enterTermOf(node: NodeState, message: Message): boolean {
 }
 
 /**
- * A leader or candidate of an older term is told of this one, or it could stay stuck: a leader that this node is
- * ahead of would never be answered, and this node's pre-votes never be heard (etcd-io/raft, TestFreeStuckCandidateWithCheckQuorum).
+ * Tells a leader or pre-candidate of an older term about the current term. Otherwise this node could be stuck: it would
+ * ignore that leader, while the leader's followers would ignore this node's pre-votes (see
+ * TestFreeStuckCandidateWithCheckQuorum in etcd-io/raft).
  */
-function answerOlderTerm(node: NodeState, message: Message): void {
+function handleOlderTerm(node: NodeState, message: Message): void {
   const { nodeId: from, term } = node
   const to = message.from
   if (message.type === 'append' || message.type === 'heartbeat') {
@@ -120,7 +123,7 @@ function dispatch(node: NodeState, message: Message): void {
     case 'append':
     case 'heartbeat':
     case 'snapshot':
-      followSender(node, message)
+      handleLeaderMessage(node, message)
       return
     case 'append-response':
       if (node.role === 'leader') handleAppendResponse(node, message)
@@ -140,23 +143,23 @@ function dispatch(node: NodeState, message: Message): void {
       if (node.role === 'leader') transferTo(node, message.target)
       return
     default:
-      // A type of message that a newer version may send: left alone, but the compiler sees that none of ours is.
+      // Unknown message types from a newer version are ignored. The compiler checks that all known types are handled.
       message satisfies never
   }
 }
 
-/** The sender leads this term: a candidate gives up, and the election timer starts again. */
-function hearLeader(node: NodeState, leaderId: NodeId): void {
+/** The sender is the leader of the current term, so a candidate becomes a follower and the election timer restarts. */
+function recordLeaderContact(node: NodeState, leaderId: NodeId): void {
   if (node.role === 'follower') followLeader(node, leaderId)
   else becomeFollower(node, node.term, leaderId)
   node.electionElapsed = 0
   node.leaderWatch.heard(leaderId)
 }
 
-function followSender(node: NodeState, message: LeaderMessage): void {
-  // Another leader of the own term is impossible; such a message is not from this cluster's past.
+function handleLeaderMessage(node: NodeState, message: LeaderMessage): void {
+  // A term has at most one leader, so this message cannot have come from this cluster, and is ignored.
   if (node.role === 'leader') return
-  hearLeader(node, message.from)
+  recordLeaderContact(node, message.from)
   if (message.type === 'append') handleAppend(node, message)
   else if (message.type === 'heartbeat') handleHeartbeat(node, message)
   else handleSnapshot(node, message)

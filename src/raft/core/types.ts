@@ -1,13 +1,13 @@
-// The words of the Raft core: entries, hard state, messages and what a node wants done (Ready).
-// Everything here is plain data. An index or term of 0 means "none yet"; node ids are positive integers.
+// The types of the Raft core: log entries, persistent state, messages, and the work that it hands to the driver
+// (Ready). Everything here is plain data. An index or term of 0 means "none yet"; node ids are positive integers.
 
 export type NodeId = number
 export type Term = number
 export type Index = number
 
 /**
- * What an entry is for. `empty` is the entry a new leader appends at once (thesis 6.4); `command`
- * is the state machine's; `membership` carries an encoded MembershipChange.
+ * An `empty` entry has no data; a new leader appends one at once (thesis 6.4). A `command` entry is passed to the state
+ * machine, and a `membership` entry contains an encoded MembershipChange.
  */
 export type EntryKind = 'empty' | 'command' | 'membership'
 
@@ -21,10 +21,10 @@ export type Entry = {
   readonly data: Uint8Array
 }
 
-/** Which entry: two of the same index and term are the same, as long as no disk was put back. */
+/** Identifies an entry. Two entries with the same index and term are identical, unless a disk was rolled back. */
 export type EntryId = Pick<Entry, 'index' | 'term'>
 
-/** What must be on disk before a promise is made. `vote` 0 = not voted in this term. */
+/** The state that must be on disk before a vote or an append is acknowledged. `vote` is 0 until the node votes. */
 export type HardState = { readonly term: Term; readonly vote: NodeId; readonly commit: Index }
 
 /** Members and their roles; two voter sets while joint (thesis 4.3). Lists are sorted and disjoint as etcd's ConfState. */
@@ -71,7 +71,7 @@ export type VoteResponseMessage = Addressed & {
   readonly type: 'vote-response'
   readonly pre: boolean
   readonly granted: boolean
-  /** What the answering node knows to be committed, granted or not; an asker that holds that entry may commit it. */
+  /** The responder's commit index, also sent with a refusal. A candidate that has that entry may commit it. */
   readonly commit: Index
   readonly commitTerm: Term
   /** The answering node's wall clock, filled by the driver: a new leader knows a majority's clocks at once. */
@@ -83,10 +83,10 @@ export type AppendMessage = Addressed & {
   readonly previousTerm: Term
   readonly entries: readonly Entry[]
   readonly commit: Index
-  /** It only tells of a commit: when it is accepted, the answer would be no news and is left out. */
+  /** The append only carries a new commit index, so the follower responds only if it rejects the append. */
   readonly quiet: boolean
 }
-/** Accepts up to `matchIndex`, or rejects `rejectedIndex` with a hint at the highest place where the logs may agree. */
+/** Acknowledges entries up to `matchIndex`, or rejects `rejectedIndex` and hints at where the logs may agree. */
 export type AppendResponseMessage = Addressed & {
   readonly type: 'append-response'
 } & (
@@ -98,12 +98,12 @@ export type AppendResponseMessage = Addressed & {
         readonly hintTerm: Term
       }
   )
-/** `round` ties answers to the ReadIndex round that asked; 0 when no read waits. */
+/** The response echoes `round`, the number of the current ReadIndex round. It is 0 if no round is in progress. */
 export type HeartbeatMessage = Addressed & {
   readonly type: 'heartbeat'
   readonly commit: Index
   readonly round: number
-  /** Every member holds the log up to here, so that it may be cut; 0 in the core, filled by the leader's driver. */
+  /** Every member has the log up to this index, so it may be compacted. The core leaves it 0 for the driver to set. */
   readonly compactable: Index
 }
 export type HeartbeatResponseMessage = Addressed & {
@@ -112,19 +112,19 @@ export type HeartbeatResponseMessage = Addressed & {
   /** The answering node's wall clock; 0 in the core, filled by the driver. */
   readonly clockMs: number
 }
-/** Announces that a snapshot at (index, term) is on its way; the bytes travel apart. */
+/** Describes a snapshot at (index, term). The snapshot's data is transferred on a separate stream. */
 export type SnapshotMessage = Addressed & {
   readonly type: 'snapshot'
   readonly snapshot: SnapshotMark
 }
 export type TimeoutNowMessage = Addressed & { readonly type: 'timeout-now' }
-/** A follower asks the leader for a read index; `quorum: false` (level weak) asks for the leader's own word. */
+/** Requests a read index. With `quorum: false` (read level `weak`), the leader need not confirm its leadership. */
 export type ReadIndexMessage = Addressed & {
   readonly type: 'read-index'
   readonly context: number
   readonly quorum: boolean
 }
-/** `index` 0 = refused: not the leader, or no entry of its term committed and the queue is full. */
+/** An `index` of 0 is a refusal: the sender is not, or no longer, the leader, or has too many pending reads. */
 export type ReadIndexResponseMessage = Addressed & {
   readonly type: 'read-index-response'
   readonly context: number
@@ -146,7 +146,7 @@ export type Message =
   | ReadIndexResponseMessage
   | TransferMessage
 
-/** Where a snapshot stands: the last entry it covers, and the committed membership there. */
+/** A snapshot's position in the log: the last entry that it covers, and the committed membership at that entry. */
 export type SnapshotMark = {
   readonly index: Index
   readonly term: Term
@@ -154,13 +154,16 @@ export type SnapshotMark = {
   readonly membership: Membership
 }
 
-/** A read may be served once `index` is applied. `index` 0: refused, ask again. `context` is the caller's number. */
+/**
+ * The result of the ReadIndex request with the id `context`. The read may be served once `index` is applied. An `index`
+ * of 0 means that the request was refused and should be retried.
+ */
 export type ReadState = { readonly context: number; readonly index: Index }
 
 /**
- * One thing to put on disk, and what may only be said afterwards. The driver has one Write in flight at a time
- * and hands it back with `persisted(write)`. When `entries` is empty and `mustSync` is false nothing needs the
- * disk, and the messages may go as soon as the Write before it is done.
+ * One disk write, and the messages that may be sent only after it. The driver has one Write in flight at a time, and
+ * reports its completion with `persisted(write)`. If `entries` is empty and `mustSync` is false, nothing has to be
+ * written, and the messages may be sent as soon as the previous Write has finished.
  */
 export type Write = {
   /** Counts up by one; `persisted` asserts the order. */
@@ -168,21 +171,21 @@ export type Write = {
   readonly hardState: HardState
   /** To be appended in order. Whatever the log holds at entries[0].index and beyond is deleted in the same batch. */
   readonly entries: readonly Entry[]
-  /** Term or vote changed, or entries are there: an fsync is owed (a changed commit alone owes none). */
+  /** Whether an fsync is required: for entries, a snapshot, or a new term or vote, but not for a new commit index. */
   readonly mustSync: boolean
   /** A snapshot to install instead of entries. */
   readonly snapshot: SnapshotMark | null
-  /** Promises that this Write keeps: vote answers, append answers. */
+  /** The messages to send once this Write is on disk, such as vote and append responses. */
   readonly messages: readonly Message[]
 }
 
-/** What the core wants done since the last call. */
+/** The work that the core has produced for the driver since the previous call of `ready`. */
 export type Ready = {
-  /** May go at once: appends, heartbeats, vote requests of a term that is on disk. */
+  /** Messages that need not wait for `write`: appends, heartbeats, and vote requests for a term that is on disk. */
   readonly messages: readonly Message[]
-  /** null when nothing is to be persisted or none was asked for. */
+  /** null if there is nothing to write, or if the driver did not ask for a Write. */
   readonly write: Write | null
-  /** Committed and synced in the own log, in order; empty when none was asked for. */
+  /** Entries to apply, in order. They are committed and on this node's disk. Empty if the driver asked for none. */
   readonly committed: readonly Entry[]
   readonly readStates: readonly ReadState[]
   /** Set when role, term or known leader changed. */

@@ -1,4 +1,4 @@
-// The one Write in flight: what is handed to the disk next, and what of it the disk has acknowledged.
+// Assembles the next disk write (`Write`) and tracks its completion. At most one write is in flight at a time.
 import { assert } from '../../lib/index.js'
 import type { Outbox } from './outbox.js'
 import type { RaftLog } from './raft-log.js'
@@ -7,17 +7,20 @@ import type { HardState, NodeId, Term, Write } from './types.js'
 export class Writes {
   #sequence = 0
   #inFlight: Write | null = null
-  /** Term and vote as the last Write took them. */
-  #taken: HardState
+  /** The term, vote and commit index in the most recent Write, which may not be on disk yet. */
+  #lastHardState: HardState
   /** The term on disk. */
   durableTerm: Term
 
   constructor(onDisk: HardState) {
-    this.#taken = onDisk
+    this.#lastHardState = onDisk
     this.durableTerm = onDisk.term
   }
 
-  /** Whether there is something to write or to promise, and no Write in flight. A commit index alone is nothing. */
+  /**
+   * Whether a new Write should start: none is in flight, and there is something to store or a message that waits for a
+   * write. A changed commit index alone does not justify a write, since a node can learn it again from the leader.
+   */
   isDue(
     vote: { readonly term: Term; readonly vote: NodeId },
     log: RaftLog,
@@ -29,7 +32,7 @@ export class Writes {
     )
   }
 
-  /** The next Write, in flight from now on; null when none is due. */
+  /** Returns the next Write and marks it as in flight, or returns null if none is due. */
   take(
     vote: { readonly term: Term; readonly vote: NodeId },
     log: RaftLog,
@@ -38,11 +41,11 @@ export class Writes {
     if (!this.isDue(vote, log, outbox)) return null
     const entries = log.takeUnwritten()
     const mustSync = entries.length > 0 || log.snapshot !== null || this.#voteChanged(vote)
-    this.#taken = { term: vote.term, vote: vote.vote, commit: log.commit }
+    this.#lastHardState = { term: vote.term, vote: vote.vote, commit: log.commit }
     this.#sequence++
     this.#inFlight = {
       sequence: this.#sequence,
-      hardState: this.#taken,
+      hardState: this.#lastHardState,
       entries,
       mustSync,
       snapshot: log.snapshot,
@@ -62,6 +65,6 @@ export class Writes {
   }
 
   #voteChanged(vote: { readonly term: Term; readonly vote: NodeId }): boolean {
-    return vote.term !== this.#taken.term || vote.vote !== this.#taken.vote
+    return vote.term !== this.#lastHardState.term || vote.vote !== this.#lastHardState.vote
   }
 }

@@ -43,7 +43,7 @@ export type OpenOptions = {
 
 /**
  * Opens a database, or creates one. A failed read can lose data here: see log-copy.ts.
- * @param directory the log's, for messages
+ * @param directory the log's directory, which is named in error messages
  * @throws DirectoryInUseError, LogDamagedError, LogStoreFailedError
  */
 export async function openLogDatabase(
@@ -96,7 +96,7 @@ function openError(directory: string, { folder, names }: OpenOptions, error: unk
   const { code, message: text } = describe(cause)
   if (code === 'LEVEL_LOCKED') return new DirectoryInUseError(directory, { cause })
   const message = text.replaceAll(folder, directory)
-  // LevelDB says the same of a file that it failed to look up as of one that is lost.
+  // LevelDB reports the same error for a missing file and for an existing file whose lookup failed.
   const missed = /does not exist/.test(text)
     ? 'CURRENT'
     : /missing files.*?(\d+\.ldb)/.exec(text)?.[1]

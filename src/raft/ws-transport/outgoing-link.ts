@@ -101,7 +101,7 @@ export class OutgoingLink {
       frameBytesMax: limits.handshakeBytesMax,
     }
     const onFailed = (reason: string, cause: DialCause): void => {
-      // The other addresses are only fallbacks, whose failures would hide the one that matters.
+      // Only failures at the primary address are recorded, so that those of the fallback addresses do not hide them.
       if (target.raftAddress === this.recordedAddress)
         this.monitor.onDialFailed({ ...cause, address: target.raftAddress })
       this.#retry(reason)

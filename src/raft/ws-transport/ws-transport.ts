@@ -114,7 +114,7 @@ export class WsTransport implements Transport {
     return this.#context.counters
   }
 
-  /** Second processes with a member's id that have called lately. */
+  /** Duplicate processes with a member's id whose connections were recently refused. */
   get refusedCopies(): readonly RefusedCopy[] {
     return this.#context.copies.refused
   }
@@ -155,12 +155,12 @@ export class WsTransport implements Transport {
     this.#listener.renewCertificates()
   }
 
-  /** Closes the links that were proved with a secret which is no longer accepted. They are dialed again. */
+  /** Closes the links that were authenticated with a secret which is no longer accepted. They are dialed again. */
   useSecrets(secrets: LinkSecrets): void {
     this.#context.keys.use(secrets)
   }
 
-  /** Whether a node that was dialed has lately said that this one's secret is wrong. It has proved nothing itself. */
+  /** Whether a dialed node has recently rejected this node's secret. That node is itself unauthenticated. */
   get isSecretRefused(): boolean {
     return this.#context.refusals.isSecretRefused
   }
