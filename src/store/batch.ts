@@ -10,8 +10,8 @@ import { type BatchResult, isBugInRule } from './rule-failures.js'
 import type { AppliedRequest } from './types.js'
 
 /**
- * @param refusedIndex the entry that is known to throw, and gets the refusal `internal-error`; 0 for none
- * @throws if an entry cannot be decoded or is of a newer program, or the disk fails
+ * @param refusedIndex the index of an entry whose rule is known to throw, or 0. It is refused with `internal-error`.
+ * @throws if an entry cannot be decoded or was written by a newer version, or if the disk fails
  */
 export function applyEntries(
   entries: readonly ApplyEntry[],

@@ -1,6 +1,7 @@
-// The one place where a state fails. Requests read on the connection that writes, and after a disk error SQLite may
-// roll back the open transaction, even if the statement was a SELECT. The ledger's memory is then ahead of the rows, so
-// no statement may run again, whoever met the error and whatever they did with it.
+// Records a fatal failure of the SQLite connection, and blocks all statements after it. Reads share the connection with
+// writes, and after a disk error SQLite may roll back the open transaction, even if the statement was a SELECT. The
+// ledger's in-memory data is then ahead of the database. No statement may run again, even if the code that got the
+// error caught it.
 import { type Database, isDiskError, type Statement } from './open.js'
 
 type Call = (...values: unknown[]) => unknown
@@ -12,7 +13,10 @@ export class ConnectionGuard {
   /** Whether applied entries wait in an open transaction. */
   expectsTransaction = false
 
-  /** Covers the statements that are prepared from now on. @param onFailure called once, before the error is thrown */
+  /**
+   * Wraps `db.prepare`, so only statements that are prepared after this call are guarded.
+   * @param onFailure called once, before the error is thrown
+   */
   constructor(db: Database, onFailure: (error: Error) => void) {
     this.#db = db
     this.#onFailure = onFailure
@@ -32,8 +36,8 @@ export class ConnectionGuard {
     this.#onFailure(error)
   }
 
-  /** Also notices a transaction that something other than a guarded statement has ended. @throws after a failure */
-  assertSound(): void {
+  /** Throws if the connection has failed, or if the transaction has ended unexpectedly outside a guarded statement. */
+  assertNotFailed(): void {
     if (this.expectsTransaction && !this.#db.inTransaction)
       this.fail(new Error('SQLite rolled back the open transaction'))
     if (this.#failure !== null) throw stateFailedError(this.#failure)
@@ -54,7 +58,8 @@ export class ConnectionGuard {
     const end = () => rows.return?.() ?? { done: true as const, value: undefined }
     return {
       next: () => {
-        // A loop does not end an iterator that throws, and an open one would keep the connection from closing.
+        // `for...of` does not close an iterator that throws, and an open iterator would keep the connection from
+        // closing.
         if (this.hasFailed) end()
         return next() as IteratorResult<unknown>
       },

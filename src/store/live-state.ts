@@ -105,7 +105,8 @@ export class LiveState {
       live.#loading = loading
       while (!loading.next().done) await setImmediate()
       live.#loading = null
-      // The guard reports a failing disk, and any other error is met again by the first request with a key.
+      // Errors can be ignored here: the guard reports a disk failure, and any other error occurs again in the first
+      // request that has an idempotency key.
       live.#loadKeys().catch(() => {})
       return live
     } catch (error) {
@@ -114,7 +115,9 @@ export class LiveState {
     }
   }
 
-  /** Nothing waits for this. It only spares the first request with a key from reading the rest. */
+  /**
+   * Preloads the index of idempotency keys in the background, so that the first request with a key need not load it.
+   */
   async #loadKeys(): Promise<void> {
     while (this.#closed === null && this.#rows.state.idempotencyCount > 0 && this.#rows.loadKeys())
       await setImmediate()
@@ -171,8 +174,8 @@ export class LiveState {
   }
 
   /**
-   * Applies the next entries, up to the first that throws. After such a one, `reload` must come next.
-   * @param refusedIndex the entry that is known to throw; 0 for none
+   * Applies the entries, and stops at the first one whose rule throws. In that case, call `reload` next.
+   * @param refusedIndex the index of an entry whose rule is known to throw; 0 for none
    * @throws if an entry cannot be applied, after which the state must not be used
    */
   apply(entries: readonly ApplyEntry[], refusedIndex: number): BatchResult {
@@ -180,7 +183,7 @@ export class LiveState {
       this.#transaction.open()
       const result = applyEntries(entries, refusedIndex, { rows: this.#rows, ledger: this.#ledger })
       if (result.thrown === null) this.#transaction.countEntries(entries.length)
-      // The ledger is loaded from the rows, which lack what is still buffered.
+      // The ledger is about to be reloaded from SQLite, so the buffered writes must be stored first.
       else this.#transaction.commit()
       return result
     } catch (error) {
@@ -190,20 +193,20 @@ export class LiveState {
     }
   }
 
-  /** Builds the ledger's memory again from the rows, a slice in each turn of the event loop. Closing ends it. */
+  /** Reloads the ledger's in-memory data from SQLite, one slice per turn of the event loop. `close` aborts it. */
   async reload(): Promise<void> {
     const { clock = systemClock } = this.#dependencies
-    this.reads.endLists()
+    this.reads.invalidateNetworkLists()
     const loading = loadLedger(this.#ledger, this.#db)
     this.#loading = loading
     while (!loading.next().done) await new Promise<void>(resolve => clock.soon(resolve))
     this.#loading = null
-    this.reads.endLists()
+    this.reads.invalidateNetworkLists()
   }
 
   /**
    * Opens the search index for this state; the caller must close it.
-   * @param finderPath ignored for an in-memory state
+   * @param searchIndexPath ignored for an in-memory state
    */
   openSearchIndex(searchIndexPath: string): StateSearchIndex {
     const { background } = this
@@ -239,7 +242,7 @@ export class LiveState {
 
   async #close(mode: 'commit' | 'rollback'): Promise<void> {
     try {
-      // It may hold a statement open.
+      // An unfinished load may hold an open statement, which would keep the connection from closing.
       this.#loading?.return()
       await this.background?.close()
       if (mode === 'rollback' || this.guard.hasFailed) this.#transaction.rollback()

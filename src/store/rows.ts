@@ -23,7 +23,7 @@ import type {
 import { prepareStretches } from './image-claims.js'
 import type { Database } from './open.js'
 import { PlainTables } from './records/record-table.js'
-import { type RowGuard, Savepoint, sqlSavepoint } from './savepoint.js'
+import { Savepoint, sqlSavepoint, type UndoScope } from './savepoint.js'
 import { SqliteAlertRows } from './tables/alert-rows.js'
 import { SqliteCatalogueRows } from './tables/catalogue-rows.js'
 import { ChangeRows } from './tables/change-rows.js'
@@ -62,7 +62,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly regions: SqliteRegionRows
   /** Expiry times to shift after a clock correction. */
   readonly ends: SqliteExpiryRows
-  /** Guards a whole command. It leaves out sessions, which the ledger writes only once the command is decided. */
+  /** Rolls back a whole command. Sessions are not covered, because the ledger writes them only after the rule ran. */
   readonly commandSavepoint: Savepoint
   readonly claimStretches: LedgerRows['claimStretches']
   readonly #claims: ClaimRows
@@ -81,7 +81,7 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly #stateWriter: StateWriter
   readonly #stepsSavepoint: Savepoint
 
-  constructor(db: Database, commandGuard: RowGuard = sqlSavepoint(db, 'command')) {
+  constructor(db: Database, commandScope: UndoScope = sqlSavepoint(db, 'command')) {
     super(db)
     this.state = readState(db)
     this.zones = new ZoneRows(db)
@@ -108,11 +108,11 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#idempotency = new IdempotencyRows(db, this.state)
     this.#stateWriter = new StateWriter(db)
     const buffers = { state: this.state, changes: this.#changes, zones: this.zones }
-    this.commandSavepoint = new Savepoint(commandGuard, buffers)
+    this.commandSavepoint = new Savepoint(commandScope, buffers)
     this.#stepsSavepoint = new Savepoint(sqlSavepoint(db, 'steps'), buffers)
   }
 
-  /** Ends a batch by writing the buffered state into the transaction. */
+  /** Writes the buffered state into the open transaction. Call before each commit. */
   flush(): void {
     this.#changes.flush()
     this.zones.flush()

@@ -1,14 +1,14 @@
-// A bug in a rule is met by every node, so it must not stop them. This file tells such a bug from trouble that is this
-// node's alone, counts the tries of the command, and reports what came of them.
+// Every node applies the same commands, so a bug in a ledger rule would halt the whole cluster if it were fatal. This
+// file distinguishes such bugs from local failures, counts how often a command has thrown, and logs the result.
 import { UnknownCommandError } from '../ledger/index.js'
 import type { AppliedRequest, StoreDependencies } from './types.js'
 
-/** SQLite gives these for the same statement and rows on every machine. */
+/** These SQLite errors are deterministic: the same statement on the same rows fails on every node. */
 const STATEMENT_ERROR = /^SQLITE_(CONSTRAINT|MISMATCH|TOOBIG|RANGE|ERROR)/
 /** V8 reports a lack of stack or memory as an ordinary RangeError. */
 const EXHAUSTED = /call stack size|allocation failed|out of memory/i
 
-/** A command whose rule threw. Nothing of it remains in the rows, but the ledger's memory may be wrong. */
+/** A command whose rule threw. Its SQLite writes were rolled back, but the ledger's in-memory data may be wrong. */
 type ThrownCommand = {
   readonly index: number
   readonly command: string
@@ -26,7 +26,7 @@ export type BatchResult = {
 
 export class RuleFailures {
   readonly #dependencies: Pick<StoreDependencies, 'log' | 'onRuleFailure'>
-  /** The last throw of the entry that is next to be applied. */
+  /** The most recent exception of the entry that is to be applied next; null if it has not thrown. */
   #thrown: ThrownCommand | null = null
   /** The entry that has thrown twice; 0 if there is none. */
   refusedIndex = 0
@@ -66,7 +66,10 @@ export class RuleFailures {
   }
 }
 
-/** false for the disk, a lack of memory or stack, and commands of a newer program: other nodes may be fine. */
+/**
+ * Returns false for failures that other nodes may not have: disk errors, exhausted memory or stack, and commands from a
+ * newer version.
+ */
 export function isBugInRule(error: unknown): boolean {
   if (!(error instanceof Error)) return true
   if (error instanceof UnknownCommandError) return false

@@ -1,4 +1,4 @@
-// An SQLite savepoint that also covers what stays in memory until the commit.
+// An SQLite savepoint that also rolls back the writes that are buffered in memory until the commit.
 import type { Database } from './open.js'
 import type { ChangeRows } from './tables/change-rows.js'
 import type { State } from './tables/state-row.js'
@@ -6,10 +6,10 @@ import type { ZoneRows } from './tables/zone-rows.js'
 
 type Buffers = { readonly state: State; readonly changes: ChangeRows; readonly zones: ZoneRows }
 
-/** Keeps or takes back what was written to the database since `begin`. */
-export type RowGuard = { begin(): void; keep(): void; undo(): void }
+/** Keeps or rolls back what was written to the database since `begin`. */
+export type UndoScope = { begin(): void; keep(): void; undo(): void }
 
-export function sqlSavepoint(db: Database, name: string): RowGuard {
+export function sqlSavepoint(db: Database, name: string): UndoScope {
   const begin = db.prepare(`SAVEPOINT ${name}`)
   const release = db.prepare(`RELEASE ${name}`)
   const rollback = db.prepare(`ROLLBACK TO ${name}`)
@@ -23,9 +23,9 @@ export function sqlSavepoint(db: Database, name: string): RowGuard {
   }
 }
 
-/** One use at a time, but savepoints of different names may nest. */
+/** An instance is not reentrant, but savepoints with different names may be nested. */
 export class Savepoint {
-  readonly #rows: RowGuard
+  readonly #rows: UndoScope
   readonly #state: State
   readonly #changes: ChangeRows
   readonly #zones: ZoneRows
@@ -33,7 +33,7 @@ export class Savepoint {
   #zonesMark = 0
   #undoChanges = () => {}
 
-  constructor(rows: RowGuard, { state, changes, zones }: Buffers) {
+  constructor(rows: UndoScope, { state, changes, zones }: Buffers) {
     this.#rows = rows
     this.#state = state
     this.#changes = changes

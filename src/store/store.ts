@@ -42,8 +42,8 @@ import { systemDiskSpace } from './snapshot/no-room-error.js'
 import { removeReplacedState } from './snapshot/snapshot-files.js'
 import type { AppliedRequest, OpenStoreOptions, StoreDependencies, StoreView } from './types.js'
 
-/** A smaller state is indexed in well under a second, so its first query can wait and spare the node a thread. */
-const INDEX_AHEAD_ROWS = 20_000
+/** A state with fewer rows is indexed in well under a second, so the indexing thread waits for the first query. */
+const EARLY_INDEXING_ROWS = 20_000
 
 type AppliedListener = (requests: readonly AppliedRequest[]) => void
 
@@ -60,7 +60,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** States replaced by a snapshot, kept open until their last scan ends. */
   readonly #retiring = new Map<LiveState, Promise<void>>()
   /** The pending request of `hashAt`, if any. */
-  readonly #wantedHash = new PendingStateHash()
+  readonly #pendingHash = new PendingStateHash()
   /** Once set, the store is unusable, because the ledger's memory may be ahead of the rows. */
   #failure: Error | null = null
   readonly #ruleFailures: RuleFailures
@@ -97,7 +97,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const db = await packHistory(await openState(options), options.cachePagesBytes, log)
     const live = await LiveState.open(db, options, { ...dependencies, onBroken })
     store = new Store(options, dependencies, live)
-    store.#indexAhead()
+    store.#startIndexingEarly()
     return store
   }
 
@@ -142,12 +142,13 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   /**
-   * Notifies listeners immediately. Other connections see the entries after the next SQLite commit, which comes soon and
-   * before any scan or checkpoint. Anything lost in a crash before then is still in the Raft log.
+   * Applies committed entries and notifies listeners immediately. Other connections see the changes after the next
+   * SQLite commit, which comes soon and before any scan or checkpoint. A crash before then is repaired from the Raft
+   * log.
    *
-   * A command whose rule throws is rolled back, and tried once more after the ledger's memory was loaded from the rows.
-   * If it throws again it is refused.
-   * @returns a promise if it has to load; nothing else may be applied until that has settled
+   * If a command's rule throws, the command is rolled back, the ledger's in-memory data is reloaded from SQLite, and
+   * the command is retried. If it throws again, it is refused.
+   * @returns a promise if the ledger has to be reloaded; nothing else may be applied until that has settled
    * @throws if an entry cannot be applied or the disk fails; the batch is rolled back and the store becomes unusable
    */
   apply(entries: readonly ApplyEntry[]): Promise<void> | undefined {
@@ -157,12 +158,12 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     const unapplied = entries.filter(entry => entry.index > appliedIndex)
     if (unapplied.length === 0) return undefined
     // Split the batch at the index that `hashAt` is waiting for, so the hash sees exactly that state.
-    const splitAt = this.#wantedHash.splitPoint(unapplied)
+    const splitAt = this.#pendingHash.splitPoint(unapplied)
     const batch = this.#live.apply(unapplied.slice(0, splitAt), this.#ruleFailures.refusedIndex)
     const { applied, thrown } = batch
     this.#ruleFailures.note(batch)
-    if (batch.hasEndedImport) this.#indexAhead()
-    this.#wantedHash.onIndexApplied(this.appliedIndex())
+    if (batch.hasEndedImport) this.#startIndexingEarly()
+    this.#pendingHash.onIndexApplied(this.appliedIndex())
     if (thrown !== null) return this.#reloadAndResume(applied, unapplied)
     for (const listener of this.#listeners) listener(applied)
     return splitAt < unapplied.length ? this.apply(unapplied) : undefined
@@ -171,7 +172,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   /** Hashes the state when exactly that index is applied; null if that was not possible. One request at a time. */
   async hashAt(index: Index, slice?: StateSlice): Promise<StateHash | null> {
     this.#assertUsable()
-    return this.#wantedHash.requestAt(index, this.appliedIndex(), () =>
+    return this.#pendingHash.requestAt(index, this.appliedIndex(), () =>
       this.#live.scans.hashNow(slice),
     )
   }
@@ -256,7 +257,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       : plan.preview(command, principal, nowMs)
   }
 
-  /** What rehearsals under way may yet take of the disk. */
+  /** The disk space that running rehearsals (dry runs of imports) may still use. */
   get rehearsalBytes(): number {
     return this.#rehearsals.reservedBytes
   }
@@ -291,7 +292,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#wantedHash.cancel()
+    this.#pendingHash.cancel()
     try {
       await this.#rehearsals.close()
       await this.#previews.close()
@@ -342,16 +343,16 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
       .catch(error => log.warn({ error: String(error) }, 'a replaced state could not be removed'))
       .finally(() => this.#retiring.delete(state))
     this.#retiring.set(state, retired)
-    this.#indexAhead()
+    this.#startIndexingEarly()
   }
 
   /** Keeps the search index up to date without waiting for the first query, if it exists or the state is large. */
-  #indexAhead(): void {
+  #startIndexingEarly(): void {
     const { directory } = this.#options
     if (directory === IN_MEMORY) return
     const start = async (): Promise<void> => {
       if (
-        this.#live.searchableRowCount >= INDEX_AHEAD_ROWS ||
+        this.#live.searchableRowCount >= EARLY_INDEXING_ROWS ||
         pathExists(searchIndexFile(directory))
       )
         await this.#searchIndex.startIndexing()
@@ -367,7 +368,9 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     return background.whileReading(() => work(databasePath), signal)
   }
 
-  /** @param applied the outcomes before the throw; they wait too, because their callers go on to read the ledger */
+  /**
+   * @param applied the outcomes before the throw; they are delivered after the reload, as callers then read the ledger
+   */
   async #reloadAndResume(
     applied: readonly AppliedRequest[],
     entries: readonly ApplyEntry[],
@@ -389,6 +392,6 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   #assertUsable(): void {
     assert(!this.#isClosed, 'the store is open')
     if (this.#failure !== null) throw stateFailedError(this.#failure)
-    this.#live.guard.assertSound()
+    this.#live.guard.assertNotFailed()
   }
 }

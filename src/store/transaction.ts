@@ -13,7 +13,7 @@ export type TransactionDependencies = {
   readonly clock: Clock
   /** Flushes buffered writes. */
   readonly beforeCommit: () => void
-  /** Is told of every failed commit, and refuses all further ones. */
+  /** Records a failed commit, after which it rejects all further commits. */
   readonly guard: ConnectionGuard
 }
 
@@ -37,7 +37,7 @@ export class Transaction {
   /** Makes sure that a transaction is open. */
   open(): void {
     const { guard } = this.#dependencies
-    guard.assertSound()
+    guard.assertNotFailed()
     if (guard.expectsTransaction) return
     this.#begin.run()
     guard.expectsTransaction = true
@@ -65,7 +65,7 @@ export class Transaction {
    */
   commit(): void {
     const { guard, beforeCommit } = this.#dependencies
-    guard.assertSound()
+    guard.assertNotFailed()
     if (!guard.expectsTransaction) return
     try {
       beforeCommit()

@@ -1,26 +1,31 @@
-// Takes back the writes of one command without a savepoint of its own, for which SQLite would copy every page that the
-// command touches. Many commands share one; after a throw, the SQL of the earlier ones is run again, but not their rules.
+// Rolls back a single command without the cost of one savepoint per command, for which SQLite would copy every page
+// that the command touches. Instead, many commands share a savepoint, and their SQL writes are recorded. If the third
+// command throws, for example, the journal rolls back to the savepoint and replays the recorded writes of the first
+// two. Their ledger rules are not run again.
 import type { Database, Statement } from './open.js'
-import type { RowGuard } from './savepoint.js'
+import type { UndoScope } from './savepoint.js'
 
-/** The savepoint is renewed after so many writes, so that their values are collected young. */
+/**
+ * After this many writes, the next command starts a new savepoint. The recorded values are thus short-lived, which
+ * makes them cheap to garbage-collect.
+ */
 const WRITES_MAX = 128
 
 type Method = 'run' | 'get' | 'all'
 type Call = (...values: unknown[]) => unknown
-/** Nobody may change a buffer or object after binding it. */
+/** A recorded statement. The values are not copied, so a buffer or object must not be changed after it is bound. */
 type Write = { readonly call: Call; readonly values: unknown[] }
 
-export class WriteJournal implements RowGuard {
+export class WriteJournal implements UndoScope {
   readonly #begin: Statement
   readonly #release: Statement
   readonly #rollback: Statement
-  /** All since the savepoint; null if there is none. */
+  /** All writes since the savepoint began; null if there is no savepoint. */
   #writes: Write[] | null = null
-  /** How many of them came before the present command. */
+  /** How many of `#writes` belong to earlier commands, and must be replayed if the current one is undone. */
   #keptCount = 0
 
-  /** Covers the statements that are prepared from now on. */
+  /** Wraps `db.prepare`, so only statements that are prepared after this call are recorded. */
   constructor(db: Database) {
     this.#begin = db.prepare('SAVEPOINT commands')
     this.#release = db.prepare('RELEASE commands')
@@ -52,7 +57,10 @@ export class WriteJournal implements RowGuard {
     this.#writes = null
   }
 
-  /** Inner savepoints count as writes. One that fails has changed nothing, and is not kept. */
+  /**
+   * Makes a writing statement record its calls. Statements that control nested savepoints count as writes. A call that
+   * throws has changed nothing, and is not recorded.
+   */
   #watch(statement: Statement): Statement {
     if (statement.reader && statement.readonly) return statement
     const methods: Method[] = statement.reader ? ['run', 'get', 'all'] : ['run']

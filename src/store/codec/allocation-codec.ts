@@ -69,7 +69,7 @@ export function readAllocation(fields: FieldReader): Allocation {
   const details = nested && tablelessCodecs.allocationDetails.read(nested)
   nested?.end()
   const known = { ...row, blockId, owner, details }
-  // A null is only ever written in front of a later field.
+  // A null placeholder is written only if another field follows it, so null details are never the last field.
   if (details !== null && !fields.hasMore()) return known
   if (fields.skipNull()) return { ...known, holders: fields.texts() }
   return {

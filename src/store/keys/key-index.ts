@@ -1,6 +1,9 @@
-// Tells under which times an idempotency key may be stored. It may name too many, so it needs no rollback, and nothing
-// that differs between nodes can change an outcome. Its entries are kept in `key_blocks`, a thirtieth of the rows' size.
-// They go into the hash table a slice at a time; until then, a look-up searches them one by one.
+// Maps an idempotency key to the timestamps under which it may be stored in the `idempotency` table, which is ordered
+// by time. False positives are harmless, because the caller checks each timestamp against the table. The index
+// therefore needs no rollback, and differences between the nodes' indexes cannot change an outcome.
+//
+// The entries are stored in `key_blocks`, which is about a thirtieth of the size of the table. They are loaded into a
+// hash table one slice at a time, and a lookup scans the entries that have not been loaded yet.
 import type { Database, Statement } from '../open.js'
 import {
   BLOCK_ENTRIES,
@@ -27,20 +30,20 @@ type Memory = {
 }
 
 export class KeyIndex {
-  readonly #below: Statement<[number, number], { id: number; entries: Buffer }>
+  readonly #blocksBelow: Statement<[number, number], { id: number; entries: Buffer }>
   /** At least the number of stored blocks. */
   readonly #count: Statement<[], { count: number | null }>
   readonly #put: Statement<[number, number, Buffer]>
-  readonly #tidy: readonly Statement<[]>[]
-  /** The blocks from `#openId` on. They may have more than is stored. */
+  readonly #cleanupStatements: readonly Statement<[]>[]
+  /** The blocks with ids from `#openId` on. They may contain entries that are not in SQLite yet. */
   #open: KeyBlock[] = []
   #openId: number
   #isSaved = true
-  /** null until it is needed, and once it is full. */
+  /** null until the first use, and again once the hash table is full. */
   #memory: Memory | null = null
 
   constructor(db: Database) {
-    this.#below = db.prepare(
+    this.#blocksBelow = db.prepare(
       'SELECT id, entries FROM key_blocks WHERE id < ? ORDER BY id DESC LIMIT ?',
     )
     this.#count = db.prepare(
@@ -48,9 +51,9 @@ export class KeyIndex {
     )
     this.#put = db.prepare('INSERT OR REPLACE INTO key_blocks VALUES (?, ?, ?)')
     const newest = '(SELECT max(time_ms) FROM idempotency)'
-    this.#tidy = [
+    this.#cleanupStatements = [
       'DELETE FROM key_blocks WHERE last_ms < (SELECT ifnull(min(time_ms), 1e19) FROM idempotency)',
-      // A block from a clock that was ahead would stay until that time comes.
+      // Without this cap, a block that was written while the clock was ahead would be kept until that future time.
       `UPDATE key_blocks SET last_ms = ${newest} WHERE last_ms > ${newest}`,
     ].map(sql => db.prepare(sql))
     this.#openId = Number(db.prepare('SELECT max(id) FROM key_blocks').pluck().get()) + 1
@@ -75,7 +78,7 @@ export class KeyIndex {
     const fingerprint = fingerprintOf(key)
     block.add(fingerprint, timeMs)
     this.#isSaved = false
-    // A full table is loaded anew, at the right size and without what was pruned.
+    // A full hash table is dropped. The next lookup rebuilds it at the right size and without the pruned entries.
     if (this.#memory !== null && this.#memory.room-- > 0)
       this.#memory.table.add(fingerprint, timeMs)
     else this.#memory = null
@@ -89,7 +92,7 @@ export class KeyIndex {
     return memory.unreadBelowId > 0 || memory.waiting.length > 0
   }
 
-  /** Call before each commit, when no savepoint can bring a pruned row back. */
+  /** Call before each commit. Only then is it certain that no rollback to a savepoint will restore a pruned row. */
   flush(hasPruned: boolean): void {
     if (!this.#isSaved) {
       for (const [at, { lastMs, bytes }] of this.#open.entries())
@@ -98,7 +101,7 @@ export class KeyIndex {
       this.#open = this.#open.slice(-1)
       this.#isSaved = true
     }
-    if (hasPruned) for (const statement of this.#tidy) statement.run()
+    if (hasPruned) for (const statement of this.#cleanupStatements) statement.run()
   }
 
   #beginLoading(): Memory {
@@ -110,7 +113,7 @@ export class KeyIndex {
   }
 
   #read(memory: Memory, limit: number): void {
-    const blocks = this.#below.all(memory.unreadBelowId, limit)
+    const blocks = this.#blocksBelow.all(memory.unreadBelowId, limit)
     for (const { entries } of blocks) memory.waiting.push(entriesOf(entries))
     memory.unreadBelowId = blocks[limit - 1]?.id ?? 0
   }

@@ -89,7 +89,7 @@ export class SqliteReads extends AlertPages implements Reads {
   readonly #history: HistoryReads
   readonly #due: DueReads
   readonly #oldestIdempotencyKeyMs: Statement<[], number | null>
-  #epoch = 0
+  #reloadEpoch = 0
 
   constructor(db: Database, dependencies: { readonly ledger: Ledger; readonly state: State }) {
     super(db)
@@ -196,17 +196,17 @@ export class SqliteReads extends AlertPages implements Reads {
   }
 
   *networksInTreeOrder(vrfId: number): Iterable<Network> {
-    const epoch = this.#epoch
+    const epoch = this.#reloadEpoch
     for (const network of this.#ledger.networksInTreeOrder(vrfId)) {
       yield network
-      if (this.#epoch !== epoch)
+      if (this.#reloadEpoch !== epoch)
         throw new ScanError('state-reloaded', 'the networks were loaded again meanwhile')
     }
   }
 
-  /** Fails the lists of networks that are under way: a rule that threw may have left their tree half changed. */
-  endLists(): void {
-    this.#epoch += 1
+  /** Makes running `networksInTreeOrder` iterations throw, since a failed rule may have left the tree inconsistent. */
+  invalidateNetworkLists(): void {
+    this.#reloadEpoch += 1
   }
 
   utilization(networkId: number): number {
@@ -345,7 +345,7 @@ export class SqliteReads extends AlertPages implements Reads {
   }
 
   nextDueMs(): number | null {
-    // The statement is quicker, but knows nothing of rows that were set aside.
+    // The SQL query is faster, but does not account for the rows that were set aside (`setAside`).
     if (this.cluster()?.setAside !== undefined) return this.pendingRows().nextDueMs()
     return this.#due.nextMs()
   }

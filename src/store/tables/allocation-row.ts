@@ -15,8 +15,8 @@ export const ALLOCATION_COLUMNS = `id, network_id, vrf_id, family, first, last, 
   block_id, owner, mac, former_macs, details, creator_id, holders`
 
 /**
- * The same row as one JSON text, for `allocationFromJson`. It is read in half the time, because the driver pays for each
- * value that it hands over, and most for a blob.
+ * Selects the same row as one JSON string, for `allocationFromJson`. That halves the time of a read, because the SQLite
+ * driver has a cost for each value that it converts to JavaScript, and blobs cost the most.
  */
 export const ALLOCATION_JSON = `json_array(${ALLOCATION_COLUMNS.replace(
   'first, last',
@@ -24,7 +24,7 @@ export const ALLOCATION_JSON = `json_array(${ALLOCATION_COLUMNS.replace(
 )})`
 
 export type AllocationRaw = Raw<Uint8Array, Uint8Array>
-/** Addresses are hexadecimal, and the last is null if it is the first. */
+/** Addresses are hexadecimal, and `last` is null if it equals `first`. */
 type JsonRaw = Raw<string, string | null>
 
 type Raw<First, Last> = [

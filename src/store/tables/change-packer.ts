@@ -1,27 +1,29 @@
-// Writes history's lines. The newest ones, the tail, are kept in memory until they fill a block. Only what is left of
-// the tail at a commit is written loose, so a busy node inserts few lines that it deletes again.
+// Writes the audit log (history), in which each change is one line of JSON. Lines are stored in compressed blocks. The
+// newest lines, called the tail, are buffered in memory until they fill a block. At a commit, the lines still in the
+// tail are stored as individual ("loose") rows in `changes`, which are deleted when their block is written. On a busy
+// node, most lines go straight into a block, so few rows are inserted only to be deleted again.
 import type { Database, Statement } from '../open.js'
 import { type BlockRow, type ChangeRaw, PackedLine, packBlock } from './change-block.js'
 import { nextHash, positionOfLine, timeOfLine } from './change-encoding.js'
 import { ChangeLines, unwrittenLines } from './change-lines.js'
 import type { State } from './state-row.js'
 
-/** A block is full at either limit. Reading one line inflates all of them. */
+/** A block is full when it reaches either limit. Blocks are small because reading one line decompresses them whole. */
 export const BLOCK_LINES = 100
 const BLOCK_CHARACTERS = 128 << 10
 
 type Tail = {
-  /** The hash that the first line follows. */
+  /** The hash of the line before the tail. */
   readonly previousHash: Uint8Array
   readonly lines: ChangeRaw[]
   characterCount: number
-  /** So many of the first lines are also in `changes`. */
+  /** How many lines at the start of the tail are already stored as loose rows in `changes`. */
   looseCount: number
 }
 
 export class ChangePacker {
   readonly #state: State
-  /** Leaves out damaged blocks: the lines after one stay loose. */
+  /** This reader skips damaged blocks. The lines that follow such a block are left as loose rows. */
   readonly #lines: ChangeLines
   readonly #insertLoose: Statement<[number, string, Uint8Array]>
   readonly #deleteLoose: Statement<[number, number]>
@@ -62,7 +64,7 @@ export class ChangePacker {
     this.#tail.looseCount = this.#tail.lines.length
   }
 
-  /** @returns what puts the tail back, once the rows were rolled back to this moment */
+  /** @returns a function that restores the tail to its current state; call it after rolling back SQLite */
   mark(): () => void {
     const tail = { ...this.#tail }
     const count = tail.lines.length
@@ -71,7 +73,7 @@ export class ChangePacker {
     }
   }
 
-  /** Deletes that line and all before it. Call once it is the state's anchor. */
+  /** Deletes that line and all earlier ones. Call it after making that line the anchor of the hash chain. */
   deleteUpTo(last: ChangeRaw): void {
     this.flush()
     this.#deleteLoose.run(0, last.position)
@@ -83,13 +85,13 @@ export class ChangePacker {
   }
 
   /**
-   * Packs lines that an older program wrote. Nothing else may use this packer.
-   * @returns the last position that it looked at; null if there was none
+   * Packs loose rows that an older version wrote into blocks. The packer must not be used for anything else.
+   * @returns the last position that it read; null if there was none
    */
   packLooseAfter(position: number, limit: number): number | null {
     const page = this.#looseAfter.all(position, limit)
     for (const raw of page) {
-      this.#adopt(raw)
+      this.#addLooseRowToTail(raw)
       this.#packIfFull()
     }
     return page.at(-1)?.position ?? null
@@ -98,15 +100,18 @@ export class ChangePacker {
   #loadTail(): void {
     const { headHash } = this.#state
     this.#tail = emptyTail(headHash)
-    for (const raw of this.#newestLoose.all(BLOCK_LINES - 1).reverse()) this.#adopt(raw)
+    for (const raw of this.#newestLoose.all(BLOCK_LINES - 1).reverse()) this.#addLooseRowToTail(raw)
     if (Buffer.compare(this.#lastHash(), headHash) !== 0) this.#tail = emptyTail(headHash)
   }
 
-  /** A line that breaks the chain is never packed: it keeps its own hash, by which `ipam check` names it. */
-  #adopt(raw: ChangeRaw): void {
-    if (!isSound(this.#lastHash(), raw)) {
+  /**
+   * Adds a stored loose row to the tail. A line that breaks the hash chain is never packed: as a loose row it keeps its
+   * stored hash, which lets `ipam check` identify it.
+   */
+  #addLooseRowToTail(raw: ChangeRaw): void {
+    if (!isPackable(this.#lastHash(), raw)) {
       const previousHash = this.#lines.before(raw.position, 1)[0]?.hash ?? this.#state.anchorHash
-      const follows = isSound(previousHash, raw)
+      const follows = isPackable(previousHash, raw)
       this.#tail = emptyTail(follows ? previousHash : raw.hash)
       if (!follows) return
     }
@@ -141,8 +146,8 @@ function emptyTail(previousHash: Uint8Array): Tail {
   return { previousHash, lines: [], characterCount: 0, looseCount: 0 }
 }
 
-/** Whether a block would give back the same position, line and hash. */
-function isSound(previousHash: Uint8Array, { position, line, hash }: ChangeRaw): boolean {
+/** Whether the position, line and hash could all be recovered unchanged from a block. */
+function isPackable(previousHash: Uint8Array, { position, line, hash }: ChangeRaw): boolean {
   return (
     Buffer.compare(nextHash(previousHash, line), hash) === 0 &&
     positionOfLine(line) === position &&

@@ -52,7 +52,7 @@ export class ChangeRows {
     this.#packer.flush()
   }
 
-  /** @returns what forgets the changes added from now on, once the rows were rolled back */
+  /** @returns a function that discards the changes added after this call; call it after rolling back SQLite */
   mark(): () => void {
     return this.#packer.mark()
   }
@@ -75,7 +75,7 @@ export class ChangeRows {
     try {
       return this.#lines.before(end + 1, 1)[0]?.hash ?? anchorHash
     } catch (error) {
-      // Raft asks, and must go on. Comparing the states finds the damage.
+      // The caller is Raft, which must keep running. The comparison of the nodes' states detects the damage.
       if (error instanceof DamagedHistoryError) return null
       throw error
     }

@@ -80,7 +80,7 @@ export class ClaimRows {
           WHERE network_id = ? AND first <= ? ORDER BY first DESC LIMIT 1), zeroblob(0))
        ORDER BY first LIMIT ?`,
     )
-    // A single address comes without its bytes, because it is only counted.
+    // For a single address, `first` and `last` are returned as NULL, because such claims are only counted.
     this.#claimGroups = db.prepare(
       `SELECT creator_id AS creatorId, nullif(first, last) AS first, nullif(last, first) AS last
        FROM claims INDEXED BY claims_by_address WHERE network_id = ? AND first BETWEEN ? AND ? AND last <= ?
@@ -142,7 +142,7 @@ export class ClaimRows {
   claimGroups(networkId: number, first: bigint, last: bigint, limit = -1): ClaimGroup[] {
     const [from, to] = [blobOf(first), blobOf(last)]
     const groups: ClaimGroup[] = []
-    // Counted as they come: GROUP BY would sort all the rows first.
+    // Single addresses are counted here rather than in SQL, because GROUP BY would sort all the rows first.
     const singles = new Map<number | null, number>()
     for (const raw of this.#claimGroups.iterate(networkId, from, to, to, limit)) {
       const { creatorId } = raw

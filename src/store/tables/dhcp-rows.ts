@@ -1,4 +1,5 @@
-// The questions of DHCP about claims. In the SQL, status 0 is live, and the kinds are 0 address, 1 run, 2 block.
+// The queries that DHCP runs on allocations (the `claims` table). In the SQL, status 0 is live, and the kinds are 0 for
+// an address, 1 for a run and 2 for a block. The `DhcpRows` interface documents the methods.
 
 import {
   type AddressRange,
@@ -11,27 +12,39 @@ import type { Database, Statement } from '../open.js'
 import { blobOf } from './address-blob.js'
 import { ALLOCATION_COLUMNS, type AllocationRaw, allocationFromRaw } from './allocation-row.js'
 
-/** The places of `shared` and `dhcp` in the column; see `detailsToRaw`. */
+/**
+ * The `details` column is a JSON array, and these expressions select its fields by position; see `detailsToRaw`.
+ * `SHARED` is the field `shared`, and `LEASE` is the field `dhcp`, which is set only on DHCP leases.
+ */
 export const [SHARED, LEASE] = [`details ->> '$[6]'`, `details ->> '$[7]'`]
 export const [HOST_SETTINGS, OTHER_MACS] = [`details ->> '$[16]'`, `details ->> '$[17]'`]
 const PROMISES = `details ->> '$[8]'`
 const IS_NAMED = `details ->> '$[10]'`
 const PROMISED_UNTIL = `details ->> '$[8][0][1]'`
-/** Inside a JSON string, a quote would follow a backslash. */
-const HAS_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
+/**
+ * Matches the tag as a whole element of the JSON array. The same text inside another tag does not match, because its
+ * opening quote would follow a backslash rather than `[` or `,`.
+ */
+const HAS_IMPORTED_TAG = `(instr(tags, '["${IMPORTED_TAG}"') OR instr(tags, ',"${IMPORTED_TAG}"'))`
 const IMPORTED = `INDEXED BY claims_imported WHERE network_id = ? AND status = 0
-  AND instr(tags, '"${IMPORTED_TAG}"') > 0 AND ${HAS_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL
+  AND instr(tags, '"${IMPORTED_TAG}"') > 0 AND ${HAS_IMPORTED_TAG} AND ${LEASE} IS NULL AND ${SHARED} IS NULL
   AND ${HOST_SETTINGS} IS NULL AND ${OTHER_MACS} IS NULL`
-/** `claims_leased` has leases by their /16, and in no order of address within it. */
-const blockOf = (address: string) => `substr(${address}, 1, 14)`
+/**
+ * The /16 of an IPv4 address: the first 14 of its 16 stored bytes. The index `claims_leased` groups leases by this
+ * prefix, and orders them by id rather than by address within each group.
+ */
+const slash16Of = (address: string) => `substr(${address}, 1, 14)`
 const LEASED = `claims INDEXED BY claims_leased WHERE network_id = @networkId AND ${LEASE} IS NOT NULL`
-/** In a range up to this size, reading every claim costs less than passing all leases of its /16. */
+/** For a range up to this size, reading all its claims is cheaper than scanning all the leases in its /16. */
 const SMALL_RANGE_SIZE = 2048n
 
 type Count = Statement<[{ networkId: number; first: Uint8Array; last: Uint8Array }], number>
 type Select<Parameters extends unknown[]> = Statement<Parameters, AllocationRaw>
 
-/** Selects the live claims that have `@mac`, as their first or a further MAC. Both halves come in order, and are merged. */
+/**
+ * Selects the live claims that have `@mac` as their primary MAC or as an additional one. Both SELECTs return their rows
+ * in index order, so SQLite merges them without sorting.
+ */
 export function anyMacSql(condition: string, order: 'id' | 'network_id, id'): string {
   return `SELECT ${ALLOCATION_COLUMNS} FROM claims INDEXED BY claims_by_mac WHERE status = 0 AND mac = @mac ${condition}
     UNION ALL SELECT ${ALLOCATION_COLUMNS} FROM other_macs CROSS JOIN claims NOT INDEXED USING (network_id, id)
@@ -48,7 +61,10 @@ export class SqliteDhcpRows implements DhcpRows {
   readonly #networksNaming: Statement<[string], number>
   readonly #hostIdsNaming: Statement<[string, number], number>
   readonly #nextServer: Statement<[string], string>
-  /** Spares each lease a look-up while no host has any. It is never reset, so it needs no rollback. */
+  /**
+   * False as long as no host's DHCP settings name a router or server, which saves a query for each lease. A stale
+   * `true` only costs that query, so the flag is never reset and needs no rollback.
+   */
   #mayHaveServers: boolean
   readonly #clientNamed: Select<[string, number]>
   readonly #withClients: Select<[number, number]>
@@ -104,9 +120,10 @@ export class SqliteDhcpRows implements DhcpRows {
     )
     this.#firstLease = select(
       `WHERE id = (SELECT id FROM (SELECT id, min(first) FROM ${LEASED}
-         AND ${blockOf('first')} = (SELECT ${blockOf('first')} FROM ${LEASED} ORDER BY 1 LIMIT 1)))`,
+         AND ${slash16Of('first')} = (SELECT ${slash16Of('first')} FROM ${LEASED} ORDER BY 1 LIMIT 1)))`,
     )
-    // `0` follows `/`.
+    // The holder of a lease has a name that starts with `dhcp/`. The range selects that prefix, because `0` is the
+    // character after `/` in ASCII.
     this.#leaseCount = db
       .prepare(
         `SELECT count(*) FROM holders INDEXED BY holders_by_place
@@ -120,7 +137,7 @@ export class SqliteDhcpRows implements DhcpRows {
     this.#leaseCountIn = {
       small: count(LEASED.replace('claims_leased', 'claims_by_address')),
       large: count(
-        `${LEASED} AND ${blockOf('first')} BETWEEN ${blockOf('@first')} AND ${blockOf('@last')}`,
+        `${LEASED} AND ${slash16Of('first')} BETWEEN ${slash16Of('@first')} AND ${slash16Of('@last')}`,
       ),
     }
     const imported = (which: string) =>
@@ -157,7 +174,9 @@ export class SqliteDhcpRows implements DhcpRows {
     return this.#mayHaveServers ? this.#hostIdsNaming.all(ip, limit) : []
   }
 
-  /** Jumps from one to the next, as thousands of hosts may name the same. */
+  /**
+   * Seeks to each distinct address in turn instead of scanning, because thousands of hosts may name the same server.
+   */
   namedServers(prefix: string, limit: number): string[] {
     const found: string[] = []
     while (this.#mayHaveServers && found.length < limit) {

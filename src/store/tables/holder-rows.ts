@@ -1,4 +1,6 @@
-// The index of live holders, by name and by place.
+// The index of holders: the names, such as `dhcp/<client key>`, under which clients hold live allocations, networks and
+// numbers. It is searched by name and by "place", which is an allocation's network, a number's pool, or a network
+// itself.
 import { type HolderKey, type HolderRow, type HolderRows, holderKinds } from '../../ledger/index.js'
 import type { Database, Statement } from '../open.js'
 import { type PreparedSelect, RecordReader } from '../records/record-table.js'
@@ -49,7 +51,7 @@ export class SqliteHolderRows implements HolderRows {
   page(after: HolderKey, placeId: number | null, limit: number): HolderRow[] {
     if (placeId === null) return this.#page.all(...keyToRaw(after), limit)
     const [name, kind, afterPlaceId, id] = keyToRaw(after)
-    // A key in another place lies before or behind all of this place's ids.
+    // The cursor may belong to another place. For the same name and kind, it then sorts before or after all ids here.
     const afterId =
       afterPlaceId < placeId ? 0 : afterPlaceId > placeId ? Number.MAX_SAFE_INTEGER : id
     return this.#pageOfPlace.all(placeId, name, kind, afterId, limit)

@@ -1,6 +1,6 @@
-// Rows of idempotency records: the outcome of the first request with each Idempotency-Key. `scopeHash`
-// identifies the key, and `requestHash` the request that used it. Rows lie in the order of their time: in that of
-// their hash, each new one would dirty a page of its own.
+// Rows of idempotency records: the outcome of the first request with each Idempotency-Key. `scopeHash` identifies the
+// key, and `requestHash` the request that used it. The table is ordered by time, so new rows share a page. If it were
+// ordered by hash, each insert would dirty a different page. `KeyIndex` finds the time for a key.
 import type { IdempotencyRecord, PruneBatch } from '../../ledger/index.js'
 import { decodeOutcome, encodeOutcome } from '../codec/outcome-codec.js'
 import { KeyIndex } from '../keys/key-index.js'

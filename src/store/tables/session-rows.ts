@@ -1,5 +1,6 @@
-// Sessions and their outcomes, buffered during a batch and written as one packed row per session. A session is one run
-// of a node. The outcomes of its numbered requests are kept, so that a retried request is not applied twice.
+// Sessions and their outcomes, buffered in memory until the transaction commits. Each commit writes at most one packed
+// row of outcomes per session. A session is one run of a node. The outcomes of its numbered requests are kept, so that
+// a retried request is not applied twice.
 
 import type { Outcome, SessionState } from '../../ledger/index.js'
 import { assert } from '../../lib/index.js'
@@ -13,10 +14,10 @@ import type { Database, Statement } from '../open.js'
 type Session = {
   readonly start: number
   awaitedFrom: number
-  /** Whether the session started in this batch, which makes the node's stored outcomes obsolete. */
+  /** Whether the session started since the last `flush`, which makes the node's stored outcomes obsolete. */
   readonly isNew: boolean
   changed: boolean
-  /** Decided in this batch and not on disk yet. */
+  /** The outcomes since the last `flush`, which are not in SQLite yet. */
   readonly outcomes: NumberedOutcome[]
 }
 
@@ -87,7 +88,7 @@ export class SessionRows {
     session.outcomes.push([sequence, outcome])
   }
 
-  /** Writes the buffered sessions and outcomes. @param batchIndex the batch's last log index */
+  /** Writes the buffered sessions and outcomes. @param batchIndex the last applied log index */
   flush(batchIndex: number): void {
     for (const [nodeId, session] of this.#sessions) {
       const { start, awaitedFrom, isNew, changed } = session

@@ -1,4 +1,4 @@
-// The single row of `state`: the applied position and counters. Kept in memory and written once per batch.
+// The single row of `state`: the applied position and counters. Kept in memory and written once per commit.
 import {
   type ClusterIdentity,
   type ClusterTime,
@@ -106,7 +106,7 @@ export class StateWriter {
   }
 }
 
-/** Memoizes the last result: these values rarely change but are written with every batch. */
+/** Memoizes the last result: these values rarely change but are written with every commit. */
 function memoizeLast<T extends object>(toText: (value: T) => string): (value: T) => string {
   let last: { readonly value: T; readonly text: string } | null = null
   return value => {
@@ -130,7 +130,7 @@ function clusterText(cluster: ClusterIdentity): string {
     members: members.map(orderedMember),
     ...omitUndefined({ removed, effects, commandVersion, mailTlsSince, idSpace }),
     ...(time === undefined ? {} : { time: orderedTime(time) }),
-    // Each is built in one place, and so has one order of keys.
+    // Each of these objects is built in only one place, so the order of its keys is already fixed.
     ...omitUndefined({ lastFailure, setAside, unrecordedAcks, lostLeases }),
     ...omitUndefined({ longestLeaseMs: cluster.longestLeaseMs }),
     ...omitUndefined({ serialOffset: cluster.serialOffset, invitations: cluster.invitations }),
