@@ -84,9 +84,9 @@ export class Ledger {
   }
 
   /**
-   * Applies one request. Client input never makes it throw. After a throw the request's session is untouched, but the
-   * caller must roll back the rows and `load` again.
-   * @throws UnknownCommandError, an error of the disk, or whatever a bug causes
+   * Applies one request. Client input never makes it throw. If it does throw, the request's session is unchanged, but
+   * the caller must roll back the database transaction and call `load` again.
+   * @throws UnknownCommandError, a disk error, or any error that a bug causes
    */
   execute(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const stamp = { revision, timeMs: this.#clusterTimeMs(timeMs) }
@@ -97,7 +97,7 @@ export class Ledger {
     )
   }
 
-  /** In place of `execute`, for a request on which it throws. */
+  /** Refuses a request with `internal-error`. Call it instead of `execute` if a bug makes `execute` throw. */
   refuseAsBug(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const stamp = { revision, timeMs: this.#clusterTimeMs(timeMs) }
     return this.sessions.once(request, revision, () => this.#internalError(request, stamp))
@@ -147,7 +147,7 @@ export class Ledger {
     return this.state.vrfs.all()
   }
 
-  /** Also a hidden network, while it holds something. */
+  /** Also returns a hidden network, as long as that network contains something. */
   network(id: number): Network | null {
     const node = this.state.space.nodeOfClaims(id)
     return node === null || (node.network.isOutside && countHeld(node) === 0) ? null : node.network
@@ -327,7 +327,7 @@ export class Ledger {
     return entryTimeMs + (this.state.cluster?.time?.addedMs ?? 0)
   }
 
-  /** Never kept under the Idempotency-Key, so that the same request can succeed once the rule is fixed. */
+  /** This refusal is never stored under the Idempotency-Key, so a retry can succeed once the rule is fixed. */
   #internalError({ command }: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const { rows, state } = this
     if (state.cluster !== null) {
@@ -350,13 +350,15 @@ export class Ledger {
     const { identities } = this.state
     let refusal = refusePrincipal(identities, principal, timeMs)
     if (refusal === null && Math.max(version, this.version()) >= DERIVED_PERMISSION_VERSION) {
-      // A later version may need other permissions, and this node must not refuse what others apply.
+      // A command of an unknown version may need other permissions than this node would check. The node must therefore
+      // stop, instead of refusing a command that newer nodes apply.
       requireKnownCommand(version, command)
       refusal = refuseCommand(identities, principal, command)
     }
     return refusal && { revision, originalRevision: revision, ok: false, refusal }
   }
 
+  /** Replays the outcome of a known Idempotency-Key, or else checks the caller's grants and runs the rule. */
   private decide(request: Request, { revision, timeMs }: LogEntryStamp): Outcome {
     const version = Math.max(request.version, this.version())
     const context = new CommandContext(
@@ -373,8 +375,9 @@ export class Ledger {
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ??
-      underVersion(context, request.version, () => decide(context, request))
-    // A rule that once threw and was fixed gives this for the old versions, and must leave the same state.
+      underVersion(context, request.version, () => runRule(context, request))
+    // After a rule that threw has been fixed, it returns `internal-error` for the old command versions. Replaying the
+    // log must then leave the same state as `refuseAsBug` did originally.
     if (!decision.ok && decision.refusal.code === 'internal-error')
       return this.#internalError(request, { revision, timeMs })
     let outcome: Outcome = decision.ok
@@ -389,7 +392,7 @@ export class Ledger {
 }
 
 /** @throws UnknownCommandError */
-function decide(context: CommandContext, { version, command }: Request): Decision {
+function runRule(context: CommandContext, { version, command }: Request): Decision {
   requireKnownCommand(version, command)
   return commandTable[command.type].rule(context, command)
 }

@@ -1,4 +1,4 @@
-// The one list of features, and what follows from their declarations: each command's rule, version and permission.
+// Lists all features, and derives from their declarations each command's rule, command version and permission.
 
 import type { IdentityView } from './core/access/identities.js'
 import type { Permission, Principal } from './core/access/identity.js'
@@ -74,14 +74,17 @@ export const commandTable = Object.fromEntries(
   (features as unknown as Feature<Record<string, CommandDescription<unknown>>>[]).flatMap(
     ({ commands, rules }) =>
       Object.entries(commands).map(([type, description]) => {
-        const [rule, ...scoped] = rules[type] ?? []
-        const unscoped = description.needs === 'steps' ? 'steps' : (scoped[0] ?? 'role')
-        return [type, { ...description, rule, grant: scoped.length === 2 ? scoped : unscoped }]
+        const [rule, ...access] = rules[type] ?? []
+        const accessKind = description.needs === 'steps' ? 'steps' : (access[0] ?? 'role')
+        return [type, { ...description, rule, grant: access.length === 2 ? access : accessKind }]
       }),
   ),
 ) as unknown as CommandTable
 
-/** This program does not know the version or the type of a command. Other nodes may, so this one must stop. */
+/**
+ * This program does not know the version or type of a command. Other nodes may know it and apply it, so this node must
+ * stop to keep its state from diverging.
+ */
 export class UnknownCommandError extends Error {
   override readonly name = 'UnknownCommandError'
 }
@@ -123,12 +126,12 @@ export function isStepType(type: Command['type']): type is TransactionStep['type
   return commandTable[type].stepSince !== undefined
 }
 
-/** A step needs a permission that a role has, whatever it is about. */
+/** The permission that a step needs. It depends only on the step's type, and is always one that a role can have. */
 export function permissionOfStep({ type }: Pick<TransactionStep, 'type'>): Permission {
   return commandTable[type].needs as Permission
 }
 
-/** All that the command needs; for a bulk or a transaction, in the order of its steps. */
+/** The permissions that the command needs. A bulk command or transaction needs one for each step, in step order. */
 export function needsOf(
   command: Command,
   principal: Principal,
@@ -144,15 +147,16 @@ export function needsOf(
   ]
 }
 
-/** How a caller can get at the command without the role for it. */
+/** How a caller whose role lacks the permission can still be allowed to run the command; see `KnownCommand.grant`. */
 export function accessTo(type: Command['type']): 'grant' | Extract<KnownCommand['grant'], string> {
   const { grant } = commandTable[type]
   return typeof grant === 'string' ? grant : 'grant'
 }
 
 /**
- * Checks that the caller has what the command needs, whatever permission the principal names. What a grant could
- * allow passes here, and is left to `refuseUngranted`.
+ * Checks the caller's role and token against the permissions that the command itself needs, regardless of the
+ * permission that the route put in `principal`. A command that a grant might allow passes this check, because
+ * `refuseUngranted` examines its targets afterwards.
  * @returns null if allowed
  */
 export function refuseCommand(
@@ -163,10 +167,11 @@ export function refuseCommand(
   const { userId } = principal
   const user = identities.user(userId)
   if (user === null) return NOT_SIGNED_IN
-  const limited = refuseByToken(identities, principal, command)
-  if (limited !== null) return limited
+  const tokenRefusal = refuseByToken(identities, principal, command)
+  if (tokenRefusal !== null) return tokenRefusal
   const rights = principal.permission === 'open' ? null : rightsOfPrincipal(identities, principal)
   const permission = needsOf(command, principal, identities).find((need, index) => {
+    // Only the nodes themselves may issue such a command, and their requests have no principal.
     if (need === 'cluster') return true
     if (rights === null || rights.permits(need)) return false
     const access = accessTo(

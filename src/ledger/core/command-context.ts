@@ -71,9 +71,11 @@ export class CommandContext {
    */
   private endedClaims: (EndedClaim & { readonly networkId: number })[] = []
   private changeCount = 0
-  /** Whether a refusal rolls back what was written, as in a step of a transaction. */
+  /** True while a refusal would roll back earlier writes, as it does in a step of a transaction. */
   isAtomic = false
-  /** Custom fields are getting their former values back, which may be older than their definitions. */
+  /**
+   * True while custom fields are being restored to former values, which may predate the fields' current definitions.
+   */
   isReverting = false
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
@@ -83,19 +85,24 @@ export class CommandContext {
   readonly stampMs: number
   /** null for the nodes' own commands, and for anonymous callers. */
   principal: Principal | null = null
-  /** null if the caller's role allows every command that a grant could, or if there is no caller. */
+  /**
+   * The rights against which grant checks run. null means that no grant check is needed, because the caller's role
+   * allows every command that a grant could allow, or because there is no caller.
+   */
   rights: Rights | null = null
-  /** Set only if the caller's token is narrowed. */
+  /** The id of the caller's API token, but only if that token is narrowed (restricted to certain scopes or a level). */
   apiTokenId: number | null = null
-  /** The caller's permanent token, narrowed or not. Since command version 13. */
+  /** The id of the caller's API token, whether or not it is narrowed. It is set from command version 13. */
   callerTokenId: number | null = null
-  /** Set while somebody else applies a member's import: what it makes is that member's. */
+  /** The member who wrote an import, while somebody else applies it. What the import creates belongs to that member. */
   authorId: number | null = null
-  /** null while there are none. */
+  /** The warnings for the caller; null until the first one is added. */
   warnings: Warning[] | null = null
-  /** null until the command meets a host name that many have. */
+  /** Caches DNS name queries for later steps. It is null until the command finds a host name that many hosts share. */
   nameCache: NameCache | null = null
-  /** Collects what the running step of an import takes; null at other times. */
+  /**
+   * Collects what the running step of an import displaces, so that an undo can restore it; null outside such a step.
+   */
   taken: Taken[] | null = null
 
   constructor(
@@ -125,7 +132,10 @@ export class CommandContext {
     return this.timeMs - (this.state.cluster?.time?.waitingMs ?? 0)
   }
 
-  /** The time for `lossOf`. Before command version 13, the provider's time ended nothing but tokens. */
+  /**
+   * The time at which `lossOf` checks whether a user must sign in at the identity provider again. It is null before
+   * command version 13, when that deadline applied only to API tokens.
+   */
   get standingMs(): number | null {
     return this.version >= PROMISE_VERSION ? this.timeMs : null
   }
@@ -135,17 +145,17 @@ export class CommandContext {
     return this.currentOrigin
   }
 
-  /** Whom new allocations, numbers and networks belong to. */
+  /** The user who is recorded as the creator of new allocations, numbers and networks. */
   get creatorId(): number | null {
     return this.version >= ACCESS_VERSION ? (this.authorId ?? this.origin.userId ?? null) : null
   }
 
-  /** Runs the rest of the command on that user's behalf. */
+  /** Attributes the command's remaining changes to another origin, such as the user for whom a job runs. */
   actFor(origin: Origin): void {
     this.currentOrigin = origin
   }
 
-  /** Tells the caller something, if the command succeeds. Outcomes of earlier versions have no warnings. */
+  /** Adds a warning, which the caller receives if the command succeeds. There are none before command version 13. */
   warn(warning: Warning): void {
     if (this.version < PROMISE_VERSION) return
     this.warnings ??= []
@@ -158,7 +168,8 @@ export class CommandContext {
   }
 
   /**
-   * Writes a history record. Call it for every change, in order. `before` is null on creation, `after` on deletion.
+   * Writes an audit log entry, and updates the indexes that are derived from changes. Call it for every change, in
+   * order. `before` is null on creation, and `after` is null on deletion.
    * @param regionId for an address allocation, its region if any
    */
   record(
@@ -172,7 +183,9 @@ export class CommandContext {
     const { revision, timeMs, origin } = this
     const n = this.changeCount
     const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
-    // One step can go far past the limit, and past the room in history, before its transaction is refused.
+    // A transaction that exceeds the row limit will be refused, but only after the current step. That step could make
+    // more changes than the history can store for one revision, so changes beyond the limit are counted but not
+    // written.
     const willRollBack = this.isAtomic && n >= TRANSACTION_ROWS_MAX
     if (!willRollBack) this.rows.addChange(regionId === null ? change : { regionId, ...change })
     this.changeCount += 1
@@ -201,7 +214,7 @@ export class CommandContext {
     return changes.get(id) ?? null
   }
 
-  /** What one log entry did to networks, in order, as far as history has kept it. */
+  /** The changes that one log entry made to networks, in order, except those that have been pruned from history. */
   networkChangesOf(revision: number): readonly Change[] {
     const changes =
       this.networkChanges.get(revision) ??

@@ -22,26 +22,39 @@ export function refuse(refusal: Refusal): Refused {
   return { ok: false, refusal }
 }
 
-type Reasoned = Extract<Refusal, { readonly code: 'invalid' | 'address-not-usable' }>
+type RefusalWithReason = Extract<Refusal, { readonly code: 'invalid' | 'address-not-usable' }>
 
-/** Beside the refusals and not in them, as those are hashed and stored, and must keep their bytes. */
-const reasons = new WeakMap<Reasoned, Reason>()
+/**
+ * The structured reason of each refusal. It is kept outside the refusal object, because refusals are hashed and stored,
+ * so their encoding must not change.
+ */
+const reasons = new WeakMap<RefusalWithReason, Reason>()
 
 export function invalid(field: string, value: unknown, why: Why): Refused {
   const reason = asReason(why)
-  return refuseFor(reason, { code: 'invalid', field, value: String(value), reason: reason.text })
+  return refuseWithReason(reason, {
+    code: 'invalid',
+    field,
+    value: String(value),
+    reason: reason.text,
+  })
 }
 
 export function unusable(ip: string, networkId: number, reason: Reason): Refused {
-  return refuseFor(reason, { code: 'address-not-usable', ip, networkId, reason: reason.text })
+  return refuseWithReason(reason, {
+    code: 'address-not-usable',
+    ip,
+    networkId,
+    reason: reason.text,
+  })
 }
 
-function refuseFor(reason: Reason, refusal: Reasoned): Refused {
+function refuseWithReason(reason: Reason, refusal: RefusalWithReason): Refused {
   reasons.set(refusal, reason)
   return refuse(refusal)
 }
 
 /** The code and fields of a refusal's reason. */
-export function reasonOfRefusal(refusal: Reasoned): Reason {
+export function reasonOfRefusal(refusal: RefusalWithReason): Reason {
   return reasons.get(refusal) ?? storedReason(refusal.reason)
 }

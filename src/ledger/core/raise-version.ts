@@ -1,4 +1,4 @@
-// What happens when the cluster's command version rises.
+// Raises the cluster's command version when the first command of a newer version succeeds.
 import { PROMISE_VERSION } from '../declarations/command-versions.js'
 import type { CommandContext } from './command-context.js'
 import type { Decision } from './decision.js'
@@ -7,7 +7,7 @@ import { unrecordedAcks } from './dhcp/dhcp-guards.js'
 /** From this version, an SMTP password requires TLS. */
 const MAIL_TLS_VERSION = 7
 
-/** Runs the rule of a request that names `version`. If it succeeds, that version is in use from then on. */
+/** Runs the rule of a request with the given command version. If it succeeds, that version applies from then on. */
 export function underVersion(
   context: CommandContext,
   version: number,
@@ -15,15 +15,16 @@ export function underVersion(
 ): Decision {
   const { state } = context
   const { cluster } = state
-  const beginsPromises =
+  const startsRecordingPromises =
     cluster !== null &&
     version >= PROMISE_VERSION &&
     (cluster.commandVersion ?? 1) < PROMISE_VERSION
-  // Before the rule, which may itself lower a lease time or release an address.
-  if (beginsPromises) state.cluster = { ...cluster, ...unrecordedAcks(context) }
+  // Older versions did not record what DHCP had promised to clients, so that is estimated from the scopes' current
+  // lease times. This must happen before the rule runs, because the rule may lower a lease time or release an address.
+  if (startsRecordingPromises) state.cluster = { ...cluster, ...unrecordedAcks(context) }
   const decision = decide()
   if (decision.ok) raiseVersion(context, version)
-  else if (beginsPromises) state.cluster = cluster
+  else if (startsRecordingPromises) state.cluster = cluster
   return decision
 }
 
@@ -35,7 +36,7 @@ function raiseVersion(context: CommandContext, version: number): void {
   if (cluster === null || version <= before) return
   const startsMailTls = version >= MAIL_TLS_VERSION && before < MAIL_TLS_VERSION
   const since = startsMailTls ? { mailTlsSince: revision } : {}
-  // The new rules may have the fix for rows that were set aside.
+  // Rows that were set aside because a rule failed on them are tried again, as the new version may fix that rule.
   const { setAside: _, ...kept } = cluster
   state.cluster = { ...kept, commandVersion: version, ...since }
   rows.saveCluster(state.cluster)

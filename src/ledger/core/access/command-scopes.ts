@@ -1,4 +1,5 @@
-// Checks a command against the caller's grants: the level and the touches that its feature declares.
+// Checks a command against the caller's grants. Each feature declares the level that its commands need, and a function
+// that lists their targets (see `Touch`).
 
 import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
@@ -6,20 +7,28 @@ import { type Refused, refuse } from '../decision.js'
 import { isAtLeast, type Level } from './entities.js'
 import { type Guarded, refuseTouches, type Touches } from './touch.js'
 
+/** A command's grant check: the level that it needs, and a function that lists its targets. */
 export type Scoped<C> = readonly [level: Level, touches: (context: Guarded, command: C) => Touches]
 
-/** For what touches nothing by itself, such as imports and webhooks. Their steps and deliveries are checked. */
+/**
+ * A grant check that accepts a grant of this level in any scope. It is for commands that have no target of their own,
+ * such as those for imports and webhooks, whose steps and deliveries are checked individually.
+ */
 export function anywhere(level: Level): Scoped<unknown> {
   const refused = refuse({ code: 'not-granted', level, what: 'any scope' })
   return [level, ({ rights }) => (isAtLeast(rights.levelMax, level) ? [] : refused)]
 }
 
-/** Checks one command or step against the caller's grants. `refuseCommand` has decided on the unscoped ones. */
+/**
+ * Checks one command or step against the caller's grants. A command without a grant check passes, because
+ * `refuseCommand` has already checked it against the caller's role.
+ */
 export function refuseUngranted(context: CommandContext, command: Command): Refused | null {
   if (context.rights === null) return null
-  const { grant: line } = context.commands[command.type]
-  if (typeof line === 'string') return null
-  // To say that a device is gone can give its address to a second one.
-  const level = 'force' in command && command.force === true ? 'manage' : line[0]
-  return refuseTouches(context as Guarded, level, line[1](context as Guarded, command))
+  const { grant: check } = context.commands[command.type]
+  if (typeof check === 'string') return null
+  // `force` declares that a device is gone. If that is wrong, two devices can end up with the same address, so it needs
+  // the `manage` level.
+  const level = 'force' in command && command.force === true ? 'manage' : check[0]
+  return refuseTouches(context as Guarded, level, check[1](context as Guarded, command))
 }

@@ -1,6 +1,7 @@
-// How many addresses each user has in a CIDR: allocations, holds and reservations, by their creator.
-// A CIDR is counted from the rows when a limit first asks for it, and kept up to date from then on. So the figures are
-// the same on every node, whenever it started.
+// Counts each user's addresses in a CIDR, for the `addresses_max` limit of grants. Allocations and holds count for
+// their creator, and reservations for the user who holds them.
+// A CIDR is counted from the database when a limit is first checked for it, and the cached count is updated on every
+// change. The counts are therefore the same on every node, regardless of when it started.
 
 import { valueAt } from '../../../lib/index.js'
 import type { Family } from '../../space/address/family.js'
@@ -19,19 +20,19 @@ import type { Reservation } from '../claims/reservation.js'
 import type { Allocation } from '../entities.js'
 import type { LedgerRows } from '../ports.js'
 
-/** Addresses by user; null is nobody. */
+/** The number of addresses by user id. The key null collects the addresses that belong to no user. */
 export type Tally = Map<number | null, bigint>
 /** `count` claims of one creator, each as large as first..last. */
 export type ClaimGroup = AddressRange & {
   readonly creatorId: number | null
   readonly count: number
 }
-type Held = AddressRange & { readonly vrfId: number; readonly family: Family }
+type VrfRange = AddressRange & { readonly vrfId: number; readonly family: Family }
 
 const FAMILIES: readonly Family[] = [4, 6]
 
 export class Holdings {
-  /** By VRF and family, then by the number of host bits, then by the CIDR's other bits. */
+  /** The cached counts, by VRF and family, then by the CIDR's number of host bits, then by its prefix bits. */
   readonly #tallies = new Map<number, Map<bigint, Map<bigint, Tally>>>()
 
   constructor(
@@ -48,7 +49,7 @@ export class Holdings {
     return FAMILIES.reduce((sum, family) => sum + inFamily(family), 0n)
   }
 
-  /** Counts from the rows: what lies wholly in the CIDR, in whichever network. */
+  /** Counts, from the database, everything that lies entirely in the CIDR, whichever network it belongs to. */
   count(vrfId: number, cidr: Cidr): Tally {
     const { rows, space } = this
     const span = networkRange(cidr)
@@ -82,9 +83,9 @@ export class Holdings {
 
   allocationChanged(before: Allocation | null, after: Allocation): void {
     if (this.#tallies.size === 0) return
-    if (before?.creatorId !== undefined && this.#counts(before))
+    if (before?.creatorId !== undefined && this.#isCounted(before))
       this.#change(before.creatorId, before, -1n)
-    if (after.creatorId !== undefined && this.#counts(after))
+    if (after.creatorId !== undefined && this.#isCounted(after))
       this.#change(after.creatorId, after, 1n)
   }
 
@@ -96,7 +97,10 @@ export class Holdings {
     if (after.status === 'active') this.#change(holderId, held(after), 1n)
   }
 
-  /** Holds and blocks end with their network, and their rows say so only later. So what it touched is counted anew. */
+  /**
+   * Holds and blocks end when their network is deleted, but their rows are updated only later. The cached counts of all
+   * overlapping CIDRs are therefore dropped, and are recounted when they are next needed.
+   */
   networkDeleted(network: Cidr & { readonly vrfId: number }): void {
     const { first, last } = networkRange(network)
     for (const [bits, tallies] of this.#tallies.get(keyOf(network)) ?? []) {
@@ -106,12 +110,12 @@ export class Holdings {
     }
   }
 
-  #counts({ status, heldUntilMs, networkId }: Allocation): boolean {
+  #isCounted({ status, heldUntilMs, networkId }: Allocation): boolean {
     const isClaim = status === 'allocated' || heldUntilMs !== null
     return isClaim && this.space.nodeOfClaims(networkId) !== null
   }
 
-  #change(userId: number, held: Held, sign: bigint): void {
+  #change(userId: number, held: VrfRange, sign: bigint): void {
     for (const [bits, tallies] of this.#tallies.get(keyOf(held)) ?? []) {
       const key = held.first >> bits
       const tally = tallies.get(key)
@@ -135,7 +139,7 @@ export class Holdings {
   }
 }
 
-function keyOf({ vrfId, family }: Pick<Held, 'vrfId' | 'family'>): number {
+function keyOf({ vrfId, family }: Pick<VrfRange, 'vrfId' | 'family'>): number {
   return family === 4 ? vrfId : -vrfId
 }
 

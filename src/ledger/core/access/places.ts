@@ -1,4 +1,5 @@
-// What a command touches or a read shows, in the terms in which scopes cover it.
+// A "place" is the location of something that a command changes or a read returns, in a form that can be compared with
+// the scope of a grant.
 import { assert, isFailure } from '../../../lib/index.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import type { Family } from '../../space/address/family.js'
@@ -13,21 +14,22 @@ import type { Scope } from './entities.js'
 
 export type Span = AddressRange & { readonly family: Family }
 
-/** A VRF itself (no span), a stretch of addresses in one, a number pool or a DNS zone. */
+/** A whole VRF (without `span`), a range of addresses in a VRF, a number pool or a DNS zone. */
 export type Place =
   | { readonly vrfId: number; readonly span?: Span }
   | { readonly poolId: number }
   | { readonly zoneId: number }
 
-/** Also for a CIDR that is no network yet. */
+/** Also accepts the CIDR of a network that has not been created yet. */
 export function placeOfNetwork(network: Cidr & { readonly vrfId: number }): Place {
   const { vrfId, family, first } = network
   return { vrfId, span: { family, first, last: lastAddress(network) } }
 }
 
 /**
- * Where an allocation, range or reservation counts: at its network's CIDR, so that a scope never covers a parent's own
- * addresses. Outside every network it counts at its own addresses.
+ * The place of an allocation, range or reservation is the whole CIDR of its network. For example, a grant for
+ * 10.0.1.0/24 does not cover 10.0.1.5 if that address is allocated directly in the network 10.0.0.0/16. Outside every
+ * network, the place is the item's own addresses.
  */
 export function placeOfContent(network: Network | null, vrfId: number, span: Span): Place {
   return network === null || network.isOutside ? { vrfId, span } : placeOfNetwork(network)
@@ -41,7 +43,7 @@ export function cidrOfScope({ cidr }: Scope): Cidr | null {
   return parsed
 }
 
-/** All that the scope covers. */
+/** The largest place that the scope covers. */
 export function placeOfScope(scope: Scope): Place {
   if (scope.kind === 'number-pool') return { poolId: scope.id }
   if (scope.kind === 'zone') return { zoneId: scope.id }
@@ -49,7 +51,7 @@ export function placeOfScope(scope: Scope): Place {
   return cidr === null ? { vrfId: scope.id } : placeOfNetwork({ ...cidr, vrfId: scope.id })
 }
 
-/** A place covers itself. */
+/** Whether `inner` lies inside `outer` or is equal to it. */
 export function placeCovers(outer: Place, inner: Place): boolean {
   if ('poolId' in outer) return 'poolId' in inner && inner.poolId === outer.poolId
   if ('zoneId' in outer) return 'zoneId' in inner && inner.zoneId === outer.zoneId

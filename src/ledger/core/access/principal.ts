@@ -17,8 +17,8 @@ import { rightsOfPrincipal } from './token-limits.js'
 export const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }
 
 /**
- * Checks that the caller (`principal`) is still signed in and has the permission that it names. Reads are checked
- * this way too.
+ * Checks that the caller is still signed in, and has the permission that the route requires (`principal.permission`). A
+ * write permission also passes if one of the caller's grants might provide it. Reads are checked this way too.
  * @param timeMs the time of the log entry or of the read
  * @returns null if allowed
  */
@@ -29,7 +29,7 @@ export function refusePrincipal(
 ): IdentityRefusal | null {
   const { userId, permission } = principal
   const user = identities.user(userId)
-  if (user === null || lossOf(user, actingOf(identities, user, principal, timeMs)) !== null)
+  if (user === null || lossOf(user, credentialStatus(identities, user, principal, timeMs)) !== null)
     return NOT_SIGNED_IN
   if (permission === 'open' || permission === 'read') return null
   const rights = rightsOfPrincipal(identities, principal)
@@ -38,7 +38,10 @@ export function refusePrincipal(
     : { code: 'not-permitted', permission, userId }
 }
 
-/** Tells the rules which grants and which token the caller depends on. Entries of older versions keep their check. */
+/**
+ * Stores the caller in the context, including their rights if their role alone does not allow updates. Entries from
+ * before grants were introduced get no grant check, so that they replay with their original result.
+ */
 export function actAs(context: CommandContext, principal: Principal | null): void {
   context.principal = principal
   if (principal?.kind === 'api' && context.version >= PROMISE_VERSION)
@@ -58,7 +61,7 @@ export function originOf({ origin, principal }: Request): Origin {
   return principal === null ? origin : { actor, clientAddress, userAgent, userId: principal.userId }
 }
 
-function actingOf(
+function credentialStatus(
   identities: IdentityView,
   user: User,
   principal: Principal,
@@ -68,7 +71,8 @@ function actingOf(
     case 'access': {
       // A password change or deactivation raises the user's epoch, which invalidates all earlier access tokens.
       const isRevoked = principal.epoch !== user.epoch || identities.isRevoked(principal.tokenId)
-      // Whether the provider's time binds a session depends on options, so the service asks that.
+      // Whether a session ends at the identity provider's sign-in deadline depends on the node's options. The ledger
+      // cannot read those, so the service layer checks the deadline instead.
       return { timeMs: null, isRevoked }
     }
     case 'workload':
@@ -84,6 +88,7 @@ function isGrantable(need: Need): boolean {
   return need === 'allocate' || need === 'release' || need === 'update'
 }
 
+/** Whether the caller has at least the `allocate` level somewhere. */
 export function mayWrite({ levelMax }: Rights): boolean {
   return isAtLeast(levelMax, 'allocate')
 }

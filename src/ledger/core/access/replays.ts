@@ -1,4 +1,4 @@
-// A stored answer is given again only while the caller still sees its subject.
+// Replays the outcome that is stored for an Idempotency-Key, but only if the caller may still view what it contains.
 
 import type { CommandContext } from '../command-context.js'
 import type { IdempotencyKey } from '../commands.js'
@@ -8,7 +8,7 @@ import { type Place, placeOfNetwork } from './places.js'
 import { sees, spanOf } from './touch.js'
 import { placeOf } from './touch-targets.js'
 
-/** null if the key is new. */
+/** Returns the stored outcome, a refusal if it may not be replayed, or null if the key is new. */
 export function replayFor(context: CommandContext, key: IdempotencyKey): Outcome | null {
   const { rows, revision, rights } = context
   const outcome = replayIdempotentOutcome(rows, key, revision)

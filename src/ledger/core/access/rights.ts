@@ -1,5 +1,5 @@
-// What one caller may do where: role and grants, cut to the token's narrowing. Indexed by place, so that a question
-// costs one look-up for each prefix length in use, however many grants there are.
+// A caller's effective rights: their role and grants, restricted to the scopes and level of their token. The rights are
+// indexed by place, so a check costs one lookup for each prefix length in use, however many grants there are.
 
 import { valueAt } from '../../../lib/index.js'
 import { levels } from '../../declarations/names.js'
@@ -9,10 +9,14 @@ import { type Grant, isAtLeast, type Level, type Narrowing, type Scope } from '.
 import { type Permission, type Role, rolePermissions } from './identity.js'
 import { cidrOfScope, type Place, placeCovers, placeOfScope } from './places.js'
 
+/** A level of access in one scope, which comes from the caller's role or from one of their grants. */
 export type Allowance = {
-  /** null: the role, which has no limits. A grant's limits count in `grant.scope`, which no narrowing cuts. */
+  /**
+   * null if the allowance comes from the role, which has no limits. A grant's limits are measured over the whole of
+   * `grant.scope`, even if the token restricts the allowance to a smaller scope.
+   */
   readonly grant: Grant | null
-  /** null: everywhere. */
+  /** null if the allowance applies everywhere. */
   readonly scope: Scope | null
   readonly level: Level
 }
@@ -24,7 +28,7 @@ export type Visible = {
   readonly cidrs: ReadonlyMap<number, readonly Cidr[]>
   readonly poolIds: ReadonlySet<number>
   readonly zoneIds: ReadonlySet<number>
-  /** Equal for equal contents. */
+  /** A cache key, which is the same for two values with the same contents. */
   readonly key: string
 }
 
@@ -39,7 +43,7 @@ const roleLevels: { readonly [R in Role]: Level | null } = {
 }
 
 export class Rights {
-  /** A member, or narrowed. */
+  /** True if the caller has the `member` role or uses a narrowed token. */
   readonly isConfined: boolean
   /** The highest level that the caller has anywhere. */
   readonly levelMax: Level | null
@@ -49,7 +53,10 @@ export class Rights {
   readonly #byVrf = new Map<number, Entry[]>()
   readonly #byPool = new Map<number, Entry[]>()
   readonly #byZone = new Map<number, Entry[]>()
-  /** VRF → count of host bits → the other bits of the CIDR. Families may meet here, so each hit is checked. */
+  /**
+   * Indexed by VRF, then by the CIDR's number of host bits, then by its prefix bits. An IPv4 and an IPv6 CIDR can have
+   * the same keys, so every match must be verified.
+   */
   readonly #byCidr = new Map<number, Map<bigint, Map<bigint, Entry[]>>>()
   readonly #reachByLevel: { [L in Level]?: Visible } = {}
 
@@ -62,47 +69,55 @@ export class Rights {
     this.#role = role
     this.isConfined = role === 'member' || narrowing !== null
     const level = roleLevels[role]
-    const whole: Entry[] = [
+    const unrestricted: Entry[] = [
       ...(level === null ? [] : [{ grant: null, scope: null, level, place: null }]),
       ...grants.map(grant => ({ grant, level: grant.level, ...parsed(grant.scope) })),
     ]
-    this.#entries = narrowing === null ? whole : narrowed(whole, narrowing)
+    this.#entries = narrowing === null ? unrestricted : narrowed(unrestricted, narrowing)
     for (const entry of this.#entries) this.#listFor(entry.scope).push(entry)
     this.levelMax = highestLevel(this.#entries)
   }
 
-  /** By the role alone, everywhere. Never if confined. */
+  /**
+   * Whether the role alone gives this permission, which then applies everywhere. Always false for a confined caller.
+   */
   permits(permission: Permission): boolean {
     return !this.isConfined && rolePermissions[this.#role].has(permission)
   }
 
-  /** Those that allow all of the places at once: the role first, then grants by id. Without places, all of that level. */
+  /**
+   * The allowances of at least this level that each cover all of the places. The role's come first, followed by the
+   * grants in id order. If no place is given, all allowances of at least this level are returned.
+   */
   allowances(level: Level, ...places: readonly Place[]): readonly Allowance[] {
-    return (places[0] === undefined ? this.#entries : this.#around(places[0]))
+    return (places[0] === undefined ? this.#entries : this.#candidatesFor(places[0]))
       .filter(entry => isAllowedBy(entry, level, places))
       .sort((a, b) => (a.grant?.id ?? 0) - (b.grant?.id ?? 0))
   }
 
   allows(level: Level, ...places: readonly Place[]): boolean {
-    const entries = places[0] === undefined ? this.#entries : this.#around(places[0])
+    const entries = places[0] === undefined ? this.#entries : this.#candidatesFor(places[0])
     return entries.some(entry => isAllowedBy(entry, level, places))
   }
 
-  /** null: everything. */
+  /** The scopes that the caller may view, or null if they may view everything. */
   get visible(): Visible | null {
     return this.#everywhere.length > 0 ? null : this.reach('view')
   }
 
-  /** The outermost scopes of at least this level, worked out once. What the role allows everywhere is not among them. */
-  reach(least: Level): Visible {
-    this.#reachByLevel[least] ??= visibleOf(
-      this.#entries.flatMap(({ scope, level }) => (isAtLeast(level, least) && scope) || []),
+  /**
+   * The outermost scopes in which the caller has at least this level. The result is cached. It omits allowances that
+   * apply everywhere, because those have no scope.
+   */
+  reach(minLevel: Level): Visible {
+    this.#reachByLevel[minLevel] ??= visibleOf(
+      this.#entries.flatMap(({ scope, level }) => (isAtLeast(level, minLevel) && scope) || []),
     )
-    return this.#reachByLevel[least]
+    return this.#reachByLevel[minLevel]
   }
 
   /** The entries that may cover the place. */
-  #around(place: Place): readonly Entry[] {
+  #candidatesFor(place: Place): readonly Entry[] {
     if ('poolId' in place) return this.#everywhere.concat(this.#byPool.get(place.poolId) ?? [])
     if ('zoneId' in place) return this.#everywhere.concat(this.#byZone.get(place.zoneId) ?? [])
     let found = this.#everywhere.concat(this.#byVrf.get(place.vrfId) ?? [])
@@ -132,11 +147,12 @@ export function highestLevel(allowances: readonly Allowance[]): Level | null {
 
 function isAllowedBy(
   { level, place: outer }: Entry,
-  least: Level,
+  minLevel: Level,
   places: readonly Place[],
 ): boolean {
   return (
-    isAtLeast(level, least) && (outer === null || places.every(place => placeCovers(outer, place)))
+    isAtLeast(level, minLevel) &&
+    (outer === null || places.every(place => placeCovers(outer, place)))
   )
 }
 
@@ -144,17 +160,21 @@ function parsed(scope: Scope): { readonly scope: Scope; readonly place: Place } 
   return { scope, place: placeOfScope(scope) }
 }
 
-/** Two scopes are either nested or apart, so what they share is the inner one. */
+/**
+ * Restricts the entries to the token's level and scopes. Two scopes are either nested or disjoint, so their
+ * intersection, if any, is the inner one.
+ */
 function narrowed(entries: readonly Entry[], narrowing: Narrowing): readonly Entry[] {
-  const kept = narrowing.scopes.map(parsed)
-  return entries.flatMap(whole => {
-    const { place } = whole
-    const level = isAtLeast(whole.level, narrowing.level) ? narrowing.level : whole.level
-    const isKept = place !== null && kept.some(outer => placeCovers(outer.place, place))
-    if (isKept || kept.length === 0) return [{ ...whole, level }]
-    return kept
+  const tokenScopes = narrowing.scopes.map(parsed)
+  return entries.flatMap(entry => {
+    const { place } = entry
+    const level = isAtLeast(entry.level, narrowing.level) ? narrowing.level : entry.level
+    const isInTokenScope =
+      place !== null && tokenScopes.some(outer => placeCovers(outer.place, place))
+    if (isInTokenScope || tokenScopes.length === 0) return [{ ...entry, level }]
+    return tokenScopes
       .filter(inner => place === null || placeCovers(place, inner.place))
-      .map(inner => ({ ...whole, level, ...inner }))
+      .map(inner => ({ ...entry, level, ...inner }))
   })
 }
 

@@ -1,4 +1,4 @@
-// Decides whether something may still act for a person: a session, token, watch, webhook, share, job or rule.
+// Decides whether a session, token, watch, webhook, share, job or rule may still act on behalf of its user.
 
 import { type IdentityView, isPast } from './identities.js'
 import type { User } from './identity.js'
@@ -14,15 +14,24 @@ export const losses = [
 export type Loss = (typeof losses)[number]
 
 export type Acting = {
-  /** null where the provider's time does not count. */
+  /**
+   * The time to compare with the user's deadline for signing in at the identity provider again (`tokensUntilMs`), or
+   * null if that deadline does not apply.
+   */
   readonly timeMs: number | null
   /** Whether the token or session behind it was revoked. */
   readonly isRevoked?: boolean
-  /** `read` and `update` are needed by role, everywhere. `manage` is needed somewhere, so a grant will do. */
+  /**
+   * The right that the user must still have. `read` and `update` must come from the role, and so apply everywhere.
+   * `manage` is needed in only one place, so a grant is enough.
+   */
   readonly needs?: { readonly right: 'read' | 'update' | 'manage'; readonly of: Rights }
 }
 
-/** @param user null if deleted @returns why it must stop; null if it may go on */
+/**
+ * @param user null if the user was deleted
+ * @returns the reason why acting for the user must stop, or null if it may continue
+ */
 export function lossOf(user: User | null, { timeMs, isRevoked, needs }: Acting): Loss | null {
   if (user === null) return 'user-deleted'
   if (!user.isActive) return 'user-inactive'
@@ -34,7 +43,10 @@ export function lossOf(user: User | null, { timeMs, isRevoked, needs }: Acting):
   return hasRight ? null : 'right-lost'
 }
 
-/** For what follows its user and no token, and needs a permission everywhere: shares, rules and tag jobs. */
+/**
+ * The check for shares, rules and tag jobs. They depend on their user but not on a token, and need a permission that
+ * applies everywhere.
+ */
 export function mayActFor(
   identities: Pick<IdentityView, 'user' | 'rightsOf'>,
   userId: number,

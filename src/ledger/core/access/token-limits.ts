@@ -1,4 +1,4 @@
-// What follows from the token that a caller came with, whatever the role.
+// The restrictions that the caller's token imposes, regardless of the user's role.
 
 import type { IdentityRefusal } from '../../features/identity/outcomes.js'
 import type { Command } from '../commands.js'
@@ -7,7 +7,10 @@ import type { IdentityView } from './identities.js'
 import type { Principal } from './identity.js'
 import { Rights } from './rights.js'
 
-/** `open` gives an admin's. A token that is gone gives none. */
+/**
+ * The caller's rights, restricted by their token. On an `open` route, which also serves anonymous callers, everyone has
+ * an admin's rights. Elsewhere, a caller whose API token no longer exists has none.
+ */
 export function rightsOfPrincipal(identities: IdentityView, principal: Principal): Rights {
   const { userId } = principal
   if (principal.permission === 'open') return new Rights(userId, 'admin', [], null)
@@ -16,7 +19,7 @@ export function rightsOfPrincipal(identities: IdentityView, principal: Principal
   return identities.rightsOf(userId, narrowingOf(identities, principal))
 }
 
-/** What reading and changing grants needs, also on a route that is open to all. */
+/** Reading or changing grants requires a real admin, even on a route that is open to anonymous callers. */
 export function isSignedInAdmin(identities: IdentityView, principal: Principal | null): boolean {
   if (principal === null) return false
   return rightsOfPrincipal(identities, { ...principal, permission: 'read' }).permits('admin')
@@ -28,8 +31,9 @@ function narrowingOf(identities: IdentityView, principal: Principal): Narrowing 
 }
 
 /**
- * A narrowed token must not get itself more rights, nor a workload's a longer life. This holds on `open` routes too,
- * because a token or a password also opens the other routes.
+ * Prevents privilege escalation. A narrowed token must not obtain a credential with more rights, and a workload's token
+ * must not obtain one that outlives it. This applies on `open` routes too, because a new token or password would also
+ * give access to the other routes.
  * @returns null if allowed
  */
 export function refuseByToken(
@@ -38,17 +42,17 @@ export function refuseByToken(
   command: Command,
 ): IdentityRefusal | null {
   if (principal.kind === 'access') return null
-  const makesCredential =
+  const createsCredential =
     command.type === 'api-token.create' ||
     command.type === 'zone-key.create' ||
     command.type === 'zone-key.share'
   if (principal.kind === 'workload')
-    return makesCredential ? { code: 'token-limited', kind: 'workload' } : null
-  const isAboutUser =
-    makesCredential ||
+    return createsCredential ? { code: 'token-limited', kind: 'workload' } : null
+  const changesAccount =
+    createsCredential ||
     command.type === 'user.update' ||
     (command.type === 'api-token.revoke' && command.id !== principal.apiTokenId)
-  return isAboutUser && narrowingOf(identities, principal) !== null
+  return changesAccount && narrowingOf(identities, principal) !== null
     ? { code: 'token-limited', kind: 'narrowed' }
     : null
 }

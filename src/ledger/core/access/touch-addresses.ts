@@ -1,4 +1,4 @@
-// What it touches to take or change an address, for the grant checks of several features.
+// Builds the touches (see touch.ts) for allocating or changing an address. Several features' grant checks use them.
 import { isFailure } from '../../../lib/index.js'
 import type { CustomFieldChanges, CustomFields } from '../../declarations/image.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
@@ -16,7 +16,7 @@ import { placeOfContent } from './places.js'
 import { blockSize, type Guarded, sees, type Touch } from './touch.js'
 import { ifSeen, placeOf, seenAllocation, seenVrfId } from './touch-targets.js'
 
-type Wanted = CreateAllocationCommand['place']
+type RequestedPlace = CreateAllocationCommand['place']
 export type Located = { readonly node: NetworkNode | null; readonly touch: Touch }
 
 export const ONE = () => 1n
@@ -40,6 +40,7 @@ export function atAddress(
   return { node, touch: { places: [place], what: () => ip } }
 }
 
+/** The touch for changing or releasing an existing allocation. */
 export function changing(context: Guarded, allocation: Allocation): Touch {
   return {
     places: [placeOf(context, allocation)],
@@ -48,25 +49,30 @@ export function changing(context: Guarded, allocation: Allocation): Touch {
   }
 }
 
+/**
+ * The touch for allocating addresses. If `holder` already has an allocation there, or the request names a shared
+ * address, the request counts as a change of that allocation instead.
+ */
 export function taking(
   context: Guarded,
   { node, touch }: Located,
-  wanted: Wanted,
+  wanted: RequestedPlace,
   holder?: string,
 ): Touch {
   const { places, what } = touch
   if (node !== null && holder !== undefined) {
-    const held =
+    const existing =
       heldAllocation(context, node, holder, wanted) ?? sharedAllocation(context, node, wanted)
-    // Outside every network, what the holder has may be hidden: then no grant allows the request.
-    if (held !== null && sees(context, placeOf(context, held)))
-      return { ...changing(context, held), places, holder }
-    if (held !== null) return { places: [placeOf(context, held)], what }
+    // Outside every network, the holder's allocation may be hidden from the caller. The second case then requires a
+    // grant at that allocation's place, which the caller lacks, so the request is refused.
+    if (existing !== null && sees(context, placeOf(context, existing)))
+      return { ...changing(context, existing), places, holder }
+    if (existing !== null) return { places: [placeOf(context, existing)], what }
   }
   const family = node?.network.family ?? 4
   const count = countOf(family, wanted)
   if (count > 1n) return { places, what, ...sized(family, count) }
-  // The caller's own reservation counts already.
+  // An address that the caller has reserved is already included in their total.
   const adds = () => {
     const reserved = node && reservationNamedBy(context, node, wanted)
     return reserved?.holderId === context.rights.userId ? 0n : 1n
@@ -74,8 +80,8 @@ export function taking(
   return { places, what, adds }
 }
 
-/** 1 for nonsense, which the rule refuses. */
-function countOf(family: Family, wanted: Wanted): bigint {
+/** The number of addresses requested. A malformed request counts as 1, because the rule will refuse it anyway. */
+function countOf(family: Family, wanted: RequestedPlace): bigint {
   if ('count' in wanted) return Number.isSafeInteger(wanted.count) ? BigInt(wanted.count) : 1n
   if ('prefixLength' in wanted) return blockSize(family, wanted.prefixLength)
   if (!('first' in wanted)) return 1n
@@ -87,7 +93,7 @@ export function sized(family: Family, count: bigint): Pick<Touch, 'size' | 'adds
   return { size: { family, count }, adds: () => count }
 }
 
-/** An address may name as its NAT inside address only one that the caller sees. */
+/** Refuses a new `nat_inside` value unless it is the id of an allocation that the caller may view. */
 export function natReference(
   context: Guarded,
   set?: CustomFieldChanges,

@@ -1,4 +1,5 @@
-// Finds what a command names, as the caller sees it. What is missing and what is hidden get the same refusal.
+// Looks up the targets of a command, among the things that the caller may view. A hidden target gets the same refusal
+// as a missing one, so that the refusal does not reveal that it exists.
 import { isFailure } from '../../../lib/index.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -10,7 +11,7 @@ import { resolveVrfCidr, type VrfCidr } from '../vrf-cidr.js'
 import type { Place, Span } from './places.js'
 import { knownPlaceOf, sees, seesVrf, type Touch, type Touches } from './touch.js'
 
-/** Goes on with the target, if there is one. */
+/** Calls `use` with the target if the lookup succeeded, and otherwise passes on the lookup's refusal. */
 export function using<Target>(target: Target | Refused, use: (target: Target) => Touches): Touches {
   return isFailure(target) ? (target as Refused) : use(target as Target)
 }
@@ -56,7 +57,7 @@ export function seenRange(context: CommandContext, id: number): RangePlace | Ref
   return refuse({ code: 'range-not-found', id })
 }
 
-/** Of an allocation, a range or a reservation. */
+/** The place at which an allocation, range or reservation is checked: its network, or else its own addresses. */
 export function placeOf(
   { space }: Pick<CommandContext, 'space'>,
   content: Span & { readonly networkId: number | null; readonly vrfId: number },
@@ -69,7 +70,7 @@ export function inNetwork({ network }: NetworkNode): Touch {
   return { places: [knownPlaceOf(network)], what: () => formatCidr(network) }
 }
 
-/** A change of the network itself, or of its ranges, which have no creator of their own. */
+/** The touch for changing a network or one of its ranges. A range has no creator, so the network's creator counts. */
 export function ofNetwork(node: NetworkNode): Touch {
   return { ...inNetwork(node), creators: () => [node.network.creatorId] }
 }

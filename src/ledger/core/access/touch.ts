@@ -1,4 +1,5 @@
-// What a step touches, and whether one of the caller's grants allows all of it within its limits.
+// The core of the grant check. A "touch" describes one target that a command uses or changes. The command is allowed
+// if, for each touch, a single grant covers all of the touch's places and none of that grant's limits is exceeded.
 import { isFailure } from '../../../lib/index.js'
 import type { Family } from '../../space/address/family.js'
 import { addressBits } from '../../space/address/family.js'
@@ -10,52 +11,58 @@ import { type Grant, isAtLeast, type Level, type Scope } from './entities.js'
 import { cidrOfScope, type Place, placeOfNetwork, type Span } from './places.js'
 import type { Allowance, Rights } from './rights.js'
 
-/** The context of a caller who depends on grants. */
+/** The context of a command whose caller needs a grant check, so that `rights` is not null. */
 export type Guarded = CommandContext & { readonly rights: Rights }
 
-/** Functions are called only if a refusal or a limit needs them. */
+/** One target of a command. Some fields are functions, so that they are computed only for a refusal or a limit. */
 export type Touch = {
   readonly places: readonly Place[]
-  /** For the refusal: only what the caller typed or may see. */
+  /** Names the target in a refusal. It must reveal only what the caller sent or may view. */
   readonly what: () => string
-  /** If it is not the command's. */
+  /** The level that this target needs, if it differs from the command's level. */
   readonly level?: Level
-  /** Who created what changes; null is nobody. */
+  /** The users who created the things being changed, for the `own_only` limit. null stands for no recorded creator. */
   readonly creators?: () => readonly (number | null)[]
-  /** The holder that asks for what is there already. If that is another user's, `what` is refused as taken. */
+  /**
+   * The holder name, if the request repeats an earlier one. If `own_only` then refuses it because another user created
+   * the target, the refusal is `holder-taken`.
+   */
   readonly holder?: string
-  /** The addresses of the block, run or network that is asked for. */
+  /** The size of the requested block, run or network, for the `prefix_length_min` limit. */
   readonly size?: { readonly family: Family; readonly count: bigint }
-  /** How many more addresses the holder has afterwards. */
+  /** How many addresses the command adds to the user's total, for the `addresses_max` limit. */
   readonly adds?: () => bigint
-  /** If it is not the caller; null is nobody. */
+  /** The user whose total grows, if that is not the caller. null means that the addresses count for no user. */
   readonly holderId?: number | null
 }
 
-/** Each touch needs one grant. A refusal is that of a target which is missing or hidden. */
+/** The targets of a command. A refusal takes the place of a target that is missing or hidden from the caller. */
 export type Touches = readonly (Touch | Refused)[] | Refused
 
-/** A network's place, with the allowances that were found for it. Both keys are replaced when they change. */
-type KnownPlace = Place & { readonly found?: WeakMap<Rights, readonly Allowance[]> }
-const knownPlaces = new WeakMap<Network, KnownPlace>()
+/**
+ * A network's place, with a cache of the allowances that cover it. `Network` and `Rights` objects are replaced instead
+ * of modified, so caches that use them as keys never become stale.
+ */
+type CachedPlace = Place & { readonly allowanceCache?: WeakMap<Rights, readonly Allowance[]> }
+const placeCache = new WeakMap<Network, CachedPlace>()
 
-/** Like `placeOfNetwork`, for a network that is asked about with every allocation. */
+/** Like `placeOfNetwork`, but cached, because every allocation in a network checks the same place. */
 export function knownPlaceOf(network: Network): Place {
-  let place = knownPlaces.get(network)
+  let place = placeCache.get(network)
   if (place === undefined) {
-    place = { ...placeOfNetwork(network), found: new WeakMap() }
-    knownPlaces.set(network, place)
+    place = { ...placeOfNetwork(network), allowanceCache: new WeakMap() }
+    placeCache.set(network, place)
   }
   return place
 }
 
-/** Of any level. */
-function allowancesAt(rights: Rights, places: readonly KnownPlace[]): readonly Allowance[] {
-  const found = places.length === 1 ? places[0]?.found : undefined
-  let allowances = found?.get(rights)
+/** The allowances of any level that cover all of the places. */
+function allowancesAt(rights: Rights, places: readonly CachedPlace[]): readonly Allowance[] {
+  const cache = places.length === 1 ? places[0]?.allowanceCache : undefined
+  let allowances = cache?.get(rights)
   if (allowances === undefined) {
     allowances = rights.allowances('view', ...places)
-    found?.set(rights, allowances)
+    cache?.set(rights, allowances)
   }
   return allowances
 }
@@ -69,15 +76,16 @@ export function refuseTouches(context: Guarded, level: Level, touches: Touches):
   return null
 }
 
+/** Passes if any allowance permits the touch. Otherwise, an exceeded limit is reported rather than a missing grant. */
 function refuseTouch(context: Guarded, level: Level, touch: Touch): Refused | null {
-  let nearest: Refused | null = null
+  let firstLimitRefusal: Refused | null = null
   for (const { grant, level: granted } of allowancesAt(context.rights, touch.places)) {
     if (!isAtLeast(granted, level)) continue
     const refused = grant && refuseByLimit(context, grant, touch)
     if (refused === null) return null
-    nearest ??= refused
+    firstLimitRefusal ??= refused
   }
-  return nearest ?? refuse({ code: 'not-granted', level, what: touch.what() })
+  return firstLimitRefusal ?? refuse({ code: 'not-granted', level, what: touch.what() })
 }
 
 function refuseByLimit(context: Guarded, grant: Grant, touch: Touch): Refused | null {
@@ -86,22 +94,23 @@ function refuseByLimit(context: Guarded, grant: Grant, touch: Touch): Refused | 
   const { size, holderId = userId } = touch
   if (ownOnly && touch.creators?.().some(id => id !== userId))
     return touch.holder === undefined
-      ? limited('own_only', true, touch)
+      ? limitRefusal('own_only', true, touch)
       : refuse({ code: 'holder-taken', name: touch.holder, value: touch.what() })
   if (prefixLengthMin !== null && size !== undefined) {
     const largest = blockSize(size.family, prefixLengthMin)
-    if (size.count > largest) return limited('prefix_length_min', prefixLengthMin, touch)
+    if (size.count > largest) return limitRefusal('prefix_length_min', prefixLengthMin, touch)
   }
   if (addressesMax === null) return null
   const added = touch.adds?.() ?? 0n
-  // What is given to nobody would count nowhere.
+  // Addresses that count for no user would bypass the limit, so a grant with this limit cannot add any.
   const fits =
     added <= 0n ||
-    (holderId !== null && heldIn(context, grant.scope, holderId) + added <= addressesMax)
-  return fits ? null : limited('addresses_max', addressesMax, touch)
+    (holderId !== null &&
+      addressesCountedFor(context, grant.scope, holderId) + added <= addressesMax)
+  return fits ? null : limitRefusal('addresses_max', addressesMax, touch)
 }
 
-function limited(
+function limitRefusal(
   limit: 'own_only' | 'addresses_max' | 'prefix_length_min',
   max: number | boolean,
   { what }: Touch,
@@ -109,15 +118,15 @@ function limited(
   return refuse({ code: 'grant-limit', limit, max: String(max), what: what() })
 }
 
-/** Parsing is too slow to do for every allocation. */
+/** Caches the parsed CIDR of each scope, because parsing it for every allocation would be too slow. */
 const scopeCidrs = new WeakMap<Scope, Cidr | null>()
 
-function heldIn({ state }: Guarded, scope: Scope, userId: number): bigint {
+function addressesCountedFor({ state }: Guarded, scope: Scope, userId: number): bigint {
   if (!scopeCidrs.has(scope)) scopeCidrs.set(scope, cidrOfScope(scope))
   return state.holdings.of(userId, scope.id, scopeCidrs.get(scope) ?? null)
 }
 
-/** One address for a length that the family does not have. */
+/** The number of addresses in a block, or 1 if the prefix length is too long for the address family. */
 export function blockSize(family: Family, prefixLength: number): bigint {
   const bits = addressBits(family) - Math.max(0, Math.trunc(prefixLength))
   return bits > 0 ? 1n << BigInt(bits) : 1n
@@ -131,7 +140,7 @@ export function sees({ rights }: Pick<CommandContext, 'rights'>, place: Place): 
   return rights === null || allowancesAt(rights, [place]).length > 0
 }
 
-/** A VRF is known to whoever has a scope in it. */
+/** A VRF is visible to every caller who has a grant for the VRF or for a CIDR in it. */
 export function seesVrf({ rights }: Pick<CommandContext, 'rights'>, id: number): boolean {
   const visible = rights?.visible ?? null
   return visible === null || visible.vrfIds.has(id) || visible.cidrs.has(id)

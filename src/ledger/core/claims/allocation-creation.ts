@@ -1,4 +1,6 @@
-// Creates allocations (also called "claims"), or answers a holder that asks for one again.
+// Creates allocations (also called "claims"). A request may carry a "holder", a name chosen by the client. If that
+// holder already has an allocation, the request returns it instead of creating another.
+// A holder is unrelated to a "hold", which keeps an address unavailable for a while after its allocation has ended.
 
 import { isFailure } from '../../../lib/index.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
@@ -52,18 +54,19 @@ type ClaimFacts = Pick<Allocation, 'hostname' | 'description' | 'owner' | 'tags'
   readonly ttlMs: number | null
   readonly holder?: string | undefined
   readonly ttlCapped?: boolean | undefined
-  /** The host's allocation before a move, whose creator and holders stay. */
+  /** In a move, the host's previous allocation. The new allocation keeps its creator and holders. */
   readonly former?: Allocation
 }
 
+/** The rule of `allocation.create`. */
 export function createAllocation(
   context: CommandContext,
   command: CreateAllocationCommand,
 ): Decision {
   if (command.among === undefined) return allocateAt(context, command, chooseAddresses)
-  const chosen = withChosenNetwork(context, command, command.among)
-  if (isFailure(chosen)) return chosen
-  const decision = allocateAt(context, chosen, chooseAddresses)
+  const withNetwork = withChosenNetwork(context, command, command.among)
+  if (isFailure(withNetwork)) return withNetwork
+  const decision = allocateAt(context, withNetwork, chooseAddresses)
   warnOfChosenParent(context, command, decision)
   return decision
 }
@@ -79,6 +82,7 @@ function withChosenNetwork(
   return inFirstWithRoom(context, among, allocationWish(context, command, place))
 }
 
+/** Describes the request to the search for a network: how to test one for room, and the command to run in it. */
 export function allocationWish(
   context: CommandContext,
   { among: _, ...command }: CreateAllocationCommand,
@@ -96,7 +100,12 @@ export function allocationWish(
   }
 }
 
-/** @param choose picks the addresses after all other checks pass */
+/**
+ * Validates the request, chooses its addresses and creates the allocation. All checks come before the first write, so a
+ * refusal has nothing to roll back.
+ * @param choose picks the addresses, after the request's own fields have been validated
+ * @param mayBeInReservedRegion allows the allocation even in a region whose status is Reserved
+ */
 export function allocateAt(
   context: CommandContext,
   request: CreateAllocationCommand,
@@ -106,8 +115,8 @@ export function allocateAt(
   const { ttlMs, holder } = request
   const node = chooseNetwork(context, request)
   if (isFailure(node)) return node
-  const again = allocateAgain(context, node, request)
-  if (again !== null) return again
+  const repeated = allocateAgain(context, node, request)
+  if (repeated !== null) return repeated
   const reserved = reservationNamedBy(context, node, request.place)
   const command = withReservedDetails(request, reserved?.details ?? null)
   const refused =
@@ -118,28 +127,32 @@ export function allocateAt(
   const parsed = command.facts === undefined ? null : readFacts(context, command.facts)
   if (isFailure(parsed)) return parsed
   const details = parsed === null ? null : newDetails(context, parsed.facts)
-  const named = addressNamedBy(node, command.place)
-  const held =
-    named === null
+  const requestedAddress = addressNamedBy(node, command.place)
+  // A specific address that is on hold for a DHCP client can be allocated to that same device, or with `force`.
+  const holdToEnd =
+    requestedAddress === null
       ? null
-      : holdThatYields(context, node, named, { macs: macsOf({ details }), force: command.force })
-  const chosen: ChosenAddresses | Refused = held ?? choose(context, node, command.place)
+      : holdThatYields(context, node, requestedAddress, {
+          macs: macsOf({ details }),
+          force: command.force,
+        })
+  const chosen: ChosenAddresses | Refused = holdToEnd ?? choose(context, node, command.place)
   if (isFailure(chosen)) return chosen
 
   const { hostname, description } = command
   const owner = parsed?.facts.owner ?? null
   const { vrfId, family } = node.network
   const { kind, first, last } = chosen
-  const overlap =
+  const conflict =
     checkNoRangeAround(node, { first, last, kind, details }) ??
     checkSharing({ kind, details }) ??
     (kind === 'run'
       ? checkMayMarkAsScope(context, node, { kind, first, tags: tagList.tags })
       : null) ??
-    (command.force && named !== null ? null : checkNoLostLease(context, node, chosen)) ??
-    checkMayEndHold(context, node, held) ??
+    (command.force && requestedAddress !== null ? null : checkNoLostLease(context, node, chosen)) ??
+    checkMayEndHold(context, node, holdToEnd) ??
     (details && checkArrivingHost(context, node, { first, last, kind, details }))
-  if (overlap !== null) return overlap
+  if (conflict !== null) return conflict
   const publication =
     hostname !== null && parsed?.facts.unpublished
       ? { unpublished: true }
@@ -155,12 +168,18 @@ export function allocateAt(
   if (isFailure(publication)) return publication
   const { tags } = tagList
   const ttlCapped = parsed?.facts.ttlCapped
-  const given = { hostname, description, owner, tags, details, ttlMs, holder, ttlCapped }
-  const facts = publication.unpublished ? withNaming(given, publication) : given
-  return answer({ type: 'allocation', allocation: claimPlace(context, node, chosen, held, facts) })
+  const requestedFacts = { hostname, description, owner, tags, details, ttlMs, holder, ttlCapped }
+  const facts = publication.unpublished ? withNaming(requestedFacts, publication) : requestedFacts
+  return answer({
+    type: 'allocation',
+    allocation: claimPlace(context, node, chosen, holdToEnd, facts),
+  })
 }
 
-/** Ends the reservation or the hold that yields to the new allocation, and makes it. */
+/**
+ * Creates the allocation, and ends any reservation or hold that it replaces.
+ * @param held the ended allocation whose hold the new allocation replaces, if any
+ */
 export function claimPlace(
   context: CommandContext,
   node: NetworkNode,
@@ -175,31 +194,36 @@ export function claimPlace(
           claimChosenAddresses(context, storedNode(context, node), chosen, facts),
         )
       : claimHeldAddress(context, node, held, facts)
+  // These warnings concern only a network's status tag and required custom fields, so most allocations skip them.
   if (context.space.index.withStatus.has(node) || context.catalogue.customFieldsById.size > 0)
     warnOfAllocation(context, node.network, allocation)
   return allocation
 }
 
-/** What the new device was promised goes along. The other promises end, as `force` said that their devices are gone. */
+/**
+ * Allocates an address that is on hold for DHCP clients. Promises to the new allocation's own device are carried over.
+ * Promises to other devices are dropped, because the caller declared with `force` that those devices are gone.
+ */
 function claimHeldAddress(
   context: CommandContext,
   node: NetworkNode,
   held: Allocation,
   facts: ClaimFacts,
 ): Allocation {
-  const device = deviceAt(held, macsOf(facts))
-  const own = promisesIn(context, held).filter(({ mac }) => device.includes(mac))
+  const deviceMacs = deviceAt(held, macsOf(facts))
+  const ownPromises = promisesIn(context, held).filter(({ mac }) => deviceMacs.includes(mac))
   endHold(context, held)
-  const made = claimChosenAddresses(context, node, held, facts)
-  if (own.length === 0) return made
-  const allocation = withPromises(context, made, own)
+  const created = claimChosenAddresses(context, node, held, facts)
+  if (ownPromises.length === 0) return created
+  const allocation = withPromises(context, created, ownPromises)
   context.rows.updateAllocation(allocation)
   return allocation
 }
 
 /**
- * Answers a holder that has an allocation already, or that names a shared address. Only the expiry follows the request.
- * @returns null if a new allocation is to be made
+ * Handles a request whose holder already has an allocation, or that adds its holder to a shared address. Of the
+ * request's attributes, only the TTL is applied to the existing allocation.
+ * @returns null if a new allocation must be created
  */
 export function allocateAgain(
   context: CommandContext,
@@ -210,44 +234,48 @@ export function allocateAgain(
   const { timeMs, revision } = context
   const refused = checkHolder(name) ?? checkTtl(ttlMs, timeMs)
   if (refused !== null) return refused
-  const asked = ttlMs === null ? null : timeMs + ttlMs
-  const held = heldAllocation(context, node, name, place)
-  if (held === null) {
+  const requestedExpiryMs = ttlMs === null ? null : timeMs + ttlMs
+  const existing = heldAllocation(context, node, name, place)
+  if (existing === null) {
     const shared = sharedAllocation(context, node, place)
-    return shared && (checkMayAllocate(node) ?? join(context, shared, name, asked))
+    return shared && (checkMayAllocate(node) ?? addHolder(context, shared, name, requestedExpiryMs))
   }
-  if (!fits(context, held, place))
-    return refuse({ code: 'holder-differs', name, value: claimText(held) })
-  const renewed = withExpiry(context, held, isShared(held) ? laterExpiry(held, asked) : asked)
+  if (!fits(context, existing, place))
+    return refuse({ code: 'holder-differs', name, value: claimText(existing) })
+  const renewed = withExpiry(
+    context,
+    existing,
+    isShared(existing) ? laterExpiry(existing, requestedExpiryMs) : requestedExpiryMs,
+  )
   const allocation =
-    asked === null || renewed.expiresMs === held.expiresMs
-      ? held
-      : replaceAllocation(context, 'allocation.renewed', held, { ...renewed, revision })
+    requestedExpiryMs === null || renewed.expiresMs === existing.expiresMs
+      ? existing
+      : replaceAllocation(context, 'allocation.renewed', existing, { ...renewed, revision })
   return answer({ type: 'allocation', allocation, repeated: true })
 }
 
-function join(
+function addHolder(
   context: CommandContext,
   shared: Allocation,
   name: string,
-  askedMs: number | null,
+  requestedMs: number | null,
 ): Decision {
   const holders = [...holdersOf(shared), name]
   if (holders.length > HOLDERS_MAX)
     return refuse({ code: 'too-many-holders', ip: claimText(shared), max: HOLDERS_MAX })
-  const expiresMs = laterExpiry(shared, askedMs)
+  const expiresMs = laterExpiry(shared, requestedMs)
   const after = { ...shared, holders, expiresMs, revision: context.revision }
   return saveIfChanged(context, 'allocation.updated', shared, after)
 }
 
-/** No holder cuts another's lease short. null is never. */
-function laterExpiry({ expiresMs }: Allocation, askedMs: number | null): number | null {
-  return expiresMs === null || askedMs === null ? null : Math.max(expiresMs, askedMs)
+/** A shared address keeps the later expiry, so that one holder cannot shorten it for the others. null means never. */
+function laterExpiry({ expiresMs }: Allocation, requestedMs: number | null): number | null {
+  return expiresMs === null || requestedMs === null ? null : Math.max(expiresMs, requestedMs)
 }
 
 /**
- * Creates an allocation of the chosen addresses. A block allocated in a pool's network belongs to the pool, whichever
- * command requested it.
+ * Writes a new allocation: inserts its row, removes its addresses from the free space, and records it in the audit log.
+ * A block allocated in a pool's network belongs to the pool, whichever command requested it.
  */
 export function claimChosenAddresses(
   context: CommandContext,
@@ -259,7 +287,7 @@ export function claimChosenAddresses(
   const { former } = facts
   const creatorId = former === undefined ? context.creatorId : (former.creatorId ?? null)
   const { id: networkId, vrfId, family, pool } = node.network
-  const made: Allocation & { creatorId?: number; holders?: readonly string[] } = {
+  const created: Allocation & { creatorId?: number; holders?: readonly string[] } = {
     id: rows.nextId('allocation'),
     networkId,
     vrfId,
@@ -281,15 +309,15 @@ export function claimChosenAddresses(
     heldUntilMs: null,
     revision: context.revision,
   }
-  if (creatorId !== null) made.creatorId = creatorId
-  if (facts.holder !== undefined) made.holders = [facts.holder]
-  if (former?.holders !== undefined) made.holders = former.holders
+  if (creatorId !== null) created.creatorId = creatorId
+  if (facts.holder !== undefined) created.holders = [facts.holder]
+  if (former?.holders !== undefined) created.holders = former.holders
   const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined
-  const allocation = hasNewTtl ? withTtlRights(context, made, null, facts) : made
+  const allocation = hasNewTtl ? withTtlRights(context, created, null, facts) : created
   if (chosen.isReferenced) warnOfReferencedChoice(context, node.network, chosen.first)
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
-  // A clock correction in progress must know of every new or changed expiry time ("end").
+  // A clock correction that is in progress must be told about every new or changed expiry time.
   noteExpiryChange(
     context,
     { kind: 'claim', id: allocation.id },
@@ -298,6 +326,7 @@ export function claimChosenAddresses(
   recordAllocationChange(context, 'allocation.created', null, allocation)
   if (facts.hostname !== null) publishName(context, allocation)
   if (allocation.details?.ttlZoneId !== undefined) warnIfTtlCapped(context, allocation, former)
+  // The remaining warnings do not apply to DHCP leases.
   if (facts.details?.dhcp) return allocation
   if (facts.details?.dhcpSettings) warnOfHost(context, allocation)
   warnOfNodeAddress(context, allocation)

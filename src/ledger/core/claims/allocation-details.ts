@@ -85,9 +85,9 @@ export function readFacts(
   if (custom !== null) facts.customFields = custom.fields
   if (host !== undefined) facts.host = emptyToNull(host)
   if (input.dhcpSettings !== undefined || input.otherMacs !== undefined) {
-    const terms = readHostFacts(input, context.version)
-    if (isFailure(terms)) return terms
-    Object.assign(facts, terms)
+    const dhcpFacts = readHostFacts(input, context.version)
+    if (isFailure(dhcpFacts)) return dhcpFacts
+    Object.assign(facts, dhcpFacts)
   }
   if (macText === undefined || macText === null) return { facts }
   facts.mac = parseMac(macText)
@@ -156,7 +156,10 @@ export function releasedDetails(old: AllocationDetails | null, reason: string): 
   return { ...(old ?? EMPTY_DETAILS), releaseReason: reason }
 }
 
-/** Sets or clears what is known of the host name. Omitted flags are unchanged. */
+/**
+ * Sets or clears the flags of the host name. `isNamed` means that a user, and not the DHCP client, named a lease.
+ * `unpublished` keeps the name out of DNS. Omitted flags are unchanged.
+ */
 export function withNaming<Claim extends { readonly details: AllocationDetails | null }>(
   claim: Claim,
   set: Pick<AllocationFacts, 'isNamed' | 'unpublished'>,
@@ -169,27 +172,30 @@ export function withNaming<Claim extends { readonly details: AllocationDetails |
   return { ...claim, details }
 }
 
-/** Of an allocation whose host goes to `next`. */
+/** The details of the old allocation after its host has moved to `next`. */
 export function leftDetails({ details }: Allocation, next: Allocation): AllocationDetails {
   const movedTo = { id: next.id, vrfId: next.vrfId, ip: claimText(next) }
   return { ...(details ?? EMPTY_DETAILS), movedTo }
 }
 
-/** Of the host's new allocation. Promises and conflicts belong to the old address. */
+/** The details of a moved host's new allocation. DHCP promises and MAC conflicts stay with the old address. */
 export function movedDetails(old: Allocation): AllocationDetails {
   const { promises: _, promisesAtMs: __, nameFrom: ___, ...kept } = old.details ?? EMPTY_DETAILS
   const movedFrom = { id: old.id, vrfId: old.vrfId, ip: claimText(old) }
   return { ...kept, formerMacs: [], movedFrom }
 }
 
-/** Clears what told of its end. */
+/** The details of a restored allocation, without the release reason and the destination of a move. */
 export function restoredDetails(old: AllocationDetails | null): AllocationDetails | null {
   if (old === null) return null
   const { movedTo: _, ...kept } = old
   return { ...kept, releaseReason: null }
 }
 
-/** Omitted fields are unchanged. One copy is assigned to, as each further spread would cost a microsecond. */
+/**
+ * Merges the facts into the details, leaving omitted fields unchanged. It makes one copy and assigns to it, because
+ * each additional object spread would cost about a microsecond.
+ */
 function withFacts(old: AllocationDetails, set: ValidatedFacts): Writable<AllocationDetails> {
   const { mac, host, shared = old.shared, dhcpSettings, otherMacs } = set
   const details: Writable<AllocationDetails> = { ...old }

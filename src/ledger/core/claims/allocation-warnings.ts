@@ -39,7 +39,7 @@ export function warnOfAllocation(
     warnOnce(context, { code: 'required-fields-missing', names: missing.join(', ') })
 }
 
-/** The steps of one transaction would otherwise crowd out other warnings. */
+/** Adds a warning at most once per command, so that repeats from a transaction's steps do not crowd out others. */
 export function warnOnce(context: CommandContext, warning: AllocationWarning): void {
   oncePerCommand(context, JSON.stringify(warning), () => context.warn(warning))
 }

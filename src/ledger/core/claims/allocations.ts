@@ -66,7 +66,11 @@ export function updateAllocation(
   return isFailure(existing) ? existing : changeAllocation(context, existing, command.set)
 }
 
-/** @param old must be live @param correctsMac the MAC that is replaced does not count as a conflict */
+/**
+ * Applies an edit to an allocation, and returns a refusal without writing anything if the edit is not allowed.
+ * @param old must be live
+ * @param correctsMac true if the old MAC address was a mistake, so that replacing it is not reported as a conflict
+ */
 export function changeAllocation(
   context: CommandContext,
   old: Allocation,
@@ -89,21 +93,22 @@ export function changeAllocation(
   }
   const { mac } = parsed.facts
   const hasNewMac = mac !== undefined && mac !== old.details?.mac
-  const hasNewTerms = hasNewMac || changesHostTerms(old, allocation)
-  if (hasNewTerms) warnOfHandOver(context, old, allocation)
-  const named =
+  const changesDhcpHost = hasNewMac || changesHostTerms(old, allocation)
+  if (changesDhcpHost) warnOfHandOver(context, old, allocation)
+  const withName =
     checkLeaseEdit(old, allocation) ??
     checkSharing(allocation) ??
     checkMarking(context, networkOf(context, old), allocation, old) ??
     checkMayMarkAsScope(context, networkOf(context, old), allocation, old) ??
     checkEditedHost(context, networkOf(context, old), { old, edited: allocation }, set) ??
-    (set.hostname === undefined ? allocation : withGivenName(context, old, allocation, set))
-  if (isFailure(named)) return named
-  const publication = decideAddressRecord(context, named, old)
+    (set.hostname === undefined ? allocation : withAssignedHostname(context, old, allocation, set))
+  if (isFailure(withName)) return withName
+  const publication = decideAddressRecord(context, withName, old)
   if (isFailure(publication)) return publication
-  const judged = withTtlRights(context, withNaming(named, publication ?? {}), old, set)
-  const marked = withNameSource(context, old, judged, set)
-  const after = hasNewTerms ? keepingPromises(context, old, marked) : marked
+  const withTtlCap = withTtlRights(context, withNaming(withName, publication ?? {}), old, set)
+  const updated = withNameSource(context, old, withTtlCap, set)
+  // A DHCP client may use the address for as long as it was promised, even if the MAC address or settings change.
+  const after = changesDhcpHost ? keepingPromises(context, old, updated) : updated
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
   warnIfTtlCapped(context, after, set.customFields?.dns_ttl === undefined ? old : undefined)
   if (hasNewMac || set.otherMacs || set.hostname !== undefined) publishName(context, after, old)
@@ -111,21 +116,25 @@ export function changeAllocation(
   return decision
 }
 
-/** Setting a host name, even the same, decides anew whether it is published, and takes a lease's from its client. */
-function withGivenName(
+/**
+ * Handles an edit that sets the host name. Whether the name is published in DNS is decided again, even if the name is
+ * unchanged. On a DHCP lease, the name then counts as assigned by a user instead of chosen by the client, unless an
+ * undo says otherwise with `isNamed: false`.
+ */
+function withAssignedHostname(
   context: CommandContext,
   old: Allocation,
   edited: Allocation,
   set: UpdateAllocationCommand['set'],
 ): Allocation | Refused {
   const hasName = edited.hostname !== null && context.version >= PROMISE_VERSION
-  const asked = withNaming(edited, {
+  const requested = withNaming(edited, {
     isNamed: hasName && isDhcpLease(old) && set.isNamed !== false,
     unpublished: hasName && set.unpublished === true,
   })
-  const publication = decidePublication(context, asked, old)
+  const publication = decidePublication(context, requested, old)
   if (isFailure(publication)) return publication
-  const named = withNaming(asked, publication)
+  const named = withNaming(requested, publication)
   return hasName && isClientNamed(named) ? withNameIfFree(context, named) : named
 }
 
@@ -145,6 +154,7 @@ export function renewAllocation(
   })
 }
 
+/** Only a single address can be shared, and it must remain shared while it has more than one holder. */
 export function checkSharing(
   claim: Pick<Allocation, 'kind' | 'details' | 'holders'>,
 ): Refused | null {
@@ -170,7 +180,7 @@ export function releaseAllocation(
   command: ReleaseAllocationCommand,
 ): Decision {
   const { reason } = command
-  // `hold: false` skips the hold. `checkMaySkipHold` allows that only to the caller who has just created the allocation.
+  // `hold: false` skips the hold. `checkMaySkipHold` allows that only to the caller who just created the allocation.
   const keepsHold = command.hold === undefined
   const existing = liveAllocation(context, command)
   if (isFailure(existing)) return existing
@@ -204,7 +214,11 @@ export function releaseClaim(
   return answer({ type: 'allocation', allocation })
 }
 
-/** Ends a live claim. It is held for the network's hold period, or as long as a DHCP client may use it. */
+/**
+ * Ends a live allocation. Its addresses stay on hold for the network's hold period, or until no DHCP client may still
+ * be using them, whichever is later. The network's hold period does not apply to DHCP leases.
+ * @param isDeviceGone the caller declared that the device is gone, so promises to DHCP clients are dropped
+ */
 export function endAllocation(
   context: CommandContext,
   allocation: Allocation,
@@ -214,13 +228,18 @@ export function endAllocation(
   isDeviceGone = false,
 ): Allocation {
   const hours = isDhcpLease(allocation) ? 0 : holdHours
-  const holdMs = hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
-  // A static address may have been given an earlier expiry than its client was told.
-  const endsEarly =
+  const networkHoldEndMs =
+    hours > 0 ? Math.min(context.timeMs + hours * HOUR_MS, TIME_MS_MAX) : null
+  // A release can come before the end of the lease time that the client was promised. So can the expiry of a static
+  // address, because it may have been set to an earlier time than the client was told.
+  const mayEndBeforePromise =
     status === 'released' || (context.version >= PROMISE_VERSION && !isDhcpLease(allocation))
-  const usedMs = endsEarly && !isDeviceGone ? usedUntilMs(context, allocation) : null
-  const isUsed = usedMs !== null && usedMs > context.expiryCutoffMs
-  const heldUntilMs = isUsed ? Math.max(usedMs, holdMs ?? 0) : holdMs
+  const inUseUntilMs =
+    mayEndBeforePromise && !isDeviceGone ? usedUntilMs(context, allocation) : null
+  const isStillInUse = inUseUntilMs !== null && inUseUntilMs > context.expiryCutoffMs
+  const heldUntilMs = isStillInUse
+    ? Math.max(inUseUntilMs, networkHoldEndMs ?? 0)
+    : networkHoldEndMs
   const edited = { ...allocation, details }
   const ended =
     isDeviceGone && details?.promises !== undefined
@@ -231,7 +250,7 @@ export function endAllocation(
   return endClaim(context, allocation, { ...ended, status, heldUntilMs })
 }
 
-/** Networks inside a block remain. */
+/** Stores the ended allocation, and frees its addresses unless they are on hold. Networks inside a block remain. */
 export function endClaim(
   context: CommandContext,
   before: Allocation,

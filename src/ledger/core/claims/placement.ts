@@ -48,15 +48,18 @@ import type { Reservation } from './reservation.js'
 
 /** The chosen addresses: usable ones in a network, or a block of its pool. */
 export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'prefixLength'> & {
-  /** Set if the caller had reserved the address, or it has a reservation of nobody's. */
+  /** The reservation that the allocation converts: the caller's own, or one that a scan or an import created. */
   readonly reservation?: Reservation
-  /** The kept addresses in a run that the caller named. */
+  /** The import reservations inside a run that the caller specified. They end when the run is allocated. */
   readonly kept?: readonly Reservation[]
-  /** Set if automatic allocation found no unreferenced address. */
+  /** Set if a DNS record or DHCP setting refers to the chosen address, because no unreferenced address was free. */
   readonly isReferenced?: boolean
 }
 
-/** The network that the command allocates in. It may stand in for a hidden one: see `nodeForAddress`. */
+/**
+ * The network that the command allocates in. For an address outside every network, this may be a placeholder for a
+ * hidden network that does not exist yet; see `nodeForAddress`.
+ */
 export function chooseNetwork(
   context: CommandContext,
   { networkId: id, place }: Pick<CreateAllocationCommand, 'networkId' | 'place'>,
@@ -72,7 +75,7 @@ export function chooseNetwork(
   return isFailure(address) ? address : nodeForAddress(context, place, address)
 }
 
-/** The reservation of the address that the command names, whoever holds it. */
+/** The single-address reservation of the specific address that the command requests, regardless of who holds it. */
 export function reservationNamedBy(
   context: CommandContext,
   node: NetworkNode,
@@ -83,7 +86,7 @@ export function reservationNamedBy(
   return reservation !== null && isSingleAddress(reservation) ? reservation : null
 }
 
-/** null unless the command names one address of the network's family. */
+/** The specific address that the command requests; null unless it is a valid address of the network's family. */
 export function addressNamedBy(
   node: NetworkNode,
   place: CreateAllocationCommand['place'],
@@ -99,6 +102,11 @@ export function namedAddress(place: CreateAllocationCommand['place']): string | 
   return 'address' in place ? place.address : null
 }
 
+/**
+ * Chooses the addresses for a request, without allocating them. The search for free addresses skips those that are free
+ * in the ledger but may be in use: the addresses of DHCP equipment, such as routers, and the ranges whose leases may
+ * have been lost in a restore.
+ */
 export function chooseAddresses(
   context: CommandContext,
   node: NetworkNode,
@@ -109,28 +117,34 @@ export function chooseAddresses(
   if (node.network.isOutside && !('rangeId' in place))
     return invalid('ip', '', 'must be given: outside every network there is no next free address')
   if ('first' in place) return chooseRange(context, node, place)
-  const chosen = chooseNext(context, node, place, passedOver(context, node))
+  const chosen = chooseNextFree(context, node, place, passedOver(context, node))
   if (context.state.cluster?.lostLeases === undefined || !isFailure(chosen)) return chosen
-  // If only closed ranges have room, the refusal of an address there tells how to open them.
-  return chooseNext(context, node, place, equipmentIn(context, node))
+  // After a restore, the only free addresses may be in ranges that may have lost leases. Choosing one of them makes
+  // `checkNoLostLease` refuse with `scope-unsure`, which explains the problem better than `no-space` would.
+  return chooseNextFree(context, node, place, equipmentIn(context, node))
 }
 
-type NextPlace =
+type NextFreeRequest =
   | { readonly rangeId: number }
   | { readonly count: number }
   | { readonly prefixLength: number }
 
-function chooseNext(
+/**
+ * Picks the next free address, run or block. For a single address, it prefers one that no DNS record or DHCP setting
+ * refers to, because a new host at a referenced address would receive traffic that is meant for another.
+ * @param skipped the addresses to avoid, sorted by first address
+ */
+function chooseNextFree(
   context: CommandContext,
   node: NetworkNode,
-  place: NextPlace,
-  passed: readonly AddressRange[],
+  place: NextFreeRequest,
+  skipped: readonly AddressRange[],
 ): ChosenAddresses | Refused {
-  if ('rangeId' in place) return chooseInRange(context, place.rangeId, passed)
-  const lowest = chooseLowest(node, place, passed)
+  if ('rangeId' in place) return chooseInRange(context, place.rangeId, skipped)
+  const lowest = chooseLowest(node, place, skipped)
   if (isFailure(lowest) || lowest.kind !== 'address') return lowest
   return isReferenced(context, node, lowest.first)
-    ? avoidReferenced(context, choosableInNetwork(node, passed), lowest)
+    ? avoidReferenced(context, choosableInNetwork(node, skipped), lowest)
     : lowest
 }
 
@@ -152,36 +166,37 @@ function singleAddress(value: bigint): ChosenAddresses {
   return { first: value, last: value, kind: 'address', prefixLength: null }
 }
 
+/** Picks the lowest free run or block. Only if that overlaps `skipped` does it scan the free intervals one by one. */
 function chooseLowest(
   node: NetworkNode,
-  place: Exclude<NextPlace, { readonly rangeId: number }>,
-  passed: readonly AddressRange[],
+  place: Exclude<NextFreeRequest, { readonly rangeId: number }>,
+  skipped: readonly AddressRange[],
 ): ChosenAddresses | Refused {
   const lowest =
     'count' in place ? chooseRun(node, place.count) : chooseBlock(node, place.prefixLength)
-  if (passed.length === 0 || isFailure(lowest) || !passed.some(one => rangesOverlap(one, lowest)))
+  if (skipped.length === 0 || isFailure(lowest) || !skipped.some(one => rangesOverlap(one, lowest)))
     return lowest
-  // A pool's strategy chooses its blocks.
+  // In a pool, the placement strategy's choice of block is final, even if the block contains skipped addresses.
   if (lowest.kind === 'block' && node.choice !== null) return lowest
   const size = rangeSize(lowest)
-  const step = lowest.kind === 'block' ? size : 1n
-  let free = 0n
-  for (const stretch of openStretches(node, passed)) {
-    const first = ((stretch.first + step - 1n) / step) * step
-    if (first + size - 1n <= stretch.last) return { ...lowest, first, last: first + size - 1n }
-    free += rangeSize(stretch)
+  const alignment = lowest.kind === 'block' ? size : 1n
+  let freeCount = 0n
+  for (const interval of openStretches(node, skipped)) {
+    const first = ((interval.first + alignment - 1n) / alignment) * alignment
+    if (first + size - 1n <= interval.last) return { ...lowest, first, last: first + size - 1n }
+    freeCount += rangeSize(interval)
   }
-  return noSpace(node, 'count' in place ? String(size) : `/${place.prefixLength}`, free)
+  return noSpace(node, 'count' in place ? String(size) : `/${place.prefixLength}`, freeCount)
 }
 
 function chooseInRange(
   context: CommandContext,
   id: number,
-  passed: readonly AddressRange[],
+  skipped: readonly AddressRange[],
 ): ChosenAddresses | Refused {
   const place = context.space.ranges.get(id)
   if (place === null) return refuse({ code: 'range-not-found', id })
-  const choosable = choosableInRange(context, place, passed)
+  const choosable = choosableInRange(context, place, skipped)
   const [free] = choosable.from(place.range.first)
   if (free === undefined) return refuse({ code: 'range-full', ...namedRange(place.range) })
   const lowest = singleAddress(free.first)
@@ -233,7 +248,10 @@ export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAd
   return { first, last: first + (1n << BigInt(sizeLog2)) - 1n, kind: 'block', prefixLength }
 }
 
-/** Picks exactly the requested block, if it is free. @param mayHaveNetworks those wholly inside it are no obstacle */
+/**
+ * Picks exactly the requested block, if it is free.
+ * @param mayHaveNetworks allows the block to contain child networks, provided that they lie entirely inside it
+ */
 export function chooseNamedBlock(
   node: NetworkNode,
   cidr: Cidr,
@@ -250,7 +268,7 @@ export function chooseNamedBlock(
   return invalid('block', formatCidr(cidr), `is not free in ${formatCidr(node.network)}`)
 }
 
-/** `checkAddressInNetwork` refuses an address that is outside the network, in a child network, or not usable by a host. */
+/** `checkAddressInNetwork` refuses an address that is outside the network, in a child network, or unusable by hosts. */
 function chooseAddress(
   context: CommandContext,
   node: NetworkNode,
@@ -270,7 +288,7 @@ function chooseAddress(
     !isOpenToCaller(context, reservation)
   )
     return addressTaken(context, node, value)
-  // Not even its holder may allocate the address while a CIDR around it is also reserved.
+  // While an enclosing CIDR is also reserved, even the user who reserved the address may not allocate it.
   return checkNoEnclosingReservation(context, reservation) ?? { ...chosen, reservation }
 }
 

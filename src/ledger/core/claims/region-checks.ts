@@ -35,7 +35,10 @@ export function checkMayAllocate(node: NetworkNode): Refused | null {
   return refuse({ code: 'region-reserved', id: network.id, name: network.region.name })
 }
 
-/** Writes an allocation's history record, which names its region unless the allocation is a block. */
+/**
+ * Writes an allocation's audit log entry, which names its region unless the allocation is a block. It also updates what
+ * depends on the allocation: the users' address counts, the name cache and the serials of DNS zones.
+ */
 export function recordAllocationChange(
   context: CommandContext,
   action: ChangeAction,

@@ -1,4 +1,5 @@
-// Warns where a command changes what DNS answers for somebody else. It names only what the caller may see.
+// Warns when a command changes the DNS answers for a name that somebody else uses. A warning mentions only addresses
+// that the caller may view.
 
 import { DNS_WARNING_VERSION } from '../../declarations/command-versions.js'
 import type { DnsRecord } from '../../features/dns/entities.js'
@@ -15,10 +16,14 @@ import { keysOf } from './name-rule.js'
 import { keyOfName } from './names.js'
 import { fqdnOf, NAMESAKES_MAX } from './published.js'
 
-/** From so many on, they are kept for the command's later steps. */
+/** If at least this many other allocations have the name, name queries are cached for the command's later steps. */
 const MANY_NAMESAKES = 4
 
-/** Call it when an allocation has been given a host name: clients yield it, and others who have it are warned of. */
+/**
+ * Call this after an allocation has been given a host name. DHCP clients that chose the same name lose it, and the
+ * caller is warned if another host or a record has it. Nothing is written for the name itself, because its DNS records
+ * are derived from the allocation (see `recordsOf`).
+ */
 export function publishName(context: CommandContext, claim: Allocation, before?: Allocation): void {
   const {
     rows,
@@ -33,42 +38,47 @@ export function publishName(context: CommandContext, claim: Allocation, before?:
   const others = (context.nameCache ?? rows.names).otherClaimsNamed(keysOf(name), claim.id)
   if (others.length >= MANY_NAMESAKES) context.nameCache ??= new NameCache(context)
   spendReads(context, 'names', others.length)
-  const rival = others.find(other => !isSameHost(claim, other) && isSeenAs(context, other, name))
-  if (rival !== undefined) warnOfRival(context, name, rival)
-  else if (zones.hasAddressRecords(rows.names)) warnOfRecordNamed(context, claim, name)
+  const otherHost = others.find(
+    other => !isSameHost(claim, other) && isVisibleWithName(context, other, name),
+  )
+  if (otherHost !== undefined) warnOfOtherHost(context, name, otherHost)
+  else if (zones.hasAddressRecords(rows.names)) warnOfOtherRecord(context, claim, name)
   if (others.length === NAMESAKES_MAX || others.some(isClientNamed))
     displaceClients(context, [claim])
 }
 
-/** Call it for a new record, before clients yield its name. */
+/** Warns of hosts that have the name of a new record. Call this before DHCP clients lose that name to the record. */
 export function warnOfHostsAt(context: CommandContext, { name, type, data }: DnsRecord): void {
   if (context.version < DNS_WARNING_VERSION) return
   const hosts = context.rows.names.otherClaimsNamed(keysOf(name), 0)
   spendReads(context, 'names', hosts.length)
   for (const host of hosts) {
-    if (!isSeenAs(context, host, name)) continue
+    if (!isVisibleWithName(context, host, name)) continue
     if (isClientNamed(host) || (type === typeOf(host) && data !== ipOf(host)))
-      warnOfRival(context, name, host)
+      warnOfOtherHost(context, name, host)
     else if (type === 'CNAME') context.warn({ code: 'name-hidden-by-cname', name, ip: ipOf(host) })
   }
 }
 
-function warnOfRival(context: CommandContext, name: string, rival: Allocation): void {
-  const code = isClientNamed(rival) ? 'name-taken-from-client' : 'name-shared'
-  context.warn({ code, name, ip: ipOf(rival) })
+function warnOfOtherHost(context: CommandContext, name: string, otherHost: Allocation): void {
+  const code = isClientNamed(otherHost) ? 'name-taken-from-client' : 'name-shared'
+  context.warn({ code, name, ip: ipOf(otherHost) })
 }
 
-function warnOfRecordNamed(context: CommandContext, claim: Allocation, name: string): void {
+function warnOfOtherRecord(context: CommandContext, claim: Allocation, name: string): void {
   let readCount = 0
   for (const record of (context.nameCache ?? context.rows.names).recordsNamed(keyOfName(name))) {
-    const isRival = record.type === typeOf(claim) && record.data !== ipOf(claim)
-    if (isRival && seesZone(context, record))
+    const pointsElsewhere = record.type === typeOf(claim) && record.data !== ipOf(claim)
+    if (pointsElsewhere && seesZone(context, record))
       context.warn({ code: 'name-shared', name, ip: record.data })
-    if (isRival || ++readCount === NAMESAKES_MAX) return
+    if (pointsElsewhere || ++readCount === NAMESAKES_MAX) return
   }
 }
 
-/** Without two MACs to compare, a given name in the other family counts as the same host's. */
+/**
+ * Compares MAC addresses if both allocations have one. Otherwise, an allocation of the other address family counts as
+ * the same dual-stack host, unless a DHCP client chose its name.
+ */
 function isSameHost(claim: Allocation, other: Allocation): boolean {
   const [mac, otherMac] = [claim.details?.mac, other.details?.mac]
   return mac && otherMac
@@ -76,7 +86,7 @@ function isSameHost(claim: Allocation, other: Allocation): boolean {
     : claim.family !== other.family && !isClientNamed(other)
 }
 
-function isSeenAs(context: CommandContext, claim: Allocation, name: string): boolean {
+function isVisibleWithName(context: CommandContext, claim: Allocation, name: string): boolean {
   return (
     fqdnOf(claim, context.state.zones) === name &&
     (context.rights?.allows('view', placeOf(context, claim)) ?? true)

@@ -1,5 +1,6 @@
-// The one rule on what DHCP clients and members may publish in DNS: nothing that changes somebody else's answer, and
-// no name that other programs trust. It reads a bounded number of rows, however many have the name.
+// The rule for which names DHCP clients and members may publish in DNS. They may not publish a name that would change
+// the answers for somebody else, or one that other programs trust, such as `wpad`. The rule reads a bounded number of
+// rows, however many allocations have the name.
 
 import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
@@ -14,20 +15,20 @@ import {
   withBothRecords,
 } from './published.js'
 
-/** Browsers, mail programs and Windows trust whoever has a name that begins so. */
+/** Browsers, mail clients and Windows trust any host whose name starts with one of these labels. */
 const TRUSTED_LABELS = ['localhost', 'wpad', 'isatap', 'autodiscover']
 
-/** These only say something about a name. */
+/** These record types only describe a name, and do not direct traffic anywhere. */
 const DESCRIBING_TYPES = 'TXT CAA SSHFP TLSA HINFO LOC RP SPF DHCID'.split(' ')
 
-/** What a full name is in use for. */
+/** The records and allocations that currently use a fully qualified name. */
 export type NameUse = {
   readonly name: string
-  /** One that draws traffic. */
+  /** Whether the name has a record that directs traffic, which is any type except the `DESCRIBING_TYPES`. */
   readonly hasRecord: boolean
   /** The allocations that publish it. */
   readonly namesakes: readonly Allocation[]
-  /** If not, rows were left unread. */
+  /** False if the read limit was reached, so that the name may have further uses. */
   readonly isComplete: boolean
 }
 
@@ -44,26 +45,29 @@ export function readNameUse(context: CommandContext, name: string): NameUse {
   return { ...use, isComplete: hasRecord !== null }
 }
 
-/** An allocation has a full name as it is, or as its first label. */
+/** The index keys to search for a name. A host name may be stored fully qualified, or as only its first label. */
 export function keysOf(name: string): string[] {
   return name.includes('.') ? [keyOfName(name), name.slice(0, name.indexOf('.'))] : [name]
 }
 
-/** @param mayJoin whether the asker may have the name although that allocation has it */
+/**
+ * Returns the reason why the name may not be published, or null if it may.
+ * @param mayShareName whether the requester may use the name even though the given allocation has it too
+ */
 export function obstacleTo(
   context: CommandContext,
   use: NameUse,
-  mayJoin: (other: Allocation) => boolean,
+  mayShareName: (other: Allocation) => boolean,
 ): NameObstacle | null {
   const { name } = use
   if (isReserved(context, name)) return 'reserved'
-  if (isTaken(use, mayJoin)) return 'taken'
+  if (isTaken(use, mayShareName)) return 'taken'
   if (!use.isComplete) return 'crowded'
   return use.namesakes.length === 0 && isUnderWildcard(context, name) ? 'wildcard' : null
 }
 
-export function isTaken(use: NameUse, mayJoin: (other: Allocation) => boolean): boolean {
-  return use.hasRecord || !use.namesakes.every(mayJoin)
+export function isTaken(use: NameUse, mayShareName: (other: Allocation) => boolean): boolean {
+  return use.hasRecord || !use.namesakes.every(mayShareName)
 }
 
 export function drawsTraffic(type: string): boolean {
@@ -74,7 +78,7 @@ export function isTrustedLabel(label: string): boolean {
   return TRUSTED_LABELS.includes(label)
 }
 
-/** The IPv4 and the IPv6 address of one device. */
+/** Whether the two allocations are the IPv4 and the IPv6 address of one device, as shown by a shared MAC address. */
 export function areTwins(a: Publisher, b: Publisher): boolean {
   return a.family !== b.family && shareMac(a, b)
 }
@@ -88,15 +92,18 @@ function isReserved({ rows, state: { zones } }: CommandContext, name: string): b
   )
 }
 
-/** A wildcard at the zone's top does not count, as it would leave no name to anybody. */
+/**
+ * Whether a wildcard record may cover the name. A wildcard directly below the zone's apex is ignored, because it would
+ * otherwise block every name in the zone.
+ */
 function isUnderWildcard(context: CommandContext, name: string): boolean {
-  const topLength = (context.state.zones.longestFor(name)?.name ?? name).length
-  for (let rest = name; rest.length > topLength; rest = rest.slice(rest.indexOf('.') + 1))
+  const apexLength = (context.state.zones.longestFor(name)?.name ?? name).length
+  for (let rest = name; rest.length > apexLength; rest = rest.slice(rest.indexOf('.') + 1))
     if (rest !== name && hasRecordAt(context, `*.${rest}`) !== false) return true
   return false
 }
 
-/** null if there are too many other records to tell. */
+/** Whether the name has a record that directs traffic; null if the read limit was reached before one was found. */
 function hasRecordAt({ rows, nameCache }: CommandContext, name: string): boolean | null {
   let readCount = 0
   for (const { type } of (nameCache ?? rows.names).recordsNamed(keyOfName(name))) {

@@ -1,4 +1,5 @@
-// Keeps a caller who depends on grants from drawing the traffic of somebody else's DNS name to their own address.
+// Prevents DNS name hijacking: a caller who is limited by grants must not be able to direct the traffic for somebody
+// else's name to their own address.
 
 import { PROMISE_VERSION, TTL_RIGHTS_VERSION } from '../../declarations/command-versions.js'
 import { type Guarded, refuseTouches } from '../access/touch.js'
@@ -18,11 +19,12 @@ const PUBLISHED: Publication = { unpublished: false }
 const UNPUBLISHED: Publication = { unpublished: true }
 
 /**
- * Decides whether the allocation's name goes into DNS, and warns if not. Refuses a name that an address has where the
- * caller may not allocate, or a record in a zone that they do not manage.
- * @param allocation stays unpublished if it is marked so
- * @param before the same allocation, which may keep the name that it has
- * @param uses what was read for other allocations, if nothing was written since
+ * Decides whether the allocation's host name is published in DNS. The request is refused if the name belongs to an
+ * allocation in a place where the caller may not allocate, or to a record in a zone that they do not manage. For other
+ * obstacles (see `obstacleTo`), the request succeeds with a warning and the name stays unpublished.
+ * @param allocation if it is already marked as unpublished, it stays so
+ * @param before the allocation before an edit, which may keep the name that it already has
+ * @param uses a cache of name queries from other allocations, which is valid only if nothing was written since
  */
 export function decidePublication(
   context: CommandContext,
@@ -36,40 +38,42 @@ export function decidePublication(
   const name = publishedName(context, allocation)
   const zone = name === null ? null : state.zones.longestFor(name)
   if (name === null || zone === null) return PUBLISHED
-  const hadIt =
+  const hadName =
     before?.vrfId === allocation.vrfId &&
     name === publishedName(context, { ...before, details: null })
-  if (hadIt && !isUnpublished(before)) return PUBLISHED
+  if (hadName && !isUnpublished(before)) return PUBLISHED
   const guarded = context as Guarded
   if (context.version < PROMISE_VERSION)
-    return checkInReach(guarded, name, allNamesakes(context, name)) ?? PUBLISHED
+    return checkRightsOverName(guarded, name, allNamesakes(context, name)) ?? PUBLISHED
 
   const use = uses?.get(name) ?? readNameUse(context, name)
   uses?.set(name, use)
-  const refused = checkInReach(guarded, name, use.namesakes)
-  // An edit that repeats the name must not fail for it.
-  if (refused !== null && !hadIt) return refused
+  const refused = checkRightsOverName(guarded, name, use.namesakes)
+  // An edit that resends the allocation's existing name is not refused. At worst, the name stays unpublished.
+  if (refused !== null && !hadName) return refused
   if (refused === null && rights.allows('manage', { zoneId: zone.id })) return PUBLISHED
-  // Anybody can learn a MAC, so it opens only a name that a client chose.
-  const mayJoin = (other: Allocation) =>
+  // A matching MAC address is weak proof of being the same device, because anybody can learn it. It therefore allows
+  // sharing only a name that a DHCP client chose. Any other name needs permission to edit the other allocation.
+  const mayShareName = (other: Allocation) =>
     (isClientNamed(other) && areTwins(allocation, other)) || mayEdit(guarded, other)
-  const reason = refused === null ? obstacleTo(context, use, mayJoin) : 'taken'
+  const reason = refused === null ? obstacleTo(context, use, mayShareName) : 'taken'
   if (reason === null) return PUBLISHED
   context.warn({ code: 'name-not-published', name, reason })
   return UNPUBLISHED
 }
 
 /**
- * Whoever named a host with `dns_only: ptr` gave it no address record. So taking that away is judged like giving the
- * name. @returns null if the edit does not do that
+ * A host with `dns_only: ptr` has no A or AAAA record. Removing that setting publishes one, so the edit is checked as
+ * if it gave the host its name for the first time.
+ * @returns null if the edit publishes no new address record, or needs no check
  */
 export function decideAddressRecord(
   context: CommandContext,
   edited: Allocation,
   before: Allocation,
 ): Publication | Refused | null {
-  const isJudged = context.version >= TTL_RIGHTS_VERSION && context.rights !== null
-  if (!isJudged || dnsOnlyOf(before) !== 'ptr') return null
+  const needsCheck = context.version >= TTL_RIGHTS_VERSION && context.rights !== null
+  if (!needsCheck || dnsOnlyOf(before) !== 'ptr') return null
   const name = fqdnOf(edited, context.state.zones)
   if (name === null) return null
   const use = readNameUse(context, name)
@@ -77,7 +81,8 @@ export function decideAddressRecord(
   return decidePublication(context, edited, null, new Map([[name, { ...use, namesakes }]]))
 }
 
-function checkInReach(
+/** Refuses unless the caller has rights over the name's existing record and allocations (`namesakes`), if any. */
+function checkRightsOverName(
   context: Guarded,
   name: string,
   namesakes: Iterable<Allocation>,
@@ -97,14 +102,14 @@ function mayEdit(context: Guarded, other: Allocation): boolean {
   return refuseTouches(context, 'allocate', [touch]) === null
 }
 
-/** Without a bound, as the rule before command version 13 had none. */
+/** All allocations that publish the name. It reads without a limit, as the rule did before command version 13. */
 function* allNamesakes({ rows, state }: CommandContext, name: string): Generator<Allocation> {
   for (const key of keysOf(name))
     for (const other of rows.names.claimsNamed(key))
       if (fqdnOf(other, state.zones) === name) yield other
 }
 
-/** Also where only a PTR would name it, or a CNAME would hide it for now. */
+/** The allocation's full DNS name, even if it appears only in a PTR record or a CNAME currently hides it. */
 function publishedName({ state }: CommandContext, allocation: Publisher): string | null {
   const [record] = recordsOf(withBothRecords(allocation), state.zones, () => false)
   return record === undefined ? null : record.type === 'PTR' ? record.data : record.name

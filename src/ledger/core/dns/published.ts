@@ -1,4 +1,5 @@
-// What an allocation publishes in DNS. Answers, transfers and serials all come from here, so they cannot disagree.
+// Derives the DNS records that an allocation publishes. Query answers, zone transfers and serials all use these
+// functions, so they cannot disagree.
 
 import type { Zone } from '../../features/dns/entities.js'
 import type { ZoneView } from '../../features/dns/zone-table.js'
@@ -8,7 +9,7 @@ import type { Allocation, AllocationDetails } from '../entities.js'
 import { dnsOnlyOf, servedTtlOf } from './name-fields.js'
 import { DNS_NAME_LENGTH_MAX, dnsNameOf, isReverseName, nameKeyOf, reverseNameOf } from './names.js'
 
-/** All that decides what an allocation publishes. */
+/** The fields of an allocation that determine its DNS records. */
 export type Publisher = Pick<
   Allocation,
   'vrfId' | 'family' | 'first' | 'kind' | 'status' | 'hostname'
@@ -18,10 +19,10 @@ export type Publisher = Pick<
   > | null
 }
 
-/** Any number of allocations may share a host name. One question reads this many, whose records fit a message. */
+/** Any number of allocations may share a host name. A query reads at most this many, so the answer fits a message. */
 export const PUBLISHERS_MAX = 2000
 
-/** The rule on what may be published reads this many rows of one name. If it finds that many, the name is `crowded`. */
+/** name-rule.ts reads at most this many rows for one name. If it reaches the limit, the name counts as `crowded`. */
 export const NAMESAKES_MAX = 64
 
 export type NameObstacle = 'reserved' | 'taken' | 'wildcard' | 'crowded'
@@ -35,12 +36,12 @@ export type NameWarning =
   | AnswerWarning<'record-left-behind'>
   | AnswerWarning<'name-hidden-by-cname'>
   | AnswerWarning<'name-delegated'>
-  /** `name` is what the record of the address says. */
+  /** `name` is the target of the record that overrides the host's PTR. */
   | AnswerWarning<'ptr-overruled'>
-  /** In these two, `ip` had the name before. */
+  /** In the next two warnings, `ip` is the address that already had the name. */
   | AnswerWarning<'name-shared'>
   | AnswerWarning<'name-taken-from-client'>
-  /** These three name no zone, as the caller may not see it. */
+  /** The next three warnings do not name the zone, because the caller may not be allowed to view it. */
   | { readonly code: 'dns-ttl-capped'; readonly ip: string }
   | { readonly code: 'dns-ttl-ignored' }
   | { readonly code: 'dns-only-ignored' }
@@ -50,13 +51,13 @@ export type PublishedRecord = {
   readonly name: string
   readonly type: 'A' | 'AAAA' | 'PTR'
   readonly data: string
-  /** The host's own. */
+  /** The host's own TTL. If it is absent, the zone's TTL applies. */
   readonly ttl?: number
 }
 
 /**
- * At most an address record and a PTR, in that order. Records entered by hand stand beside them, and may be equal to
- * them; only a CNAME displaces the address record. For the PTR, see `overrulesPtr`.
+ * Returns at most one address record (A or AAAA) and one PTR, in that order. Manually entered records are served
+ * alongside these, and may duplicate them. Only a CNAME suppresses the address record; for the PTR, see `overrulesPtr`.
  */
 export function recordsOf(
   allocation: Publisher,
@@ -106,7 +107,10 @@ export function fqdnOf(allocation: Publisher, zones: ZoneView): string | null {
   return name !== null && forwardZoneOf(allocation, zones, name) !== null ? name : null
 }
 
-/** As the rule on names must see it: whoever may edit the allocation can take `dns_only` away at any time. */
+/**
+ * The allocation without its `dns_only` setting. Name checks must ignore that setting, because anyone who may edit the
+ * allocation can remove it at any time.
+ */
 export function withBothRecords(allocation: Publisher): Publisher {
   if (dnsOnlyOf(allocation) === undefined) return allocation
   return { ...allocation, details: { ...allocation.details, customFields: {} } }
@@ -116,12 +120,15 @@ export function isUnpublished({ details }: Pick<Publisher, 'details'>): boolean 
   return details?.unpublished === true
 }
 
-/** The key by which DNS finds the allocation. Unpublished names have none, so that they use up no bound on reads. */
+/**
+ * The index key by which DNS finds the allocation. An unpublished name has none, so that it does not count towards the
+ * limits on rows read.
+ */
 export function publishedKeyOf(allocation: Pick<Publisher, 'hostname' | 'details'>): string | null {
   return isUnpublished(allocation) ? null : nameKeyOf(allocation.hostname)
 }
 
-/** A name with dots is full, even if it lies in none of our zones. */
+/** Appends the zone to a single-label host name. A name with dots is already complete, even outside our zones. */
 function fullNameOf(allocation: Publisher, zones: ZoneView): string | null {
   const { hostname, kind, status } = allocation
   if (zones.isEmpty || hostname === null || kind !== 'address' || status !== 'allocated')
@@ -130,7 +137,7 @@ function fullNameOf(allocation: Publisher, zones: ZoneView): string | null {
   if (name === null || name.includes('.')) return name
   const [zoneName] = zones.namesAround(allocation)
   const full = `${name}.${zoneName}`
-  // A bare name must not reach the apex of a zone further down.
+  // A single-label name must not expand to the apex of a child zone, as `lab` would with a zone `lab.example.com`.
   const isUsable = full.length <= DNS_NAME_LENGTH_MAX && zones.byName(full) === null
   return zoneName !== undefined && isUsable ? full : null
 }

@@ -1,5 +1,6 @@
-// A host's `dns_ttl` may exceed its zone's TTL only if its author managed that zone. Names and zones change later, so
-// the allocation keeps what its author was allowed, and `servedTtlOf` applies that to the zone of the moment.
+// A host's `dns_ttl` may exceed its zone's TTL only if the user who set it managed that zone. The host can later end up
+// in another zone, so the allocation stores in `ttlZoneId` the zone for which the user had that right. `servedTtlOf`
+// caps the TTL in every other zone. Without a `ttlZoneId`, the TTL is never capped.
 
 import { TTL_RIGHTS_VERSION } from '../../declarations/command-versions.js'
 import type { Zone } from '../../features/dns/entities.js'
@@ -16,7 +17,7 @@ type TtlFacts = {
   readonly [Fact in 'ttlCapped' | 'ttlZoneId']?: AllocationFacts[Fact] | undefined
 }
 
-/** The zone of the host's name or, while it has none there, the zone that a short name would go into. */
+/** The zone that contains the host's name or, if there is none, the zone in which a short name would be published. */
 function zoneOfHost(host: Publisher, zones: ZoneView): Zone | null {
   const name = fqdnOf({ ...host, details: null }, zones)
   if (name !== null) return zones.longestFor(name)
@@ -24,7 +25,7 @@ function zoneOfHost(host: Publisher, zones: ZoneView): Zone | null {
   return zoneName === undefined ? null : zones.byName(zoneName)
 }
 
-/** The `ttlZoneId` of a `dns_ttl` that is written with these rights. */
+/** The `ttlZoneId` to store when a caller with these rights sets `dns_ttl`. */
 export function ttlZoneIdFor(
   rights: Rights | null,
   host: Publisher,
@@ -35,14 +36,14 @@ export function ttlZoneIdFor(
   return zone !== null && rights.allows('manage', { zoneId: zone.id }) ? zone.id : NO_ZONE_ID
 }
 
-/** Whether its `dns_ttl` counts only up to the TTL of the zone that it is in now. */
+/** Whether the host's `dns_ttl` is limited to the TTL of its current zone. */
 export function isTtlCapped(host: Publisher, zones: ZoneView): boolean {
   return host.details?.ttlZoneId !== undefined && isTtlCappedIn(host, zoneOfHost(host, zones))
 }
 
 /**
- * Whether to tell the caller that the host's `dns_ttl` is capped. Who sees no zone of the host is told whatever the
- * value, so she learns neither a hidden zone's TTL nor that there is one.
+ * Whether to warn the caller that the host's `dns_ttl` is capped. A caller who cannot view the host's zone is warned
+ * regardless of the value, so that the warning reveals neither the zone's TTL nor whether the zone exists.
  */
 export function isCapWorthTelling(
   rights: Rights | null,
@@ -56,7 +57,8 @@ export function isCapWorthTelling(
 }
 
 /**
- * Notes what the author of a new `dns_ttl` is allowed. A value that is sent back unchanged keeps its author.
+ * Stores in `ttlZoneId` the rights of the user who sets a new `dns_ttl`. If an edit resends the same value, the rights
+ * of the user who originally set it still apply.
  * @param before null for a new allocation
  */
 export function withTtlRights(
@@ -84,12 +86,12 @@ function nextTtlZoneId(
   if (set.ttlCapped) return NO_ZONE_ID
   const isUnchanged = before !== null && ttl === dnsTtlOf(before) && set.ttlCapped === undefined
   if (isUnchanged) return host.details?.ttlZoneId
-  // The undo of an import names no `ttlZoneId` only if the value is older than this rule.
+  // The undo of an import omits `ttlZoneId` only for a value that predates this rule, and such a value is not capped.
   if (context.isReverting) return undefined
   return ttlZoneIdFor(context.rights, host, context.state.zones)
 }
 
-/** @param before if given, a cap that it had already is no news */
+/** @param before if given, there is no warning when this earlier state of the host was already capped */
 export function warnIfTtlCapped(
   context: CommandContext,
   host: Allocation,

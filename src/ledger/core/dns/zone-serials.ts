@@ -1,4 +1,6 @@
-// Keeps `changed` and `floor` of the zones, from which secondaries learn what to fetch. Neither is in history.
+// Maintains the two revisions of a zone that determine what secondary servers must transfer. `changed` is the last
+// revision that changed the zone's contents, and `floor` is the oldest revision from which the audit log can provide an
+// incremental transfer. Changes to these two fields are not recorded in the audit log.
 
 import { DNS_WARNING_VERSION, RECORD_VERSION } from '../../declarations/command-versions.js'
 import type { Zone } from '../../features/dns/entities.js'
@@ -14,29 +16,29 @@ export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
   state.zones.put(zone)
 }
 
-/** After a change that the history does not describe: secondaries must fetch these zones whole. */
+/** Call this after a change that the audit log does not describe. Secondaries then need a full zone transfer. */
 export function restartSerials(context: CommandContext, zones: readonly Zone[]): void {
   const { revision } = context
   for (const zone of zones)
     if (zone.floor !== revision) saveZone(context, { ...zone, changed: revision, floor: revision })
 }
 
-/** Call it when the addresses of a name may have changed: the zones above may repeat them as glue. */
+/** Call this when the addresses of a name may have changed, because parent zones may contain them as glue records. */
 export function restartGlue(context: CommandContext, name: string): void {
   const { zones } = context.state
   if (context.version < RECORD_VERSION) return
-  for (const upper of zones.namesWithGlue(name))
-    restartSerials(context, [zones.byName(upper) as Zone])
+  for (const parentName of zones.namesWithGlue(name))
+    restartSerials(context, [zones.byName(parentName) as Zone])
 }
 
-/** After a change that the history describes. */
+/** Call this after a change that the audit log describes, so that an incremental transfer is still possible. */
 export function advanceSerial({ rows, state, revision }: CommandContext, zone: Zone): void {
   if (state.zones.byName(zone.name)?.changed === revision) return
   rows.saveZoneChanged(zone.id, revision)
   state.zones.put({ ...zone, changed: revision })
 }
 
-/** Sets `changed` of the zones in which the allocation publishes something else than before. */
+/** Advances the serial of every zone in which the allocation's records have changed. */
 export function advanceSerials(
   context: CommandContext,
   before: Allocation | null,
@@ -45,29 +47,29 @@ export function advanceSerials(
   const { zones } = context.state
   if (zones.isEmpty || (before !== null && publishesTheSame(context, before, after))) return
   const { hasCname } = context.nameCache ?? context.rows.names
-  const old = before === null ? [] : recordsOf(before, zones, hasCname)
-  const now = recordsOf(after, zones, hasCname)
-  // Here, as the CNAME has just been looked up.
-  if ((now[0]?.type ?? 'PTR') === 'PTR') warnIfHidden(context, before, after)
-  const begun = missingFrom(old, now)
+  const oldRecords = before === null ? [] : recordsOf(before, zones, hasCname)
+  const newRecords = recordsOf(after, zones, hasCname)
+  // The missing address record may be due to a CNAME. Warning about it here avoids a second query for that CNAME.
+  if ((newRecords[0]?.type ?? 'PTR') === 'PTR') warnIfHidden(context, before, after)
+  const addedRecords = missingFrom(oldRecords, newRecords)
   if (before === null || before.vrfId === after.vrfId)
-    for (const record of begun) warnIfOverruled(context, after, record)
-  for (const { zone, name } of [...missingFrom(now, old), ...begun]) {
+    for (const record of addedRecords) warnIfOverruled(context, after, record)
+  for (const { zone, name } of [...missingFrom(newRecords, oldRecords), ...addedRecords]) {
     advanceSerial(context, zone)
     restartGlue(context, name)
   }
 }
 
-/** @param after publishes no address record: if it has a name in a zone all the same, a CNAME hides it */
+/** @param after publishes no address record, so if it nevertheless has a name in a zone, a CNAME must be hiding it */
 function warnIfHidden(context: CommandContext, before: Allocation | null, after: Allocation): void {
   const { zones } = context.state
   const name = context.version < DNS_WARNING_VERSION ? null : fqdnOf(after, zones)
-  // A network's move has warnings of its own, which its dry run gives too.
+  // Moving a network to another VRF produces its own warnings, which its dry run also reports.
   if (name === null || (before !== null && before.vrfId !== after.vrfId)) return
   context.warn({ code: 'name-hidden-by-cname', name, ip: formatAddress(after.family, after.first) })
 }
 
-/** True for a renewal, without a look at any zone. */
+/** A fast check that reads no zone. It is true for changes that cannot affect DNS, such as a renewal. */
 function publishesTheSame({ version }: CommandContext, a: Allocation, b: Allocation): boolean {
   return (
     a.hostname === b.hostname &&

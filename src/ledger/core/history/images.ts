@@ -34,13 +34,13 @@ export function allocationImage(allocation: Allocation): Image {
     tags: allocation.tags,
     status: allocation.status,
     allocated_at: isoTime(allocation.allocatedMs),
-    // A DHCP lease is renewed without a change in history, which its expiry would then contradict.
+    // Renewing a DHCP lease writes no audit log entry, so an expiry time recorded here would soon be wrong.
     expires_at: details?.dhcp ? null : isoTimeOrNull(allocation.expiresMs),
     released_at: isoTimeOrNull(allocation.releasedMs),
     held_until: isoTimeOrNull(allocation.heldUntilMs),
     revision: allocation.revision,
   }
-  // Assigned, as spreads would copy the image for every address.
+  // Optional fields are assigned, because object spreads would copy the image on every allocation.
   if (blockId !== null) image.block_id = blockId
   if (owner !== null) image.owner = owner
   if (details !== null) imageOf(AllocationDetails, details, image)

@@ -1,4 +1,5 @@
-// The order in which single addresses are chosen: the unreferenced ones first, and then the referenced ones.
+// The order in which single addresses are allocated automatically. An address is "referenced" if a DNS record or DHCP
+// setting points to it. Referenced addresses are chosen only when no unreferenced address is free.
 
 import { REFERENCE_VERSION } from '../../declarations/command-versions.js'
 import type { Address } from '../../space/address/address-text.js'
@@ -14,50 +15,54 @@ import { freeInRange } from '../claims/range-places.js'
 import type { CommandContext } from '../command-context.js'
 import { openStretches, without } from '../dhcp/passed-over.js'
 
-type Moment = Pick<CommandContext, 'state' | 'version'>
+type StateAndVersion = Pick<CommandContext, 'state' | 'version'>
 
 /** The addresses of a network or range that automatic allocation may choose. */
 export type Choosable = {
   readonly node: NetworkNode
   readonly bounds: AddressRange
-  /** All of the addresses are free in this space. */
+  /** A free space that contains all of the choosable addresses, and possibly others. */
   readonly space: FreeSpace
   /** Lists the addresses from `first` on, in address order. */
   readonly from: (first: bigint) => Iterable<AddressRange>
 }
 
-/** The network's free addresses outside its ranges, except the `passed` ones. */
-export function choosableInNetwork(node: NetworkNode, passed: readonly AddressRange[]): Choosable {
+/** The network's free addresses outside its ranges, except the `skipped` ones. */
+export function choosableInNetwork(node: NetworkNode, skipped: readonly AddressRange[]): Choosable {
   return {
     node,
     bounds: node.usable,
     space: offeredSpace(node),
-    from: first => openStretches(node, passed, first),
+    from: first => openStretches(node, skipped, first),
   }
 }
 
-/** The range's free addresses, except the `passed` ones. */
+/** The range's free addresses, except the `skipped` ones. */
 export function choosableInRange(
   source: Pick<CommandContext, 'rows'>,
   place: RangePlace,
-  passed: readonly AddressRange[],
+  skipped: readonly AddressRange[],
 ): Choosable {
   const { node, range } = place
   return {
     node,
     bounds: range,
     space: node.space,
-    from: first => without(next => freeInRange(source, place, next), passed, first),
+    from: first => without(next => freeInRange(source, place, next), skipped, first),
   }
 }
 
-export function isChosenLast({ state, version }: Moment, vrfId: number, address: Address): boolean {
+export function isChosenLast(
+  { state, version }: StateAndVersion,
+  vrfId: number,
+  address: Address,
+): boolean {
   return version >= REFERENCE_VERSION && state.references.addresses.has(vrfId, address)
 }
 
-/** The choosable addresses that are not chosen last, in address order. */
+/** The choosable addresses that are not referenced, in address order. */
 export function* unreferencedOf(
-  { state, version }: Moment,
+  { state, version }: StateAndVersion,
   { node, bounds, space, from }: Choosable,
 ): Generator<AddressRange> {
   if (version < REFERENCE_VERSION) return yield* from(bounds.first)
@@ -65,19 +70,22 @@ export function* unreferencedOf(
   for (let first = bounds.first; ; ) {
     const found = addresses.firstUnreferenced(node.network, space, { first, last: bounds.last })
     if (found === null) return
-    const [open] = from(found.first)
-    if (open === undefined) return
-    const common = intersectRanges(found, open)
+    const [choosable] = from(found.first)
+    if (choosable === undefined) return
+    const common = intersectRanges(found, choosable)
     if (common !== null) yield common
-    first = common === null ? open.first : common.last + 1n
+    first = common === null ? choosable.first : common.last + 1n
   }
 }
 
 /** All choosable addresses, in the order in which successive requests would receive them. */
-export function* inOrderOfChoice(moment: Moment, choosable: Choosable): Generator<AddressRange> {
-  yield* unreferencedOf(moment, choosable)
-  if (moment.version < REFERENCE_VERSION) return
+export function* inOrderOfChoice(
+  context: StateAndVersion,
+  choosable: Choosable,
+): Generator<AddressRange> {
+  yield* unreferencedOf(context, choosable)
+  if (context.version < REFERENCE_VERSION) return
   const { vrfId, family } = choosable.node.network
   for (const free of choosable.from(choosable.bounds.first))
-    yield* moment.state.references.addresses.within(vrfId, family, free)
+    yield* context.state.references.addresses.within(vrfId, family, free)
 }

@@ -15,7 +15,7 @@ import { changes, part, type ValueOf } from '../../declarations/record.js'
 
 export type CreateAllocationCommand = {
   readonly type: 'allocation.create'
-  /** 0 if `place` or `among` tells the network. */
+  /** 0 if `place` or `among` determines the network. */
   readonly networkId: number
   readonly place: /** The lowest `count` consecutive free addresses. */
     | { readonly count: number }
@@ -35,11 +35,11 @@ export type CreateAllocationCommand = {
   /** Expiry counts from the entry's time; null = never. */
   readonly ttlMs: number | null
   readonly facts?: AllocationFacts
-  /** Asked again under this name, it gives the same allocation. */
+  /** A name chosen by the client. Repeating the request with the same name returns the same allocation. */
   readonly holder?: string
-  /** The device for which the named address is held is gone. */
+  /** Declares that the device for which the requested address is on hold is gone, so that the hold may end early. */
   readonly force?: true
-  /** The first of these that has room. Only with a `count` or a `prefixLength`. */
+  /** Allocates in the first of these networks that has room. It is valid only with `count` or `prefixLength`. */
   readonly among?: NetworkChoice
 }
 
@@ -59,7 +59,7 @@ export type ReleaseAllocationCommand = {
   readonly reason?: string
   /** Skips the network's hold period. Only allowed for the caller who just created the allocation. */
   readonly hold?: false
-  /** The device is gone, so the address is not held for it. */
+  /** Declares that the device is gone, so the address is not held until the end of the device's DHCP promise. */
   readonly force?: true
 }
 
@@ -71,7 +71,7 @@ export type BulkCommand = {
 
 const set = changes({ hostname: maybe(text), description: maybe(text), tags: texts, ...factFields })
 
-const ofPlace = (place: CreateAllocationCommand['place']) => {
+const versionOfPlace = (place: CreateAllocationCommand['place']) => {
   if ('rangeId' in place || 'address' in place) return MODEL_VERSION
   return 'first' in place ? 7 : 1
 }
@@ -79,7 +79,7 @@ const ofPlace = (place: CreateAllocationCommand['place']) => {
 export const allocationCommands = {
   'allocation.create': packedByHand<CreateAllocationCommand>(7, 1, 'allocate', {
     ...plain('networkId', 'hostname', 'description', 'tags', 'ttlMs'),
-    place: byValue(ofPlace, PLAIN),
+    place: byValue(versionOfPlace, PLAIN),
     facts: since(5, allocationFacts),
     holder: since(HOLDER_VERSION, PLAIN),
     force: since(PROMISE_VERSION, PLAIN),
@@ -109,18 +109,21 @@ export const allocationCommands = {
     /** Counts from the entry's time; null = never expires; absent = keep the previous expiry. */
     ttlMs: optional(maybe(number)),
   }).asStep(7),
-  /** To the next free address of the range; else to `ip`, or the next free address, of the network; else to `ip`. */
+  /**
+   * With `rangeId`, moves the allocation to that range's next free address. Otherwise, with `networkId`, it moves to
+   * `ip` in that network, or to the network's next free address if `ip` is null. With neither, it moves to `ip`.
+   */
   'allocation.move': command(290, 17, 'allocate', {
     id: number,
     ifRevision: maybe(number),
     ip: maybe(text),
-    /** Where to find the network of `ip`; null is the allocation's own VRF. */
+    /** The VRF in which to look up `ip`; null means the allocation's own VRF. */
     vrf: maybe(text),
     networkId: maybe(number),
     rangeId: maybe(number),
   }).asStep(17),
-  /** For the undo of a move: the NAT links of the ended allocation `fromId` go to this one. */
+  /** Transfers the NAT links of the ended allocation `fromId` to this allocation. It is used to undo a move. */
   'allocation.relink': command(291, 18, 'allocate', { id: number, fromId: number }).asStep(18),
-  /** Proposed by the leader. Moves those of the allocations whose VRF is not their network's to that VRF. */
+  /** Proposed by the leader. If a listed allocation's VRF differs from its network's, it moves to the network's VRF. */
   'allocations.repair': command(201, 9, 'cluster', { ids }),
 }

@@ -1,4 +1,4 @@
-// The rule of each command, and what a grant must allow for it.
+// Maps each allocation command to its rule and, if a grant can allow it, to the level needed and its targets.
 
 import { createAllocation } from '../../core/claims/allocation-creation.js'
 import {

@@ -1,4 +1,4 @@
-// What the commands for allocations touch.
+// Lists the targets ("touches") of each allocation command, which the caller's grants must cover.
 
 import { isFailure } from '../../../lib/index.js'
 import { type Guarded, sees, spanOf, type Touches } from '../../core/access/touch.js'
@@ -31,7 +31,7 @@ import { type Destination, destinationOf } from './moving.js'
 import { networkToRestoreIn } from './restoring.js'
 
 export function ofNewAllocation(context: Guarded, command: CreateAllocationCommand): Touches {
-  // The rule checks the network that it chooses.
+  // With `among`, the network is not known yet, so the rule checks the grants for the network that it chooses.
   if (command.among !== undefined) return []
   const { place, facts, holder } = command
   return atDestination(context, command, found => [
@@ -40,27 +40,30 @@ export function ofNewAllocation(context: Guarded, command: CreateAllocationComma
   ])
 }
 
-/** The new address counts for the creator of the old one, unless that is freed within the same grants. */
+/**
+ * A move adds one address to the total of the allocation's creator. It adds none if the old address is freed at once,
+ * without a hold, and every grant that covers the new address also covers the old one.
+ */
 export function ofMove(context: Guarded, command: Command<'allocation.move'>): Touches {
   const { rights, space } = context
   return using(seenAllocation(context, command.id), old =>
     using(destinationOf(context, command, old), destination =>
       atDestination(context, destination, ({ touch }) => {
-        const leaving = changing(context, old)
+        const source = changing(context, old)
         const adds = () => {
           const holdHours = space.nodeOfClaims(old.networkId)?.network.holdHours
           const isFreed = holdHours === 0 && usedUntilMs(context, old) === null
           const atTarget = rights.allowances('allocate', ...touch.places)
-          const atBoth = rights.allowances('allocate', ...touch.places, ...leaving.places)
+          const atBoth = rights.allowances('allocate', ...touch.places, ...source.places)
           return isFreed && atBoth.length === atTarget.length ? 0n : 1n
         }
-        return [leaving, { ...leaving, ...touch, adds, holderId: old.creatorId ?? null }]
+        return [source, { ...source, ...touch, adds, holderId: old.creatorId ?? null }]
       }),
     ),
   )
 }
 
-/** As in a move, the outside addresses do not count. */
+/** As in a move, the caller needs no grant for the outside addresses of the NAT links. */
 export function ofRelinking(context: Guarded, command: Command<'allocation.relink'>): Touches {
   return using(seenAllocation(context, command.id), host =>
     using(seenAllocation(context, command.fromId), former => [
@@ -73,18 +76,21 @@ export function ofRelinking(context: Guarded, command: Command<'allocation.relin
 function atDestination(
   context: Guarded,
   { networkId: id, place }: Destination,
-  taken: (found: Located) => Touches,
+  touchesAt: (found: Located) => Touches,
 ): Touches {
   if ('address' in place)
-    return using(atAddress(context, place.vrf, place.address, place.outside), taken)
+    return using(atAddress(context, place.vrf, place.address, place.outside), touchesAt)
   if ('rangeId' in place)
     return using(seenRange(context, place.rangeId), ({ node, range }) =>
-      taken({ node, touch: { places: [placeOf(context, range)], what: () => rangeText(range) } }),
+      touchesAt({
+        node,
+        touch: { places: [placeOf(context, range)], what: () => rangeText(range) },
+      }),
     )
   const outside = context.space.outside.node(id)
   if (outside === null)
-    return using(seenNetwork(context, id), node => taken({ node, touch: inNetwork(node) }))
-  // Outside every network only a named address can be had, and it counts by itself.
+    return using(seenNetwork(context, id), node => touchesAt({ node, touch: inNetwork(node) }))
+  // Outside every network, only a specific address can be allocated, so the grant must cover just that address.
   const address = readAddress('ip', 'ip' in place ? place.ip : '')
   const span = isFailure(address)
     ? spanOf(outside.network)
@@ -92,7 +98,7 @@ function atDestination(
   const where = { vrfId: outside.network.vrfId, span }
   if (!sees(context, where)) return refuse({ code: 'network-not-found', id })
   const what = () => formatAddress(span.family, span.first)
-  return taken({ node: outside, touch: { places: [where], what } })
+  return touchesAt({ node: outside, touch: { places: [where], what } })
 }
 
 export function ofAllocation(
@@ -105,7 +111,7 @@ export function ofAllocation(
   ])
 }
 
-/** It may return into another network than the one that it left. */
+/** The allocation may be restored into a different network from the one in which it ended. */
 export function ofRestoration(context: Guarded, { id }: Command<'allocation.restore'>): Touches {
   return using(seenAllocation(context, id), found => {
     const touch = changing(context, found)
@@ -117,7 +123,7 @@ export function ofRestoration(context: Guarded, { id }: Command<'allocation.rest
     if (!sees(context, place))
       return refuse({ code: 'address-in-no-network', ip: formatAddress(family, first) })
     const isHeld = heldUntilMs !== null && networkId === found.networkId
-    const taken = isHeld ? {} : sized(family, rangeSize(found))
-    return [{ ...touch, ...taken, places: [place], holderId: creatorId }]
+    const quotaUse = isHeld ? {} : sized(family, rangeSize(found))
+    return [{ ...touch, ...quotaUse, places: [place], holderId: creatorId }]
   })
 }

@@ -214,7 +214,7 @@ export class FreeSpace {
     const { first, last } = this.range
     if (from > last || limit < 1) return []
     const start = from < first ? first : from
-    // One more, because the interval found first may end before `start`.
+    // Reads one extra interval, because the first one found may end before `start`.
     const found = this.#tree.collect(start - this.#origin, limit + 1)
     return found
       .map(interval => this.#range(interval.first, interval.last))

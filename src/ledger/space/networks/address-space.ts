@@ -65,7 +65,7 @@ export class AddressSpace {
     this.outside = new OutsideNetworks(undo)
   }
 
-  /** Never a hidden network, so no command for networks can change one. */
+  /** Never returns a hidden network, so that the commands for networks cannot change one. */
   node(id: number): NetworkNode | null {
     return this.nodes.get(id) ?? null
   }
@@ -131,7 +131,7 @@ export class AddressSpace {
     if (parent === null) {
       const outside = this.outside.of(network.vrfId, network.family)
       for (const claim of moved)
-        if (outside !== null && claim.state === 'live') this.giveUp(outside, claim)
+        if (outside !== null && claim.state === 'live') this.removeFromHidden(outside, claim)
       return
     }
     const childUsableSize = countOwnUsable(parent, node.range, adoptedChildren)
@@ -252,7 +252,10 @@ export class AddressSpace {
     })
   }
 
-  /** Takes addresses for a new live claim. They must be free, be the gateway's alone, or lie in networks inside a block. */
+  /**
+   * Removes a new allocation's addresses from the free space. Each must be free, be occupied only by the gateway, or
+   * lie in a child network inside the allocated block.
+   */
   claim(node: NetworkNode, claim: LiveClaim): void {
     const { first, last } = claim
     if (claim.kind === 'block' && childrenIn(node, claim).length > 0) {
@@ -336,7 +339,7 @@ export class AddressSpace {
   }
 
   /** Takes an address out of a hidden network, because a new network adopts it. */
-  private giveUp(outside: NetworkNode, { first, last }: AddressRange): void {
+  private removeFromHidden(outside: NetworkNode, { first, last }: AddressRange): void {
     const claim = { first, last, kind: 'address' } as const
     outside.space.release(first, last)
     updateCounters(outside, claim, -1n, -1)

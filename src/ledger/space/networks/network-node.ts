@@ -30,7 +30,7 @@ export type NetworkNode = {
    * Unless the network is a pool, the edges are excluded too.
    */
   space: FreeSpace
-  /** null if it has none, like every pool. */
+  /** The network's named ranges; null if it has none. A pool never has any. */
   ranges: NetworkRanges | null
   /** The placement strategy, which picks the next block from `space`; null if the network is not a pool. */
   choice: BlockChoice | null
@@ -83,7 +83,10 @@ export function makeNode(network: Network): NetworkNode {
   }
 }
 
-/** The free addresses that are handed out unasked, as the next free address, run, block or network. */
+/**
+ * The free addresses outside the network's named ranges. A request for the next free address, run, block or child
+ * network chooses from these.
+ */
 export function offeredSpace({ ranges, space }: NetworkNode): FreeSpace {
   return ranges === null ? space : ranges.rest
 }

@@ -13,12 +13,12 @@ export function countFreeUsable(node: NetworkNode): bigint {
   return count
 }
 
-/** How many of those lie in no range. */
+/** How many addresses are free for hosts outside the network's named ranges. */
 export function countOffered(node: NetworkNode): bigint {
   return node.ranges === null ? countFreeUsable(node) : node.ranges.rest.freeCount
 }
 
-/** The lowest free address for a host that lies in no range; null when there is none. */
+/** The lowest free host address outside the network's named ranges; null if there is none. */
 export function firstFreeHostAddress(node: NetworkNode): bigint | null {
   const { space, usable } = node
   if (node.network.pool === null) return offeredSpace(node).first()
@@ -42,7 +42,7 @@ export function freeHostRanges(node: NetworkNode, from: bigint, limit: number): 
   return hostRanges(node.space, node.usable, from, limit)
 }
 
-/** Like `freeHostRanges`, without the network's ranges. */
+/** Like `freeHostRanges`, but excludes the addresses in the network's named ranges. */
 export function offeredHostRanges(node: NetworkNode, from: bigint, limit: number): AddressRange[] {
   return hostRanges(offeredSpace(node), node.usable, from, limit)
 }
