@@ -19,7 +19,7 @@ const source = 'dhcp'
 
 export class AckReports {
   readonly #macs = new Map<number, string>()
-  /** Set while a report is due or under way. An idle server has none. */
+  /** Set while a report is scheduled or in progress, so an idle server runs no timer. */
   #timer: NodeJS.Timeout | null = null
   #isClosed = false
 
@@ -35,7 +35,7 @@ export class AckReports {
     clearTimeout(this.#timer ?? undefined)
   }
 
-  /** What cannot be reported is dropped: its client will renew. */
+  /** Sightings that cannot be submitted are discarded, because their clients will be seen again when they renew. */
   async report(): Promise<void> {
     const { access, now, onBug } = this.dependencies
     // Sightings are stored by address, so in this order each command touches few pages.

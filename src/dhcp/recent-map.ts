@@ -1,7 +1,7 @@
-// What the server remembers of clients. Anybody can invent clients, so it is bounded.
+// A bounded map for state about clients. Any host can forge clients, so such state must not grow without limit.
 
 export const REMEMBERED_MAX = 65_536
-/** Finding the oldest entry of a Map passes all that were deleted before it, so several go at once. */
+/** Entries are evicted in batches, because finding a Map's oldest entry scans past all slots deleted before it. */
 const DROPPED_AT_ONCE = 1024
 
 export class RecentMap<Key, Value> {
@@ -11,7 +11,7 @@ export class RecentMap<Key, Value> {
     return this.#entries.get(key)
   }
 
-  /** When it is full, those that were set longest ago are dropped. */
+  /** When the map is full, the least recently written entries are evicted. */
   set(key: Key, value: Value): void {
     this.#entries.delete(key)
     this.#entries.set(key, value)

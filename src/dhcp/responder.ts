@@ -1,4 +1,5 @@
-// Decides what each DHCP message gets, and what it writes to the log. It has no socket and no clock of its own.
+// Handles one parsed DHCP message: selects its scope, dispatches on the message type, and encodes and addresses the
+// reply. Sockets are left to server.ts, and the clock is injected.
 
 import type { Registry } from 'prom-client'
 import { formatIpv4, isDhcpOn, type Network } from '../ledger/index.js'
@@ -42,9 +43,9 @@ import {
 import { subOptionIn, subOptions } from './transport/relay-options.js'
 
 export type ResponderDependencies = CommandDependencies & {
-  /** At most once for each `handle`. */
+  /** Reports why a packet was not served. It is called at most once per call of `handle`. */
   readonly drop: (reason: DropReason, arrival: Arrival) => void
-  /** Once for each `handle`. */
+  /** Reports the decision. It is called once per call of `handle`. */
   readonly decided?: (decision: DhcpDecision, arrival: Arrival) => void
   readonly log: Pick<Log, 'warn'>
   readonly registry?: Registry
@@ -55,11 +56,11 @@ export type ResponderDependencies = CommandDependencies & {
 export type Answer = {
   readonly type: Reply['type']
   readonly bytes: Buffer
-  /** The address that it gives the client; 0 if none. */
+  /** The address that is offered or assigned to the client, or 0 if there is none. */
   readonly yiaddr: number
   readonly address: number
   readonly port: number
-  /** A copy goes to everybody on the wire, as the system may have no route to `address`. */
+  /** Whether to broadcast a copy on the segment too, because the kernel may have no direct route to `address`. */
   readonly isAlsoBroadcast?: boolean
 }
 
@@ -73,7 +74,7 @@ const WARN_EVERY_MS = 60_000
 export class Responder {
   readonly #prober: Prober
   readonly #parts: Parts
-  /** By network. */
+  /** The latest link selection by a relay outside the selected network, keyed by network id. */
   readonly #selections = new Map<number, { readonly link: number; readonly giaddr: number }>()
   /** Cached until a selection changes, because a scrape reads the list once for every scope. */
   #selectionTexts: readonly string[] | null = null
@@ -108,7 +109,7 @@ export class Responder {
     return this.#parts.probes.allAnswer()
   }
 
-  /** As in `MemberDhcp`, since the node started. */
+  /** The link selections that were seen since the node started, in the format of `MemberDhcp`. */
   get selections(): readonly string[] {
     this.#selectionTexts ??= Array.from(
       this.#selections.values(),
@@ -117,7 +118,7 @@ export class Responder {
     return this.#selectionTexts
   }
 
-  /** Since the node started. */
+  /** How many offers in this network skipped a required probe since the node started. */
   unprobedOffers(networkId: number): number {
     return this.#parts.probes.unprobedOffers(networkId)
   }
@@ -126,21 +127,24 @@ export class Responder {
     this.#prober.close()
   }
 
-  /** Call it right after a linearizable read. @returns null for silence */
+  /**
+   * Call this immediately after a linearizable read, so that it decides on current state.
+   * @returns null if no reply is to be sent
+   */
   async handle(request: Request, arrival: Arrival): Promise<Answer | null> {
     const exchanges = this.#parts.commands.lookAtWire(request, arrival)
     const { exchange, verdict } = exchanges.length > 0 ? await this.#decide(exchanges) : NO_SCOPE
     const { reply, own } = verdict
-    const off =
-      verdict.reason === 'no-scope' ? this.#switchedOffAt(placeOf(request, arrival)) : null
-    const reason = off === null ? verdict.reason : 'scope-off'
+    const disabled =
+      verdict.reason === 'no-scope' ? this.#disabledNetworkAt(placeOf(request, arrival)) : null
+    const reason = disabled === null ? verdict.reason : 'scope-off'
     const { sentence, drop } = reasons[reason]
     if (drop !== undefined) this.dependencies.drop(drop, arrival)
     const address = reply?.yiaddr ?? addressIn(request)
     const decision = {
       timeMs: this.dependencies.now(),
       ...factsOf(request, own?.hostname),
-      networkId: exchange?.network.id ?? off?.id ?? null,
+      networkId: exchange?.network.id ?? disabled?.id ?? null,
       answer: reply?.type ?? null,
       ip: address === 0 ? null : formatIpv4(address),
       reason,
@@ -168,7 +172,7 @@ export class Responder {
     )
   }
 
-  #switchedOffAt(address: number): Network | null {
+  #disabledNetworkAt(address: number): Network | null {
     const network = servingAt(this.dependencies.access.view.reads, address)
     return network === null || isDhcpOn(network) ? null : network
   }
@@ -205,7 +209,10 @@ export class Responder {
   }
 }
 
-/** The address that a message is about; 0 if none. systemd-networkd has a declined one in `ciaddr`. */
+/**
+ * The address that the message refers to, or 0 if there is none. A DECLINE falls back on `ciaddr`, because
+ * systemd-networkd puts the declined address there.
+ */
 function addressIn({ type, ciaddr, requested, serverId }: Request): number {
   if (type === 'release' || type === 'inform') return ciaddr
   return type === 'request' && serverId === 0 ? ciaddr || requested : requested || ciaddr
@@ -221,11 +228,12 @@ function destinationOf(
     const hasOwnPort = subOptionIn(request.options.get(codes.relayAgent), subOptions.sourcePort)
     return { address: request.giaddr, port: (hasOwnPort && arrival.sourcePort) || SERVER_PORT }
   }
-  // Nobody may have us send to an address elsewhere.
+  // Unicast only to a `ciaddr` inside the scope's network, so that a forged packet cannot direct replies elsewhere.
   const isReachable =
     isInNetwork(exchange, request.ciaddr) && !(type === 'nak' && arrival.isBroadcast)
   if (!isReachable) return { address: BROADCAST, port: CLIENT_PORT }
-  // In a network that shares the interface's wire or has outgrown its mask, the system sends to a router what is for a neighbour.
+  // A client on our own segment can be outside the interface's netmask, if its network shares the segment or has been
+  // enlarged. The kernel would send the unicast to a router, so the reply is broadcast as well.
   const isBeyondMask = ((arrival.local ^ request.ciaddr) & (arrival.mask ?? 0)) !== 0
   const isAlsoBroadcast =
     isBeyondMask &&

@@ -1,4 +1,5 @@
-// Takes packets from the sockets, lets them wait for a linearizable read, and sends what the responder answers.
+// The I/O side of the DHCP server. It receives packets, queues them until a linearizable read confirms that this node's
+// state is current, passes them to the responder, and sends the replies.
 import type { RemoteInfo, Socket } from 'node:dgram'
 import type { Registry } from 'prom-client'
 import { formatIpv4, type MemberDhcp, parseIpv4 } from '../ledger/index.js'
@@ -42,41 +43,45 @@ type Packet<Content = Request> = {
   readonly source: number
   readonly sourcePort: number
   readonly isBroadcast: boolean
-  /** Those by which it may have come. */
+  /** The interfaces on which to handle it. There may be several for a broadcast whose interface is unknown. */
   readonly ports: readonly Port[]
   readonly arrivedMs: number
   readonly mayHaveWaited: boolean
 }
-/** `port` is null for a broadcast, and `by` is then its interface, if that is known. */
-type Way = { readonly from: RemoteInfo; readonly port: Port | null; readonly by?: string | null }
+/** `port` is null for a broadcast. `receivedOn` then names the receiving interface, if that is known. */
+type Origin = {
+  readonly from: RemoteInfo
+  readonly port: Port | null
+  readonly receivedOn?: string | null
+}
 
-/** A packet as if it came by one interface, and what became of it there. */
-type Turn = {
+/** The handling of one packet on one of its candidate interfaces, and the result. */
+type Attempt = {
   readonly packet: Packet
   readonly port: Port
   dropped: DropReason | null
   sent: Answer['type'] | null
-  noted: DhcpDecision | null
+  recorded: DhcpDecision | null
 }
 
-/** No client notices the pause. It makes batches of the reads, and so of the commands. */
+/** The pause is too short for clients to notice. It lets packets share one read, which also batches their commands. */
 const QUEUE = { timeoutMs: 2000, waitingMax: 4096, pauseMs: 20 }
-/** By then the client has asked again, and an answer would only keep newer packets waiting. */
+/** An older packet is dropped: its client has retransmitted, and a reply would only delay newer packets. */
 const WAIT_MS_MAX = 4000
-/** Outlasts an election. Clients ask again after about as long. */
+/** Longer than a leader election, and about as long as a client waits before it retransmits. */
 const COMMAND_TIMEOUT_MS = 4000
-/** Answers that wait for a congested interface. */
+/** The most replies that may be queued on the socket of a congested interface. */
 const UNSENT_MAX = 1000
 
-const CUT_OFF: Cause = {
+const NO_QUORUM: Cause = {
   reason: 'no-majority',
   sentence: 'This node cannot reach a majority of the cluster, so it answers nobody.',
 }
-const CROWDED: Cause = {
+const OVERLOADED: Cause = {
   reason: 'overloaded',
   sentence: 'Too many packets were waiting in this node.',
 }
-const unsent = (why: string): Cause => ({
+const sendFailure = (why: string): Cause => ({
   reason: 'send-failed',
   sentence: `The answer could not be sent: ${why}.`,
 })
@@ -87,10 +92,10 @@ export class DhcpServer {
   readonly #log: Log
   readonly #registry: Registry
   readonly #limits: Limits
-  readonly #count: (type: string) => void
-  readonly #drop: (reason: DropReason) => void
+  readonly #countMessage: (type: string) => void
+  readonly #countDrop: (reason: DropReason) => void
   readonly #ports: Ports
-  readonly #turns = new WeakMap<Arrival, Turn>()
+  readonly #attempts = new WeakMap<Arrival, Attempt>()
   readonly #budget = new SilenceBudget()
   #stalls: StallWatch | null = null
   #service: Service | null = null
@@ -105,14 +110,19 @@ export class DhcpServer {
     this.#log = log
     this.#registry = registry
     this.#limits = new Limits(options.relays)
-    this.#ports = new Ports(options.interfaces, log, (socket, port) => this.#hear(socket, port))
+    this.#ports = new Ports(options.interfaces, log, (socket, port) =>
+      this.#attachSocket(socket, port),
+    )
     const messages = { name: 'ipam_dhcp_messages_total', help: 'DHCP messages let in and sent' }
-    this.#count = addTally(registry, { ...messages, label: 'type' }, messageTypes)
+    this.#countMessage = addTally(registry, { ...messages, label: 'type' }, messageTypes)
     const dropped = { name: 'ipam_dhcp_dropped_total', help: 'DHCP packets that were not served' }
-    this.#drop = addTally(registry, { ...dropped, label: 'reason' }, dropReasons)
+    this.#countDrop = addTally(registry, { ...dropped, label: 'reason' }, dropReasons)
   }
 
-  /** Until `serve`, nothing is answered. @throws an error with a sentence for the operator */
+  /**
+   * Opens the sockets. No packet is answered until `serve` is called.
+   * @throws an error whose message is written for the operator
+   */
   listen(): Promise<void> {
     this.#stalls = new StallWatch()
     return this.#ports.listen()
@@ -126,26 +136,27 @@ export class DhcpServer {
       registry: this.#registry,
       prober: new PingProber(this.#log),
       drop: (reason, arrival) => {
-        const turn = this.#turns.get(arrival)
-        if (turn) turn.dropped = reason
+        const attempt = this.#attempts.get(arrival)
+        if (attempt) attempt.dropped = reason
       },
       decided: (decision, arrival) => {
-        const turn = this.#turns.get(arrival)
-        if (turn) this.#noteTurn(turn, decision)
+        const attempt = this.#attempts.get(arrival)
+        if (attempt) this.#recordDecision(attempt, decision)
       },
     })
     this.#service = service
     this.#responder = responder
     this.#acks = new AckReports({ ...node, onBug: error => this.#onBug(error) })
     this.#queue = new ReadQueue(service, QUEUE, (packet, { view, cutOffMs }) => {
-      if (view === null) this.#refuse(packet, { reason: 'not-in-service' })
-      else if (cutOffMs !== null) this.#refuse(packet, CUT_OFF)
-      else if (performance.now() - packet.arrivedMs > WAIT_MS_MAX) this.#refuse(packet, CROWDED)
+      if (view === null) this.#dropPacket(packet, { reason: 'not-in-service' })
+      else if (cutOffMs !== null) this.#dropPacket(packet, NO_QUORUM)
+      else if (performance.now() - packet.arrivedMs > WAIT_MS_MAX)
+        this.#dropPacket(packet, OVERLOADED)
       else void this.#answer(responder, packet)
     })
   }
 
-  /** Where and how this node serves now. */
+  /** This node's current DHCP addresses, segments and probing status, which the node reports to the ledger. */
   wires(): MemberDhcp {
     return {
       addresses: this.#ports.addresses,
@@ -159,12 +170,12 @@ export class DhcpServer {
     }
   }
 
-  /** Then `wires` may lack some of this node's addresses. */
+  /** Whether a configured interface is missing, down or has no address, so that `wires()` may be incomplete. */
   get hasUnseenInterface(): boolean {
     return this.#ports.hasUnseenInterface
   }
 
-  /** null until it serves. */
+  /** What the responder remembers of earlier packets, or null before `serve` is called. */
   get memory(): Memory | null {
     return this.#responder?.memory ?? null
   }
@@ -173,7 +184,7 @@ export class DhcpServer {
     return this.#responder?.unprobedOffers(networkId) ?? 0
   }
 
-  /** Commands under way get no answer: their clients ask another node. */
+  /** Requests whose commands are still in progress get no reply. Their clients will retry with another node. */
   close(): void {
     this.#queue?.close()
     this.#acks?.close()
@@ -182,77 +193,81 @@ export class DhcpServer {
     this.#ports.close()
   }
 
-  /** @param port null for the socket of broadcasts */
-  #hear(socket: Socket, port: Port | null): void {
-    socket.on('error', () => this.#drop('send-failed'))
+  /** @param port null for the broadcast socket */
+  #attachSocket(socket: Socket, port: Port | null): void {
+    socket.on('error', () => this.#countDrop('send-failed'))
     socket.on('message', (bytes, from) => {
       if (port !== null || this.#options.interfaces.length === 1)
         this.#receive(bytes, { from, port })
-      // By then the interface's own socket has heard it too.
+      // Wait until the interface's watcher socket has read the same broadcast, which identifies the interface.
       else
         setImmediate(() =>
-          this.#receive(bytes, { from, port, by: this.#ports.arrivals.take(bytes) }),
+          this.#receive(bytes, { from, port, receivedOn: this.#ports.arrivals.take(bytes) }),
         )
     })
   }
 
-  #receive(bytes: Buffer, way: Way): void {
+  #receive(bytes: Buffer, origin: Origin): void {
     try {
-      const request = readRequest(bytes, parseIpv4(way.from.address))
-      const packet = this.#packetOf(request, way)
+      const request = readRequest(bytes, parseIpv4(origin.from.address))
+      const packet = this.#packetOf(request, origin)
       const cause = 'flaw' in request ? request.flaw : this.#admit(packet as Packet)
-      if (cause !== null) this.#refuse(packet, cause)
+      if (cause !== null) this.#dropPacket(packet, cause)
     } catch (error) {
       this.#onBug(error)
-      this.#refuse(this.#packetOf(readHeard(bytes), way), { reason: 'failed' })
+      this.#dropPacket(this.#packetOf(readHeard(bytes), origin), { reason: 'failed' })
     }
   }
 
-  #packetOf<Content extends Heard>(request: Content, { from, port, by }: Way): Packet<Content> {
+  #packetOf<Content extends Heard>(
+    request: Content,
+    { from, port, receivedOn }: Origin,
+  ): Packet<Content> {
     const [source, arrivedMs] = [parseIpv4(from.address), performance.now()]
     return {
       request,
       source,
       sourcePort: from.port,
       isBroadcast: port === null,
-      ports: port ? [port] : this.#ports.ofBroadcast(request, source, by),
+      ports: port ? [port] : this.#ports.ofBroadcast(request, source, receivedOn),
       arrivedMs,
       mayHaveWaited: this.#stalls?.mayHaveWaited(arrivedMs) ?? false,
     }
   }
 
-  /** @returns null if it is in the queue */
+  /** @returns the reason to drop the packet, or null if it was queued */
   #admit(packet: Packet): Cause | null {
     const { request, source, arrivedMs } = packet
-    // With no interface to serve, a broadcast came by one that is not ours.
+    // No configured interface is being served, so this broadcast arrived on some other interface.
     if (packet.ports.length === 0) return { reason: 'no-interface' }
     const reason = this.#limits.refuse(request, packet, arrivedMs)
     if (reason === 'unknown-relay') this.#warnOfRelay(request, source)
     if (reason !== null) return { reason }
-    this.#count(request.type)
+    this.#countMessage(request.type)
     if (this.#queue === null) return { reason: 'starting' }
-    return this.#queue.add(packet) ? null : CROWDED
+    return this.#queue.add(packet) ? null : OVERLOADED
   }
 
-  /** Counts the packet once, for however many interfaces it is handled. */
+  /** Handles the packet on each of its candidate interfaces, but counts only one result in the metrics. */
   async #answer(responder: Responder, packet: Packet): Promise<void> {
-    const turns = packet.ports.map(
-      (port): Turn => ({ packet, port, dropped: null, sent: null, noted: null }),
+    const attempts = packet.ports.map(
+      (port): Attempt => ({ packet, port, dropped: null, sent: null, recorded: null }),
     )
-    await Promise.all(turns.map(turn => this.#take(responder, turn)))
-    const sent = turns.flatMap(({ sent }) => sent ?? [])
-    // The other wires refuse an address that is right on one.
+    await Promise.all(attempts.map(attempt => this.#answerOnPort(responder, attempt)))
+    const sent = attempts.flatMap(({ sent }) => sent ?? [])
+    // An address that is valid on one segment gets a NAK on the others, so any other reply takes precedence.
     const answer = sent.find(type => type !== 'nak') ?? sent[0]
-    if (answer !== undefined) return this.#count(answer)
-    const served = turns.filter(({ dropped }) => dropped !== 'no-scope')
-    const reason = served.length === 0 ? 'no-scope' : served.find(turn => turn.dropped)?.dropped
-    if (reason) this.#drop(reason)
+    if (answer !== undefined) return this.#countMessage(answer)
+    const served = attempts.filter(({ dropped }) => dropped !== 'no-scope')
+    const reason =
+      served.length === 0 ? 'no-scope' : served.find(attempt => attempt.dropped)?.dropped
+    if (reason) this.#countDrop(reason)
   }
 
-  async #take(responder: Responder, turn: Turn): Promise<void> {
-    const { request, source, sourcePort, isBroadcast, arrivedMs } = turn.packet
-    const { name, address: local, mask, socket } = turn.port
-    const mayHaveWaited = turn.packet.mayHaveWaited || performance.now() - arrivedMs > STALL_MS
+  async #answerOnPort(responder: Responder, attempt: Attempt): Promise<void> {
+    const { request, source, sourcePort, isBroadcast, arrivedMs } = attempt.packet
+    const { name, address: local, mask, socket } = attempt.port
+    const mayHaveWaited = attempt.packet.mayHaveWaited || performance.now() - arrivedMs > STALL_MS
     const arrival = {
       local,
       name: deviceOf(name),
@@ -262,61 +277,63 @@ export class DhcpServer {
       isBroadcast,
       mayHaveWaited,
     }
-    this.#turns.set(arrival, turn)
+    this.#attempts.set(arrival, attempt)
     try {
       const answer = await responder.handle(request, arrival)
       if (answer === null) return
-      if (!this.#ports.has(socket)) return this.#fail(turn, unsent(`${name} is gone`))
+      if (!this.#ports.has(socket)) return this.#fail(attempt, sendFailure(`${name} is gone`))
       if (socket.getSendQueueCount() >= UNSENT_MAX)
-        return this.#fail(turn, unsent(`${name} is congested`))
+        return this.#fail(attempt, sendFailure(`${name} is congested`))
       if (answer.isAlsoBroadcast) socket.send(answer.bytes, answer.port, formatIpv4(BROADCAST))
       const to = formatIpv4(answer.address)
       socket.send(answer.bytes, answer.port, to, (error: NodeJS.ErrnoException | null) => {
         if (error === null) return
-        this.#drop('send-failed')
-        this.#noteLoss(
-          turn,
-          unsent(`the system said ${error.code} for ${to}. Check its routes and firewall`),
+        this.#countDrop('send-failed')
+        this.#recordFailure(
+          attempt,
+          sendFailure(`the system said ${error.code} for ${to}. Check its routes and firewall`),
         )
       })
-      turn.sent = answer.type
+      attempt.sent = answer.type
       if (answer.type === 'ack' && answer.yiaddr !== 0) this.#acks?.note(answer.yiaddr, request.mac)
     } catch (error) {
       this.#onBug(error)
-      this.#fail(turn, { reason: 'failed' })
+      this.#fail(attempt, { reason: 'failed' })
     }
   }
 
-  #fail(turn: Turn, cause: Cause): void {
-    turn.dropped = reasons[cause.reason].drop ?? null
-    this.#noteLoss(turn, cause)
+  #fail(attempt: Attempt, cause: Cause): void {
+    attempt.dropped = reasons[cause.reason].drop ?? null
+    this.#recordFailure(attempt, cause)
   }
 
-  #noteLoss(turn: Turn, cause: Cause): void {
-    this.#noteTurn(turn, this.#silenceOf(turn.packet, turn.port, cause))
+  #recordFailure(attempt: Attempt, cause: Cause): void {
+    this.#recordDecision(attempt, this.#noReplyDecision(attempt.packet, attempt.port, cause))
   }
 
-  /** A turn has one decision, the last: an ACK that was not sent must not look like an answer. */
-  #noteTurn(turn: Turn, decided: DhcpDecision): void {
-    const decision = this.#announce(decided, turn.packet, turn.port)
-    if (turn.noted !== null) this.decisions.replace(turn.noted, decision)
+  /** An attempt keeps only its latest decision, so that an ACK that could not be sent is not listed as a reply. */
+  #recordDecision(attempt: Attempt, decided: DhcpDecision): void {
+    const decision = this.#logDecision(decided, attempt.packet, attempt.port)
+    if (attempt.recorded !== null) this.decisions.replace(attempt.recorded, decision)
     else if (['no-scope', 'scope-off', 'damaged', 'denied'].includes(decision.reason))
       this.decisions.addUnserved(decision)
     else this.decisions.add(decision)
-    turn.noted = decision
+    attempt.recorded = decision
   }
 
-  /** For a packet that does not reach the responder. */
-  #refuse(packet: Packet<Heard>, cause: Cause): void {
+  /** Counts a packet that is dropped before it reaches the responder, and records why, subject to a rate limit. */
+  #dropPacket(packet: Packet<Heard>, cause: Cause): void {
     const { drop } = reasons[cause.reason]
-    if (drop !== undefined) this.#drop(drop)
+    if (drop !== undefined) this.#countDrop(drop)
     if (!this.#budget.take(packet.request, cause, packet.arrivedMs)) return
     for (const port of packet.ports.length > 0 ? packet.ports : [null])
-      this.decisions.addUnserved(this.#announce(this.#silenceOf(packet, port, cause), packet, port))
+      this.decisions.addUnserved(
+        this.#logDecision(this.#noReplyDecision(packet, port, cause), packet, port),
+      )
   }
 
-  /** Never throws, as it also notes what a bug has caused. */
-  #silenceOf(packet: Packet<Heard>, port: Port | null, cause: Cause): DhcpDecision {
+  /** Builds the decision for an unanswered packet. It must not throw, because error handlers call it too. */
+  #noReplyDecision(packet: Packet<Heard>, port: Port | null, cause: Cause): DhcpDecision {
     const { request, source, isBroadcast } = packet
     const { giaddr, link, ciaddr } = request
     const address = giaddr !== 0 ? link || giaddr : isBroadcast ? port?.address : ciaddr || source
@@ -330,14 +347,14 @@ export class DhcpServer {
     }
   }
 
-  /** Logs the decision. @returns it with its wire, if that is in doubt */
-  #announce(decided: DhcpDecision, { ports }: Packet<Heard>, port: Port | null): DhcpDecision {
+  /** Logs and returns the decision. If the packet has several candidate interfaces, the decision names this one. */
+  #logDecision(decided: DhcpDecision, { ports }: Packet<Heard>, port: Port | null): DhcpDecision {
     const decision = port !== null && ports.length > 1 ? ifOnWire(port.name, decided) : decided
     this.#log.debug(decision, 'a DHCP packet was decided')
     return decision
   }
 
-  /** Once only, as anybody can claim to be a relay. */
+  /** Warns only once, because any host can pose as a relay and could otherwise flood the log. */
   #warnOfRelay({ giaddr }: Request, source: number): void {
     if (this.#hasLoggedRelay) return
     this.#hasLoggedRelay = true
@@ -345,7 +362,7 @@ export class DhcpServer {
     this.#log.warn(relay, 'a DHCP relay is ignored: dhcp.relays must have both these addresses')
   }
 
-  /** Anybody may send, so a packet that meets a bug must neither end the node nor fill its log. */
+  /** Any host can send packets, so one that triggers a bug must neither crash the node nor flood its log. */
   #onBug(error: unknown): void {
     this.#log[this.#hasLoggedBug ? 'debug' : 'error'](
       { err: error },

@@ -1,4 +1,4 @@
-// The last decisions of this node, for an operator who asks why a client got nothing.
+// Keeps this node's most recent decisions, so that an operator can find out why a client got no address.
 
 import { formatIpv4 } from '../../ledger/index.js'
 import {
@@ -25,7 +25,10 @@ export class Decisions {
     this.#ring[this.#count++ % DECISIONS_MAX] = decision
   }
 
-  /** For a packet that no scope has dealt with. The commonest reason makes room, so a flood pushes out only its like. */
+  /**
+   * Records a packet that no scope served. When the buffer is full, the oldest entry with the most common reason is
+   * evicted, so a flood displaces only similar packets.
+   */
   addUnserved(decision: DhcpDecision): void {
     const alike = this.#unserved.get(decision.reason) ?? []
     this.#unserved.set(decision.reason, alike)
@@ -34,7 +37,7 @@ export class Decisions {
     else [...this.#unserved.values()].reduce((a, b) => (a.length < b.length ? b : a)).shift()
   }
 
-  /** For an answer that was decided, but did not go out. */
+  /** Replaces the decision for a reply that could not be sent. */
   replace(decided: DhcpDecision, instead: DhcpDecision): void {
     for (let age = 1; age <= this.#ring.length; age++) {
       const index = (this.#count - age) % DECISIONS_MAX
@@ -57,7 +60,10 @@ export class Decisions {
   }
 }
 
-/** What a decision says of its packet. @param recordedName counts if the client sends no name */
+/**
+ * The fields of a decision that describe its packet.
+ * @param recordedName the host name to use if the client sends none
+ */
 export function factsOf(
   heard: Heard,
   recordedName: string | null = null,
@@ -72,12 +78,12 @@ export function factsOf(
   }
 }
 
-/** A node with several wires cannot tell by which a broadcast came, and decides it for each. */
+/** Labels a decision with its interface, for a broadcast that was handled on several because its own was unknown. */
 export function ifOnWire(wire: string, decision: DhcpDecision): DhcpDecision {
   return { ...decision, wire, sentence: `If the client is on ${wire}: ${decision.sentence}` }
 }
 
-/** Nothing if no rule matched. */
+/** The names of the matching rules, or null if no rule matched. */
 export function ruleNamesOf(
   exchange: Exchange | null,
 ): Pick<DhcpDecision, 'rules' | 'rule'> | null {

@@ -1,40 +1,46 @@
-// Whether this node hears answers to its pings. If it does not, silence says nothing about an address.
+// Tracks whether this node can receive ping replies at all. If it cannot, for example because of a firewall, the node
+// is called "deaf", and an unanswered ping does not show that an address is unused.
 
 const LOOPBACK = '127.0.0.1'
-/** For a node that ignores its own pings, an answer from elsewhere counts that long. */
-const PROOF_MS = 600_000
-/** One run may miss its answers under load. */
+/** If the node does not answer its own pings, a reply from another host shows for this long that pings work. */
+const REPLY_VALID_MS = 600_000
+/** Once pings have worked, it takes this many failed runs in a row to be deaf, because one may fail under load. */
 const MISSES_MIN = 2
 
 export class Hearing {
-  #hearsItself = false
-  #heardMs = -Infinity
+  #loopbackReplies = false
+  #lastReplyMs = -Infinity
   #missCount = 0
   /** The address that answered last, and the client that was acknowledged last. */
-  readonly #others = { answered: LOOPBACK, client: LOOPBACK }
+  readonly #controls = { answered: LOOPBACK, client: LOOPBACK }
 
-  /** They should answer, so each run pings them too. */
+  /** Control addresses that are expected to reply. Every run of fping includes them, to test that pings work. */
   get witnesses(): string[] {
-    return this.#hearsItself ? [LOOPBACK] : [LOOPBACK, ...Object.values(this.#others)]
+    return this.#loopbackReplies ? [LOOPBACK] : [LOOPBACK, ...Object.values(this.#controls)]
   }
 
   get isDeaf(): boolean {
-    return this.#missCount >= (this.#heardMs === -Infinity ? 1 : MISSES_MIN)
+    return this.#missCount >= (this.#lastReplyMs === -Infinity ? 1 : MISSES_MIN)
   }
 
   noteClient(ip: string): void {
-    this.#others.client = ip
+    this.#controls.client = ip
   }
 
-  /** @returns whether the silence of the other addresses in this run counts */
+  /**
+   * Records a run of fping.
+   * @returns whether pings work, so that a missing reply in this run is meaningful
+   */
   noteRun(answered: ReadonlySet<string>, nowMs: number): boolean {
-    const counts =
+    const pingsWork =
       answered.size > 0 ||
-      (!this.#hearsItself && this.#missCount === 0 && nowMs < this.#heardMs + PROOF_MS)
-    if (answered.size > 0) this.#heardMs = nowMs
-    for (const ip of answered) if (ip !== LOOPBACK) this.#others.answered = ip
-    this.#hearsItself = answered.has(LOOPBACK)
-    this.#missCount = counts ? 0 : this.#missCount + 1
-    return counts
+      (!this.#loopbackReplies &&
+        this.#missCount === 0 &&
+        nowMs < this.#lastReplyMs + REPLY_VALID_MS)
+    if (answered.size > 0) this.#lastReplyMs = nowMs
+    for (const ip of answered) if (ip !== LOOPBACK) this.#controls.answered = ip
+    this.#loopbackReplies = answered.has(LOOPBACK)
+    this.#missCount = pingsWork ? 0 : this.#missCount + 1
+    return pingsWork
   }
 }

@@ -1,4 +1,4 @@
-// What the answer to a probe means for the client that asks.
+// Interprets the result of a probe: is the address clear for the requesting client, or does another device use it?
 import { hasMac } from '../../ledger/index.js'
 import { type Exchange, endedAt, hasPlainKey } from '../protocol/exchange.js'
 import { isUnsure, sinceRestoreMs } from '../protocol/unconfirmed-addresses.js'
@@ -11,22 +11,26 @@ export type Finding = { readonly untilMs: number } & (
       readonly isPinged: boolean
       readonly sinceMs: number
     }
-  /** For that client. `isClients`: it answered there itself. */
+  /** The address is clear for `client` only. `isClients` means that this client itself answered the probe. */
   | { readonly type: 'clear'; readonly client: string; readonly isClients: boolean }
+  /** A client has just been given the address, by this node or another server. */
   | { readonly type: 'taken' }
-  /** The kernel is asking a neighbour again. */
+  /** The kernel is revalidating a stale neighbour entry. */
   | { readonly type: 'asking' }
 )
 
 export const IN_USE_MS = 3_600_000
-/** By then the kernel has asked a neighbour that it only remembered: it waits 5 s, and asks 3 times. */
+/** Long enough for the kernel to revalidate a stale neighbour entry: it waits 5 s, and then sends three requests. */
 export const DOUBT_MS = 10_000
-/** Outlasts the way from an offer to its REQUEST. */
+/** Longer than the time from an OFFER to its REQUEST, so that one probe serves both. */
 const CLEAR_MS = 30_000
-/** An older entry of the neighbour table is asked again when it is used. */
+/** A neighbour entry that is older than this is stale, and the kernel revalidates it when it is used. */
 const FRESH_MS = 60_000
 
-/** Whether the ping went to the MAC that the client had before the restore, and so could reach no other device. */
+/**
+ * Whether a stale neighbour entry from before the restore sent the ping to the client's own MAC address. Another device
+ * that now uses the IP address would not have received that ping.
+ */
 export function isMisdirected(exchange: Exchange, { mac, macAgeMs }: Echo): boolean {
   return (
     mac === exchange.client.mac &&
@@ -35,7 +39,7 @@ export function isMisdirected(exchange: Exchange, { mac, macAgeMs }: Echo): bool
   )
 }
 
-/** @param isProxy its MAC answers ARP for all addresses */
+/** @param isProxy whether the MAC address in `echo` belongs to a router that does proxy ARP */
 export function findingOf(
   exchange: Exchange,
   address: number,
@@ -58,7 +62,8 @@ export function findingOf(
     sinceMs: nowMs,
     untilMs: nowMs + IN_USE_MS,
   } as const
-  // A client that looks for an address seldom answers at one, and a MAC from before the restore does not prove it.
+  // A client that sends a DISCOVER rarely answers pings, and a neighbour entry from before the restore does not prove
+  // that the reply came from it. The address is therefore avoided for a short time.
   if (
     mac === client.mac &&
     !isSure &&
@@ -68,17 +73,22 @@ export function findingOf(
   )
     return { ...inUse, mac: null, untilMs: nowMs + DOUBT_MS }
   if (mac === client.mac)
-    return isAnswered && !isSure && maySpeakForOthers(exchange, address)
+    return isAnswered && !isSure && mayShareMac(exchange, address)
       ? { ...inUse, mac: null }
       : { ...clear, isClients: isAnswered }
+  // A reply that is attributed to proxy ARP is not a conflict.
   if (mac !== null && (mac === routerMac ? isSure || !isPinged : isProxy && !isPinged)) return clear
   if (isAnswered) return inUse
-  // The table remembers a device that has left, and also one that drops pings and was not asked again.
+  // Nothing replied. A leftover neighbour entry may belong to a device that has left, or to one that drops pings and
+  // has not been sent a new ARP request. Unless that device released the address, it is avoided for a short time.
   if (mac === null || (isSure && hasReleased(exchange, address, mac))) return clear
   return { ...inUse, untilMs: nowMs + DOUBT_MS }
 }
 
-/** A lease that merely ran out may have been set by hand since. */
+/**
+ * Whether the device with this MAC gave up the address. Expiry does not count, because the device may have been
+ * configured with the address manually since.
+ */
 function hasReleased(exchange: Exchange, address: number, mac: string): boolean {
   const ended = endedAt(exchange, address)
   return (
@@ -89,8 +99,8 @@ function hasReleased(exchange: Exchange, address: number, mac: string): boolean 
   )
 }
 
-/** Whether an answer with the client's MAC may be that of another device, as behind a repeater. */
-function maySpeakForOthers(exchange: Exchange, address: number): boolean {
+/** Whether a reply from the client's MAC address may come from another device, as it can behind a Wi-Fi repeater. */
+function mayShareMac(exchange: Exchange, address: number): boolean {
   const { reads, network, client, request } = exchange
   const { lease, withMac } = reads.plan.claimsOfClient(network, client)
   if (withMac.some(({ id, details }) => id !== lease?.id && !details?.isPxe)) return true

@@ -1,4 +1,5 @@
-// Asks the wire whether an address is in use, with the programs of `ipam scan`. One run serves all who ask meanwhile.
+// Probes whether an address is in use, with the same programs as `ipam scan`: fping pings it, and `ip` then reads the
+// neighbour table. Concurrent probes are batched into one run of these programs.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { formatIpv4 } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
@@ -6,33 +7,33 @@ import { type Neighbour, PING_TIMEOUT_MS, pingEach, readNeighbourTable } from '.
 import { Hearing } from './ping-health.js'
 
 export type Echo = {
-  /** It answered this probe: the ping, or on the node's own wire the ARP request. */
+  /** Whether a device replied to this probe: to the ping or, on the node's own segment, to the ARP request. */
   readonly isAnswered: boolean
-  /** It answered the ping. */
+  /** Whether a device replied to the ping itself. */
   readonly isPinged: boolean
-  /** From the neighbour table, where it may be old. */
+  /** The address's MAC in the neighbour table. The entry may be stale. */
   readonly mac: string | null
-  /** How long ago that MAC last answered; 0 without one. */
+  /** How long ago the kernel last confirmed that entry, or 0 if there is none. */
   readonly macAgeMs: number
   readonly routerMac: string | null
 }
 
 export interface Prober {
   readonly canProbe: boolean
-  /** It cannot probe only because its pings get no answers. */
+  /** Whether the programs run but no ping gets a reply, for example because of a firewall. */
   readonly isDeaf?: boolean
-  /** A client has this address, and may answer a test ping. */
+  /** Reports an address that a client has just been given, which can be pinged to test that pings work. */
   noteClient?(address: number): void
   /**
-   * Takes about half a second, longer on a busy machine, and never rejects.
-   * @param router its MAC is wanted too
+   * Takes about half a second, or longer on a busy machine, and never rejects.
+   * @param router the router's address, whose MAC is looked up too so that proxy ARP can be recognized
    * @returns null if the probe could not be made
    */
   probe(address: number, router: number | null): Promise<Echo | null>
   close(): void
 }
 
-/** The programs and the time, which a test replaces. */
+/** The external programs and the clock, which tests replace. */
 export type Machine = {
   readonly pingEach: typeof pingEach
   readonly readNeighbourTable: typeof readNeighbourTable
@@ -40,31 +41,35 @@ export type Machine = {
   readonly runMsMax: number
 }
 
-type Heard = {
+type RunReplies = {
   readonly answered: ReadonlySet<string>
   readonly table: ReadonlyMap<string, Neighbour>
-  readonly countsSilence: boolean
-  /** fping took longer than it waits, so its wait may have passed while the machine stood still. */
+  /** Whether pings worked in this run, so that a missing reply is meaningful. */
+  readonly pingsWork: boolean
+  /** fping ran well past its timeout, so the machine may have stalled and replies may have been missed. */
   readonly isLate: boolean
   /** From the start of the run until the table was read. */
   readonly tookMs: number
 }
-/** `again`: the run came to nothing, but the next may succeed. */
-type RunResult = Heard | 'again' | null
-type Batch = { readonly ips: Set<string>; readonly heard: Promise<RunResult> }
+/** `again` means that the run was inconclusive and should be repeated, and null that it failed. */
+type RunResult = RunReplies | 'again' | null
+type Batch = { readonly ips: Set<string>; readonly replies: Promise<RunResult> }
 
-/** From the start of one run to that of the next. */
+/** The minimum interval between the starts of two batches. */
 const SPACING_MS = 250
 const RUN_MS_MAX = 3000
 const RETRY_MS = 30_000
-/** What fping may take beyond its wait: to start and end, and to send each ping. */
+/** The time that fping may need in addition to its timeout: to start and exit, and to send each ping. */
 const SLACK_MS = { run: 100, ping: 2 }
-/** Runs that come to nothing are repeated for this long. A machine that is always that slow must still answer. */
-const PATIENCE_MS = 10_000
-/** Outlasts the longest pause between a client's tries. After it, a run that comes to nothing is a new trouble. */
-const TROUBLE_GAP_MS = 120_000
-/** The system could not start a program just now. */
-const SHORTAGES = ['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE']
+/** Inconclusive runs are repeated only for this long, so that a permanently slow machine still answers clients. */
+const REPEAT_PERIOD_MS = 10_000
+/**
+ * An inconclusive run after a gap of this length starts a new retry period. The gap is longer than any pause between a
+ * client's retransmissions.
+ */
+const REPEAT_RESET_MS = 120_000
+/** Errors that mean that a process could not be started because of a temporary shortage of resources. */
+const RESOURCE_ERRORS = ['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE']
 
 const THIS_MACHINE: Machine = {
   pingEach,
@@ -76,14 +81,14 @@ const THIS_MACHINE: Machine = {
 export class PingProber implements Prober {
   /** null until the first run has ended. */
   #works: boolean | null = null
-  readonly #hearing = new Hearing()
-  #gathering: Batch | null = null
+  readonly #health = new Hearing()
+  #nextBatch: Batch | null = null
   #startedMs = -Infinity
-  /** When the runs in a row that came to nothing began and last did so. */
-  #trouble: { readonly sinceMs: number; readonly lastMs: number } | null = null
+  /** The times of the first and the latest run in the current series of inconclusive runs. */
+  #inconclusive: { readonly sinceMs: number; readonly lastMs: number } | null = null
   #retry: NodeJS.Timeout | undefined
   #isClosed = false
-  /** Of the runs under way. */
+  /** The functions that abort the runs in progress. */
   readonly #aborts = new Set<() => void>()
 
   constructor(
@@ -93,35 +98,35 @@ export class PingProber implements Prober {
     void this.#run([])
   }
 
-  /** Until the first run has ended it is assumed, so that the first clients are probed too. */
+  /** Probing is assumed to work until the first run has ended, so that the first clients are probed too. */
   get canProbe(): boolean {
-    return this.#works !== false && !this.#hearing.isDeaf
+    return this.#works !== false && !this.#health.isDeaf
   }
 
   get isDeaf(): boolean {
-    return this.#works !== false && this.#hearing.isDeaf
+    return this.#works !== false && this.#health.isDeaf
   }
 
   noteClient(address: number): void {
-    this.#hearing.noteClient(formatIpv4(address))
+    this.#health.noteClient(formatIpv4(address))
   }
 
   async probe(address: number, router: number | null): Promise<Echo | null> {
     const [ip, routerIp] = [formatIpv4(address), router === null ? null : formatIpv4(router)]
-    let heard = await this.#ask(ip, routerIp)
-    const isLateSilence = heard?.isLate && heard.countsSilence && !hasAnswered(heard, ip)
-    // The second run counts even if it is late too, or a slow machine would never find an address free.
-    if (isLateSilence) heard = await this.#ask(ip, routerIp)
-    if (heard === null) return null
-    const neighbour = heard.table.get(ip)
-    const isAnswered = hasAnswered(heard, ip)
-    if (!isAnswered && !heard.countsSilence) return null
+    let replies = await this.#probeInBatch(ip, routerIp)
+    const isLateSilence = replies?.isLate && replies.pingsWork && !hasAnswered(replies, ip)
+    // The second run is accepted even if it is late too, or a slow machine would never find an address unused.
+    if (isLateSilence) replies = await this.#probeInBatch(ip, routerIp)
+    if (replies === null) return null
+    const neighbour = replies.table.get(ip)
+    const isAnswered = hasAnswered(replies, ip)
+    if (!isAnswered && !replies.pingsWork) return null
     return {
       isAnswered,
-      isPinged: heard.answered.has(ip),
+      isPinged: replies.answered.has(ip),
       mac: neighbour?.mac ?? null,
       macAgeMs: 1000 * (neighbour?.confirmedSeconds ?? 0),
-      routerMac: heard.table.get(routerIp ?? '')?.mac ?? null,
+      routerMac: replies.table.get(routerIp ?? '')?.mac ?? null,
     }
   }
 
@@ -131,24 +136,26 @@ export class PingProber implements Prober {
     clearTimeout(this.#retry)
   }
 
-  async #ask(ip: string, routerIp: string | null): Promise<Heard | null> {
+  async #probeInBatch(ip: string, routerIp: string | null): Promise<RunReplies | null> {
     let result: RunResult = 'again'
     while (result === 'again') {
-      this.#gathering ??= this.#gather()
-      this.#gathering.ips.add(ip).add(routerIp ?? ip)
-      result = await this.#gathering.heard
+      this.#nextBatch ??= this.#scheduleBatch()
+      this.#nextBatch.ips.add(ip).add(routerIp ?? ip)
+      result = await this.#nextBatch.replies
     }
     return result
   }
 
-  #gather(): Batch {
+  #scheduleBatch(): Batch {
     const ips = new Set<string>()
-    const heard = sleep(Math.max(0, this.#startedMs + SPACING_MS - this.machine.now())).then(() => {
-      this.#gathering = null
-      this.#startedMs = this.machine.now()
-      return this.#run([...ips])
-    })
-    return { ips, heard }
+    const replies = sleep(Math.max(0, this.#startedMs + SPACING_MS - this.machine.now())).then(
+      () => {
+        this.#nextBatch = null
+        this.#startedMs = this.machine.now()
+        return this.#run([...ips])
+      },
+    )
+    return { ips, replies }
   }
 
   async #run(ips: readonly string[]): Promise<RunResult> {
@@ -158,12 +165,15 @@ export class PingProber implements Prober {
     const deadline = setTimeout(abort, this.machine.runMsMax)
     this.#aborts.add(abort)
     try {
-      return await this.#listen([...new Set([...ips, ...this.#hearing.witnesses])], run.signal)
+      return await this.#pingAndReadTable(
+        [...new Set([...ips, ...this.#health.witnesses])],
+        run.signal,
+      )
     } catch (error) {
-      const isShortage = SHORTAGES.includes((error as NodeJS.ErrnoException).code ?? '')
-      const mayPass = run.signal.aborted || isShortage || this.#works === true
-      if (mayPass && this.#staysPatient()) return 'again'
-      // A run that took too long tells of load, not of a missing program.
+      const isShortage = RESOURCE_ERRORS.includes((error as NodeJS.ErrnoException).code ?? '')
+      const mayBeTemporary = run.signal.aborted || isShortage || this.#works === true
+      if (mayBeTemporary && this.#noteInconclusiveRun()) return 'again'
+      // A timeout indicates load, not a missing program, so it does not disable probing.
       if (!run.signal.aborted) this.#fail(error as Error)
       else if (!this.canProbe) this.#retryLater()
       return null
@@ -173,7 +183,7 @@ export class PingProber implements Prober {
     }
   }
 
-  async #listen(ips: readonly string[], signal: AbortSignal): Promise<RunResult> {
+  async #pingAndReadTable(ips: readonly string[], signal: AbortSignal): Promise<RunResult> {
     const { machine } = this
     const startMs = machine.now()
     const answered = await machine.pingEach(ips, signal)
@@ -181,35 +191,39 @@ export class PingProber implements Prober {
     const isLate = machine.now() > dueMs
     const table = new Map((await machine.readNeighbourTable(signal)).map(row => [row.ip, row]))
     const tookMs = machine.now() - startMs
-    // It must not pass for deafness, since a deaf node gives hints unprobed.
+    // A late run without any reply is repeated, so that a stall is not mistaken for blocked pings. A node that cannot
+    // probe would offer the leases from a backup (hints) without checking them.
     const hasMissedAll = isLate && answered.size === 0
-    if (hasMissedAll && this.#staysPatient()) return 'again'
-    if (!hasMissedAll) this.#trouble = null
+    if (hasMissedAll && this.#noteInconclusiveRun()) return 'again'
+    if (!hasMissedAll) this.#inconclusive = null
     this.#works = true
-    return { answered, table, countsSilence: this.#hear(answered), isLate, tookMs }
+    return { answered, table, pingsWork: this.#updateHealth(answered), isLate, tookMs }
   }
 
-  /** Notes a run that came to nothing. @returns whether to repeat it */
-  #staysPatient(): boolean {
+  /**
+   * Records an inconclusive run.
+   * @returns whether to repeat it
+   */
+  #noteInconclusiveRun(): boolean {
     if (!this.canProbe) return false
     const nowMs = this.machine.now()
-    const earlier = this.#trouble
-    const goesOn = earlier !== null && nowMs < earlier.lastMs + TROUBLE_GAP_MS
-    const sinceMs = goesOn ? earlier.sinceMs : nowMs
-    this.#trouble = { sinceMs, lastMs: nowMs }
-    return nowMs < sinceMs + PATIENCE_MS
+    const earlier = this.#inconclusive
+    const isSameSeries = earlier !== null && nowMs < earlier.lastMs + REPEAT_RESET_MS
+    const sinceMs = isSameSeries ? earlier.sinceMs : nowMs
+    this.#inconclusive = { sinceMs, lastMs: nowMs }
+    return nowMs < sinceMs + REPEAT_PERIOD_MS
   }
 
-  #hear(answered: ReadonlySet<string>): boolean {
-    const wasDeaf = this.#hearing.isDeaf
-    const countsSilence = this.#hearing.noteRun(answered, this.machine.now())
-    if (this.#hearing.isDeaf && !wasDeaf)
+  #updateHealth(answered: ReadonlySet<string>): boolean {
+    const wasDeaf = this.#health.isDeaf
+    const pingsWork = this.#health.noteRun(answered, this.machine.now())
+    if (this.#health.isDeaf && !wasDeaf)
       this.log.warn(
         { reason: 'no ping is answered, not even that of 127.0.0.1' },
         'DHCP cannot probe addresses: a firewall drops its pings, or fping lacks CAP_NET_RAW',
       )
-    if (!countsSilence) this.#retryLater()
-    return countsSilence
+    if (!pingsWork) this.#retryLater()
+    return pingsWork
   }
 
   #fail({ message }: Error): void {
@@ -228,7 +242,10 @@ export class PingProber implements Prober {
   }
 }
 
-/** The table counts whole seconds, and may have been read late. */
-function hasAnswered({ answered, table, tookMs }: Heard, ip: string): boolean {
+/**
+ * Whether the address replied to the ping, or its neighbour entry was confirmed during the run. The entry's age is in
+ * whole seconds and the table may have been read late, so the age is compared with the run's actual duration.
+ */
+function hasAnswered({ answered, table, tookMs }: RunReplies, ip: string): boolean {
   return answered.has(ip) || 1000 * (table.get(ip)?.confirmedSeconds ?? Infinity) <= tookMs
 }

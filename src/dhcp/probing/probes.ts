@@ -1,4 +1,4 @@
-// When an address is probed, and what is remembered of it.
+// Decides whether a probe can be sent, caches the results, and limits probing during a flood.
 import type { Registry } from 'prom-client'
 import { parseIpv4, routerOf } from '../../ledger/index.js'
 import { addCounter } from '../../observe/index.js'
@@ -25,20 +25,26 @@ type Dependencies = {
   readonly registry: Registry | undefined
 }
 
-/** `in-use` also stands for an address that is in doubt, or was taken meanwhile. */
+/**
+ * `in-use` is also returned if the result is ambiguous, or if the address was allocated during the probe. `impossible`
+ * means that this node cannot probe, and `busy` that it has no result this time.
+ */
 export type ProbeResult = 'clear' | 'in-use' | 'impossible' | 'busy'
 
-/** By then this node has applied a lease that another has given. */
+/** Long enough for this node to apply a lease that another node has granted. */
 const TAKEN_MS = 3000
-/** More packets that wait for a probe are a flood, and only unsure scopes probe for a while. */
+/** This many packets waiting for probes indicate a flood. For `FLOOD_MS` afterwards, only unsure scopes probe. */
 const WAITING_MAX = 128
 const FLOOD_MS = 2000
-/** After so many answers in a row, something answers for all addresses. Fewer do if none is left. */
+/**
+ * After `count` answered probes in a row, some device is assumed to answer for every address in the network.
+ * `countIfNoneLeft` is enough if there is no address left to offer.
+ */
 const ALL_ANSWER = { count: 12, countIfNoneLeft: 3 }
 
 export class Probes {
   readonly #findings = new RecentMap<number, Finding>()
-  /** The answers since the last silent address, in each network. */
+  /** For each network, the number of answered probes since an address was last found clear. */
   readonly #streaks = new Map<number, { count: number; isAll: boolean; untilMs: number }>()
   readonly #proxies = new Proxies()
   readonly #unprobed = new Map<number, number>()
@@ -73,24 +79,24 @@ export class Probes {
     this.#counter?.inc()
   }
 
-  /** Where nothing is probed any more, it no longer counts that every address answered. */
+  /** Clears the "every address answers" state of a scope that no longer probes. */
   noteScope(exchange: Exchange): void {
     if (this.#streaks.size > 0 && !isProbed(exchange)) this.#streaks.delete(exchange.network.id)
   }
 
   /** Whether a device that is not known to be this client was found at the address. */
   isInUse(exchange: Exchange, address: number): boolean {
-    return this.#stranger(exchange, address) !== null
+    return this.#conflictAt(exchange, address) !== null
   }
 
-  /** Whether that device is known by its MAC. Behind a relay it is not. */
+  /** Whether such a device was found and its MAC address is known. Behind a relay, it is never known. */
   hasOtherMac(exchange: Exchange, address: number): boolean {
-    return Boolean(this.#stranger(exchange, address)?.mac)
+    return Boolean(this.#conflictAt(exchange, address)?.mac)
   }
 
-  /** Whether it was found so recently that another probe would tell nothing new. */
+  /** Whether such a device was found so recently that another probe would add nothing. */
   isJustFound(exchange: Exchange, address: number): boolean {
-    return (this.#stranger(exchange, address)?.sinceMs ?? 0) > exchange.nowMs - DOUBT_MS
+    return (this.#conflictAt(exchange, address)?.sinceMs ?? 0) > exchange.nowMs - DOUBT_MS
   }
 
   /** Whether the client itself answered the last probe. */
@@ -99,20 +105,23 @@ export class Probes {
     return found?.type === 'clear' && found.isClients && found.client === nameOf(exchange)
   }
 
-  /** The address stays in use for others, but is probed again for a client that had it. */
+  /**
+   * Ages the cached result, so that the address is probed again for a client that had it. For other clients, it still
+   * counts as in use.
+   */
   probeAgain(exchange: Exchange, address: number): void {
-    const found = this.#stranger(exchange, address)
+    const found = this.#conflictAt(exchange, address)
     if (found !== null) this.#findings.set(address, { ...found, sinceMs: 0 })
   }
 
-  #stranger(exchange: Exchange, address: number): Extract<Finding, { type: 'in-use' }> | null {
+  #conflictAt(exchange: Exchange, address: number): Extract<Finding, { type: 'in-use' }> | null {
     const found = this.#findings.get(address)
     if (found?.type !== 'in-use' || found.untilMs <= exchange.nowMs) return null
     const isProxy = !found.isPinged && this.#proxies.has(exchange, found.mac)
     return isProxy || found.mac === exchange.client.mac ? null : found
   }
 
-  /** The client takes another node's offer. What this node had found before stands. */
+  /** Records that the client accepted another server's offer. A conflict that this node found earlier is kept. */
   noteChosen(exchange: Exchange, address: number): void {
     if (!this.isInUse(exchange, address)) this.#noteTaken(exchange, address)
   }
@@ -122,7 +131,7 @@ export class Probes {
     this.#noteTaken(exchange, address)
   }
 
-  /** The client has the address, so an answer there is no longer a stranger's. */
+  /** The client now has the address, so a reply to a probe that is still running must not count as a conflict. */
   #noteTaken({ nowMs }: Exchange, address: number): void {
     if (this.#findings.get(address) === undefined && this.#waitingCount === 0) return
     this.#findings.set(address, { type: 'taken', untilMs: nowMs + TAKEN_MS })
@@ -133,13 +142,16 @@ export class Probes {
     if (streak !== undefined && streak.count >= ALL_ANSWER.countIfNoneLeft) streak.isAll = true
   }
 
-  /** For an address that is free or in doubt. Only if it gives a promise has the ledger moved on. */
+  /**
+   * Probes an address that is free or in doubt, unless a cached result or the flood limit applies. A synchronous result
+   * means that the ledger is unchanged. After awaiting a result, the caller must refresh its exchange.
+   */
   check(exchange: Exchange, address: number): ProbeResult | Promise<ProbeResult> {
     const { nowMs } = exchange
     const found = this.#findings.get(address)
     if (found?.type === 'clear' && found.untilMs > nowMs && found.client === nameOf(exchange))
       return 'clear'
-    // A deaf node goes on trying, as any answer proves that it hears.
+    // A node whose pings get no replies keeps trying, because any reply shows that they work again.
     if (!this.canProbe && !this.dependencies.prober.isDeaf) return 'impossible'
     const isFull = this.#waitingCount >= WAITING_MAX
     if (isFull) this.#floodEndMs = nowMs + FLOOD_MS
@@ -151,30 +163,39 @@ export class Probes {
   async #probe(before: Exchange, address: number): Promise<ProbeResult> {
     const { prober, commands } = this.dependencies
     const gateway = before.network.subnet?.gateway ?? null
-    const told = routerOf(before.network, before.scope)
-    const router = gateway !== null ? Number(gateway) : told === null ? null : parseIpv4(told)
+    const advertisedRouter = routerOf(before.network, before.scope)
+    const router =
+      gateway !== null
+        ? Number(gateway)
+        : advertisedRouter === null
+          ? null
+          : parseIpv4(advertisedRouter)
     this.#waitingCount++
     const echo = await prober.probe(address, router).finally(() => this.#waitingCount--)
     if (echo === null) return prober.canProbe ? 'busy' : 'impossible'
     const exchange = commands.look(before)
     if (exchange === null || !(isFree(exchange, address) || isInDoubt(exchange, address)))
       return 'in-use'
-    if (isMisdirected(exchange, echo) && this.#awaitsKernel(exchange, address)) return 'busy'
+    if (isMisdirected(exchange, echo) && this.#awaitsRevalidation(exchange, address)) return 'busy'
     this.#proxies.note(exchange, address, echo)
     const finding = findingOf(exchange, address, echo, this.#proxies.has(exchange, echo.mac))
-    // This node may not have applied the lease yet that another has given meanwhile.
+    // The reply may be from a client that has just been given the address, by a lease that this node has not applied
+    // yet. Such a reply is not cached as a conflict.
     const latest = this.#findings.get(address)
     if (finding.type === 'in-use' && latest?.type === 'taken' && latest.untilMs > before.nowMs)
       return 'in-use'
     this.#findings.set(address, finding)
-    const isNews = latest?.type !== 'in-use' || latest.untilMs <= exchange.nowMs
+    const isNewConflict = latest?.type !== 'in-use' || latest.untilMs <= exchange.nowMs
     if (finding.type === 'clear') this.#streaks.delete(exchange.network.id)
-    else if (echo.isAnswered && isNews) this.#countAnswer(exchange)
+    else if (echo.isAnswered && isNewConflict) this.#countAnswer(exchange)
     return finding.type === 'clear' ? 'clear' : 'in-use'
   }
 
-  /** The client asks again meanwhile. An entry that is still old afterwards was set by hand. */
-  #awaitsKernel({ nowMs }: Exchange, address: number): boolean {
+  /**
+   * Whether to keep waiting for the kernel to revalidate a stale neighbour entry. The client retransmits meanwhile. An
+   * entry that is still stale after `DOUBT_MS` was configured manually, so the wait ends.
+   */
+  #awaitsRevalidation({ nowMs }: Exchange, address: number): boolean {
     const found = this.#findings.get(address)
     if (found?.type === 'asking') return found.untilMs > nowMs
     this.#findings.set(address, { type: 'asking', untilMs: nowMs + DOUBT_MS })

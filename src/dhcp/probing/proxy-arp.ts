@@ -2,13 +2,13 @@
 import type { Exchange } from '../protocol/exchange.js'
 import type { Echo } from './prober.js'
 
-/** More than a host has that only drops pings. */
+/** A host that merely drops pings is assumed to have fewer addresses than this. */
 const ADDRESSES_MIN = 8
-const BELIEVED_MS = 3_600_000
+const PROXY_TTL_MS = 3_600_000
 const MACS_MAX = 64
 
 export class Proxies {
-  /** In each network, the addresses for which each MAC has answered since the last silent one. */
+  /** For each network and MAC, the addresses that answered ARP but no ping since a probe last found no MAC at all. */
   readonly #suspects = new Map<number, Map<string, Set<number>>>()
   readonly #found = new Map<number, Map<string, number>>()
 
@@ -24,11 +24,11 @@ export class Proxies {
     const addresses = suspects.get(mac) ?? new Set()
     if (addresses.size < ADDRESSES_MIN) suspects.set(mac, addresses.add(address))
     if (addresses.size === ADDRESSES_MIN || this.has(exchange, mac))
-      tableOf(this.#found, network.id).set(mac, nowMs + BELIEVED_MS)
+      tableOf(this.#found, network.id).set(mac, nowMs + PROXY_TTL_MS)
   }
 }
 
-/** Anybody can invent MACs, so a full table begins anew. */
+/** Returns the network's table. Any host can forge MAC addresses, so a full table is cleared. */
 function tableOf<Value>(
   tables: Map<number, Map<string, Value>>,
   networkId: number,

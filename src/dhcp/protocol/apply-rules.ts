@@ -1,28 +1,28 @@
-// What the rules of a scope make of a client: its settings, its ranges, and whether it is answered.
+// Applies a scope's rules to a client, which determines its settings, its ranges, and whether it is denied.
 import type { DhcpScope } from '../../ledger/index.js'
 import { type DhcpRule, settingsOfRule, withHostSettings } from '../../lib/index.js'
 import { type Test, type Traits, testOf } from './matching.js'
 
 export type Ruling = {
-  /** In their order. */
+  /** The rules that match the client, in the scope's order. */
   readonly matched: readonly DhcpRule[]
-  /** The first of them that names ranges or denies. */
+  /** The first matching rule that assigns ranges or denies the client. */
   readonly decider: DhcpRule | null
-  /** With the settings of those rules, and only the ranges that the client may lease from. */
+  /** The scope with the matching rules' settings applied, and only the ranges that the client may lease from. */
   readonly scope: DhcpScope
 }
 
 type Prepared = {
   readonly tests: readonly Test[]
-  /** Whether a rule asks for what not each packet has. */
+  /** Whether a rule matches on the host name or option 82, which not every packet contains. */
   readonly needsSender: boolean
-  /** By a bit for each rule that matched. The encoded options are kept with each `scope`. */
+  /** A cache, keyed by a bit mask of the matching rules. Reusing a `scope` object also reuses its encoded options. */
   readonly rulings: Map<number, Ruling>
 }
 
-/** Clients can choose which rules they match. */
+/** The cache is bounded, because clients can craft packets that match many combinations of rules. */
 const RULINGS_MAX = 256
-/** A scope is a new object after each change. */
+/** Every change creates a new scope object, so this cache needs no invalidation. */
 const prepared = new WeakMap<DhcpScope, Prepared>()
 
 function preparedFor(scope: DhcpScope): Prepared {
@@ -43,9 +43,10 @@ export function needsSender(scope: DhcpScope): boolean {
 }
 
 /**
- * A client that renews without option 82 keeps its address: of the rules that ask for that, those are taken to match
- * that name the range of its address. For settings alone, it counts as a client without option 82, as in dhcpd.
- * @param hasItsAddress whether it lies in that range
+ * Evaluates the rules for one client. If the client renews without option 82, it must keep its address, so a rule that
+ * depends on option 82 is assumed to match if it assigns the range that contains that address. A rule that only changes
+ * settings treats the client as having no option 82, as dhcpd does.
+ * @param hasItsAddress whether the range with this id contains the client's current address
  */
 export function rulingOf(
   scope: DhcpScope,
@@ -55,13 +56,13 @@ export function rulingOf(
   const [{ tests, rulings }, { rules = [] }] = [preparedFor(scope), scope]
   let bits = 0
   for (let at = 0; at < tests.length; at++) {
-    const holds = (tests[at] as Test)(traits)
-    if (holds ?? isTakenToMatch(rules[at] as DhcpRule, traits, hasItsAddress)) bits |= 1 << at
+    const isMatch = (tests[at] as Test)(traits)
+    if (isMatch ?? isTakenToMatch(rules[at] as DhcpRule, traits, hasItsAddress)) bits |= 1 << at
   }
   let ruling = rulings.get(bits)
   if (ruling === undefined) {
     if (rulings.size === RULINGS_MAX) rulings.clear()
-    ruling = applied(
+    ruling = applyRules(
       scope,
       rules.filter((_, at) => bits & (1 << at)),
     )
@@ -70,7 +71,7 @@ export function rulingOf(
   return ruling
 }
 
-/** For a rule whose match hangs on an option 82 that is not known. */
+/** Decides a rule whose result depends on an option 82 that is unknown. */
 function isTakenToMatch(
   { match, ranges, deny }: DhcpRule,
   traits: Traits,
@@ -81,7 +82,7 @@ function isTakenToMatch(
   return !needsRelay && !deny
 }
 
-function applied(scope: DhcpScope, matched: readonly DhcpRule[]): Ruling {
+function applyRules(scope: DhcpScope, matched: readonly DhcpRule[]): Ruling {
   const decider = matched.find(({ deny, ranges }) => deny || ranges.length > 0) ?? null
   const named = new Set(scope.rules?.flatMap(({ ranges }) => ranges))
   const rangeIds = decider?.ranges ?? scope.rangeIds.filter(id => !named.has(id))

@@ -1,4 +1,5 @@
-// Sends the responder's commands to the log, one at a time for each client, and gives the state after a wait.
+// The responder's access to the ledger. It builds exchanges from the current state, and submits commands to the Raft
+// log, at most one at a time for each client.
 
 import type { Command, Outcome } from '../../ledger/index.js'
 import { type Access, GatewayError, type Reads } from '../../service/index.js'
@@ -19,32 +20,35 @@ const COMMANDS_MAX = 1000
 export const ACTOR = 'dhcp'
 
 export class Commands {
-  /** The clients that have a command under way, in each network. */
+  /** The clients that have a command in progress, keyed by network id and client key. */
   readonly #busy = new Set<string>()
   readonly #senders = new Senders()
 
   constructor(private readonly dependencies: CommandDependencies) {}
 
-  /** The message in each scope of its wire, in the ledger as that is now. */
+  /** Builds one exchange for each enabled scope on the client's segment, from the ledger's current state. */
   lookAtWire(request: Request, arrival: Arrival): Exchange[] {
     const { access, now } = this.dependencies
     const state = { reads: access.view.reads, nowMs: now(), senders: this.#senders }
     return exchangesOf(request, arrival, state)
   }
 
-  /** The same exchange after a wait. null if its scope no longer answers there. */
+  /**
+   * Rebuilds an exchange from the current state after an `await`. Returns null if its scope no longer serves the
+   * client.
+   */
   look({ request, arrival, network, wire }: Exchange): Exchange | null {
     const all = this.lookAtWire(request, arrival)
-    // A merge may have given the scope to another network.
+    // Networks may have been merged meanwhile, which moves the scope to a network with another id.
     return all.find(one => one.network.id === network.id) ?? (wire ? null : (all[0] ?? null))
   }
 
-  /** @returns a reason if it was not sent, its outcome is unknown, or it met a bug */
+  /** @returns the outcome, or a reason if the command was not sent, has an unknown outcome, or hit an internal error */
   async submit({ network, client }: Exchange, command: Command): Promise<Outcome | Reason> {
-    const name = `${network.id} ${client.key}`
-    if (this.#busy.has(name)) return 'busy'
+    const clientKey = `${network.id} ${client.key}`
+    if (this.#busy.has(clientKey)) return 'busy'
     if (this.#busy.size >= COMMANDS_MAX) return 'overloaded'
-    this.#busy.add(name)
+    this.#busy.add(clientKey)
     try {
       const outcome = await this.dependencies.access.submitUnchecked(command, ACTOR)
       return !outcome.ok && outcome.refusal.code === 'internal-error' ? 'failed' : outcome
@@ -52,7 +56,7 @@ export class Commands {
       if (!(error instanceof GatewayError)) throw error
       return error.code === 'overloaded' ? 'overloaded' : 'no-majority'
     } finally {
-      this.#busy.delete(name)
+      this.#busy.delete(clientKey)
     }
   }
 }

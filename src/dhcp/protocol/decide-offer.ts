@@ -1,4 +1,5 @@
-// What a DISCOVER is answered, and why. It changes nothing, so the server and `ipam dhcp explain` both ask here.
+// Decides the reply to a DISCOVER, and the reason for it. It has no side effects, so the server and `ipam dhcp explain`
+// can share it.
 import {
   type Allocation,
   DEFAULT_VRF_ID,
@@ -35,10 +36,10 @@ export type Memory = {
   readonly spares: Pick<Spares, 'of'>
 }
 
-/** The probes that this packet has had. */
+/** The addresses that have been probed for this packet so far. */
 export type Probed = {
   readonly tried: readonly number[]
-  /** The last one, if it found nobody, and how an offer of its address is explained. */
+  /** The last address probed, unless it was in use, and the reason to report if it is offered. */
   readonly passed: { readonly address: number; readonly reason: Reason } | null
 }
 
@@ -46,7 +47,7 @@ export type Answered =
   | { readonly type: 'answer' | 'none-left'; readonly verdict: Verdict }
   | { readonly type: 'new-offer'; readonly verdict: Verdict; readonly address: number }
 
-/** The answer, or what must be done before asking again. */
+/** The verdict, or an action that the caller must perform before it calls `decideOffer` again. */
 export type Step =
   | Answered
   | { readonly type: 'probe'; readonly address: number; readonly isLastResort: boolean }
@@ -54,13 +55,13 @@ export type Step =
 
 export const NOT_PROBED: Probed = { tried: [], passed: null }
 const PROBES_PER_DISCOVER = 3
-/** Larger ranges can spare an address. */
+/** Limits the search in `heldInRanges`. A larger range can afford to give such a client an extra address. */
 const OCCUPANTS_MAX = 256
 
 export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed }: Probed): Step {
   if (isDenied(exchange)) return { type: 'answer', verdict: { reason: 'denied' } }
   const own = ownOf(exchange)
-  if (own !== null && mustGo(memory, exchange, own)) return { type: 'end-lease', lease: own }
+  if (own !== null && mustEndLease(memory, exchange, own)) return { type: 'end-lease', lease: own }
   if (own !== null && !isOnlyHint(exchange, own)) return offerOwn(exchange, own)
   if (
     passed !== null &&
@@ -69,10 +70,10 @@ export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed 
     return offerNew(exchange, passed.address, passed.reason)
   if (tried.length === PROBES_PER_DISCOVER)
     return { type: 'answer', verdict: { reason: 'all-in-use' } }
-  return chooseKnown(memory, exchange, own, tried) ?? chooseFree(memory, exchange, tried)
+  return choosePreviousAddress(memory, exchange, own, tried) ?? chooseFree(memory, exchange, tried)
 }
 
-/** Whether the next scope on the wire is asked after this verdict. */
+/** Whether the next scope on the segment should be tried after this verdict. */
 export function passesOn({ reason }: Verdict): boolean {
   const { drop } = reasons[reason]
   return drop === 'no-address' || drop === 'denied'
@@ -87,20 +88,23 @@ function isLastResort(exchange: Exchange, address: number): boolean {
   )
 }
 
-/** Whether the client gets no answer if the address cannot be probed. */
+/** Whether the offer must be withheld if the address cannot be probed. */
 export function mustBeProbed(memory: Memory, exchange: Exchange, address: number): boolean {
   return isUnsure(exchange) && !isKeptFor(memory, exchange, address)
 }
 
-/** A lease whose DECLINE has not ended it, or whose address has become a router's. A static address is always served. */
-function mustGo({ declines }: Memory, exchange: Exchange, own: Allocation): boolean {
+/**
+ * Whether the client's lease must be ended first: the client declined it but it is still live, or its address now
+ * belongs to a node, relay or router. A static address is always served.
+ */
+function mustEndLease({ declines }: Memory, exchange: Exchange, own: Allocation): boolean {
   if (!isDhcpLease(own)) return false
   return (
     equipmentAt(exchange, Number(own.first)) === 'barred' || declines.hasDeclined(exchange, own)
   )
 }
 
-/** Whether the address is kept for this client alone, which gets it even where no probe is possible. */
+/** Whether the address is set aside for this client alone, so that it can be offered even if probing is impossible. */
 export function isKeptFor({ spares }: Memory, exchange: Exchange, address: number): boolean {
   if (isFree(exchange, address)) return spares.of(exchange) === address
   return (
@@ -110,14 +114,16 @@ export function isKeptFor({ spares }: Memory, exchange: Exchange, address: numbe
   )
 }
 
-/** Whether the ledger shows this client as the one that has a server's address, or had it last. */
+/**
+ * Whether the ledger shows that this client has the address, or had it last. This decides who gets a server's address.
+ */
 export function isLastHolder(exchange: Exchange, address: number): boolean {
   if (claimAt(exchange, address) === null) return isFormerAddress(exchange, address)
   return leaseAt(exchange, address) !== null || isHeldForClient(exchange, address)
 }
 
-/** Looks among the addresses that the client has had. */
-function chooseKnown(
+/** Looks for an address that the client has had before. Returns null if none can be offered. */
+function choosePreviousAddress(
   memory: Memory,
   exchange: Exchange,
   hint: Allocation | null,
@@ -127,7 +133,8 @@ function chooseKnown(
   const { request, client, network, reads, nowMs } = exchange
   const seen = seenWith(exchange, client.mac)
   const servers = equipmentOf(network, reads.cluster()).keys()
-  // It may have a lost lease of the address that it asks for, or that it was just refused after a restart.
+  // After a restore, the client may have a lease that the ledger has lost. The candidates are the address that it
+  // requests, and the one for which it has just been sent a NAK after a reboot. Without probing, only a spare is safe.
   const lost = !isUnsure(exchange)
     ? []
     : probes.canProbe
@@ -135,12 +142,12 @@ function chooseKnown(
       : [spares.of(exchange)]
   const isAllowed = (address: number): boolean => {
     if (!isInRange(exchange, address) || tried.includes(address)) return false
-    const what = equipmentAt(exchange, address)
-    if (what === 'barred' || declines.addressesOf(exchange).includes(address)) return false
-    if (what === 'server' && !isLastHolder(exchange, address)) return false
+    const role = equipmentAt(exchange, address)
+    if (role === 'barred' || declines.addressesOf(exchange).includes(address)) return false
+    if (role === 'server' && !isLastHolder(exchange, address)) return false
     if (!isFree(exchange, address)) return isKeptFor(memory, exchange, address)
     return (
-      what === 'server' ||
+      role === 'server' ||
       (lost.includes(address) && (!probes.canProbe || offers.isOpen(address, client.key, nowMs)))
     )
   }
@@ -155,7 +162,7 @@ function chooseKnown(
     if (!isAllowed(address)) continue
     if (!isFree(exchange, address) && !isInDoubt(exchange, address))
       return offerNew(exchange, address, 'former-address')
-    // An older answer may have been this client's own.
+    // Only a recent conflict rules the address out, because an older reply may have come from this client itself.
     if (probes.isJustFound(exchange, address)) continue
     const isSpare = address === spares.of(exchange)
     return { type: 'probe', address, isLastResort: isSpare && isLastResort(exchange, address) }
@@ -163,7 +170,10 @@ function chooseKnown(
   return null
 }
 
-/** A machine whose firmware has other rules than its system moves at each start, and must not take new addresses each time. */
+/**
+ * The addresses in the ranges whose allocation has the client's MAC. If a machine's firmware and operating system match
+ * different rules, it changes ranges at every boot, and should reuse these addresses instead of taking new ones.
+ */
 function heldInRanges({ reads, network, ranges, client }: Exchange): number[] {
   const limit = Math.ceil(OCCUPANTS_MAX / ranges.length)
   return ranges
@@ -207,7 +217,8 @@ function chooseFree(memory: Memory, exchange: Exchange, tried: readonly number[]
   if (address === null) return { type: 'none-left', verdict: { reason: whyNone } }
   const isReferenced = isLastResort(exchange, address)
   if (!isProbing) return offerNew(exchange, address, isReferenced ? 'referenced' : 'free')
-  // In an unsure scope, the ledger does not know who had it last.
+  // A returning client gets its former address without a probe, except in an unsure scope, where the ledger does not
+  // know who had the address last.
   const isFormer = isSure && isFormerAddress(exchange, address)
   return isFormer
     ? offerNew(exchange, address, 'former-address')

@@ -1,66 +1,74 @@
-// Whether a REQUEST gets an ACK, a NAK or silence (RFC 2131, 4.3.2). It sees only named cases, and changes nothing.
-// `request-cases.ts` finds the cases, and `requests.ts` acts on the answer.
+// Decides whether a REQUEST gets an ACK, a NAK or no reply (RFC 2131, 4.3.2). This is a pure decision table:
+// `request-cases.ts` classifies the request, and `requests.ts` acts on the result.
 import type { Allocation } from '../../ledger/index.js'
 import type { Reason } from '../diagnostics/reasons.js'
 
 /**
- * SELECTING takes an offer, and INIT-REBOOT wants the address that it had before a restart.
- * The other two use the address now: RENEWING asks its own server for more time, and REBINDING asks all.
+ * A SELECTING client accepts an offer, and an INIT-REBOOT client asks for the address that it had before a restart. In
+ * the other two states, the client is using the address and asks to extend its lease: RENEWING asks the server that
+ * granted it, and REBINDING asks all servers.
  */
 export type ClientState = 'SELECTING' | 'INIT-REBOOT' | 'RENEWING' | 'REBINDING'
 
 export type Asker = {
   readonly state: ClientState
-  /** It names this node's own address. Where a relay stands in for the server, all nodes decide. */
+  /**
+   * Whether the server identifier is this node's own address. If a relay overrides it, all nodes handle the REQUEST.
+   */
   readonly choseThisNode: boolean
 }
 
-/** The addresses whose answer is the same in every state. */
+/** The cases in which the decision does not depend on the client's state. */
 const SETTLED = {
-  /** The message names none. */
+  /** The message contains no address. */
   missing: silence('damaged'),
-  /** The client takes it from another node or server. */
+  /** The client accepts the offer of another node or server. */
   'other-servers-offer': silence('other-server'),
-  /** In no network of the client's wire. */
+  /** The address is in no network on the client's segment. */
   'off-wire': nak('wrong-network'),
-  /** In another scope of the wire than the one that has the client's static address. */
+  /** The client has a static address, and asks for an address in another scope of the segment. */
   'in-other-scope': nak('has-another'),
-  /** In a network of the wire that another server may have, or whose scope is switched off. */
+  /** The address is on the segment, but its network has no enabled scope, so another server may be serving it. */
   unserved: silence('not-ours'),
-  /** A client that a rule denies must give up an address of ours, but may have its own from another server. */
+  /** A denied client must give up an address of ours, but may keep one that it has from another server. */
   'denied-and-ours': nak('denied'),
   'denied-and-not-ours': silence('denied'),
-  /** The client's static address or lease is another. */
+  /** The client's static address or lease is a different address. */
   'not-its-own': nak('has-another'),
-  /** In a range that the rules keep from this client. */
+  /** The address is in a range from which the rules exclude this client. */
   'ruled-out': nak('not-its-range'),
-  /** These four are in no range. One that the ledger does not know for any client may be another server's to give. */
+  /**
+   * In these four cases, the address is outside the scope's ranges. If the ledger does not associate it with any
+   * client, it may belong to another DHCP server, so no reply is sent.
+   */
   'its-lease-outside': nak('left-range'),
   'its-former-static': nak('static-ended'),
   'others-outside': nak('taken'),
   'unknown-outside': silence('not-ours'),
-  /** That of a node, relay or router. */
+  /** The address belongs to a node, relay or router. */
   equipment: nak('equipment'),
   'its-lease': lease('own-lease'),
 } as const
 
 export type Settled = keyof typeof SETTLED
 
-/** An address of a range that is not the client's lease, or only by a hint. */
+/** An address in one of the ranges that is not leased to this client, or whose lease is only a hint. */
 export type Unleased = {
   /**
-   * `spare` is free, and this node has set it aside for the client. `kept` is held, hinted or discovered for it alone.
-   * `in-doubt` is another client's hint, or reserved for nobody. `taken` is surely another's.
+   * `spare`: free, and set aside for this client by this node.
+   * `kept`: on hold for this client, its hint, or reserved by a scan that saw its MAC there.
+   * `in-doubt`: another client's hint, or an unconfirmed reservation without a holder.
+   * `taken`: certainly not available to this client.
    */
   readonly is: 'free' | 'spare' | 'kept' | 'in-doubt' | 'taken'
   readonly isUnsure: boolean
-  /** It is named as a server's, and this client was not the last to have it. */
+  /** The DHCP settings name the address as a server, and this client was not the last to have it. */
   readonly isOthersServer: boolean
-  /** The ledger alone does not show that no other device is there. */
+  /** The ledger alone cannot rule out that another device uses the address. */
   readonly needsProbe: boolean
-  /** This node remembers that a device answered there. */
+  /** This node remembers that another device answered a probe of the address. */
   readonly hasAnswered: boolean
-  /** It is in doubt, and the client that the ledger has there may still rely on it. */
+  /** The address is in doubt, and the client that the ledger records for it may still be using it. */
   readonly mayStillRun: boolean
 }
 
@@ -70,7 +78,10 @@ export type AddressCase =
   | { readonly is: 'its-static'; readonly own: Allocation }
   | Unleased
 
-/** Who answered this packet's probe. Behind a relay an answer has no MAC, so two cases are guesses. */
+/**
+ * Who answered the probe for this packet. Behind a relay, the MAC address of the replying device is unknown, so
+ * `maybe-client` and `likely-stranger` are guesses.
+ */
 export type ProbeCase =
   | 'not-made'
   | 'busy'
@@ -81,7 +92,7 @@ export type ProbeCase =
   | 'likely-stranger'
   | 'stranger'
 
-/** `lease` and `promise` become an ACK once the log has them. After `probe`, ask again. */
+/** `lease` and `promise` lead to an ACK once their command is applied. After `probe`, call `decideRequest` again. */
 export type RequestStep =
   | { readonly type: 'lease' | 'silence' | 'nak' | 'nak-and-probe-again'; readonly reason: Reason }
   | { readonly type: 'promise'; readonly own: Allocation }
@@ -106,13 +117,15 @@ export function decideRequest(asker: Asker, address: AddressCase, probe: ProbeCa
 function refusalByProbe({ choseThisNode }: Asker, probe: ProbeCase): RequestStep | null {
   if (probe === 'stranger') return nak('in-use')
   if (probe !== 'maybe-client' && probe !== 'likely-stranger') return null
-  // A client that waits for this node's ACK does not answer yet. Any other may have one from another node already.
+  // A client that is waiting for this node's ACK does not use the address yet, so the reply came from another device.
+  // Any other client may already have an ACK from another node, and may have answered the probe itself.
   if (choseThisNode) return nak('in-use')
-  // If it was the client after all, it lets go now, and its DISCOVER finds the address silent.
+  // If the reply did come from the client, the NAK makes it drop the address, and the probe for its next DISCOVER finds
+  // the address unused.
   return probe === 'likely-stranger' ? { type: 'nak-and-probe-again', reason: 'in-use' } : null
 }
 
-/** The client has no address yet, so it has no claim to one that may be another's. */
+/** The client has no address yet, so it is refused any address that may belong to another client. */
 function whenSelecting(asker: Asker, address: Unleased, probe: ProbeCase): RequestStep {
   const { is, isUnsure } = address
   if (address.isOthersServer) return nak('equipment')
@@ -126,25 +139,26 @@ function whenSelecting(asker: Asker, address: Unleased, probe: ProbeCase): Reque
 }
 
 /**
- * RFC 2131 wants silence for a client that the server has no record of. We grant a free address, so that clients keep
- * theirs through a migration or a restore. In an unsure scope, it may also have a lost lease of what looks like another's.
+ * RFC 2131 requires that a server without a record of the client does not reply. This server grants the address if it
+ * is free, so that clients keep their addresses through a migration or a restore. In an unsure scope, the client may
+ * also have a lost lease of an address that the ledger records for another client.
  */
 function whenRebooting(address: Unleased, probe: ProbeCase): RequestStep {
   const { is, isUnsure, isOthersServer } = address
   if (isOthersServer && !isUnsure) return nak('equipment')
   if (is === 'taken' || (is === 'in-doubt' && !isUnsure)) return nak('taken')
   if (!address.needsProbe) return leaseOf(address)
-  // All nodes decide this REQUEST, so each looks for itself.
+  // Every node handles this REQUEST, so each makes its own probe.
   if (probe === 'not-made') return { type: 'probe' }
   if (isUnsure && probe === 'busy') return silence('probes-busy')
   const mayBeOthers = is === 'in-doubt' || isOthersServer
   if (mayBeOthers && probe === 'impossible') return nak('taken')
-  // The client of the hint may only be asleep.
+  // An unanswered probe is not enough, because the client that the hint belongs to may be asleep.
   if (address.mayStillRun && probe !== 'client') return nak('taken')
   return leaseOf(address)
 }
 
-/** The client uses the address, which settles a doubt. It would answer a probe itself, so none is made. */
+/** The client is using the address, which resolves any doubt. No probe is made, because the client would answer it. */
 function whenExtending(address: Unleased): RequestStep {
   if (address.isOthersServer && !address.isUnsure) return nak('equipment')
   return address.is === 'taken' ? nak('taken') : leaseOf(address)

@@ -1,4 +1,5 @@
-// DISCOVER: does what `decideOffer` asks for, until that has the answer.
+// Handles a DISCOVER. `decideOffer` has no side effects, so this file performs each step that it asks for, such as a
+// probe or ending a lease, and calls it again until it returns a verdict.
 
 import type { Probes } from '../probing/probes.js'
 import type { Commands } from './commands.js'
@@ -18,7 +19,7 @@ import { inOrderOfOffer } from './scope-selection.js'
 import type { Spares } from './spare-leases.js'
 import { isUnsure } from './unconfirmed-addresses.js'
 
-/** What a responder remembers and can do. */
+/** The responder's stateful components, which the message handlers share. */
 export type Parts = {
   readonly commands: Commands
   readonly offers: Offers
@@ -28,7 +29,10 @@ export type Parts = {
   readonly spares: Spares
 }
 
-/** @returns the first offer on the wire, or else why the first scope has none */
+/**
+ * Tries the scopes of the client's segment in order.
+ * @returns the first offer, or else the reason why there is none
+ */
 export async function answerDiscover(
   parts: Parts,
   exchanges: readonly Exchange[],
@@ -49,7 +53,7 @@ async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
   let probed = NOT_PROBED
   for (let round = 0; exchange !== null; round++) {
     const step = decideOffer(parts, exchange, probed)
-    // Also before a probe, so that those who ask meanwhile choose another.
+    // The address is recorded as offered even before its probe, so that concurrent clients are given other ones.
     if ('address' in step) offers.put(exchange, exchange.client.key, step.address, exchange.nowMs)
     if (step.type === 'end-lease') {
       if (round > 0 || exchange.arrival.mayHaveWaited)
@@ -58,29 +62,32 @@ async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
     } else if (step.type === 'probe') {
       const { address } = step
       const checked = probes.check(exchange, address)
-      const [isUnsureNow, isNeeded] = [isUnsure(exchange), mustBeProbed(parts, exchange, address)]
+      const [isUnsureNow, isProbeRequired] = [
+        isUnsure(exchange),
+        mustBeProbed(parts, exchange, address),
+      ]
       const result = typeof checked === 'string' ? checked : await checked
-      if (isNeeded && result === 'impossible') return { reason: 'unsure' }
+      if (isProbeRequired && result === 'impossible') return { reason: 'unsure' }
       if (isUnsureNow && result === 'busy') return { reason: 'probes-busy' }
       const isUnprobed = result === 'busy' || result === 'impossible'
       const usualReason = isUnprobed ? 'unprobed' : 'probed'
       const reason = step.isLastResort ? 'referenced' : usualReason
-      // The warning takes the place of the reason by which `noted` counts unprobed offers.
+      // `countVerdict` counts only the reason `unprobed`, which `referenced` replaces, so this case is counted here.
       if (isUnprobed && step.isLastResort) probes.countUnprobed(exchange)
-      // Nothing has changed without a wait, and a flood must not read the ledger twice.
+      // A synchronous result means that the ledger is unchanged. Skipping the second read matters during a flood.
       if (checked === result && result !== 'in-use')
-        return noted(parts, exchange, offerNew(exchange, address, reason))
+        return countVerdict(parts, exchange, offerNew(exchange, address, reason))
       probed = {
         tried: [...probed.tried, address],
         passed: result === 'in-use' ? null : { address, reason },
       }
-    } else return noted(parts, exchange, step)
+    } else return countVerdict(parts, exchange, step)
     exchange = commands.look(first)
   }
   return { reason: 'no-scope' }
 }
 
-function noted({ probes }: Parts, exchange: Exchange, { type, verdict }: Answered): Verdict {
+function countVerdict({ probes }: Parts, exchange: Exchange, { type, verdict }: Answered): Verdict {
   if (type === 'none-left') probes.noteNoneLeft(exchange)
   if (verdict.reason === 'unprobed') probes.countUnprobed(exchange)
   return verdict

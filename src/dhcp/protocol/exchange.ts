@@ -1,4 +1,5 @@
-// A DHCP message in the network that it is for, what the ledger knows about it there, and the verdicts that it can get.
+// Defines an `Exchange`, which is one DHCP message together with one scope that may answer it. The helpers here query
+// the ledger about the client and an address, and build the resulting `Verdict`.
 
 import {
   type Allocation,
@@ -35,21 +36,21 @@ import type { Ruling } from './apply-rules.js'
 import { isInRange, type Supply } from './offers.js'
 import { settingsFor, type Terms } from './settings.js'
 
-/** All but the message itself is good only until the next await. */
+/** Everything except the message itself reflects the ledger at one moment, and must be refreshed after an `await`. */
 export type Exchange = Supply & {
   readonly request: Request
   readonly arrival: Arrival
-  /** As its rules leave it for this client. So are the `ranges`. */
+  /** The scope after its rules have been applied for this client. `ranges` is likewise limited by the rules. */
   readonly scope: DhcpScope
   /** null if the scope has no rules. */
   readonly ruling: Ruling | null
-  /** null if the scope is alone on its wire. */
+  /** The shared segment that the scope belongs to, or null if it does not share its segment. */
   readonly wire: SharedWire | null
   readonly client: { readonly key: string; readonly mac: string }
   readonly nowMs: number
 }
 
-/** No reply is silence. */
+/** The decision about a message. If `reply` is absent, nothing is sent. */
 export type Verdict = {
   readonly reason: Reason
   readonly reply?: Omit<Reply, 'serverId'>
@@ -57,10 +58,10 @@ export type Verdict = {
   readonly own?: Allocation | null
 }
 
-/** On a wire with several scopes, the one whose verdict counts. */
+/** A verdict and the exchange that produced it, since several scopes may share the client's segment. */
 export type Decided = { readonly exchange: Exchange; readonly verdict: Verdict }
 
-/** Its scope may be switched off. */
+/** The innermost network that contains the address and has a scope, even if that scope is disabled. */
 export function servingAt(reads: DhcpReads, address: number): Network | null {
   const network = networkAt(reads, address)
   return network === null || network.dhcp ? network : reads.plan.servingNetwork(network.id)
@@ -74,21 +75,24 @@ export function isInNetwork({ network }: Exchange, address: number): boolean {
   return address !== 0 && network.first <= address && address <= lastAddress(network)
 }
 
-/** Whether the address is in another network on the client's wire, or in a place there that has no scope. */
+/** Whether the address belongs to another subnet of the client's segment, with or without a scope. */
 export function isElsewhereOnWire({ wire, reads, network }: Exchange, address: number): boolean {
   if (wire === null) return false
-  const there = servingAt(reads, address)
-  return there === null
+  const serving = servingAt(reads, address)
+  return serving === null
     ? wire.places.some(({ first, last }) => first <= address && address <= last)
-    : there.id !== network.id && wire.networks.some(({ id }) => id === there.id)
+    : serving.id !== network.id && wire.networks.some(({ id }) => id === serving.id)
 }
 
-/** A relay may ask to be named in our place, and then gives all nodes the same identifier. */
+/**
+ * The server identifier for the reply. It is this node's address, unless the relay overrides it (RFC 5107), in which
+ * case all nodes use the same identifier.
+ */
 export function serverIdOf({ request, arrival }: Pick<Exchange, 'request' | 'arrival'>): number {
   return (request.giaddr && serverIdIn(request.options.get(codes.relayAgent))) || arrival.local
 }
 
-/** Whether the message names this node. */
+/** Whether the message's server identifier is this node's address, or the relay's override of it. */
 export function namesUs(exchange: Exchange): boolean {
   const { serverId } = exchange.request
   return serverId === exchange.arrival.local || serverId === serverIdOf(exchange)
@@ -98,7 +102,7 @@ export function isDenied({ ruling }: Exchange): boolean {
   return ruling?.decider?.deny === true
 }
 
-/** Whether the scope hands the address out, but its rules keep it from this client. */
+/** Whether the address is in one of the scope's ranges, but the rules exclude this client from that range. */
 export function isRuledOut(exchange: Exchange, address: number): boolean {
   const { ruling, network, reads } = exchange
   if (ruling === null || isInRange(exchange, address)) return false
@@ -112,38 +116,49 @@ export function mustMove(exchange: Exchange): boolean {
   return lease !== null && isRuledOut(exchange, Number(lease.first))
 }
 
-/** A `server` may be a client, and only that client gets its address. Nobody gets one that is `barred`. */
+/**
+ * Whether infrastructure uses the address. A `barred` address, such as that of a node, relay or router, is never
+ * leased. A `server` address is named in the DHCP settings, for example as the DNS server. Such a server may itself be
+ * a DHCP client, so its address is leased only to the client that had it.
+ */
 export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'server' | null {
   const { network, reads, request, arrival } = exchange
   const isRelay =
     request.giaddr !== 0 && [request.giaddr, arrival.source, serverIdOf(exchange)].includes(address)
-  if (isRelay || address === arrival.local || isEndOfWire(arrival, address)) return 'barred'
-  const what = equipmentOf(network, reads.cluster()).get(address)
-  if (what === undefined)
+  if (isRelay || address === arrival.local || isNetworkOrBroadcast(arrival, address))
+    return 'barred'
+  const role = equipmentOf(network, reads.cluster()).get(address)
+  if (role === undefined)
     return reads.plan.isServerOfHost(network.id, formatIpv4(address)) ? 'server' : null
-  // The rules of the versions in between refuse it.
-  return isServer(what) && (!hasPromises(exchange) || knowsHints(exchange)) ? 'server' : 'barred'
+  // From PROMISE_VERSION until just before HINT_VERSION, the ledger refuses every lease of a server's address.
+  return isServer(role) && (!hasPromises(exchange) || knowsHints(exchange)) ? 'server' : 'barred'
 }
 
-/** In a network that has outgrown the interface's mask, the system still takes these two addresses for broadcasts. */
-function isEndOfWire({ local, mask = 0 }: Arrival, address: number): boolean {
+/**
+ * Whether this is the network or broadcast address of the interface's own subnet. If the network has been enlarged
+ * beyond the interface's netmask, these may lie in a range, but the kernel still treats them as broadcast addresses.
+ */
+function isNetworkOrBroadcast({ local, mask = 0 }: Arrival, address: number): boolean {
   const hostBits = ~mask
   return hostBits > 1 && [local & mask, local | hostBits].includes(address | 0)
 }
 
-/** A restored node is alone, so it need not wait until the version is raised. */
+/**
+ * Whether the cluster supports hints. A restored node is the cluster's only member, so it need not wait until the
+ * command version is raised.
+ */
 export function knowsHints({ reads }: Exchange): boolean {
   const cluster = reads.cluster()
   return (cluster?.commandVersion ?? 1) >= HINT_VERSION || cluster?.lostLeases?.backup !== undefined
 }
 
-/** Whether the client's key is only its MAC. */
+/** Whether the client is identified only by its MAC address, and not by a distinct client identifier. */
 export function hasPlainKey({ client }: Exchange): boolean {
   return leaseHolder(client.key) === holderOfMac(client.mac)
 }
 
-/** For an ended claim with the client's MAC, which several clients may have. */
-function wasClients({ client, scope }: Exchange, claim: Allocation): boolean {
+/** Whether an ended allocation with the client's MAC belonged to this client, since several clients may share a MAC. */
+function belongedToClient({ client, scope }: Exchange, claim: Allocation): boolean {
   if (
     !isDhcpLease(claim) ||
     scope.ignoreClientId ||
@@ -161,14 +176,16 @@ export function isFormerAddress(exchange: Exchange, address: number): boolean {
     ended !== null &&
     hasMac(ended, exchange.client.mac) &&
     ended.details?.releaseReason !== DECLINED &&
-    wasClients(exchange, ended)
+    belongedToClient(exchange, ended)
   )
 }
 
+/** Whether the cluster's command version supports promises. */
 export function hasPromises({ reads }: Exchange): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
 }
 
+/** The client's static address, or else its lease, provided that the scope's rules still allow that lease. */
 export function ownOf(exchange: Exchange): Allocation | null {
   const { reads, network, client, ruling, nowMs } = exchange
   const own = ownAddress(reads, network, client, nowMs)
@@ -187,16 +204,17 @@ export function claimAt({ reads }: Exchange, address: number): Allocation | null
   return occupant && 'allocation' in occupant ? occupant.allocation : null
 }
 
-/** The last ended allocation of the address that had a MAC. It is kept as long as its history. */
+/** The most recent ended allocation of the address that had a MAC. It is retained for as long as its history. */
 export function endedAt({ reads }: Exchange, address: number): Allocation | null {
   const network = networkAt(reads, address)
   return network && reads.lastEndedAt(network.id, BigInt(address))
 }
 
-/** Whether the address is held because of this client's device, and of no other. */
+/** Whether the address is on hold only because of promises to this client's device. */
 export function isHeldForClient(exchange: Exchange, address: number): boolean {
   const claim = hasPromises(exchange) ? claimAt(exchange, address) : null
-  if (claim === null || claim.status === 'allocated' || !wasClients(exchange, claim)) return false
+  if (claim === null || claim.status === 'allocated' || !belongedToClient(exchange, claim))
+    return false
   const promises = exchange.reads.plan.promisesOf(claim, exchange.nowMs)
   const device = deviceAt(claim, [exchange.client.mac])
   return promises.length > 0 && promises.every(({ mac }) => device.includes(mac))
@@ -206,7 +224,7 @@ export function nak(reason: Reason): Verdict {
   return { reason, reply: { type: 'nak' } }
 }
 
-/** For how long the address may be promised. Below 1 if it may not. */
+/** The lease time to tell the client, limited by the expiry of a static address. Below 1 if no time is left. */
 export function secondsFor({ scope, nowMs }: Exchange, own: Allocation | null): number {
   const leftMs = own?.expiresMs && !isDhcpLease(own) ? own.expiresMs - nowMs : Infinity
   return Math.min(leaseSecondsOf(scope, own), leaseSecondsWithin(leftMs))
@@ -216,7 +234,7 @@ export function leaseSecondsOf(scope: DhcpScope, own: Allocation | null): number
   return (own && hostSettingsOf(own)?.leaseSeconds) ?? scope.leaseSeconds
 }
 
-/** What the client of that address is told. A static one's own settings lie over the scope's. */
+/** The options and boot settings for the reply. The settings of a static address override those of the scope. */
 export function settingsOf(
   { request, network, scope }: Exchange,
   own: Allocation | null,
@@ -225,7 +243,7 @@ export function settingsOf(
   const host = own === null || isDhcpLease(own) ? null : own
   const settings = host && hostSettingsOf(host)
   const place = { network, scope: withHostSettings(scope, settings) }
-  // The name wins over an option 12 of the scope or a rule, but not over the host's.
+  // The allocation's host name overrides an option 12 of the scope or a rule, but not the host's own option 12.
   const hasOption = settings?.options?.some(({ code }) => code === codes.hostname)
   const hostname = hasOption ? null : (host?.hostname ?? null)
   return settingsFor(request, place, { seconds, fqdn, hostname })
@@ -235,11 +253,12 @@ type Grant = {
   readonly type: 'offer' | 'ack'
   readonly reason: Reason
   readonly address: number
-  /** What the address is in the ledger; null if it is only offered. */
+  /** The address's allocation, or null if the address is offered without one. */
   readonly own: Allocation | null
   readonly secondsMax?: number
 }
 
+/** Builds an OFFER or ACK for the address, or a verdict without a reply if the allocation is about to expire. */
 export function grant(
   exchange: Exchange,
   { type, reason, address, own, secondsMax = Infinity }: Grant,

@@ -1,13 +1,14 @@
-// Whether a client meets the match of a rule. A match is turned into tests once, and a packet is read once for all rules.
+// Tests whether a client matches a rule's conditions. The conditions are compiled into functions once, and each
+// attribute of a packet is parsed at most once for all rules.
 import { PATTERN_KEYS, type PatternKey, type RuleMatch, readPattern } from '../../lib/index.js'
 import { codes, type Request } from '../transport/message-codec.js'
 import { subOptionIn, subOptions } from '../transport/relay-options.js'
 import type { Sender } from './senders.js'
 
-/** The ledger is asked only if a rule needs it. */
+/** What the ledger knows about the client. These are functions, so that it is queried only if a rule needs it. */
 export type Standing = { readonly known: () => boolean; readonly static: () => boolean }
 
-/** null if it hangs on option 82, and that is not known. */
+/** Returns null if the result depends on an option 82 that is unknown. */
 export type Test = (traits: Traits) => boolean | null
 
 const NONE: readonly string[] = []
@@ -22,7 +23,7 @@ export class Traits {
     private readonly standing: Standing,
   ) {}
 
-  /** Each way to read the value, as Latin-1. */
+  /** All possible readings of the attribute, as Latin-1 strings, or null if it is part of an unknown option 82. */
   texts(key: PatternKey): readonly string[] | null {
     if (this.#texts[key] === undefined) this.#texts[key] = this.#read(key)
     return this.#texts[key]
@@ -33,7 +34,7 @@ export class Traits {
     return this.#flags[key]
   }
 
-  /** Firmware may name several; like the choice of a boot file, this goes by the first. */
+  /** Firmware may list several architectures. The first is used, as it is for choosing the boot file. */
   get architecture(): number | null {
     const bytes = this.request.options.get(codes.architecture)
     return bytes !== undefined && bytes.length > 1 ? bytes.readUInt16BE() : null
@@ -67,7 +68,7 @@ function textsOf(bytes: Buffer | undefined): readonly string[] {
   return /^[ -~]+\0$/.test(text) ? [text, text.slice(0, -1)] : [text]
 }
 
-/** RFC 3004 wants a list with a length before each class. iPXE and Windows send a plain text. */
+/** RFC 3004 specifies a list of length-prefixed classes, but iPXE and Windows send plain text, so both are accepted. */
 function userClassesOf(bytes: Buffer | undefined): readonly string[] {
   if (bytes === undefined) return NONE
   const listed: string[] = []
@@ -90,7 +91,7 @@ export function testOf(match: RuleMatch): Test {
   for (const key of PATTERN_KEYS)
     addBoth(match[key], match[`not_${key}`], patterns => anyPattern(key, patterns))
   addBoth(match.arch, match.not_arch, types => traits => types.includes(traits.architecture ?? -1))
-  // Last, as they cost a look-up.
+  // These tests come last, because they query the ledger.
   for (const key of ['static', 'known'] as const)
     if (match[key] !== undefined) tests.push(traits => traits.flag(key) === match[key])
   return tests.length === 1 ? (tests[0] as Test) : allOf(tests)
@@ -100,9 +101,9 @@ function allOf(tests: readonly Test[]): Test {
   return traits => {
     let isSure = true
     for (const test of tests) {
-      const holds = test(traits)
-      if (holds === false) return false
-      isSure &&= holds !== null
+      const isMatch = test(traits)
+      if (isMatch === false) return false
+      isSure &&= isMatch !== null
     }
     return isSure || null
   }
@@ -110,26 +111,26 @@ function allOf(tests: readonly Test[]): Test {
 
 function negated(test: Test): Test {
   return traits => {
-    const holds = test(traits)
-    return holds === null ? null : !holds
+    const isMatch = test(traits)
+    return isMatch === null ? null : !isMatch
   }
 }
 
 function anyPattern(key: PatternKey, patterns: readonly string[]): Test {
-  // A list of whole MACs may be long.
-  const whole = new Set<string>()
+  // Patterns without wildcards go into a set, because a list of MAC addresses may be long.
+  const exact = new Set<string>()
   const partial: ((text: string) => boolean)[] = []
   for (const { texts, hasMoreBefore, hasMoreAfter } of patterns.map(one => readPattern(key, one)))
     for (const part of texts)
       if (hasMoreBefore && hasMoreAfter) partial.push(text => text.includes(part))
       else if (hasMoreBefore) partial.push(text => text.endsWith(part))
       else if (hasMoreAfter) partial.push(text => text.startsWith(part))
-      else whole.add(part)
+      else exact.add(part)
   return traits => {
     const texts = traits.texts(key)
     if (texts === null) return null
     for (const text of texts) {
-      if (whole.has(text)) return true
+      if (exact.has(text)) return true
       for (const fits of partial) if (fits(text)) return true
     }
     return false

@@ -1,13 +1,13 @@
-// Chooses free addresses, and remembers them for a moment so that clients who ask at once get different ones.
+// Chooses free addresses to offer. Offers are remembered briefly, so that concurrent clients get different addresses.
 import { type AddressRange, type Network, rangeSize } from '../../ledger/index.js'
 import type { DhcpReads } from '../../service/index.js'
 import { RecentMap } from '../recent-map.js'
 
 const OFFER_MS = 10_000
-/** A flood can put a whole range on offer, and each packet would then pass all of it. */
+/** Limits each search. A flood can put a whole range on offer, and every packet would otherwise scan all of it. */
 const CANDIDATES_MAX = 1024
 
-/** A MAC may have been seen on many addresses. */
+/** Limits the query in `seenWith`, because scans may have seen one MAC at many addresses. */
 const SEEN_MAX = 64
 
 /** How many candidates are searched for a referenced address that the client had before. Each costs a query. */
@@ -15,15 +15,15 @@ const FORMER_CANDIDATES_MAX = 16
 
 type ScopeRange = AddressRange & { readonly id: number }
 
-/** Finds the first stretch of candidates from an address on. It may end beyond the range. */
+/** Finds the first block of consecutive candidates at or after `from`. The block may extend beyond the range. */
 type StretchFinder = (rangeId: number, from: bigint) => Iterable<AddressRange>
 
-/** What a client can be given. */
+/** The ranges from which a client may be given an address. */
 export type Supply = {
   readonly reads: DhcpReads
   readonly network: Network
   readonly ranges: readonly ScopeRange[]
-  /** Each is used up before the next, as those of a rule are. */
+  /** Whether each range is exhausted before the next is used, as is the case for the ranges of a rule. */
   readonly isInOrder?: boolean
 }
 
@@ -31,11 +31,13 @@ export type Wish = {
   readonly key: string
   readonly requested: number
   readonly isBarred: (address: number) => boolean
-  /** Whether the plan refers to the address, and this client has no claim to it. */
+  /**
+   * Whether a DNS record or DHCP setting refers to the address, and this client neither requests it nor had it last.
+   */
   readonly isLastResort: (address: number) => boolean
-  /** Their neighbours are taken only if there is nothing else. */
+  /** The addresses that the client has declined. Adjacent addresses are chosen only if nothing else is available. */
   readonly declined: readonly number[]
-  /** Other than 0, it moves the place where the search starts. */
+  /** A non-zero value changes the position at which the search starts. */
   readonly salt: number
 }
 
@@ -46,19 +48,20 @@ export class Offers {
   readonly #byAddress = new RecentMap<number, Offer>()
 
   /**
-   * The standing offer, else the requested address, else a new choice. A referenced address comes after all others,
-   * even those on offer to other clients, so that a flood of DISCOVERs cannot force its use. null if nothing is free.
+   * Chooses the client's pending offer, or else the requested address, or else a new address. A referenced address
+   * comes after all others, even those on offer to other clients, so that a flood of DISCOVERs cannot force its use.
+   * @returns null if no address is available
    */
   choose(supply: Supply, wish: Wish, nowMs: number): number | null {
     const { key, requested, isBarred, isLastResort, declined, salt } = wish
-    // Addresses that were set by hand come in blocks.
+    // Manually configured addresses tend to be consecutive, so the neighbours of a declined address are avoided.
     const isGood = (address: number): boolean =>
       this.isOpen(address, key, nowMs) && !declined.some(other => Math.abs(other - address) === 1)
-    const wished = [this.standing(supply, key, nowMs), requested].filter(
+    const wanted = [this.standing(supply, key, nowMs), requested].filter(
       address => isInRange(supply, address) && isGood(address) && isFree(supply, address),
     )
     const isPreferred = (address: number): boolean => !isBarred(address) && !isLastResort(address)
-    const granted = wished.find(isPreferred)
+    const granted = wanted.find(isPreferred)
     if (granted !== undefined) return granted
 
     const { reads, network } = supply
@@ -74,23 +77,23 @@ export class Offers {
       reads.plan.unreferencedInRange(id, from),
     )
     return (
-      bestOf(unreferenced, isBarred, isGood) ?? wished.find(address => !isBarred(address)) ?? usual
+      bestOf(unreferenced, isBarred, isGood) ?? wanted.find(address => !isBarred(address)) ?? usual
     )
   }
 
-  /** Whether it is on offer to no other client. */
+  /** Whether the address is not currently on offer to another client. */
   isOpen(address: number, key: string, nowMs: number): boolean {
     const offer = this.#byAddress.get(address)
     return offer?.address !== address || offer.key === key || offer.endMs <= nowMs
   }
 
-  /** 0 if the client has no offer. */
+  /** The address that is currently on offer to the client, or 0 if there is none. */
   standing({ network }: Supply, key: string, nowMs: number): number {
     const offer = this.#byClient.get(`${network.id} ${key}`)
     return offer !== undefined && offer.endMs > nowMs ? offer.address : 0
   }
 
-  /** Ends the client's earlier offer in that network. */
+  /** Records an offer, which replaces the client's earlier offer in that network. */
   put({ network }: Supply, key: string, address: number, nowMs: number): void {
     const [client, offer] = [`${network.id} ${key}`, { key, address, endMs: nowMs + OFFER_MS }]
     const earlier = this.#byClient.get(client)
@@ -109,7 +112,7 @@ export function isFree({ reads, network }: Supply, address: number): boolean {
   return free !== undefined && free.first <= address
 }
 
-/** The addresses in the ranges that a scan has reserved, having seen this MAC there. They are free for it alone. */
+/** The addresses in the ranges that a scan reserved after seeing this MAC there. Only this client may be given them. */
 export function seenWith(supply: Supply, mac: string): number[] {
   const found = supply.reads.plan.sightings.discoveredWithMac(supply.network.id, mac, SEEN_MAX)
   return found.map(Number).filter(address => isInRange(supply, address))
@@ -138,7 +141,7 @@ function* firstOf(addresses: Iterable<number>, limit: number): Generator<number>
   }
 }
 
-/** The free addresses of the ranges, once around from the place that the hash gives. */
+/** Yields the free addresses of the ranges, starting at a position derived from the hash and wrapping around once. */
 function* freeFrom(supply: Supply, hash: number, find: StretchFinder): Generator<number> {
   const { reads, network, ranges, isInOrder } = supply
   if (ranges.length === 0) return
@@ -164,7 +167,7 @@ function* freeFrom(supply: Supply, hash: number, find: StretchFinder): Generator
     }
 }
 
-/** FNV-1a, with its high bits folded in. All nodes start at the same place, so their offers mostly agree. */
+/** FNV-1a, with its high bits folded in. All nodes compute the same hash, so they usually offer the same address. */
 function hashOf(key: string): number {
   let hash = 0x811c9dc5
   for (let n = 0; n < key.length; n++) hash = Math.imul(hash ^ key.charCodeAt(n), 0x01000193)

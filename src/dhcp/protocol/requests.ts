@@ -1,4 +1,5 @@
-// REQUEST: does what `decideRequest` asks for. An ACK goes out only when the log has it.
+// Handles a REQUEST by performing the step that `decideRequest` chooses. The ACK is sent only after its lease or
+// promise has been committed to the Raft log and applied.
 import { type Allocation, type Command, dhcpOf, formatIpv4 } from '../../ledger/index.js'
 import type { Reason } from '../diagnostics/reasons.js'
 import { decideRequest, type ProbeCase } from './decide-request.js'
@@ -25,7 +26,8 @@ import { isUnsure } from './unconfirmed-addresses.js'
 export function answerRequest(parts: Parts, exchange: Exchange): Verdict | Promise<Verdict> {
   const { request, client, nowMs } = exchange
   const address = askedAddress(request)
-  // Also if it chose another node, whose command we may not have seen when the next client asks.
+  // The address is recorded as offered even if the client chose another node, because that node's lease may not have
+  // been applied here when the next client asks.
   if (takesOffer(request) && isInRange(exchange, address))
     parts.offers.put(exchange, client.key, address, nowMs)
   return decideAndAct(parts, exchange, address, 'not-made')
@@ -68,6 +70,7 @@ async function probeFirst(parts: Parts, before: Exchange, address: number): Prom
   return decideAndAct(parts, exchange, address, probe)
 }
 
+/** Acknowledges a static address, after recording in the ledger for how long the client may use it. */
 function promise(parts: Parts, exchange: Exchange, own: Allocation): Verdict | Promise<Verdict> {
   const [address, seconds] = [Number(own.first), secondsFor(exchange, own)]
   if (seconds < 1 || !hasPromises(exchange))
@@ -90,12 +93,18 @@ async function lease(
     equipmentAt(exchange, address) === 'server' ||
     (isHinted && request.ciaddr === address)
   const isPxe = isFirmware(request) && hasPlainKey(exchange)
-  const facts = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
-  const ruled = exchange.ruling && {
+  const clientFlags = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
+  const ruleFields = exchange.ruling && {
     seconds: scope.leaseSeconds,
     ...(reason !== 'own-lease' && mustMove(exchange) && { isMoving: true }),
   }
-  const command = { type: 'dhcp.lease', ...asked, ...client, ...facts, ...ruled } as const
+  const command = {
+    type: 'dhcp.lease',
+    ...asked,
+    ...client,
+    ...clientFlags,
+    ...ruleFields,
+  } as const
   const hints = isHinted && { own: ownOf(exchange), there: claimAt(exchange, address) }
   const verdict = await acknowledge(parts, exchange, command, {
     reason,
@@ -105,6 +114,7 @@ async function lease(
   return verdict
 }
 
+/** Submits the command, and turns its outcome into an ACK, a NAK or no reply. */
 async function acknowledge(
   { commands, probes }: Parts,
   exchange: Exchange,
@@ -113,14 +123,15 @@ async function acknowledge(
 ): Promise<Verdict> {
   const outcome = await commands.submit(exchange, command)
   if (typeof outcome === 'string') return { reason: outcome }
-  // The scope may have changed meanwhile. If it was switched off, a NAK would take from the client what it was promised.
+  // The scope may have changed while the command was in progress. If it was disabled, nothing is sent, because a NAK
+  // would make the client give up an address that it was promised.
   const after = commands.look(exchange)
   if (after === null) return { reason: 'no-scope' }
   if (!outcome.ok) return nak('refused')
   if (outcome.result.type !== 'allocation') return { reason: 'failed' }
   const own = outcome.result.allocation
   probes.noteAcknowledged(after, Number(own.first))
-  // Without a time in the command, the ledger took the scope's, which may have been lowered meanwhile.
+  // If the command has no lease time, the ledger used the scope's, which may have been lowered meanwhile.
   const recorded = command.seconds ?? dhcpOf(after.network)?.leaseSeconds ?? 0
   const secondsMax = Math.min(terms.secondsMax, recorded)
   return grant(after, {

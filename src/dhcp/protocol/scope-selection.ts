@@ -1,4 +1,4 @@
-// From a DHCP message to the scopes that may answer it: those on the wire from which the client asks.
+// Selects the scopes that may answer a DHCP message, which are those on the client's network segment.
 import {
   type DhcpScope,
   dhcpOf,
@@ -16,19 +16,19 @@ import { Traits } from './matching.js'
 import { isInRange } from './offers.js'
 import { type Senders, senderOf } from './senders.js'
 
-/** A network whose scope counts as switched on, and the ledger as it is for its clients. */
+/** A network whose scope is treated as enabled, and the view of the ledger to use for its clients. */
 export type Candidate = { readonly network: Network; readonly reads: DhcpReads }
 
 export type Asking = Pick<Exchange, 'request' | 'arrival' | 'wire' | 'nowMs'> & {
   readonly senders: Senders | null
 }
 
-/** An address in the network from which the client asks. Only a relay is trusted to name another network. */
+/** An address that identifies the client's network. Link selection is trusted only in relayed packets. */
 export function placeOf({ giaddr, link, ciaddr }: Request, arrival: Arrival): number {
   return giaddr !== 0 ? link || giaddr : arrival.isBroadcast ? arrival.local : ciaddr
 }
 
-/** One for each scope that is switched on; that of the place itself is first. */
+/** One exchange for each enabled scope on the client's segment, starting with the scope that contains `placeOf`. */
 export function exchangesOf(
   request: Request,
   arrival: Arrival,
@@ -84,11 +84,11 @@ const keyOfMac = (mac: string): string => `01${mac.replaceAll(':', '')}`
 function traitsOf(candidates: readonly Candidate[], asking: Asking): Traits {
   const { request, arrival, wire, senders, nowMs } = asking
   const [{ mac }, first] = [request, candidates[0] as Candidate]
-  const said = senderOf(request, arrival)
+  const fromPacket = senderOf(request, arrival)
   const sender =
     senders !== null && candidates.some(({ network }) => needsSender(dhcpOf(network) as DhcpScope))
-      ? senders.recall(request, said, (wire?.networks[0] ?? first.network).id, nowMs)
-      : said
+      ? senders.recall(request, fromPacket, (wire?.networks[0] ?? first.network).id, nowMs)
+      : fromPacket
   return new Traits(request, sender, {
     known: () => first.reads.plan.isKnownMac(mac, nowMs),
     static: () =>
@@ -99,11 +99,15 @@ function traitsOf(candidates: readonly Candidate[], asking: Asking): Traits {
   })
 }
 
-/** The scopes that a DISCOVER is tried on, until one has an address. A static address leaves no choice. */
+/**
+ * The order in which the scopes are tried for a DISCOVER. If the client has a static address, only its scope is tried.
+ * Otherwise, the scope of its lease comes first, then that of the requested address, then those in which a rule assigns
+ * it a range, and then the rest.
+ */
 export function inOrderOfOffer(exchanges: readonly Exchange[]): readonly Exchange[] {
   if (exchanges.length < 2) return exchanges
-  const fixed = exchanges.find(hasStatic)
-  if (fixed !== undefined) return [fixed]
+  const withStatic = exchanges.find(hasStatic)
+  if (withStatic !== undefined) return [withStatic]
   const rankOf = (exchange: Exchange): number => {
     if (exchange.ranges.length === 0) return exchange.ruling?.decider?.deny ? 4 : 5
     if (ownOf(exchange) !== null) return 0
@@ -116,14 +120,18 @@ export function inOrderOfOffer(exchanges: readonly Exchange[]): readonly Exchang
     .map(({ exchange }) => exchange)
 }
 
-/** The scope that answers a message about this address. That of a static address refuses a REQUEST for any other. */
+/**
+ * Selects the scope that answers a message about this address, which is normally the scope that contains it. If the
+ * client has a static address in another scope, a REQUEST goes to that scope, which refuses it.
+ */
 export function exchangeAbout(exchanges: readonly Exchange[], address: number): Exchange {
   const first = exchanges[0] as Exchange
   if (exchanges.length === 1) return first
   const id = servingAt(first.reads, address)?.id
-  const there = exchanges.find(({ network }) => network.id === id)
-  if (first.request.type !== 'request' || (there && hasStatic(there))) return there ?? first
-  return exchanges.find(hasStatic) ?? there ?? first
+  const containing = exchanges.find(({ network }) => network.id === id)
+  if (first.request.type !== 'request' || (containing && hasStatic(containing)))
+    return containing ?? first
+  return exchanges.find(hasStatic) ?? containing ?? first
 }
 
 function hasStatic(exchange: Exchange): boolean {

@@ -1,4 +1,4 @@
-// What a reply tells a client besides its address: the scope's options, the file to boot, and its name.
+// Builds the configuration in a reply: the scope's options, the boot file, and the client's name.
 import {
   type DhcpScope,
   type Network,
@@ -16,30 +16,30 @@ import {
   words,
 } from '../transport/message-codec.js'
 
-/** Of option 81 (RFC 4702, 2.1). */
+/** The flags of the Client FQDN option (81; RFC 4702, 2.1). */
 const fqdnFlags = { server: 1, overridden: 2, encoded: 4 }
 const FQDN_HEAD_BYTES = 3
 const LABEL_LENGTH_MAX = 63
 
 export type Terms = {
-  /** null for a client that only asks for settings. */
+  /** The lease time, or null for a client that only asks for settings (INFORM). */
   readonly seconds: number | null
-  /** Its full name; empty if it has none; null if the network has no zone. */
+  /** The client's fully qualified name. It is empty if the client has none, and null if the network has no zone. */
   readonly fqdn: string | null
-  /** Of its static address. */
+  /** The host name of the client's static address. */
   readonly hostname?: string | null
 }
-/** `scope` has the settings of the client's static address too. */
+/** `scope` already includes the settings of the client's static address. */
 type Place = { readonly network: Network; readonly scope: DhcpScope }
 type Encoded = {
   readonly network: Network
   readonly values: ReadonlyMap<number, Buffer>
-  /** Infinite unless they are set. */
+  /** The configured T1 and T2 (options 58 and 59), or Infinity if they are not set. */
   readonly renewSeconds: number
   readonly rebindSeconds: number
 }
 
-/** A scope and a network are new objects after each change. */
+/** Caches the encoded options. Every change creates a new scope or network object, which invalidates the entry. */
 const encoded = new WeakMap<DhcpScope, Encoded>()
 
 export function settingsFor(
@@ -76,7 +76,10 @@ export function settingsFor(
   return { options, boot: { server: boot.server ? parseIpv4(boot.server) : 0, file: boot.file } }
 }
 
-/** The first label of the name that the client gives itself, or enough of it for the ledger to check. */
+/**
+ * The first label of the client's name, from option 81 or 12. An overlong label is cut to one character more than the
+ * limit, so that the ledger can still see that it is too long.
+ */
 export function hostnameOf({ options }: Pick<Request, 'options'>): string | null {
   const fqdn = options.get(codes.fqdn)
   let name = fqdn?.subarray(FQDN_HEAD_BYTES)
@@ -86,7 +89,10 @@ export function hostnameOf({ options }: Pick<Request, 'options'>): string | null
   return text.split(/[.\0]/, 1)[0]?.slice(0, LABEL_LENGTH_MAX + 1) || null
 }
 
-/** A time that is set counts if it keeps the order: renewal, rebinding, end. The other one makes way. */
+/**
+ * The lease time, T1 and T2. A configured timer is used only if it is shorter than the lease. If T1 would then not come
+ * before T2, T1 is lowered if T2 is configured, and otherwise T2 is raised.
+ */
 function timesOf(seconds: number, { renewSeconds, rebindSeconds }: Encoded): Option[] {
   let renew = renewSeconds < seconds ? renewSeconds : Math.floor(seconds / 2)
   let rebind = rebindSeconds < seconds ? rebindSeconds : Math.floor((seconds * 3) / 4)
@@ -114,7 +120,7 @@ function encodeScope({ network, scope }: Place): Encoded {
   return known
 }
 
-/** Tells the client that the server keeps its records, whatever it asked for. */
+/** Encodes option 81, which tells the client that the server updates its DNS records, whatever it requested. */
 function encodeFqdn(asked: number, name: string): Buffer {
   const encoding = asked & fqdnFlags.encoded
   const flags = fqdnFlags.server | encoding | (asked & fqdnFlags.server ? 0 : fqdnFlags.overridden)
@@ -124,7 +130,7 @@ function encodeFqdn(asked: number, name: string): Buffer {
   ])
 }
 
-/** Whether it boots from the network, by PXE or HTTP. */
+/** Whether the client is firmware that boots from the network, by PXE or HTTP. */
 export function isFirmware({ options }: Pick<Request, 'options'>): boolean {
   return /^(?:PXE|HTTP)Client/.test(options.get(codes.vendorClass)?.toString('latin1') ?? '')
 }

@@ -1,4 +1,5 @@
-// What the ledger has at an address, but may be wrong about: the hints of a backup, and what a scan or an import has reserved for nobody.
+// Identifies addresses whose occupant in the ledger may be wrong: leases restored from a backup (hints), and
+// reservations that a scan or an import created without a holder.
 import {
   type Allocation,
   DEFAULT_VRF_ID,
@@ -13,12 +14,12 @@ export function isUnsure({ network, reads, nowMs }: Exchange): boolean {
   return unsureUntilMs(network, { cluster: reads.cluster(), nowMs }) !== null
 }
 
-/** Whether the scope's new clients are probed for. */
+/** Whether the scope probes an address before it gives that address to a new client. */
 export function isProbed(exchange: Exchange): boolean {
   return exchange.scope.pingCheck || isUnsure(exchange)
 }
 
-/** For an unsure scope. */
+/** The time since the restore. It is meaningful only for an unsure scope. */
 export function sinceRestoreMs({ reads, nowMs }: Exchange): number {
   const cluster = reads.cluster()
   return Math.max(0, nowMs - (cluster?.lostLeases?.sinceMs ?? 0) - (cluster?.time?.addedMs ?? 0))
@@ -28,7 +29,7 @@ export function isOnlyHint({ network, reads, nowMs }: Exchange, claim: Allocatio
   return claim !== null && isHint(claim, network, { cluster: reads.cluster(), nowMs })
 }
 
-/** Whether what has the address gives way to a client that uses it. */
+/** Whether the address's occupant is unconfirmed, so that a client that actually uses the address may replace it. */
 export function isInDoubt(exchange: Exchange, address: number): boolean {
   if (!knowsHints(exchange)) return false
   const [{ plan }, at] = [exchange.reads, { family: 4, value: BigInt(address) } as const]
@@ -40,7 +41,9 @@ export function isInDoubt(exchange: Exchange, address: number): boolean {
   return isUnsure(exchange) || !seenMac || isOwnKept
 }
 
-/** Whether the client of the claim there may still rely on it, if the clocks are right about the outage. */
+/**
+ * Whether the lease or hold at the address may still be in use, assuming that the clocks measured the outage correctly.
+ */
 export function mayStillRun(exchange: Exchange, address: number): boolean {
   const claim = claimAt(exchange, address)
   const endMs = claim?.heldUntilMs ?? claim?.expiresMs ?? 0

@@ -1,4 +1,5 @@
-// Which packets are let in. This is decided on arrival, so that a flood takes no place in the queue.
+// Admission control: source address checks and a rate limit for each client. They are applied as soon as a packet
+// arrives, so that rejected packets take no space in the queue.
 import { allowList, formatIpv4 } from '../../ledger/index.js'
 import { RecentMap } from '../recent-map.js'
 import type { Request } from './message-codec.js'
@@ -22,19 +23,19 @@ export type DropReason = (typeof dropReasons)[number]
 export type Arrival = {
   /** Our address on the interface, which is the server identifier. */
   readonly local: number
-  /** The interface, and the mask of our address there. */
+  /** The name of the interface. `mask` is the netmask of our address on it. */
   readonly name?: string
   readonly mask?: number
-  /** The node stood still, so the packet may be old. */
+  /** The process stalled or the packet was queued for long, so the client may have moved on since it sent it. */
   readonly mayHaveWaited?: boolean
   readonly source: number
   readonly sourcePort?: number
   readonly isBroadcast: boolean
 }
 
-const PACKETS = { countMax: 20, periodMs: 10_000 }
+const RATE_LIMIT = { countMax: 20, periodMs: 10_000 }
 
-/** A period begins with the first packet after the last one has ended. */
+/** A rate-limit window. A new one starts with the first packet after the previous one has ended. */
 type Period = { count: number; endMs: number }
 
 export class Limits {
@@ -46,7 +47,11 @@ export class Limits {
     this.#isRelay = allowList(relays)
   }
 
-  /** Counts the packet. @param nowMs monotonic @returns null if it may come in */
+  /**
+   * Checks the packet's source and, if that is valid, counts the packet against its client's rate limit.
+   * @param nowMs monotonic time
+   * @returns the reason to drop the packet, or null if it is admitted
+   */
   refuse(
     request: Request,
     { source, isBroadcast }: Pick<Arrival, 'source' | 'isBroadcast'>,
@@ -57,12 +62,12 @@ export class Limits {
       if (![source, giaddr].every(address => this.#isRelay(formatIpv4(address))))
         return 'unknown-relay'
     } else if (!isBroadcast && (source !== ciaddr || ciaddr === 0)) return 'wrong-source'
-    // With the MAC, as cloned machines have one client identifier.
-    const name = request.mac + (request.clientId ?? '')
-    const known = this.#clients.get(name)
+    // The key includes the MAC address, because cloned machines may share one client identifier.
+    const clientKey = request.mac + (request.clientId ?? '')
+    const known = this.#clients.get(clientKey)
     const period =
-      known && nowMs < known.endMs ? known : { count: 0, endMs: nowMs + PACKETS.periodMs }
-    this.#clients.set(name, period)
-    return ++period.count > PACKETS.countMax ? 'too-often' : null
+      known && nowMs < known.endMs ? known : { count: 0, endMs: nowMs + RATE_LIMIT.periodMs }
+    this.#clients.set(clientKey, period)
+    return ++period.count > RATE_LIMIT.countMax ? 'too-often' : null
   }
 }

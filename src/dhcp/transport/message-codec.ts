@@ -1,4 +1,4 @@
-// Reads and writes DHCPv4 messages (RFC 2131, section 2). Addresses are numbers, and 0 is none.
+// Parses and encodes DHCPv4 messages (RFC 2131, section 2). IPv4 addresses are numbers, and 0 means "no address".
 
 import { layOutOptions, optionSizeOf, type SizedOption, spareRoomOf } from '../../lib/index.js'
 import { NO_MAC } from '../../service/index.js'
@@ -51,10 +51,10 @@ export type Option = SizedOption
 
 type RequestType = (typeof requestTypes)[keyof typeof requestTypes]
 
-/** What can be read of any packet. */
+/** The fields that can be extracted from any packet, even a malformed one. Those that are missing have a default. */
 export type Heard = {
   readonly type: RequestType | 'bootp' | 'unknown'
-  /** Its `xid` and `secs`, which no relay changes. */
+  /** Combines `xid` and `secs`. Relays change neither, so all copies of a packet have the same value. */
   readonly packetId: number
   readonly ciaddr: number
   readonly giaddr: number
@@ -81,7 +81,7 @@ export type Reply = {
   readonly serverId: number
   readonly yiaddr?: number
   readonly boot?: { readonly server: number; readonly file: string } | null
-  /** Each is left out if it does not fit with those before it. */
+  /** In order of priority: an option is omitted if it does not fit after those before it. */
   readonly options?: readonly Option[]
 }
 
@@ -109,13 +109,18 @@ const COOKIE = 0x63825363
 const BROADCAST_FLAG = 0x8000
 const [PAD, END] = [0, 255]
 const VALUE_BYTES_MAX = 255
-/** The fields that take options too, in the order in which they are read. `bit` is theirs in option 52. */
-const SPARE_FIELDS = [
+/**
+ * The header fields that can carry options too (option overload), in parsing order. `bit` is their flag in option 52.
+ */
+const OVERLOAD_FIELDS = [
   { name: 'field file', bit: 1, start: at.file, end: at.cookie },
   { name: 'field sname', bit: 2, start: at.sname, end: at.file },
 ] as const
 const IP_AND_UDP_BYTES = 28
-/** Relays may drop less (RFC 1542); every client takes `usual`; `max` fills an Ethernet frame. */
+/**
+ * Message sizes in bytes. Relays may drop a message shorter than `min` (RFC 1542), every client accepts `usual`, and
+ * `max` fills an Ethernet frame.
+ */
 const sizes = { min: 300, usual: 548, max: 1472 }
 const FIXED_LENGTHS = [
   [codes.overload, 1, 'overload'],
@@ -123,21 +128,24 @@ const FIXED_LENGTHS = [
   [codes.serverId, 4, 'server identifier'],
 ] as const
 
-/** Unreadable unless it is a request of an Ethernet client. @param source the address that it came from */
+/**
+ * Parses a packet. The result is `Unreadable` unless it is a valid DHCP request from an Ethernet client.
+ * @param source the packet's source address
+ */
 export function readRequest(bytes: Buffer, source = 0): Request | Unreadable {
   const options = new Map<number, Buffer>()
-  const flaw = flawOfHead(bytes) ?? readOptions(bytes, options) ?? flawOfOptions(options)
+  const flaw = checkHeader(bytes) ?? readOptions(bytes, options) ?? checkOptions(options)
   if (flaw !== null) {
     const heard = readHeard(bytes, options)
     return { ...heard, type: flaw.reason === 'bootp' ? 'bootp' : heard.type, flaw }
   }
   const heard = readHeard(bytes, options)
-  // Some clients leave `ciaddr` out of an INFORM.
-  const isOnlySource = heard.type === 'inform' && heard.ciaddr === 0 && heard.giaddr === 0
+  // Some clients leave `ciaddr` out of an INFORM, so the source address is used instead.
+  const usesSourceAddress = heard.type === 'inform' && heard.ciaddr === 0 && heard.giaddr === 0
   return Object.assign(heard, {
     type: typeOf(options) as RequestType,
     bytes,
-    ciaddr: isOnlySource ? source : heard.ciaddr,
+    ciaddr: usesSourceAddress ? source : heard.ciaddr,
     clientId: clientIdOf(bytes, options),
     serverId: options.get(codes.serverId)?.readUInt32BE() ?? 0,
   })
@@ -145,9 +153,10 @@ export function readRequest(bytes: Buffer, source = 0): Request | Unreadable {
 
 function clientIdOf(bytes: Buffer, options: Heard['options']): string | null {
   const sent = options.get(codes.clientId)
-  // Some devices send nothing, or only a type. That tells none from another.
+  // Some devices send an empty identifier, or only its type byte, which cannot distinguish clients.
   if (sent !== undefined && sent.length > 1) return sent.toString('hex')
-  // Of a longer address, the first bytes count as the MAC, and the rest may tell clients apart.
+  // If the hardware address is longer than six bytes, the first six are used as the MAC address. The remaining bytes
+  // may distinguish clients, so unless they are zero, the whole address becomes the client identifier.
   const end = at.chaddr + Number(bytes[at.hardwareLength])
   if (bytes.subarray(at.chaddr + MAC_BYTES, end).every(byte => byte === 0)) return null
   return (
@@ -156,16 +165,16 @@ function clientIdOf(bytes: Buffer, options: Heard['options']): string | null {
   )
 }
 
-/** It takes any bytes. */
+/** Accepts any input without throwing, so that malformed packets can be logged too. */
 export function readHeard(bytes: Buffer, options: Heard['options'] = new Map()): Heard {
-  const hasHead = bytes.length >= at.chaddr + MAC_BYTES
-  const hasMac = hasHead && (isMacType(bytes) || bytes[at.hardwareLength] === MAC_BYTES)
+  const hasHeader = bytes.length >= at.chaddr + MAC_BYTES
+  const hasMac = hasHeader && (isMacType(bytes) || bytes[at.hardwareLength] === MAC_BYTES)
   const requested = options.get(codes.requested)
   return {
     type: typeOf(options) ?? 'unknown',
-    packetId: hasHead ? bytes.readUIntBE(at.xid, at.flags - at.xid) : 0,
-    ciaddr: hasHead ? bytes.readUInt32BE(at.ciaddr) : 0,
-    giaddr: hasHead ? bytes.readUInt32BE(at.giaddr) : 0,
+    packetId: hasHeader ? bytes.readUIntBE(at.xid, at.flags - at.xid) : 0,
+    ciaddr: hasHeader ? bytes.readUInt32BE(at.ciaddr) : 0,
+    giaddr: hasHeader ? bytes.readUInt32BE(at.giaddr) : 0,
     mac: hasMac
       ? bytes.toString('hex', at.chaddr, at.chaddr + MAC_BYTES).replace(/..\B/g, '$&:')
       : NO_MAC,
@@ -183,9 +192,9 @@ function typeOf(options: Heard['options']): RequestType | undefined {
   return requestTypes[options.get(codes.type)?.[0] as keyof typeof requestTypes]
 }
 
-function flawOfHead(bytes: Buffer): Cause | null {
+function checkHeader(bytes: Buffer): Cause | null {
   const { length } = bytes
-  // BOOTP needs nothing after the fixed fields.
+  // A BOOTP packet may end after the fixed fields, so only a packet shorter than those is truncated.
   if (length < at.cookie) {
     const sentence = `The packet is cut short: it has ${length} bytes, and DHCP needs over ${at.options}.`
     return { reason: 'too-short', sentence }
@@ -206,7 +215,7 @@ function flawOfHead(bytes: Buffer): Cause | null {
   return { reason: 'bootp', sentence }
 }
 
-/** Fills `options` as far as they can be read. */
+/** Adds the packet's options to `options`, and stops at the first malformed one, whose error it returns. */
 export function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause | null {
   const readField = (start: number, end: number, name: string): Cause | null => {
     for (let next = start; next < end && bytes[next] !== END; ) {
@@ -223,12 +232,12 @@ export function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause 
   }
   let flaw = readField(at.options, bytes.length, 'packet')
   const overload = options.get(codes.overload)?.[0] ?? 0
-  for (const { name, bit, start, end } of SPARE_FIELDS)
+  for (const { name, bit, start, end } of OVERLOAD_FIELDS)
     if (overload & bit) flaw ??= readField(start, end, name)
   return flaw
 }
 
-function flawOfOptions(options: Heard['options']): Cause | null {
+function checkOptions(options: Heard['options']): Cause | null {
   for (const [code, wanted, name] of FIXED_LENGTHS) {
     const length = options.get(code)?.length ?? wanted
     if (length !== wanted)
@@ -253,10 +262,10 @@ function badOption(option: number, what: string): Cause {
 }
 
 const ECHOES = [codes.clientId, codes.relayAgent]
-/** Option 118 counts only from a relay, and its echo says that it has counted. */
+/** Option 118 is honoured only in relayed packets. Echoing it signals that it was honoured. */
 const RELAYED_ECHOES = [codes.clientId, codes.subnet, codes.relayAgent]
 
-/** Echoes may exceed the size that the client takes, but not that of its request. */
+/** Echoed options can make a reply larger than the client accepts, but they are bounded by the request's size. */
 const scratch = Buffer.alloc(sizes.max + at.options)
 
 export function encodeReply(request: Request, reply: Reply): Buffer {
@@ -264,7 +273,7 @@ export function encodeReply(request: Request, reply: Reply): Buffer {
   bytes[at.operation] = REPLY
   request.bytes.copy(bytes, at.hardwareType, at.hardwareType, at.hardwareLength + 1)
   bytes.writeUInt32BE(request.bytes.readUInt32BE(at.xid), at.xid)
-  // The relay cannot reach a client at an address that is wrong (RFC 2131, 4.3.2), or that nobody has named.
+  // The relay must broadcast the reply if the client's address is wrong (RFC 2131, 4.3.2) or unknown.
   const isUnreachable = reply.type === 'nak' || (request.type === 'inform' && request.ciaddr === 0)
   const flag = isUnreachable && request.giaddr !== 0 ? BROADCAST_FLAG : 0
   bytes.writeUInt16BE(request.bytes.readUInt16BE(at.flags) | flag, at.flags)
@@ -279,9 +288,9 @@ export function encodeReply(request: Request, reply: Reply): Buffer {
   return Buffer.from(bytes.subarray(0, Math.max(sizes.min, writeOptions(bytes, request, reply))))
 }
 
-/** @returns where they end */
+/** @returns the offset after the last option */
 function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
-  // These always go back (RFC 6842, RFC 3011, RFC 3046), so they take their room first.
+  // These options must be echoed (RFC 6842, RFC 3011, RFC 3046), so their space is reserved first.
   const echoes = echoesOf(request, request.giaddr === 0 ? ECHOES : RELAYED_ECHOES)
   const sizeMax = request.options.get(codes.sizeMax)
   const asked = sizeMax?.length === 2 ? sizeMax.readUInt16BE() - IP_AND_UDP_BYTES : 0
@@ -292,7 +301,7 @@ function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
   const spare = spareRoomOf({ hasBootFile: Boolean(reply.boot?.file) })
   const { fields } = layOutOptions(reply.options ?? [], { options: endMax - end, spare })
   let overload = 0
-  for (const [n, { bit, start }] of SPARE_FIELDS.entries()) {
+  for (const [n, { bit, start }] of OVERLOAD_FIELDS.entries()) {
     const moved = fields[n + 1] ?? []
     if (moved.length === 0) continue
     writeField(bytes, start, moved)
@@ -302,7 +311,7 @@ function writeOptions(bytes: Buffer, request: Request, reply: Reply): number {
   return writeField(bytes, end, [...(fields[0] ?? []), ...echoes])
 }
 
-/** @returns where its end mark ends */
+/** @returns the offset after the END option */
 function writeField(bytes: Buffer, start: number, options: readonly Option[]): number {
   const end = options.reduce((next, option) => writeOption(bytes, next, option), start)
   return bytes.writeUInt8(END, end)
@@ -320,13 +329,13 @@ function writeOption(bytes: Buffer, start: number, [code, value]: Option): numbe
   return length === value.length ? end : writeOption(bytes, end, [code, value.subarray(length)])
 }
 
-/** Those of these options that the request has. */
+/** The options with these codes that the request contains, for copying into the reply. */
 export function echoesOf(request: Request, wanted: readonly number[]): Option[] {
   const present = wanted.filter(code => request.options.has(code))
   return present.map(code => [code, request.options.get(code) as Buffer])
 }
 
-/** Addresses or seconds, four bytes each. */
+/** Encodes addresses or durations as 32-bit big-endian integers. */
 export function words(values: readonly number[]): Buffer {
   const bytes = Buffer.allocUnsafe(4 * values.length)
   for (const [n, value] of values.entries()) bytes.writeUInt32BE(value, 4 * n)

@@ -1,4 +1,5 @@
-// Keeps a socket on each chosen interface that can be served, while interfaces come, go and change their addresses.
+// Keeps a socket open on each configured interface that can be served. The interfaces are polled, because they may
+// appear, disappear or change their addresses at any time.
 
 import type { Socket } from 'node:dgram'
 import { formatIpv4 } from '../../ledger/index.js'
@@ -7,65 +8,69 @@ import { BROADCAST, type Heard } from './message-codec.js'
 import { Arrivals } from './receiving-interface.js'
 import { bind, CannotServe, findWires, isBound, isOnWire, type Wire } from './sockets.js'
 
-/** `watcher` tells which broadcasts came by this interface. */
+/** An interface that is being served. `watcher` is the extra socket that identifies the broadcasts that it receives. */
 export type Port = Wire & { readonly socket: Socket; readonly watcher: Socket | null }
 
-const LOOK_EVERY_MS = 2000
+const POLL_INTERVAL_MS = 2000
 
 export class Ports {
   readonly arrivals = new Arrivals()
-  /** Replaced when it changes. */
+  /** The interfaces that are being served. The array is replaced, never modified, so callers may keep it. */
   open: readonly Port[] = []
   /** All IPv4 addresses of the interfaces that are up. */
   addresses: readonly string[] = []
   hasUnseenInterface = false
-  /** What the log last said of each interface that is not served. */
+  /** The last problem that was logged for each interface that is not served. */
   #problems = new Map<string, string>()
   #broadcasts: Socket | null = null
   #timer: NodeJS.Timeout | undefined
   #isClosed = false
 
-  /** @param hear gets each new socket; its port is null for the socket of broadcasts */
+  /** @param onSocket is called for each new socket; `port` is null for the broadcast socket */
   constructor(
     private readonly interfaces: readonly string[],
     private readonly log: Log,
-    private readonly hear: (socket: Socket, port: Port | null) => void,
+    private readonly onSocket: (socket: Socket, port: Port | null) => void,
   ) {}
 
-  /** @throws CannotServe for what waiting does not mend, such as a port in use */
+  /** @throws CannotServe for a problem that will not go away by itself, such as a port that is in use */
   async listen(): Promise<void> {
     const { interfaces, log } = this
     if (process.platform !== 'linux')
       throw new CannotServe(interfaces.join(', '), 'that needs Linux')
-    const problems = await this.#look()
-    const lasting = problems.find(({ mayPass }) => !mayPass)
-    if (lasting !== undefined) throw lasting
+    const problems = await this.#syncInterfaces()
+    const permanent = problems.find(({ mayPass }) => !mayPass)
+    if (permanent !== undefined) throw permanent
     this.#broadcasts = await bind(interfaces.join(', '), BROADCAST)
-    this.hear(this.#broadcasts, null)
+    this.onSocket(this.#broadcasts, null)
     this.#warn(problems)
     if (isBound(0))
       log.warn(
         { interfaces },
         'another DHCP server or relay runs on this machine: keep it off these interfaces',
       )
-    this.#lookLater()
+    this.#schedulePoll()
   }
 
   /**
-   * Those by which a broadcast may have come. A client hears only the answer on its own wire, and the server that it
-   * names is there. A relay would hear them all.
-   * @param by the interface, if it is known
+   * The interfaces on which to handle a broadcast. If the receiving interface is unknown, it is inferred from the
+   * subnet of the relay's source address, or of the server identifier that the client names. Failing that, a client's
+   * packet is handled on every interface, because the client receives only the reply on its own segment. A relayed
+   * packet is handled on just one, because the relay would receive every reply.
+   * @param receivedOn the name of the receiving interface, or null if it is unknown
    */
   ofBroadcast(
     { giaddr, serverId = 0 }: Heard & { readonly serverId?: number },
     source: number,
-    by: string | null = null,
+    receivedOn: string | null = null,
   ): readonly Port[] {
-    const hint = giaddr === 0 ? serverId : source
-    const near = this.open.find(port =>
-      by === null ? hint !== 0 && isOnWire(port, hint) : port.name === by,
+    const addressOnSegment = giaddr === 0 ? serverId : source
+    const receiving = this.open.find(port =>
+      receivedOn === null
+        ? addressOnSegment !== 0 && isOnWire(port, addressOnSegment)
+        : port.name === receivedOn,
     )
-    if (near !== undefined) return [near]
+    if (receiving !== undefined) return [receiving]
     return giaddr === 0 ? this.open : this.open.slice(0, 1)
   }
 
@@ -81,16 +86,19 @@ export class Ports {
     this.#closeAllBut([])
   }
 
-  #lookLater(): void {
+  #schedulePoll(): void {
     if (this.#isClosed) return
     this.#timer = setTimeout(async () => {
-      this.#warn(await this.#look())
-      this.#lookLater()
-    }, LOOK_EVERY_MS).unref()
+      this.#warn(await this.#syncInterfaces())
+      this.#schedulePoll()
+    }, POLL_INTERVAL_MS).unref()
   }
 
-  /** @returns why the other interfaces are not served */
-  async #look(): Promise<CannotServe[]> {
+  /**
+   * Opens and closes sockets to match the current interfaces.
+   * @returns the problems of the interfaces that cannot be served
+   */
+  async #syncInterfaces(): Promise<CannotServe[]> {
     const { wires, addresses, problems } = findWires(this.interfaces)
     this.addresses = addresses
     this.hasUnseenInterface = problems.some(({ mayPass }) => mayPass)
@@ -101,7 +109,7 @@ export class Ports {
         const socket = await bind(wire.name, wire.address)
         const watcher = this.interfaces.length > 1 ? await this.arrivals.watch(wire.name) : null
         const port = { ...wire, socket, watcher }
-        this.hear(port.socket, port)
+        this.onSocket(port.socket, port)
         this.open = [...this.open, port]
         added.push(port)
       } catch (error) {
@@ -132,22 +140,25 @@ export class Ports {
     }
   }
 
-  /** Once for each change. */
+  /** Logs a problem only when it first appears or changes, not at every poll. */
   #warn(problems: readonly CannotServe[]): void {
     for (const { interfaceName, reason } of problems)
-      if (this.#problems.get(interfaceName) !== gistOf(reason))
+      if (this.#problems.get(interfaceName) !== firstSentenceOf(reason))
         this.log.warn(
           { interface: interfaceName, reason },
           'an interface of dhcp.interfaces is not served until this is mended',
         )
     this.#problems = new Map(
-      problems.map(({ interfaceName, reason }) => [interfaceName, gistOf(reason)]),
+      problems.map(({ interfaceName, reason }) => [interfaceName, firstSentenceOf(reason)]),
     )
   }
 }
 
-/** The rest may list the machine's other interfaces, which come and go with containers. */
-function gistOf(reason: string): string {
+/**
+ * Problems are compared by their first sentence, because the rest may list the machine's other interfaces, which change
+ * whenever a container starts or stops.
+ */
+function firstSentenceOf(reason: string): string {
   return reason.split('. ', 1)[0] ?? reason
 }
 

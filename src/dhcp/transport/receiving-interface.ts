@@ -1,46 +1,58 @@
-// Tells by which interface a broadcast came, which Node does not. Each interface gets a socket that hears only its own
-// broadcasts. These sockets only give hints: one that is missing or deaf costs work, but no client its answer.
+// Determines on which interface a broadcast arrived, which Node.js does not report. Each interface gets an extra socket
+// that receives only that interface's broadcasts, and its packets are matched with those of the main broadcast socket.
+// The extra sockets are only an optimization. If one cannot be opened or misses a packet, the server falls back on
+// `Ports.ofBroadcast`, which at worst handles the packet once for every interface, so the client still gets its reply.
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { SERVER_PORT } from './message-codec.js'
 import { deviceOf, RECEIVE_BUFFER_BYTES } from './sockets.js'
 
-/** Link-local, and nobody's. */
-const NOWHERE = 'fe80::6970:616d:6468:6370'
-/** Hints are left over when the socket of all broadcasts drops packets. */
-const HINTS_MAX = 8192
+/** A link-local address that no interface is expected to have, so that binding to it fails. */
+const UNASSIGNED_ADDRESS = 'fe80::6970:616d:6468:6370'
+/** An entry is never consumed if the main broadcast socket dropped its packet, so the map is cleared at this size. */
+const PACKETS_MAX = 8192
 
-/** From the `xid` to the end of the MAC. */
+/** Identifies a packet by its header bytes from `xid` to the end of the client's MAC address. */
 const keyOf = (bytes: Buffer): string => bytes.toString('latin1', 4, 34)
 
 export class Arrivals {
-  readonly #hints = new Map<string, string[]>()
+  readonly #interfacesByPacket = new Map<string, string[]>()
 
-  /** @returns the socket, which the caller closes; null if this system cannot tie one to an interface */
+  /**
+   * Starts to record the broadcasts that arrive on an interface.
+   * @returns the socket, which the caller must close, or null if this system cannot bind a socket to an interface
+   */
   async watch(name: string): Promise<Socket | null> {
     const socket = await bindToDevice(deviceOf(name))
     socket?.on('error', () => {})
     socket?.on('message', bytes => {
-      if (this.#hints.size >= HINTS_MAX) this.#hints.clear()
+      if (this.#interfacesByPacket.size >= PACKETS_MAX) this.#interfacesByPacket.clear()
       const key = keyOf(bytes)
-      // A client may repeat a packet, and be on several wires.
-      this.#hints.set(key, [...(this.#hints.get(key) ?? []).slice(-7), name])
+      // The same key can arrive several times, because a client may retransmit or be attached to several segments.
+      this.#interfacesByPacket.set(key, [
+        ...(this.#interfacesByPacket.get(key) ?? []).slice(-7),
+        name,
+      ])
     })
     return socket
   }
 
-  /** Ask once for each broadcast, after all sockets have been read. @returns null if it is not known */
+  /**
+   * Consumes the record of one broadcast. Call it once per packet, after all sockets have been read.
+   * @returns the name of the receiving interface, or null if it is unknown
+   */
   take(bytes: Buffer): string | null {
     const key = keyOf(bytes)
-    const names = this.#hints.get(key)
-    if (names?.length === 1) this.#hints.delete(key)
+    const names = this.#interfacesByPacket.get(key)
+    if (names?.length === 1) this.#interfacesByPacket.delete(key)
     return names?.shift() ?? null
   }
 }
 
 /**
- * Node has no SO_BINDTODEVICE. But Linux ties a socket to the interface of a link-local address before it finds that
- * the address is not there, and an IPv6 socket can hear IPv4.
+ * Emulates SO_BINDTODEVICE, which Node.js lacks. When a socket is bound to a scoped link-local address, Linux ties it
+ * to that interface before it checks that the address exists, and the tie survives the failed bind. The IPv6 socket can
+ * then be bound to the IPv4-mapped broadcast address to receive IPv4 broadcasts.
  */
 async function bindToDevice(device: string): Promise<Socket | null> {
   const socket = createSocket({
@@ -58,9 +70,9 @@ async function bindToDevice(device: string): Promise<Socket | null> {
     )
   }
   const isTied =
-    (await errorOfBind(0, `${NOWHERE}%${device}`)) === 'EADDRNOTAVAIL' &&
-    // The proof: without an interface, this is EINVAL.
-    (await errorOfBind(0, NOWHERE)) === 'EADDRNOTAVAIL' &&
+    (await errorOfBind(0, `${UNASSIGNED_ADDRESS}%${device}`)) === 'EADDRNOTAVAIL' &&
+    // This verifies the tie: on a socket without an interface, an unscoped link-local address fails with EINVAL.
+    (await errorOfBind(0, UNASSIGNED_ADDRESS)) === 'EADDRNOTAVAIL' &&
     (await errorOfBind(SERVER_PORT, '::ffff:255.255.255.255')) === null
   if (isTied) return socket
   socket.close()

@@ -1,4 +1,4 @@
-// What a relay says in option 82 (RFC 3046) and option 118 (RFC 3011).
+// Parses the options that a relay adds: relay agent information (82, RFC 3046) and subnet selection (118, RFC 3011).
 
 export const subOptions = {
   circuitId: 1,
@@ -9,20 +9,26 @@ export const subOptions = {
   serverId: 11,
   /** RFC 8357. */
   sourcePort: 19,
-  /** Cisco's own numbers for 5 and 11, unless it is told to use the standard's. */
+  /** Cisco relays use these codes instead of 5 and 11, unless they are configured to use the standard ones. */
   ciscoLink: 150,
   ciscoServerId: 152,
 } as const
 
 const ADDRESS_BYTES = 4
 
-/** Then the client's network is not known, and that of the relay would be the wrong one. */
+/**
+ * Whether the link selection sub-option is malformed. The client's network is then unknown, and falling back on the
+ * relay's network would select the wrong scope.
+ */
 export function hasBadLink(agent: Buffer | undefined): boolean {
   const link = subOptionIn(agent, subOptions.link)
   return link !== undefined && link.length !== ADDRESS_BYTES
 }
 
-/** The last with that code. Some switches send a plain text in place of a list: what is cut short does not count. */
+/**
+ * The value of the last sub-option with this code. Some switches send plain text instead of a list of sub-options, so a
+ * truncated sub-option is ignored.
+ */
 export function subOptionIn(agent: Buffer | undefined, code: number): Buffer | undefined {
   let found: Buffer | undefined
   for (let next = 0; agent !== undefined && next < agent.length; ) {
@@ -36,7 +42,10 @@ export function subOptionIn(agent: Buffer | undefined, code: number): Buffer | u
 const addressOf = (bytes: Buffer | undefined): number =>
   bytes?.length === ADDRESS_BYTES ? bytes.readUInt32BE() : 0
 
-/** An address in the client's network; 0 if none is named. Option 82 wins, as it is the relay's alone. */
+/**
+ * The address by which the relay selects the client's network, or 0 if there is none. Option 82 takes precedence over
+ * option 118, because only the relay sets it.
+ */
 export function linkIn(agent: Buffer | undefined, subnet: Buffer | undefined): number {
   if (agent === undefined && subnet === undefined) return 0
   return (
@@ -46,7 +55,10 @@ export function linkIn(agent: Buffer | undefined, subnet: Buffer | undefined): n
   )
 }
 
-/** The address at which the relay wants the client's renewals; 0 if none. The standard's 152 is empty. */
+/**
+ * The server identifier override, to which the client will send its renewals, or 0 if there is none. The standard
+ * sub-option 152 is empty, so it is not mistaken for Cisco's.
+ */
 export function serverIdIn(agent: Buffer | undefined): number {
   return (
     addressOf(subOptionIn(agent, subOptions.serverId)) ||

@@ -1,5 +1,6 @@
-// Port 67 on the chosen interfaces. One socket hears all broadcasts,
-// and each interface has a socket for its unicasts, whose own broadcasts leave by that interface.
+// Finds the configured interfaces and binds UDP port 67. One socket receives the broadcasts of all interfaces. Each
+// interface also has a socket bound to its own address, which receives its unicasts and sends the replies; a broadcast
+// sent from that socket leaves through that interface.
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
@@ -7,14 +8,14 @@ import { endianness, networkInterfaces } from 'node:os'
 import { formatIpv4, parseIpv4 } from '../../ledger/index.js'
 import { BROADCAST, SERVER_PORT, words } from './message-codec.js'
 
-/** Room for a burst while the node does something else. The system may grant less. */
+/** Buffers a burst of packets while the event loop is busy. The kernel may grant a smaller buffer. */
 export const RECEIVE_BUFFER_BYTES = 1 << 21
 
 export type Wire = { readonly name: string; readonly address: number; readonly mask: number }
 
-/** Its message is a sentence for the operator. */
+/** DHCP cannot be served on an interface. The message is written for the operator. */
 export class CannotServe extends Error {
-  /** @param mayPass the interface is missing, down or without an address */
+  /** @param mayPass the problem may be temporary: the interface is missing, is down or has no address */
   constructor(
     readonly interfaceName: string,
     readonly reason: string,
@@ -27,7 +28,7 @@ export class CannotServe extends Error {
 
 export type FoundWires = {
   readonly wires: Wire[]
-  /** All IPv4 addresses of the interfaces that are up, not only those that answer. */
+  /** All IPv4 addresses of the configured interfaces that are up, including those on which DHCP is not served. */
   readonly addresses: string[]
   readonly problems: CannotServe[]
 }
@@ -43,7 +44,7 @@ export function findWires(names: readonly string[]): FoundWires {
   }
   const ipv4Of = (label: string) => listed[label]?.filter(({ family }) => family === 'IPv4') ?? []
   for (const name of names) {
-    // An address with a label, such as eth0:1, is listed under that.
+    // Node.js lists an address with a label, such as eth0:1, under that label and not under its device.
     const labels = Object.keys(listed).filter(label => deviceOf(label) === deviceOf(name))
     found.addresses.push(...labels.flatMap(ipv4Of).map(({ address }) => address))
     const [first] = ipv4Of(name)
@@ -52,17 +53,17 @@ export function findWires(names: readonly string[]): FoundWires {
       continue
     }
     const wire = { name, address: parseIpv4(first.address), mask: parseIpv4(first.netmask) }
-    const twin = found.wires.find(other => isOnWire(other, wire.address))
-    if (twin === undefined) found.wires.push(wire)
+    const sameSubnet = found.wires.find(other => isOnWire(other, wire.address))
+    if (sameSubnet === undefined) found.wires.push(wire)
     else
       found.problems.push(
-        new CannotServe(name, `it is in the same network as ${twin.name}. Name only one`),
+        new CannotServe(name, `it is in the same network as ${sameSubnet.name}. Name only one`),
       )
   }
   return found
 }
 
-/** The system's name of the interface. */
+/** The device name without an address label: `eth0` for `eth0:1`. */
 export function deviceOf(label: string): string {
   return label.split(':', 1)[0] ?? label
 }
@@ -74,14 +75,14 @@ export function isOnWire(wire: Wire, address: number): boolean {
 /** @throws CannotServe */
 export async function bind(name: string, address: number): Promise<Socket> {
   const inUse = `another DHCP server, relay or node uses port ${SERVER_PORT}. Stop that first`
-  // The system would let both bind, and give the unicasts to one.
+  // With SO_REUSEADDR, the kernel would let both servers bind, but deliver unicasts to only one of them.
   if (address !== BROADCAST && isBound(address)) throw new CannotServe(name, inUse)
   const socket = createSocket({
     type: 'udp4',
-    // A server for other interfaces, such as libvirt's, has 0.0.0.0.
+    // A DHCP server for other interfaces, such as libvirt's, may already have bound 0.0.0.0:67.
     reuseAddr: true,
     recvBufferSize: RECEIVE_BUFFER_BYTES,
-    // Every destination is an address already.
+    // Every destination is an IP address, so no name lookup is needed.
     lookup: (host, _options, found) => found(null, host, 4),
   })
   const listening = once(socket, 'listening')
@@ -102,18 +103,18 @@ export async function bind(name: string, address: number): Promise<Socket> {
 /** Whether a socket has the server's port on exactly this address. */
 export function isBound(address: number): boolean {
   const bytes = endianness() === 'LE' ? words([address]).reverse() : words([address])
-  return systemTable('udp').includes(`: ${bytes.toString('hex').toUpperCase()}:0043 `)
+  return readProcNet('udp').includes(`: ${bytes.toString('hex').toUpperCase()}:0043 `)
 }
 
 function explainNoAddress(name: string): string {
-  const names: string[] = systemTable('dev').match(/\S+(?=:)/g) ?? []
+  const names: string[] = readProcNet('dev').match(/\S+(?=:)/g) ?? []
   return names.includes(deviceOf(name)) || names.length === 0
     ? 'it is down, has no carrier, or has no IPv4 address'
     : `there is no such interface. This machine has ${names.join(', ')}`
 }
 
-/** Empty where /proc is hidden. */
-function systemTable(name: string): string {
+/** Reads a table in /proc/self/net. The result is empty if /proc is not accessible. */
+function readProcNet(name: string): string {
   try {
     return readFileSync(`/proc/self/net/${name}`, 'utf8')
   } catch {
