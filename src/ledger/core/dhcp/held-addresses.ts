@@ -1,4 +1,4 @@
-// Lets an address that is held for a DHCP client go back to it, or to another by force.
+// Decides when the hold on a DHCP client's address may end early: for that same client, or for another by force.
 
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
@@ -18,8 +18,9 @@ export function networkHoldEndMs({ network }: NetworkNode, claim: Allocation): n
 }
 
 /**
- * The allocation that holds the address for a client, if the hold may end for whoever asks: for that client at once,
- * and for others if `force` says that the device is gone and the network's own hold is over.
+ * Returns the allocation that is on hold at the address for a DHCP client, if the requester may end that hold. The
+ * client's own device may always end it. Others need `force`, which asserts that the device is gone, and the network's
+ * own hold period must have passed.
  */
 export function holdThatYields(
   context: CommandContext,
@@ -40,7 +41,9 @@ export function holdThatYields(
   return force && networkHoldEndMs(node, held) <= context.expiryCutoffMs ? held : null
 }
 
-/** Anybody can learn a MAC, so under `own_only` it does not open another's hold. */
+/**
+ * Anybody can learn a MAC address, so with an `own_only` grant, knowing it is not enough to end another user's hold.
+ */
 export function checkMayEndHold(
   context: CommandContext,
   node: NetworkNode,

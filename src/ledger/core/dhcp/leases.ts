@@ -1,4 +1,5 @@
-// What a DHCP lease is, and which addresses are a client's own. The server and the rules both ask here.
+// Defines which allocations are DHCP leases, and finds a client's own addresses. The DHCP server and the ledger's rules
+// share these functions, so that they agree.
 
 import { IMPORTED_TAG } from '../../../lib/index.js'
 import { PROMISE_VERSION } from '../../declarations/command-versions.js'
@@ -13,20 +14,23 @@ import { dhcpOf } from './scope.js'
 export const DHCP_HOLDER_PREFIX = 'dhcp/'
 /** The release reason of a lease that its client declined. */
 export const DECLINED = 'The DHCP client found the address in use.'
-/** A MAC that is on more addresses than this is a placeholder. DHCP sees only so many of them. */
+/** DHCP reads at most this many allocations for one MAC. A MAC on more addresses is assumed to be a placeholder. */
 export const WITH_MAC_MAX = 1024
 const KEY_DIGITS_MAX = 500
 const FNV_128 = { basis: 0x6c62272e07bb014262b821756295c58dn, prime: (1n << 88n) + 0x13bn }
 
-/** `key` is option 61, else `01` and the MAC; as bytes or in hex. `mac` is as `parseMac` gives it. */
+/**
+ * `key` is the client identifier (option 61), or `01` followed by the MAC if there is none, as bytes or in hex. `mac`
+ * is in the form that `parseMac` returns.
+ */
 export type DhcpClient = { readonly key: Uint8Array | string; readonly mac: string }
 
 export interface DhcpRows {
-  /** The network's live allocations whose first MAC this is, in id order. A lease has no other. */
+  /** The network's live allocations with this primary MAC, in id order. A lease has only a primary MAC. */
   withMac(networkId: number, mac: string, limit: number): Allocation[]
-  /** Likewise, with those that have it as a further MAC. */
+  /** Like `withMac`, but includes allocations that have it as an additional MAC. */
   withAnyMac(networkId: number, mac: string, limit: number): Allocation[]
-  /** Enters the further MACs and servers of a live allocation into their indexes, or takes them out. */
+  /** Adds a live allocation's additional MACs and server addresses to their indexes, or removes them. */
   indexHost(
     how: 'add' | 'remove',
     claim: Pick<Allocation, 'id' | 'networkId'>,
@@ -36,19 +40,19 @@ export interface DhcpRows {
   networksNaming(ip: string): number[]
   /** The ids of those allocations, ordered by network and id. */
   hostIdsNaming(ip: string, limit: number): number[]
-  /** The addresses that are named so and begin with that text, in the order of their texts. */
+  /** The router and server addresses in such settings that start with `prefix`, sorted as strings. */
   namedServers(prefix: string, limit: number): string[]
-  /** Live allocations with that MAC, first or further, by network and id. */
+  /** The live allocations with this primary or additional MAC, ordered by network and id. */
   anywhereWithMac(mac: string, limit: number): Allocation[]
   /** Live leases for which `isClientNamed` is true, by the key of their published name, in id order. */
   clientNamed(key: string, limit: number): Allocation[]
   /** The network's lowest lease that is live or on hold. */
   firstLease(networkId: number): Allocation | null
-  /** The network's live or held allocations that have a MAC or a promise and are no leases, in address order. */
+  /** The network's live or held allocations, other than leases, that have a MAC or a promise, in address order. */
   withClients(networkId: number, limit: number): Allocation[]
-  /** Of those, the one whose stored promise ends last; of equals, the newest. */
+  /** The allocation in `withClients` whose stored promise ends last. If several do, the newest is returned. */
   lastPromised(networkId: number): Allocation | null
-  /** How many of the network's allocations have the holder of a client. */
+  /** How many of the network's allocations have a DHCP client as their holder. */
   leaseCount(networkId: number): number
   /** How many of the network's live leases lie in the range. */
   leaseCountIn(networkId: number, range: AddressRange): number
@@ -95,14 +99,14 @@ export function holderOfMac(mac: string): string {
   return leaseHolder(`01${mac.replaceAll(':', '')}`)
 }
 
-/** What a client has in a network. Its lease may lie in no range, and its static addresses may be overdue. */
+/** A client's allocations in a network. The lease may be outside the ranges, and static addresses may have expired. */
 export type ClientClaims = {
   readonly lease: Allocation | null
-  /** Static addresses, and leases under any key. */
+  /** All allocations with the client's MAC: static addresses, and leases with any client identifier. */
   readonly withMac: readonly Allocation[]
 }
 
-/** Before command version 13, rules saw all. */
+/** Commands before version 13 were applied without this limit, and must give the same result when replayed. */
 export function withMacMax(version: number): number {
   return version < PROMISE_VERSION ? 2 ** 31 : WITH_MAC_MAX
 }
@@ -116,7 +120,8 @@ export function claimsOfClient(
   const [row] = rows.holders.named(leaseHolder(key), 'allocation', network.id)
   const held = row && (withMac.find(({ id }) => id === row.id) ?? rows.allocation(row.id))
   if (held && isDhcpLease(held)) return { lease: held, withMac }
-  // Two keys with one MAC are two clients, unless the scope says otherwise, or the lease's key was a guess or the firmware's.
+  // Two client identifiers with the same MAC are different clients, unless the scope ignores identifiers, the lease was
+  // taken by boot firmware, or an import derived the lease's identifier from the MAC.
   const isOwn = (lease: Allocation) =>
     dhcpOf(network)?.ignoreClientId ||
     lease.details?.isPxe ||
@@ -140,7 +145,7 @@ type DhcpReads = {
   }
 }
 
-/** The client's lowest static address that has not run out, else its lease in one of the scope's ranges. */
+/** The client's lowest unexpired static address, or else its lease, if that is in one of the scope's ranges. */
 export function ownAddress(
   { plan }: DhcpReads,
   network: Network,
@@ -155,7 +160,7 @@ export function ownAddress(
   return lowest ?? (lease && isInScope(network, lease.first, id => plan.range(id)) ? lease : null)
 }
 
-/** Whether a rule takes the MACs of this allocation for known. A lease of the old server does not count. */
+/** Whether this allocation makes its MACs `known` to DHCP rules. A lease imported from another server does not. */
 export function makesKnown(claim: Allocation, nowMs: number): boolean {
   const { status, kind, family, vrfId, expiresMs } = claim
   const isStatic = kind === 'address' && !isDhcpLease(claim) && !isImportedLease(claim)

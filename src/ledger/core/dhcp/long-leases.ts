@@ -1,4 +1,5 @@
-// A lease may last a year. What bounds the harm of a wrong clock stays at a week, except where longer ones were given.
+// A lease may last up to a year. The limits that bound the damage of a wrong clock nevertheless assume a week, unless a
+// longer lease has actually been granted.
 
 import { LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
 import { HOST_VERSION } from '../../declarations/command-versions.js'
@@ -11,7 +12,10 @@ export function leaseSecondsMaxAt(version: number): number {
   return version < HOST_VERSION ? DHCP_LEASE_SECONDS.max : LONG_LEASE_SECONDS_MAX
 }
 
-/** Call when a lease is given for `ms`. It outlasts its scope's setting, so the scopes do not tell the longest. */
+/**
+ * Records the longest lease granted so far. The scopes cannot tell this, because a lease outlasts a change to its
+ * scope's lease time.
+ */
 export function noteLeaseLength({ rows, state, version }: CommandContext, ms: number): void {
   if (state.cluster === null) return
   const longestLeaseMs = Math.min(ms, leaseMsOf({ leaseSeconds: leaseSecondsMaxAt(version) }))

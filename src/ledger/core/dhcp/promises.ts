@@ -1,6 +1,6 @@
-// A promise is what a DHCP client was told: that it may use an address until some time. A lease's promise is its expiry.
-// A static address keeps one for each MAC that was acknowledged, so that it stays taken however its allocation ends.
-// A lease that took such an address from its hold keeps those of the device's other MACs.
+// A promise is the time until which a DHCP client was told that it may use an address. For a lease, this is its expiry.
+// A static address stores one promise for each MAC that was acknowledged, so that the address stays on hold however its
+// allocation ends. A lease that takes such an address from its hold keeps the promises to the device's other MACs.
 
 import { HINT_VERSION, HOST_VERSION } from '../../declarations/command-versions.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
@@ -15,17 +15,21 @@ import { leaseMsOf } from './scope.js'
 export type DhcpPromise = { readonly mac: string; readonly untilMs: number }
 
 /**
- * Before command version 13, and in the log that a restore lost, static addresses were acknowledged without a trace.
- * Those that existed at `sinceMs` count as promised until their scope's time. Times are stored like those of promises.
+ * Covers ACKs of static addresses that left no record: those before command version 13, and those in the part of the
+ * log that a restore lost. Every static address that existed at `sinceMs` is assumed to be promised until the time
+ * listed for its scope. Times are stored like those of promises (see `shiftedMsOf`).
  */
 export type UnrecordedAcks = {
   readonly sinceMs: number
   readonly scopes: readonly (readonly [networkId: number, untilMs: number])[]
-  /** The last allocation at `sinceMs`: dates do not tell, if the clock was set back. From command version 14. */
+  /** The last allocation id at `sinceMs`, as timestamps mislead if the clock was set back. From command version 14. */
   readonly lastId?: number
-  /** Where the scopes lay: clients keep their addresses, whatever becomes of the network. Read from command version 16. */
+  /**
+   * The address ranges of the scopes' networks, because clients keep their addresses even if a network is changed or
+   * deleted. They are read from command version 16.
+   */
   readonly spans?: readonly (readonly [networkId: number, first: number, last: number])[]
-  /** The longest lease time that an address had of its own. The list is kept at least so long. */
+  /** The longest lease time of any individual static address. This record is kept for at least that long. */
   readonly hostSeconds?: number
 }
 
@@ -53,7 +57,7 @@ export type PromiseWarning =
 /** Docker and CNI record a container's MAC, but set its address themselves. */
 const CONTAINER_HOLDER = /^(docker|cni)\//
 
-/** Stored times leave out the corrections of the clock, so that these move all promises at once. */
+/** The sum of the clock corrections. Stored times exclude it, so that a correction moves all promises at once. */
 export function shiftedMsOf(cluster: ClusterIdentity | null): number {
   return cluster?.time?.shiftedMs ?? 0
 }
@@ -112,7 +116,7 @@ export function promisesOf(
 ): DhcpPromise[] {
   const { details, status, expiresMs, heldUntilMs } = claim
   if (details === null || (status !== 'allocated' && heldUntilMs === null)) return []
-  // A promise is over only when a lease with that end would be: after downtime, that is later.
+  // A promise gets the same extra time after a cluster outage as a lease with the same expiry.
   const isOpen = ({ untilMs }: DhcpPromise) => untilMs > nowMs - (cluster?.time?.waitingMs ?? 0)
   const latest = new Map<string, number>()
   const isLease = isDhcpLease(claim)
@@ -124,7 +128,7 @@ export function promisesOf(
   const mayBeLong = (cluster?.commandVersion ?? 1) >= HOST_VERSION
   const add = (stored: readonly DhcpPromise[] = [], writtenMs = Infinity) => {
     for (const { mac, untilMs } of stored) {
-      // Only a wrong clock puts a promise further ahead than it was when it was written.
+      // Only a wrong clock can make a promise end further in the future than its original length, so it is capped.
       const aheadMsMax = Math.max(WEEK_LEASE_MS, mayBeLong ? untilMs - writtenMs : 0)
       latest.set(
         mac,
@@ -133,21 +137,24 @@ export function promisesOf(
     }
   }
   add(details.promises, details.promisesAtMs)
-  if (!isLease) add(assumed(claim, cluster, servingId), cluster?.unrecordedAcks?.sinceMs)
+  if (!isLease) add(assumedPromises(claim, cluster, servingId), cluster?.unrecordedAcks?.sinceMs)
   return Array.from(latest, ([mac, untilMs]) => ({ mac, untilMs }))
     .filter(isOpen)
     .sort((a, b) => b.untilMs - a.untilMs)
 }
 
-/** The MACs of whoever asks for a held address. If it had one of them, all that it had are the same device's. */
+/**
+ * All MACs of the device that requests a held address. If the allocation had one of `macs`, all of its MACs are assumed
+ * to belong to that device.
+ */
 export function deviceAt(held: Allocation, macs: readonly string[]): readonly string[] {
   if (!macs.some(mac => hasMac(held, mac))) return macs
   const carried = isDhcpLease(held) ? (held.details?.promises ?? []) : []
   return [...macs, ...macsOf(held), ...carried.map(({ mac }) => mac)]
 }
 
-/** Once a claim's promises are written down, they include this one. */
-function assumed(
+/** The promises assumed because of `UnrecordedAcks`. If the claim's promises were stored later, they include these. */
+function assumedPromises(
   claim: Allocation,
   cluster: ClusterIdentity | null,
   servingId: number,
@@ -162,7 +169,7 @@ function assumed(
   if (holdersOf(claim).some(name => CONTAINER_HOLDER.test(name))) return []
   const scopeMs = assumedUntilMs(cluster, claim, servingId)
   if (scopeMs === null) return []
-  // Never less than the scope's: the lost cluster may have removed a shorter time of its own.
+  // Never less than the scope's time, because the host's shorter lease time may have been removed after the backup.
   const toldMs = Math.max(scopeMs, hostUntilMs(unrecorded, hostSettingsOf(claim)?.leaseSeconds))
   const untilMs = Math.min(toldMs, (claim.expiresMs ?? Infinity) - shiftedMs)
   return macsOf(claim).map(mac => ({ mac, untilMs }))

@@ -64,18 +64,18 @@ function fieldOf(shape: SettingShape): Field<unknown> {
 export type ScopeWarning =
   /** `ip` lies in a served range, and is a server's or router's. */
   | { readonly code: 'range-has-equipment'; readonly ip: string; readonly what: Equipment }
-  /** So many leases were in the ranges of `cidr`, and no longer are. */
+  /** `count` leases were inside the ranges of `cidr`, and are now outside them. */
   | { readonly code: 'leases-left-ranges'; readonly cidr: string; readonly count: number }
   /** A small reply to the clients of `subject`, a CIDR, a rule or an address, has no room for these `options`. */
   | { readonly code: 'options-do-not-fit'; readonly subject: string; readonly options: string }
-  /** Given by the node, not by a rule. `list` is the path that lists what a take-over did not carry over. */
+  /** Added by the node, not by the ledger. `list` is the API path that lists what a cutover did not carry over. */
   | {
       readonly code: 'left-behind'
       readonly cidr: string
       readonly count: number
       readonly list: string
     }
-  /** Given by the node too. A take-over left out these imported `places`, which reach the served `scopes`. */
+  /** Also added by the node. A cutover left out these imported `places`, which overlap the served `scopes`. */
   | {
       readonly code: 'wire-not-joined'
       readonly cidr: string
@@ -87,7 +87,7 @@ export type ScopeWarning =
 /** Without the added settings, which keep their values when they are omitted. */
 export const DEFAULT_DHCP_SCOPE = scopeFrom(({ initial, added }) => (added ? undefined : initial))
 
-/** Every packet asks. A network is replaced when it changes. */
+/** Cached because every packet needs the scope. A change replaces the network object, which invalidates the entry. */
 const parsed = new WeakMap<object, DhcpScope>()
 
 export function dhcpOf(network: { readonly dhcp?: string }): DhcpScope | null {
@@ -110,7 +110,7 @@ export function settingLayersOf(
   return [scope, ...(scope.rules ?? []).map(settingsOfRule)]
 }
 
-/** Of the scope and its rules. 0 without a scope. */
+/** The longest lease time of the scope and its rules, or 0 if there is no scope. */
 export function longestLeaseSeconds(scope: DhcpScope | null): number {
   return Math.max(...settingLayersOf(scope ?? {}).map(({ leaseSeconds = 0 }) => leaseSeconds))
 }
@@ -127,7 +127,7 @@ export function leaseSecondsWithin(ms: number): number {
   return Math.floor((ms - MARGIN.ms) / MARGIN.msPerSecond)
 }
 
-/** Option 121. It has the default route too, since a client that gets routes ignores option 3 (RFC 3442). */
+/** Encodes option 121. It includes the default route, because a client that receives it ignores option 3 (RFC 3442). */
 export function routeBytesOf(routes: DhcpScope['routes'], gateway: string | null): number[] {
   const lacksDefault = routes.length > 0 && !routes.some(({ cidr }) => cidr.endsWith('/0'))
   const all = lacksDefault && gateway ? [...routes, { cidr: '0.0.0.0/0', via: gateway }] : routes
@@ -145,12 +145,12 @@ const shown =
     return value === undefined || history === undefined ? value : history.write(value)
   }
 
-/** The field of a network. One without a scope has none of these names in history. */
+/** The network's `dhcp` field. For a network without a scope, the audit log has none of the `dhcp_*` names. */
 export const dhcpFacet = historyFields(
   text,
   Object.fromEntries(
     scopeSettings
-      // History is hashed, and has always had this one last.
+      // The audit log is hashed, so the field order must not change, and `boot` has always been last.
       .toSorted((a, b) => Number(a.key === 'boot') - Number(b.key === 'boot'))
       .map(setting => [`dhcp_${setting.name}`, shown(setting)]),
   ),

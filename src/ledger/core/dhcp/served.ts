@@ -1,4 +1,4 @@
-// Which scope serves a network, and which addresses of it are not for just any client.
+// Finds the scope that serves a network, and the addresses in it that belong to nodes, routers and servers.
 
 import { NO_ROUTER } from '../../../lib/index.js'
 import { parseIpv4 } from '../../space/address/ipv4-text.js'
@@ -13,9 +13,9 @@ import type { Equipment } from './scope.js'
 import { dhcpOf, settingLayersOf } from './scope.js'
 
 /**
- * The innermost network with a scope that is this one or lies around it. A scope that is switched off counts, or
- * the one around it would answer its clients, with another mask and router.
- * @param supposed counts as having a scope
+ * The innermost network with a scope, among this network and its ancestors. A disabled scope counts too, because the
+ * enclosing scope would otherwise answer its clients with the wrong netmask and router.
+ * @param supposed a network to treat as if it had a scope
  */
 export function servingNode(node: NetworkNode | null, supposed?: NetworkNode): NetworkNode | null {
   let serving = node
@@ -48,8 +48,8 @@ export function scopesOf(space: AddressSpace): Network[] {
   return scopes
 }
 
-/** Every packet asks. Both keys are replaced when they change. */
-const known = new WeakMap<
+/** Cached because every packet needs it. A change replaces the network or the members array, which invalidates it. */
+const equipmentCache = new WeakMap<
   Network,
   { readonly members: unknown; readonly found: Map<number, Equipment> }
 >()
@@ -60,13 +60,13 @@ export function equipmentOf(
   cluster: Pick<ClusterIdentity, 'members'> | null,
 ): ReadonlyMap<number, Equipment> {
   const members = cluster?.members
-  const cached = known.get(network)
+  const cached = equipmentCache.get(network)
   if (cached !== undefined && cached.members === members) return cached.found
   const found = new Map<number, Equipment>()
   const add = (what: Equipment, addresses: readonly string[] = []) => {
     for (const address of addresses) found.set(parseIpv4(address.split('/', 1)[0] ?? ''), what)
   }
-  // Of two roles of one address the later counts, and a router's is the stricter.
+  // If an address has two roles, the later one wins. Routers come after servers, because their role is stricter.
   const layers = settingLayersOf(dhcpOf(network) ?? {})
   for (const { boot, ntpServers, dnsServers } of layers) {
     add('boot-server', boot?.server ? [boot.server] : [])
@@ -83,7 +83,7 @@ export function equipmentOf(
   for (const { dhcp } of members ?? []) add('node', dhcp?.addresses)
   const gateway = network.subnet?.gateway ?? null
   if (gateway !== null) found.set(Number(gateway), 'gateway')
-  known.set(network, { members, found })
+  equipmentCache.set(network, { members, found })
   return found
 }
 

@@ -1,10 +1,11 @@
-// After a restore or a recovery the ledger may lack leases that clients still use. For one lease time, a scope is unsure.
+// After a restore or a recovery, the ledger may lack leases that clients still use. Every scope is therefore "unsure"
+// for one lease time, until all such leases have expired.
 
 import type { Network } from '../entities.js'
 import type { PromiseClock } from './promises.js'
 import { dhcpOf, leaseMsOf, longestLeaseSeconds } from './scope.js'
 
-/** IPv4 addresses that a scope served at the restore. Its clients keep them, whatever becomes of the scope. */
+/** A range that a scope served at the restore. Clients keep their addresses even if the scope is changed or deleted. */
 export type LostRange = {
   readonly networkId: number
   readonly vrfId: number
@@ -14,18 +15,24 @@ export type LostRange = {
 }
 
 export type LostLeases = {
-  /** In the time of log entries, which follows elapsed time: no correction of the clock, nor `clock keep`, moves it. */
+  /**
+   * The time of the restore, as a log entry timestamp. Those follow elapsed time, so neither a clock correction nor
+   * `clock keep` changes it.
+   */
   readonly sinceMs: number
-  /** The networks whose time is over, or of which an operator has said that they may go on. */
+  /** The networks that are no longer unsure, because the period has passed or an operator has resumed them. */
   readonly resumed: readonly number[]
   /** The lease times at `sinceMs`, since lowering one does not shorten the leases that were lost. */
   readonly scopes?: readonly (readonly [networkId: number, leaseSeconds: number])[]
   readonly ranges?: readonly LostRange[]
-  /** The last revision and allocation that the restore brought back. Absent after one by an earlier release. */
+  /** The last revision and allocation id in the backup. Absent if an earlier release performed the restore. */
   readonly backup?: { readonly revision: number; readonly lastId: number }
 }
 
-/** null if the scope is sure. One that was made after the restore is unsure too: the lost cluster may have had it. */
+/**
+ * When the scope stops being unsure, or null if it is not unsure. A scope that was created after the restore is unsure
+ * too, because it may also have existed in the state that was lost.
+ */
 export function unsureUntilMs(network: Network, { cluster, nowMs }: PromiseClock): number | null {
   const lost = cluster?.lostLeases
   const scope = lost && dhcpOf(network)

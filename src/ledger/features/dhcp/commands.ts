@@ -31,25 +31,37 @@ export const dhcpCommands = {
   }).asStep(11),
   /** Answers with the network. Its leases stay until they expire. */
   'dhcp.off': command(253, 11, 'update', { networkId: count, ifRevision }).asStep(11),
-  /** Takes or renews a lease. `key` is in hex. Without a `hostname`, a lease keeps the one that it has. */
+  /**
+   * Creates or renews a lease. `key` is the client identifier in hex. If `hostname` is null, a lease keeps its name.
+   */
   'dhcp.lease': command(254, 11, 'cluster', {
     networkId: count,
     ip: text,
     key: text,
     mac: text,
     hostname: maybe(text),
-    /** The client uses the address, or had it last. A hint or a scan gives way to it, and it may be a server's. */
+    /**
+     * The client is using the address, or had it last. The lease may then replace a hint or an unconfirmed reservation,
+     * and may be for a server's address.
+     */
     isOwn: since(16, optional(flag)),
-    /** Firmware asks, with no identifier of its own. The lease goes on to the first one that its MAC sends. */
+    /**
+     * The client is boot firmware that is identified only by its MAC. The lease passes to the next client identifier
+     * that is sent from this MAC, normally that of the operating system.
+     */
     isPxe: since(16, optional(flag)),
     /** A rule's lease time, in place of the scope's. */
     seconds: since(17, optional(count)),
-    /** The rules no longer allow the lease that it has. That ends, and is held for the rest of its time. */
+    /**
+     * The rules no longer allow the client's current lease. It ends, and its address is held for its remaining time.
+     */
     isMoving: since(17, optional(flag)),
   }),
   /** The client gives its lease up. Refused if the lease no longer has that expiry. */
   'dhcp.end': command(255, 11, 'cluster', { id: count, expiresMs: number, declined: flag }),
-  /** A static address is about to be acknowledged for `seconds`. It ends the lease that the client has in that scope. */
+  /**
+   * A static address is about to be acknowledged for `seconds`. This ends any lease that the client has in that scope.
+   */
   'dhcp.promise': command(272, 13, 'cluster', { id: count, key: text, mac: text, seconds: count }),
   /** The client gives up a static or held address. Refused if its promise no longer has that end. */
   'dhcp.give-up': command(273, 13, 'cluster', { id: count, mac: text, untilMs: number }),

@@ -1,4 +1,5 @@
-// Gives, renews and ends DHCP leases, for the servers in the nodes. A renewal that changes only the expiry is quiet.
+// Creates, renews and ends DHCP leases on behalf of the nodes' DHCP servers. A renewal that changes only the expiry
+// time is not recorded in the audit log.
 
 import { because, IMPORTED_TAG, isFailure, LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
@@ -48,7 +49,7 @@ import { endHint, isBarred, isHintNow, whatYields } from './lease-obstacles.js'
 import { forgetUnrecordedAcks } from './promise-rules.js'
 
 const DECLINED_HOLD_MS = 3_600_000
-/** Each packet reads all that have its MAC, so a flood of client ids must not make them many. */
+/** Every packet reads all allocations with its MAC, so a flood of client identifiers must not create too many. */
 const LEASES_PER_MAC_MAX = 256
 
 export function giveLease(context: CommandContext, command: Command<'dhcp.lease'>): Decision {
@@ -79,11 +80,12 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     { key, mac },
     context.rows.dhcp.withMac(networkId, mac, withMacMax(context.version)),
   )
-  const asked = { holder: leaseHolder(key), ttlMs: leaseMsOf({ leaseSeconds }), ...command, mac }
+  const request = { holder: leaseHolder(key), ttlMs: leaseMsOf({ leaseSeconds }), ...command, mac }
   if (isBarred(context, network, value, command.isOwn || lease?.first === value))
     return invalid('ip', ip, 'belongs to a server or router')
   const isHint = lease !== null && isHintNow(context, network, lease)
-  if (lease?.first === value) return renew(context, marked(context, lease, asked, isHint), asked)
+  if (lease?.first === value)
+    return renew(context, withRenewalFlags(context, lease, request, isHint), request)
   if (
     lease !== null &&
     !isHint &&
@@ -92,10 +94,10 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     isServed(context, network, lease.first) &&
     !isBarred(context, network, lease.first, true)
   )
-    return refuse({ code: 'holder-differs', name: asked.holder, value: claimText(lease) })
-  const yielding = whatYields(context, node, address, asked)
-  if (isFailure(yielding)) return yielding
-  const { held, hint, discovered } = yielding
+    return refuse({ code: 'holder-differs', name: request.holder, value: claimText(lease) })
+  const replaceable = whatYields(context, node, address, request)
+  if (isFailure(replaceable)) return replaceable
+  const { held, hint, discovered } = replaceable
   if (withMac.length >= LEASES_PER_MAC_MAX)
     return invalid('mac', mac, `has ${LEASES_PER_MAC_MAX} addresses in this network`)
   const refused = checkMayAllocate(node)
@@ -105,52 +107,57 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
   if (hint !== null) endHint(context, hint)
   const allocation =
     held === null
-      ? converting(context, discovered, () => create(context, node, value, asked, asked.ttlMs))
-      : leaseHeld(context, node, held, asked)
+      ? converting(context, discovered, () =>
+          createLease(context, node, value, request, request.ttlMs),
+        )
+      : leaseHeldAddress(context, node, held, request)
   forgetUnrecordedAcks(context)
   return answer({ type: 'allocation', allocation })
 }
 
-type Asked = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
+type LeaseRequest = Command<'dhcp.lease'> & { readonly holder: string; readonly ttlMs: number }
 
-/** The client may miss the answer, and keep what it was told before. */
-function leaseHeld(
+/**
+ * Leases an address that is on hold for this client. The lease lasts at least as long as the earlier promise, because
+ * the client may miss the ACK and keep relying on that promise.
+ */
+function leaseHeldAddress(
   context: CommandContext,
   node: NetworkNode,
   held: Allocation,
-  asked: Asked,
+  request: LeaseRequest,
 ): Allocation {
   const promises = promisesIn(context, held)
-  const ttlMs = Math.max(asked.ttlMs, (promises[0]?.untilMs ?? 0) - context.timeMs)
+  const ttlMs = Math.max(request.ttlMs, (promises[0]?.untilMs ?? 0) - context.timeMs)
   endHold(context, held)
-  const lease = create(context, node, held.first, asked, ttlMs)
+  const lease = createLease(context, node, held.first, request, ttlMs)
   const allocation = withOthersPromises(context, lease, held)
   if (allocation !== lease) context.rows.updateAllocation(allocation)
   return allocation
 }
 
-function create(
+function createLease(
   context: CommandContext,
   node: NetworkNode,
   first: bigint,
-  asked: Asked,
+  request: LeaseRequest,
   ttlMs: number,
 ): Allocation {
-  const { mac, holder } = asked
+  const { mac, holder } = request
   if (ttlMs > WEEK_LEASE_MS) noteLeaseLength(context, ttlMs)
-  freeHolder(context, asked)
+  detachImportedHolder(context, request)
   const place = { first, last: first, kind: 'address', prefixLength: null } as const
   const { vrfId, family } = node.network
   const details = newDetails(context, { mac })
   details.dhcp = true
-  if (asked.isPxe) details.isPxe = true
+  if (request.isPxe) details.isPxe = true
   const wish = {
     id: 0,
     vrfId,
     family,
     first,
     kind: 'address',
-    hostname: labelOf(asked.hostname),
+    hostname: labelOf(request.hostname),
     details,
     holders: [holder],
     status: 'allocated',
@@ -160,11 +167,14 @@ function create(
   return claimChosenAddresses(context, node, place, facts)
 }
 
-/** With what a renewal notes quietly: that it is no longer a hint, and whether firmware has it. */
-function marked(
+/**
+ * Updates the flags that a renewal changes without an audit log entry: a hint becomes a confirmed lease, and `isPxe`
+ * records whether boot firmware has the lease.
+ */
+function withRenewalFlags(
   { revision }: CommandContext,
   lease: Allocation,
-  { isPxe }: Asked,
+  { isPxe }: LeaseRequest,
   isHint: boolean,
 ): Allocation {
   if (lease.details === null || !(isHint || isPxe || lease.details.isPxe)) return lease
@@ -175,17 +185,20 @@ function marked(
   }
 }
 
-function renew(context: CommandContext, lease: Allocation, asked: Asked): Decision {
-  if (asked.ttlMs > WEEK_LEASE_MS) noteLeaseLength(context, asked.ttlMs)
-  const heard: Allocation = {
+function renew(context: CommandContext, lease: Allocation, request: LeaseRequest): Decision {
+  if (request.ttlMs > WEEK_LEASE_MS) noteLeaseLength(context, request.ttlMs)
+  const refreshed: Allocation = {
     ...lease,
     tags: lease.tags.filter(tag => tag !== IMPORTED_TAG),
-    details: lease.details && { ...lease.details, mac: asked.mac },
-    holders: [asked.holder],
+    details: lease.details && { ...lease.details, mac: request.mac },
+    holders: [request.holder],
   }
-  const updated = isClientNamed(lease) ? withClientsName(context, heard, asked.hostname) : heard
-  // Never earlier, as the client may miss the answer. Never the same, as `dhcp.end` tells renewals apart by it.
-  const expiresMs = Math.max(context.timeMs + asked.ttlMs, correctedExpiryMs(context, lease) + 1)
+  const updated = isClientNamed(lease)
+    ? withClientsName(context, refreshed, request.hostname)
+    : refreshed
+  // The expiry never moves back, because the client may miss the ACK and keep its old lease time. It also always
+  // changes, because `dhcp.end` compares it to detect that the lease was renewed meanwhile.
+  const expiresMs = Math.max(context.timeMs + request.ttlMs, correctedExpiryMs(context, lease) + 1)
   if (changesNothing(context, lease, updated)) {
     const allocation = { ...lease, expiresMs }
     context.rows.updateAllocation(allocation)
@@ -194,26 +207,29 @@ function renew(context: CommandContext, lease: Allocation, asked: Asked): Decisi
     forgetKeptLeases(context)
     return answer({ type: 'allocation', allocation })
   }
-  freeHolder(context, asked)
+  detachImportedHolder(context, request)
   const after = { ...updated, expiresMs, revision: context.revision }
   const allocation = replaceAllocation(context, 'allocation.updated', lease, after)
   return answer({ type: 'allocation', allocation })
 }
 
-/** @param sent null keeps the name that the lease has */
+/** @param sent the host name that the client sent, or null to keep the lease's current name */
 function withClientsName(
   context: CommandContext,
   lease: Allocation,
   sent: string | null,
 ): Allocation {
   const hostname = sent === null ? lease.hostname : labelOf(sent)
-  const hasIt = hostname === lease.hostname && !isUnpublished(lease)
+  const ownsName = hostname === lease.hostname && !isUnpublished(lease)
   const wish = withNaming({ ...lease, hostname }, { unpublished: false })
-  return { ...wish, hostname: takeName(context, wish, hasIt) }
+  return { ...wish, hostname: takeName(context, wish, ownsName) }
 }
 
-/** An import may have given the client's holder to an allocation that was never taken over. */
-function freeHolder(context: CommandContext, { holder, networkId }: Asked): void {
+/**
+ * Removes the client's holder name from an allocation that is not a lease. An import may have put it on an allocation
+ * that no cutover has converted.
+ */
+function detachImportedHolder(context: CommandContext, { holder, networkId }: LeaseRequest): void {
   const [row] = context.rows.holders.named(holder, 'allocation', networkId)
   const other = row === undefined ? null : context.rows.allocation(row.id)
   if (other === null || isDhcpLease(other)) return
@@ -221,7 +237,7 @@ function freeHolder(context: CommandContext, { holder, networkId }: Asked): void
   replaceAllocation(context, 'allocation.updated', other, after)
 }
 
-/** The lease's time is over then, so it cannot be restored as it was. */
+/** Also sets the lease's expiry to the present, so that it cannot be restored with its remaining time. */
 export function endLease(context: CommandContext, command: Command<'dhcp.end'>): Decision {
   const { id, expiresMs, declined } = command
   const lease = liveAllocation(context, { id, ifRevision: null })

@@ -1,4 +1,4 @@
-// The rule of each command, and what a grant must allow for it.
+// Maps each DHCP command to the function that applies it, and to the permission that a grant must give for it.
 
 import type { Feature } from '../../core/feature.js'
 import { dhcpCommands } from './commands.js'

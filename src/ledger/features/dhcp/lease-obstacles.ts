@@ -1,4 +1,4 @@
-// What stands in the way of a new lease, and what of that gives way.
+// Checks whether an address can be leased, and which of its current occupants a new lease may replace.
 
 import { addressTaken, checkAddressInNetwork, unheldAt } from '../../core/claims/address-holders.js'
 import { releasedDetails } from '../../core/claims/allocation-details.js'
@@ -18,23 +18,29 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 
 const OUTDATED = 'The lease was from before the restore, and is out of date.'
 
-/** `held` is held for this client. */
-type Yielding = {
+/**
+ * The occupants that the new lease replaces: a hold for this same client, a hint from a backup, or a reservation
+ * without a holder.
+ */
+type Replaceable = {
   readonly held: Allocation | null
   readonly hint: Allocation | null
   readonly discovered: Reservation | null
 }
 
-/** @param isOwn the client has the address, or had it last */
+/**
+ * Whether the address belongs to a node, router or server, and so must not be leased to this client.
+ * @param isOwn whether the client has the address or had it last, which permits a server's address
+ */
 export function isBarred(
   { state, version }: CommandContext,
   network: Network,
   address: bigint,
   isOwn: boolean,
 ): boolean {
-  const what = equipmentOf(network, state.cluster).get(Number(address))
-  if (what === undefined || version < PROMISE_VERSION) return false
-  return !(version >= HINT_VERSION && isOwn && isServer(what))
+  const role = equipmentOf(network, state.cluster).get(Number(address))
+  if (role === undefined || version < PROMISE_VERSION) return false
+  return !(version >= HINT_VERSION && isOwn && isServer(role))
 }
 
 export function isHintNow(
@@ -45,31 +51,31 @@ export function isHintNow(
   return version >= HINT_VERSION && isHint(claim, network, { cluster, nowMs: timeMs })
 }
 
-/** Changes nothing. */
+/** Returns the occupants that a lease of the address would replace, or a refusal. It does not change any state. */
 export function whatYields(
   context: CommandContext,
   node: NetworkNode,
   address: Address,
   { mac, isOwn = false }: Pick<Command<'dhcp.lease'>, 'mac' | 'isOwn'>,
-): Yielding | Refused {
+): Replaceable | Refused {
   const [{ rows, state, timeMs: nowMs }, { network }, { value }] = [context, node, address]
   if (node.space.isFree(value, value)) return { held: null, hint: null, discovered: null }
   const discovered = unheldAt(context, node, value)
   const held = holdThatYields(context, node, value, { macs: [mac] })
-  const yielding = { held, discovered, hint: null }
-  if (held !== null) return yielding
+  const replaceable = { held, discovered, hint: null }
+  if (held !== null) return replaceable
   if (discovered !== null) {
     const seenMac = rows.sightings.at(network.vrfId, address)?.mac ?? null
-    const provesNothing =
+    const isUnconfirmed =
       seenMac === null || unsureUntilMs(network, { cluster: state.cluster, nowMs }) !== null
-    if (seenMac === mac || (isOwn && provesNothing)) return yielding
+    if (seenMac === mac || (isOwn && isUnconfirmed)) return replaceable
   }
   const [hint] = isOwn ? rows.claimsIn(network.id, value, value, 1) : []
-  if (hint !== undefined && isHintNow(context, network, hint)) return { ...yielding, hint }
+  if (hint !== undefined && isHintNow(context, network, hint)) return { ...replaceable, hint }
   return checkAddressInNetwork(context, network, address) ?? addressTaken(context, node, value)
 }
 
-/** It leaves no hold: in an unsure scope, a free address is probed. */
+/** Ends a hint without a hold. None is needed, because an unsure scope probes a free address before it offers it. */
 export function endHint(context: CommandContext, hint: Allocation): void {
   const ended = {
     details: releasedDetails(hint.details, OUTDATED),

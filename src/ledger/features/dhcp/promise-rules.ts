@@ -1,4 +1,5 @@
-// Writes down what the clients of static addresses were told, and lets a held address go back to its client.
+// Records promises (for how long the client of a static address was told that it may use it), and removes a promise
+// when its client gives the address up.
 import { isFailure } from '../../../lib/index.js'
 import {
   endAllocation,
@@ -19,7 +20,7 @@ import { isDhcpOn, leaseMsOf } from '../../core/dhcp/scope.js'
 import { servingNode } from '../../core/dhcp/served.js'
 import { claimText } from '../../core/history/images.js'
 import { parseMac } from '../../space/address/mac-text.js'
-/** As quiet as the renewal of a lease. */
+/** Records a promise for a static address. Like a lease renewal, the promise is not recorded in the audit log. */
 export function promiseAddress(
   context: CommandContext,
   command: Command<'dhcp.promise'>,
@@ -41,7 +42,8 @@ export function promiseAddress(
   if (seconds < 1 || seconds > secondsMax)
     return invalid('seconds', seconds, `must be from 1 to ${secondsMax}`)
   const promises = promisesIn(context, claim)
-  // Never earlier, as the client may miss the answer. Never the same, as `dhcp.give-up` tells promises apart by it.
+  // The end never moves back, because the client may miss the ACK and rely on the earlier promise. It also always
+  // changes, because `dhcp.give-up` compares it to detect that the promise was renewed meanwhile.
   const earlierMs = promises.find(promise => promise.mac === mac)?.untilMs ?? 0
   const untilMs = Math.max(context.timeMs + leaseMsOf({ leaseSeconds: seconds }), earlierMs + 1)
   const others = promises.filter(promise => promise.mac !== mac)
@@ -53,7 +55,7 @@ export function promiseAddress(
   return answer({ type: 'allocation', allocation })
 }
 
-/** The list is written with every batch, so it goes when its last time has passed. */
+/** Removes `unrecordedAcks` once all its times have passed, because it is otherwise written with every batch. */
 export function forgetUnrecordedAcks({ rows, state, expiryCutoffMs }: CommandContext): void {
   if (state.cluster?.unrecordedAcks === undefined) return
   const { unrecordedAcks, ...cluster } = state.cluster
