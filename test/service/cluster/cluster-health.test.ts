@@ -299,7 +299,11 @@ t.test('a link that is down for its host name does not blame a firewall', async 
     const down = { ...up, outgoing: 'down', failure } as const
     const reports = [1, 2, 3].map(from => {
       const peers = [1, 2, 3].filter(to => to !== from)
-      const links = peers.map(to => ({ ...(from === 2 && to === 3 ? down : up), nodeId: to }))
+      const stateOf = (to: number) => {
+        if (from === 2 && to === 3) return down
+        return from === 3 && to === 2 ? ({ ...up, incoming: 'down' } as const) : up
+      }
+      const links = peers.map(to => ({ ...stateOf(to), nodeId: to }))
       const ownFacts = { ...facts, canServe: true, links }
       return { nodeId: from, answers: true, facts: ownFacts, clockOffsetMs: 0, software }
     })
