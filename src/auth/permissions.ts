@@ -5,7 +5,7 @@ export function permits(role: Role, permission: Permission): boolean {
   return rolePermissions[role].has(permission)
 }
 
-/** The rows of the permission matrix of the `/api` endpoints (the "office" API), in order. */
+/** The rows of the permission matrix of the `/api` endpoints (the Subnet API), in order. */
 export type OfficeFunction =
   | 'view IPs'
   | 'allocate IPs'

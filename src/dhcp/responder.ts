@@ -19,7 +19,7 @@ import {
   isDenied,
   isElsewhereOnWire,
   isInNetwork,
-  ownOf,
+  ownAllocationOf,
   serverIdOf,
   servingAt,
   settingsOf,
@@ -28,7 +28,7 @@ import {
 import { Offers } from './protocol/offers.js'
 import { Endings } from './protocol/release-and-decline.js'
 import { answerRequest } from './protocol/requests.js'
-import { exchangeAbout, placeOf } from './protocol/scope-selection.js'
+import { exchangeForAddress, placeOf } from './protocol/scope-selection.js'
 import { Spares } from './protocol/spare-leases.js'
 import type { Arrival, DropReason } from './transport/limits.js'
 import {
@@ -132,7 +132,7 @@ export class Responder {
    * @returns null if no reply is to be sent
    */
   async handle(request: Request, arrival: Arrival): Promise<Answer | null> {
-    const exchanges = this.#parts.commands.lookAtWire(request, arrival)
+    const exchanges = this.#parts.commands.exchangesFor(request, arrival)
     const { exchange, verdict } = exchanges.length > 0 ? await this.#decide(exchanges) : NO_SCOPE
     const { reply, own } = verdict
     const disabled =
@@ -182,7 +182,7 @@ export class Responder {
     for (const exchange of exchanges) this.#parts.probes.noteScope(exchange)
     this.#noteSelection(first)
     if (first.request.type === 'discover') return answerDiscover(this.#parts, exchanges)
-    const exchange = exchangeAbout(exchanges, addressIn(first.request))
+    const exchange = exchangeForAddress(exchanges, addressIn(first.request))
     return { exchange, verdict: await this.#answer(exchange) }
   }
 
@@ -194,7 +194,7 @@ export class Responder {
     if (request.ciaddr !== 0 && !isInNetwork(exchange, request.ciaddr))
       return { reason: 'wrong-network' }
     if (isDenied(exchange)) return { reason: 'denied' }
-    const own = ownOf(exchange)
+    const own = ownAllocationOf(exchange)
     return { reason: 'informed', reply: { type: 'ack', ...settingsOf(exchange, own) }, own }
   }
 

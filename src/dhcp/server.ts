@@ -22,10 +22,10 @@ import { type Answer, Responder } from './responder.js'
 import { type Arrival, type DropReason, dropReasons, Limits } from './transport/limits.js'
 import {
   BROADCAST,
-  type Heard,
   messageTypes,
+  type PacketSummary,
   type Request,
-  readHeard,
+  readPacketSummary,
   readRequest,
 } from './transport/message-codec.js'
 import { type Port, Ports } from './transport/ports.js'
@@ -215,11 +215,11 @@ export class DhcpServer {
       if (cause !== null) this.#dropPacket(packet, cause)
     } catch (error) {
       this.#onBug(error)
-      this.#dropPacket(this.#packetOf(readHeard(bytes), origin), { reason: 'failed' })
+      this.#dropPacket(this.#packetOf(readPacketSummary(bytes), origin), { reason: 'failed' })
     }
   }
 
-  #packetOf<Content extends Heard>(
+  #packetOf<Content extends PacketSummary>(
     request: Content,
     { from, port, receivedOn }: Origin,
   ): Packet<Content> {
@@ -322,7 +322,7 @@ export class DhcpServer {
   }
 
   /** Counts a packet that is dropped before it reaches the responder, and records why, subject to a rate limit. */
-  #dropPacket(packet: Packet<Heard>, cause: Cause): void {
+  #dropPacket(packet: Packet<PacketSummary>, cause: Cause): void {
     const { drop } = reasons[cause.reason]
     if (drop !== undefined) this.#countDrop(drop)
     if (!this.#budget.take(packet.request, cause, packet.arrivedMs)) return
@@ -333,7 +333,7 @@ export class DhcpServer {
   }
 
   /** Builds the decision for an unanswered packet. It must not throw, because error handlers call it too. */
-  #noReplyDecision(packet: Packet<Heard>, port: Port | null, cause: Cause): DhcpDecision {
+  #noReplyDecision(packet: Packet<PacketSummary>, port: Port | null, cause: Cause): DhcpDecision {
     const { request, source, isBroadcast } = packet
     const { giaddr, link, ciaddr } = request
     const address = giaddr !== 0 ? link || giaddr : isBroadcast ? port?.address : ciaddr || source
@@ -348,7 +348,11 @@ export class DhcpServer {
   }
 
   /** Logs and returns the decision. If the packet has several candidate interfaces, the decision names this one. */
-  #logDecision(decided: DhcpDecision, { ports }: Packet<Heard>, port: Port | null): DhcpDecision {
+  #logDecision(
+    decided: DhcpDecision,
+    { ports }: Packet<PacketSummary>,
+    port: Port | null,
+  ): DhcpDecision {
     const decision = port !== null && ports.length > 1 ? ifOnWire(port.name, decided) : decided
     this.#log.debug(decision, 'a DHCP packet was decided')
     return decision

@@ -11,10 +11,10 @@ import {
   TAGGED_AT_ONCE_MAX,
   type TagJob,
 } from '../ledger/index.js'
+import { type RowJobDependencies, runRowJob } from './expire-and-sweep.js'
 import { jobSubmitContext, submitJobCommand } from './job-commands.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
 import { pruneAtMs, pruneTarget, type Retention, type StoredRows } from './retention.js'
-import { type RowJobDependencies, runRowJob } from './row-job.js'
 
 /** A job that has nothing to do sleeps, so these are the shortest intervals. */
 export type LeaderJobsOptions = {

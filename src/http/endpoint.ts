@@ -19,9 +19,9 @@ import {
   type Query,
   type QueryParser,
 } from './request/query.js'
+import type { Shown } from './request/read-only-fields.js'
 import { applyRequestTimeout } from './request/request-headers.js'
 import { SafetyParameters } from './request/safety-parameters.js'
-import type { Shown } from './request/sent-back.js'
 import { answerOf, type Route } from './route.js'
 import { withFieldWarnings, withWarnings } from './warnings/warnings.js'
 

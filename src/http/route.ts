@@ -5,7 +5,7 @@ import type { UuidKind } from '../lib/index.js'
 import type { Call } from './call.js'
 import type { AnswerHeader, RequestHeader } from './header-table.js'
 import type { QueryParser } from './request/query.js'
-import type { Shown } from './request/sent-back.js'
+import type { Shown } from './request/read-only-fields.js'
 
 /** OPTIONS needs a route only if it returns more than the allowed methods. */
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'OPTIONS'

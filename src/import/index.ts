@@ -27,7 +27,7 @@ export {
   type RehearsedPlan,
   rehearsedPlan,
 } from './plan/rehearsed-plan.js'
-export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/shown-rows.js'
+export { type Reason, reasonOf, type ShownRow, unpackRows } from './plan/stored-rows.js'
 export {
   type FieldChange,
   type Holder,

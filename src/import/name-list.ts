@@ -1,6 +1,6 @@
 // Names that one note lists, each once. A file may have any number of them, so only the first are kept.
 
-import { excerptOf } from './cells/fitting.js'
+import { excerptOf } from './cells/field-limits.js'
 import { type CodeWith, clause, type Sentence } from './clauses/clause.js'
 
 const NAMES_MAX = 100

@@ -1,6 +1,6 @@
 // Takes the rows and notes of one file from its reader.
 import { IMPORTED_TAG } from '../lib/index.js'
-import { excerptOf, fitToStoredFields } from './cells/fitting.js'
+import { excerptOf, fitToStoredFields } from './cells/field-limits.js'
 import type { Choices } from './choices.js'
 import { type Clause, clause, type Sentence, uncoded } from './clauses/clause.js'
 import { FileMentions } from './completeness/mentioned.js'

@@ -25,7 +25,7 @@ import type {
 import { storeIdempotentOutcome } from './core/idempotency.js'
 import type { Outcome } from './core/outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
-import { underVersion } from './core/raise-version.js'
+import { runWithVersion } from './core/raise-version.js'
 import { Sessions } from './core/sessions.js'
 import { DERIVED_PERMISSION_VERSION } from './declarations/command-versions.js'
 import type { CatalogueView } from './features/catalogue/catalogue.js'
@@ -375,7 +375,7 @@ export class Ledger {
     if (replayed !== null) return replayed
     const decision =
       refuseUngranted(context, request.command) ??
-      underVersion(context, request.version, () => runRule(context, request))
+      runWithVersion(context, request.version, () => runRule(context, request))
     // After a rule that threw has been fixed, it returns `internal-error` for the old command versions. Replaying the
     // log must then leave the same state as `refuseAsBug` did originally.
     if (!decision.ok && decision.refusal.code === 'internal-error')

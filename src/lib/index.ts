@@ -9,7 +9,7 @@ export {
   JOIN_SECRET_BYTES,
   type JoinToken,
 } from './cluster/join-token.js'
-export { lastHoldWarning, mayHaveLastHold } from './cluster/last-hold.js'
+export { lastHoldWarning, mayHaveLastHold } from './cluster/last-upgrade-hold.js'
 export { MEMBERS_FILE, memberUrl, votersFirst } from './cluster/member-url.js'
 export { nodeList } from './cluster/node-list.js'
 export type { Release } from './cluster/releases.js'

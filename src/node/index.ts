@@ -12,6 +12,7 @@ export type { BackupReport } from './offline/check-backup.js'
 export { checkBackup } from './offline/check-backup.js'
 export type { DirectoryReport } from './offline/check-directory.js'
 export { checkDirectory } from './offline/check-directory.js'
+export { foundCluster } from './offline/create-cluster.js'
 export type { DirectoryContents } from './offline/directory-contents.js'
 export {
   isDirectoryInUse,
@@ -21,7 +22,6 @@ export {
 export type { Downgrade } from './offline/downgrade-directory.js'
 export { DowngradeRefusal, downgradeDirectory } from './offline/downgrade-directory.js'
 export type { DowngradeSecrets } from './offline/downgrade-secrets.js'
-export { foundCluster } from './offline/found-cluster.js'
 export type { RecoveryResult } from './offline/recover-directory.js'
 export { recoverDirectory } from './offline/recover-directory.js'
 export type { RecoveryPlan } from './offline/recovery-plan.js'

@@ -1,6 +1,6 @@
 // Joins answered pings and rows of tables into sightings, less what one device says in the name of many.
 import { type Cidr, formatAddress, parseAddress, parseMac } from '../ledger/index.js'
-import { contains } from './pieces.js'
+import { contains } from './targets.js'
 
 export type Sighting = {
   readonly ip: string

@@ -3,9 +3,9 @@ import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { rangeSize } from '../ledger/index.js'
 import { Findings, type Sighting } from './findings.js'
-import { isAttached, ownAddresses, type Piece, piecesOf, type Target } from './pieces.js'
 import { PING_TIMEOUT_MS, ping, readNeighbours } from './programs.js'
 import type { SnmpAccess } from './snmp-access.js'
+import { isAttached, ownAddresses, type Piece, piecesOf, type Target } from './targets.js'
 
 export type ScanOptions = {
   readonly targets: readonly Target[]

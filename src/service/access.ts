@@ -54,7 +54,7 @@ export const LINEARIZABLE: Consistency = {
   minRevision: 0,
 }
 /** Reads this node's state without contacting the leader, so the result may be stale. */
-export const AS_IT_IS: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
+export const LOCAL_READ: Consistency = { level: 'none', freshnessMs: null, minRevision: 0 }
 
 const USER_AGENT_CHARS_MAX = 256
 /** The actor recorded in history for unauthenticated requests. */
@@ -143,7 +143,7 @@ export class Access {
   /** A promise to await before any read if the ledger is reloading its state after a rule threw; otherwise null. */
   whenLoaded(): Promise<unknown> | null {
     const { store, gateway } = this.service.internal
-    return store.isLoading ? gateway.read({ ...AS_IT_IS, timeoutMs: this.timeoutMs }) : null
+    return store.isLoading ? gateway.read({ ...LOCAL_READ, timeoutMs: this.timeoutMs }) : null
   }
 
   /**

@@ -64,7 +64,7 @@ export {
   oidcLabel,
   openOidcFlow,
 } from './access/oidc-sign-in.js'
-export { isOwnOf, requireManage } from './access/own-things.js'
+export { isOwnOf, requireManage } from './access/ownership.js'
 export { refusedSignIn } from './access/provider-sign-in.js'
 export { rateLimitAddress } from './access/rate-limit-address.js'
 export {
@@ -78,11 +78,11 @@ export {
 export { dependsOnProvider } from './access/stored-password.js'
 export {
   type Access,
-  AS_IT_IS,
   type Caller,
   type Client,
   type Consistency,
   LINEARIZABLE,
+  LOCAL_READ,
 } from './access.js'
 export {
   allocationAt,

@@ -2,7 +2,7 @@
 // hold up Raft. A request never joins a read that was already sent: that read may predate a write which its sender saw.
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { GatewayError } from '../gateway/index.js'
-import { type Access, AS_IT_IS, LINEARIZABLE } from './access.js'
+import { type Access, LINEARIZABLE, LOCAL_READ } from './access.js'
 import { peerTimeoutMs } from './cluster/peer-timeout.js'
 import type { Service } from './service.js'
 import type { View } from './view.js'
@@ -128,7 +128,7 @@ export class ReadQueue<Request> {
     while (this.#due.length > 0) {
       await nextTurn()
       // Asks nobody, but tells whether the state may be used now.
-      const view = await this.#read(AS_IT_IS)
+      const view = await this.#read(LOCAL_READ)
       if (this.#isClosed) return
       const sharesLock = this.#onlyReads && view !== null && this.#waitingCount > 1
       if (sharesLock) view.reads.together(() => this.#handleSlice(view))

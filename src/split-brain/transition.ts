@@ -1,5 +1,5 @@
 // Decides whether this node may serve. docs/design/cluster.md has the state table.
-import { onLocated, onPollAnswer, onPollTick, startPoll } from './former-poll.js'
+import { onLocated, onPollAnswer, onPollTick, startPoll } from './former-member-poll.js'
 import { ownDescent, recentMeetings } from './queries.js'
 import {
   askMembers,

@@ -11,8 +11,8 @@ import {
   type StoredCatalogue,
   type StoredIdentities,
 } from '../ledger/index.js'
-import { readClaims } from './image-claims.js'
-import { readReferences } from './image-references.js'
+import { readClaims } from './load-claims.js'
+import { readReferences } from './load-references.js'
 import type { Database } from './open.js'
 import { RecordReader } from './records/record-table.js'
 import { type StoredTable, storedTables } from './records/stored-tables.js'

@@ -20,7 +20,7 @@ import type {
   Sequence,
   Settings,
 } from '../ledger/index.js'
-import { prepareStretches } from './image-claims.js'
+import { prepareStretches } from './load-claims.js'
 import type { Database } from './open.js'
 import { PlainTables } from './records/record-table.js'
 import { Savepoint, sqlSavepoint, type UndoScope } from './savepoint.js'

@@ -9,7 +9,7 @@ import {
 } from '../../service/index.js'
 import type { Exchange } from '../protocol/exchange.js'
 import { hostnameOf } from '../protocol/settings.js'
-import type { Heard } from '../transport/message-codec.js'
+import type { PacketSummary } from '../transport/message-codec.js'
 
 const DECISIONS_MAX = 10_000
 const UNSERVED_MAX = 5000
@@ -65,7 +65,7 @@ export class Decisions {
  * @param recordedName the host name to use if the client sends none
  */
 export function factsOf(
-  heard: Heard,
+  heard: PacketSummary,
   recordedName: string | null = null,
 ): Pick<DhcpDecision, 'mac' | 'relay' | 'message' | 'hostname' | 'packetId'> {
   const name = hostnameOf(heard) ?? recordedName

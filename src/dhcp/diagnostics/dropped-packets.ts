@@ -2,7 +2,7 @@
 import { formatIpv4 } from '../../ledger/index.js'
 import type { DhcpDecision } from '../../service/index.js'
 import { RecentMap } from '../recent-map.js'
-import type { Heard } from '../transport/message-codec.js'
+import type { PacketSummary } from '../transport/message-codec.js'
 import { factsOf } from './decision-log.js'
 import { type Reason, reasons } from './reasons.js'
 
@@ -24,7 +24,7 @@ export class SilenceBudget {
   readonly #periods = new Map<Reason, { count: number; endMs: number }>()
 
   /** The same again says nothing new, so it is noted once in a period. @param nowMs monotonic */
-  take({ mac, type, giaddr }: Heard, { reason, sentence }: Cause, nowMs: number): boolean {
+  take({ mac, type, giaddr }: PacketSummary, { reason, sentence }: Cause, nowMs: number): boolean {
     const known = this.#periods.get(reason)
     const period = known && nowMs < known.endMs ? known : { count: 0, endMs: nowMs + PERIOD_MS }
     if (period.count >= NOTES_PER_PERIOD_MAX) return false
@@ -38,7 +38,7 @@ export class SilenceBudget {
 }
 
 export function silenceOf(
-  heard: Heard,
+  heard: PacketSummary,
   { reason, sentence = reasons[reason].sentence, option }: Cause,
   place: Pick<DhcpDecision, 'timeMs' | 'networkId'>,
 ): DhcpDecision {

@@ -19,7 +19,7 @@ import {
   type Memory,
   mustBeProbed,
   NOT_PROBED,
-  passesOn,
+  shouldTryNextScope,
 } from '../protocol/decide-offer.js'
 import { Declines } from '../protocol/declines.js'
 import type { Exchange, Verdict } from '../protocol/exchange.js'
@@ -52,7 +52,7 @@ export function explainOffer(
     exchangesIn(scopes, { request, arrival, wire, nowMs, senders: null }),
   ).map(exchange => ({ exchange, ...suppose(memory, exchange) }))
   const { exchange, verdict, isProbedFirst } =
-    tried.find(one => !passesOn(one.verdict)) ?? (tried[0] as (typeof tried)[number])
+    tried.find(one => !shouldTryNextScope(one.verdict)) ?? (tried[0] as (typeof tried)[number])
   const { reason, reply, own = null } = verdict
   const address = reply?.yiaddr ?? null
   const range =

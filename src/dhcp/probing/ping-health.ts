@@ -7,7 +7,7 @@ const REPLY_VALID_MS = 600_000
 /** Once pings have worked, it takes this many failed runs in a row to be deaf, because one may fail under load. */
 const MISSES_MIN = 2
 
-export class Hearing {
+export class PingHealth {
   #loopbackReplies = false
   #lastReplyMs = -Infinity
   #missCount = 0

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { formatIpv4 } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
 import { type Neighbour, PING_TIMEOUT_MS, pingEach, readNeighbourTable } from '../../scan/index.js'
-import { Hearing } from './ping-health.js'
+import { PingHealth } from './ping-health.js'
 
 export type Echo = {
   /** Whether a device replied to this probe: to the ping or, on the node's own segment, to the ARP request. */
@@ -81,7 +81,7 @@ const THIS_MACHINE: Machine = {
 export class PingProber implements Prober {
   /** null until the first run has ended. */
   #works: boolean | null = null
-  readonly #health = new Hearing()
+  readonly #health = new PingHealth()
   #nextBatch: Batch | null = null
   #startedMs = -Infinity
   /** The times of the first and the latest run in the current series of inconclusive runs. */

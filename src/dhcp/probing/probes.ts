@@ -173,7 +173,7 @@ export class Probes {
     this.#waitingCount++
     const echo = await prober.probe(address, router).finally(() => this.#waitingCount--)
     if (echo === null) return prober.canProbe ? 'busy' : 'impossible'
-    const exchange = commands.look(before)
+    const exchange = commands.refreshExchange(before)
     if (exchange === null || !(isFree(exchange, address) || isInDoubt(exchange, address)))
       return 'in-use'
     if (isMisdirected(exchange, echo) && this.#awaitsRevalidation(exchange, address)) return 'busy'

@@ -27,7 +27,7 @@ export class Commands {
   constructor(private readonly dependencies: CommandDependencies) {}
 
   /** Builds one exchange for each enabled scope on the client's segment, from the ledger's current state. */
-  lookAtWire(request: Request, arrival: Arrival): Exchange[] {
+  exchangesFor(request: Request, arrival: Arrival): Exchange[] {
     const { access, now } = this.dependencies
     const state = { reads: access.view.reads, nowMs: now(), senders: this.#senders }
     return exchangesOf(request, arrival, state)
@@ -37,8 +37,8 @@ export class Commands {
    * Rebuilds an exchange from the current state after an `await`. Returns null if its scope no longer serves the
    * client.
    */
-  look({ request, arrival, network, wire }: Exchange): Exchange | null {
-    const all = this.lookAtWire(request, arrival)
+  refreshExchange({ request, arrival, network, wire }: Exchange): Exchange | null {
+    const all = this.exchangesFor(request, arrival)
     // Networks may have been merged meanwhile, which moves the scope to a network with another id.
     return all.find(one => one.network.id === network.id) ?? (wire ? null : (all[0] ?? null))
   }

@@ -21,7 +21,7 @@ import {
   isHeldForClient,
   leaseAt,
   mustMove,
-  ownOf,
+  ownAllocationOf,
   type Verdict,
 } from './exchange.js'
 import { isFree, isInRange, type Offers, seenWith } from './offers.js'
@@ -60,7 +60,7 @@ const OCCUPANTS_MAX = 256
 
 export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed }: Probed): Step {
   if (isDenied(exchange)) return { type: 'answer', verdict: { reason: 'denied' } }
-  const own = ownOf(exchange)
+  const own = ownAllocationOf(exchange)
   if (own !== null && mustEndLease(memory, exchange, own)) return { type: 'end-lease', lease: own }
   if (own !== null && !isOnlyHint(exchange, own)) return offerOwn(exchange, own)
   if (
@@ -74,7 +74,7 @@ export function decideOffer(memory: Memory, exchange: Exchange, { tried, passed 
 }
 
 /** Whether the next scope on the segment should be tried after this verdict. */
-export function passesOn({ reason }: Verdict): boolean {
+export function shouldTryNextScope({ reason }: Verdict): boolean {
   const { drop } = reasons[reason]
   return drop === 'no-address' || drop === 'denied'
 }

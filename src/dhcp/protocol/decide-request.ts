@@ -10,7 +10,7 @@ import type { Reason } from '../diagnostics/reasons.js'
  */
 export type ClientState = 'SELECTING' | 'INIT-REBOOT' | 'RENEWING' | 'REBINDING'
 
-export type Asker = {
+export type Requester = {
   readonly state: ClientState
   /**
    * Whether the server identifier is this node's own address. If a relay overrides it, all nodes handle the REQUEST.
@@ -98,7 +98,11 @@ export type RequestStep =
   | { readonly type: 'promise'; readonly own: Allocation }
   | { readonly type: 'probe' }
 
-export function decideRequest(asker: Asker, address: AddressCase, probe: ProbeCase): RequestStep {
+export function decideRequest(
+  asker: Requester,
+  address: AddressCase,
+  probe: ProbeCase,
+): RequestStep {
   const refusal = refusalByProbe(asker, probe)
   if (refusal !== null) return refusal
   if (address.is === 'its-static') return { type: 'promise', own: address.own }
@@ -114,7 +118,7 @@ export function decideRequest(asker: Asker, address: AddressCase, probe: ProbeCa
   }
 }
 
-function refusalByProbe({ choseThisNode }: Asker, probe: ProbeCase): RequestStep | null {
+function refusalByProbe({ choseThisNode }: Requester, probe: ProbeCase): RequestStep | null {
   if (probe === 'stranger') return nak('in-use')
   if (probe !== 'maybe-client' && probe !== 'likely-stranger') return null
   // A client that is waiting for this node's ACK does not use the address yet, so the reply came from another device.
@@ -126,7 +130,7 @@ function refusalByProbe({ choseThisNode }: Asker, probe: ProbeCase): RequestStep
 }
 
 /** The client has no address yet, so it is refused any address that may belong to another client. */
-function whenSelecting(asker: Asker, address: Unleased, probe: ProbeCase): RequestStep {
+function whenSelecting(asker: Requester, address: Unleased, probe: ProbeCase): RequestStep {
   const { is, isUnsure } = address
   if (address.isOthersServer) return nak('equipment')
   if (is === 'taken' || is === 'in-doubt') return nak('taken')

@@ -9,7 +9,7 @@ import {
   mustBeProbed,
   NOT_PROBED,
   offerNew,
-  passesOn,
+  shouldTryNextScope,
 } from './decide-offer.js'
 import type { Declines } from './declines.js'
 import type { Decided, Exchange, Verdict } from './exchange.js'
@@ -39,10 +39,10 @@ export async function answerDiscover(
 ): Promise<Decided> {
   const [first, ...others] = inOrderOfOffer(exchanges) as [Exchange, ...Exchange[]]
   const decided = { exchange: first, verdict: await offerIn(parts, first) }
-  for (const other of passesOn(decided.verdict) ? others : []) {
-    const exchange = other.ranges.length === 0 ? null : parts.commands.look(other)
+  for (const other of shouldTryNextScope(decided.verdict) ? others : []) {
+    const exchange = other.ranges.length === 0 ? null : parts.commands.refreshExchange(other)
     const verdict = exchange && (await offerIn(parts, exchange))
-    if (exchange && verdict && !passesOn(verdict)) return { exchange, verdict }
+    if (exchange && verdict && !shouldTryNextScope(verdict)) return { exchange, verdict }
   }
   return decided
 }
@@ -82,7 +82,7 @@ async function offerIn(parts: Parts, first: Exchange): Promise<Verdict> {
         passed: result === 'in-use' ? null : { address, reason },
       }
     } else return countVerdict(parts, exchange, step)
-    exchange = commands.look(first)
+    exchange = commands.refreshExchange(first)
   }
   return { reason: 'no-scope' }
 }

@@ -93,7 +93,7 @@ export function serverIdOf({ request, arrival }: Pick<Exchange, 'request' | 'arr
 }
 
 /** Whether the message's server identifier is this node's address, or the relay's override of it. */
-export function namesUs(exchange: Exchange): boolean {
+export function namesThisServer(exchange: Exchange): boolean {
   const { serverId } = exchange.request
   return serverId === exchange.arrival.local || serverId === serverIdOf(exchange)
 }
@@ -131,7 +131,9 @@ export function equipmentAt(exchange: Exchange, address: number): 'barred' | 'se
   if (role === undefined)
     return reads.plan.isServerOfHost(network.id, formatIpv4(address)) ? 'server' : null
   // From PROMISE_VERSION until just before HINT_VERSION, the ledger refuses every lease of a server's address.
-  return isServer(role) && (!hasPromises(exchange) || knowsHints(exchange)) ? 'server' : 'barred'
+  return isServer(role) && (!supportsPromises(exchange) || supportsHints(exchange))
+    ? 'server'
+    : 'barred'
 }
 
 /**
@@ -147,7 +149,7 @@ function isNetworkOrBroadcast({ local, mask = 0 }: Arrival, address: number): bo
  * Whether the cluster supports hints. A restored node is the cluster's only member, so it need not wait until the
  * command version is raised.
  */
-export function knowsHints({ reads }: Exchange): boolean {
+export function supportsHints({ reads }: Exchange): boolean {
   const cluster = reads.cluster()
   return (cluster?.commandVersion ?? 1) >= HINT_VERSION || cluster?.lostLeases?.backup !== undefined
 }
@@ -181,12 +183,12 @@ export function isFormerAddress(exchange: Exchange, address: number): boolean {
 }
 
 /** Whether the cluster's command version supports promises. */
-export function hasPromises({ reads }: Exchange): boolean {
+export function supportsPromises({ reads }: Exchange): boolean {
   return (reads.cluster()?.commandVersion ?? 1) >= PROMISE_VERSION
 }
 
 /** The client's static address, or else its lease, provided that the scope's rules still allow that lease. */
-export function ownOf(exchange: Exchange): Allocation | null {
+export function ownAllocationOf(exchange: Exchange): Allocation | null {
   const { reads, network, client, ruling, nowMs } = exchange
   const own = ownAddress(reads, network, client, nowMs)
   if (ruling === null || own === null || !isDhcpLease(own)) return own
@@ -212,7 +214,7 @@ export function endedAt({ reads }: Exchange, address: number): Allocation | null
 
 /** Whether the address is on hold only because of promises to this client's device. */
 export function isHeldForClient(exchange: Exchange, address: number): boolean {
-  const claim = hasPromises(exchange) ? claimAt(exchange, address) : null
+  const claim = supportsPromises(exchange) ? claimAt(exchange, address) : null
   if (claim === null || claim.status === 'allocated' || !belongedToClient(exchange, claim))
     return false
   const promises = exchange.reads.plan.promisesOf(claim, exchange.nowMs)

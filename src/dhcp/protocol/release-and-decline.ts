@@ -7,11 +7,11 @@ import type { Declines } from './declines.js'
 import {
   claimAt,
   type Exchange,
-  hasPromises,
   isInNetwork,
   leaseAt,
-  namesUs,
-  ownOf,
+  namesThisServer,
+  ownAllocationOf,
+  supportsPromises,
 } from './exchange.js'
 
 type Dependencies = {
@@ -34,11 +34,11 @@ export class Endings {
     const lease = leaseAt(exchange, address)
     if (isDecline) this.dependencies.declines.note(exchange, address, lease)
     // systemd-networkd and lwIP name no server.
-    if (request.serverId !== 0 && !namesUs(exchange)) return 'other-server'
+    if (request.serverId !== 0 && !namesThisServer(exchange)) return 'other-server'
     // The client may have been given the address again since.
     if (arrival.mayHaveWaited) return 'late'
     if (lease !== null) return this.endLease(exchange, lease, isDecline)
-    const isStatic = ownOf(exchange)?.first === BigInt(address)
+    const isStatic = ownAllocationOf(exchange)?.first === BigInt(address)
     if (isDecline && isStatic) this.#warnOfConflict(exchange, address)
     const reason = await this.#giveUp(exchange, address, isDecline)
     return reason ?? (isDecline && isStatic ? 'declined' : 'nothing-to-end')
@@ -58,7 +58,7 @@ export class Endings {
   /** @returns null if nothing was promised */
   async #giveUp(exchange: Exchange, address: number, isDecline: boolean): Promise<Reason | null> {
     const { reads, client, nowMs } = exchange
-    const claim = hasPromises(exchange) ? claimAt(exchange, address) : null
+    const claim = supportsPromises(exchange) ? claimAt(exchange, address) : null
     if (claim === null) return null
     // A held address that is declined stays held: another device uses it. A live lease is another client's.
     if (claim.status === 'allocated' ? isDhcpLease(claim) : isDecline) return null

@@ -6,9 +6,9 @@ import type { Request } from '../transport/message-codec.js'
 import { isKeptFor, isLastHolder, type Memory } from './decide-offer.js'
 import type {
   AddressCase,
-  Asker,
   ClientState,
   ProbeCase,
+  Requester,
   Settled,
   Unleased,
 } from './decide-request.js'
@@ -23,8 +23,8 @@ import {
   isRuledOut,
   leaseAt,
   leaseSecondsOf,
-  namesUs,
-  ownOf,
+  namesThisServer,
+  ownAllocationOf,
   servingAt,
 } from './exchange.js'
 import { isFree, isInRange } from './offers.js'
@@ -40,7 +40,7 @@ export function askedAddress(request: Request): number {
   return takesOffer(request) ? request.requested : request.ciaddr || request.requested
 }
 
-export function askerOf(exchange: Exchange, address: number): Asker {
+export function requesterOf(exchange: Exchange, address: number): Requester {
   const choseThisNode = exchange.request.serverId === exchange.arrival.local
   return { state: stateOf(exchange, address), choseThisNode }
 }
@@ -58,11 +58,11 @@ function stateOf({ request, arrival }: Exchange, address: number): ClientState {
 export function addressCaseOf(memory: Memory, exchange: Exchange, address: number): AddressCase {
   const { request, reads, network } = exchange
   if (address === 0) return { is: 'missing' }
-  if (takesOffer(request) && !namesUs(exchange)) return { is: 'other-servers-offer' }
+  if (takesOffer(request) && !namesThisServer(exchange)) return { is: 'other-servers-offer' }
   if (servingAt(reads, address)?.id !== network.id)
     return { is: otherNetworkCase(exchange, address) }
   if (isDenied(exchange)) return { is: deniedCase(exchange, address) }
-  const recorded = ownOf(exchange)
+  const recorded = ownAllocationOf(exchange)
   // If the operating system renews another address, the lease that its boot firmware took is ignored.
   const isLeftOver =
     recorded?.details?.isPxe && request.ciaddr !== 0 && Number(recorded.first) !== address
@@ -82,7 +82,8 @@ function otherNetworkCase(exchange: Exchange, address: number): Settled {
 }
 
 function deniedCase(exchange: Exchange, address: number): Settled {
-  const isOurs = isRuledOut(exchange, address) || ownOf(exchange)?.first === BigInt(address)
+  const isOurs =
+    isRuledOut(exchange, address) || ownAllocationOf(exchange)?.first === BigInt(address)
   return isOurs ? 'denied-and-ours' : 'denied-and-not-ours'
 }
 

@@ -10,16 +10,22 @@ import {
   equipmentAt,
   grant,
   hasPlainKey,
-  hasPromises,
-  knowsHints,
   mustMove,
   nak,
-  ownOf,
+  ownAllocationOf,
   secondsFor,
+  supportsHints,
+  supportsPromises,
   type Verdict,
 } from './exchange.js'
 import { isInRange } from './offers.js'
-import { addressCaseOf, askedAddress, askerOf, probeCaseOf, takesOffer } from './request-cases.js'
+import {
+  addressCaseOf,
+  askedAddress,
+  probeCaseOf,
+  requesterOf,
+  takesOffer,
+} from './request-cases.js'
 import { hostnameOf, isFirmware } from './settings.js'
 import { isUnsure } from './unconfirmed-addresses.js'
 
@@ -40,7 +46,7 @@ function decideAndAct(
   probe: ProbeCase,
 ): Verdict | Promise<Verdict> {
   const known = addressCaseOf(parts, exchange, address)
-  const step = decideRequest(askerOf(exchange, address), known, probe)
+  const step = decideRequest(requesterOf(exchange, address), known, probe)
   switch (step.type) {
     case 'lease':
       return lease(parts, exchange, address, step.reason)
@@ -64,7 +70,7 @@ async function probeFirst(parts: Parts, before: Exchange, address: number): Prom
   const { probes, commands } = parts
   const hadAnswered = probes.isInUse(before, address)
   const result = await probes.check(before, address)
-  const exchange = commands.look(before)
+  const exchange = commands.refreshExchange(before)
   if (exchange === null) return { reason: 'no-scope' }
   const probe = probeCaseOf(probes, exchange, address, { result, hadAnswered })
   return decideAndAct(parts, exchange, address, probe)
@@ -73,7 +79,7 @@ async function probeFirst(parts: Parts, before: Exchange, address: number): Prom
 /** Acknowledges a static address, after recording in the ledger for how long the client may use it. */
 function promise(parts: Parts, exchange: Exchange, own: Allocation): Verdict | Promise<Verdict> {
   const [address, seconds] = [Number(own.first), secondsFor(exchange, own)]
-  if (seconds < 1 || !hasPromises(exchange))
+  if (seconds < 1 || !supportsPromises(exchange))
     return grant(exchange, { type: 'ack', reason: 'static', address, own })
   const command = { type: 'dhcp.promise', id: own.id, ...exchange.client, seconds } as const
   return acknowledge(parts, exchange, command, { reason: 'static', secondsMax: seconds })
@@ -93,7 +99,10 @@ async function lease(
     equipmentAt(exchange, address) === 'server' ||
     (isHinted && request.ciaddr === address)
   const isPxe = isFirmware(request) && hasPlainKey(exchange)
-  const clientFlags = knowsHints(exchange) && { ...(isOwn && { isOwn }), ...(isPxe && { isPxe }) }
+  const clientFlags = supportsHints(exchange) && {
+    ...(isOwn && { isOwn }),
+    ...(isPxe && { isPxe }),
+  }
   const ruleFields = exchange.ruling && {
     seconds: scope.leaseSeconds,
     ...(reason !== 'own-lease' && mustMove(exchange) && { isMoving: true }),
@@ -105,7 +114,7 @@ async function lease(
     ...clientFlags,
     ...ruleFields,
   } as const
-  const hints = isHinted && { own: ownOf(exchange), there: claimAt(exchange, address) }
+  const hints = isHinted && { own: ownAllocationOf(exchange), there: claimAt(exchange, address) }
   const verdict = await acknowledge(parts, exchange, command, {
     reason,
     secondsMax: scope.leaseSeconds,
@@ -125,7 +134,7 @@ async function acknowledge(
   if (typeof outcome === 'string') return { reason: outcome }
   // The scope may have changed while the command was in progress. If it was disabled, nothing is sent, because a NAK
   // would make the client give up an address that it was promised.
-  const after = commands.look(exchange)
+  const after = commands.refreshExchange(exchange)
   if (after === null) return { reason: 'no-scope' }
   if (!outcome.ok) return nak('refused')
   if (outcome.result.type !== 'allocation') return { reason: 'failed' }

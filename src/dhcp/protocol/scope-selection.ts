@@ -11,7 +11,7 @@ import type { DhcpReads } from '../../service/index.js'
 import type { Arrival } from '../transport/limits.js'
 import type { Request } from '../transport/message-codec.js'
 import { needsSender, rulingOf } from './apply-rules.js'
-import { type Exchange, ownOf, servingAt } from './exchange.js'
+import { type Exchange, ownAllocationOf, servingAt } from './exchange.js'
 import { Traits } from './matching.js'
 import { isInRange } from './offers.js'
 import { type Senders, senderOf } from './senders.js'
@@ -110,7 +110,7 @@ export function inOrderOfOffer(exchanges: readonly Exchange[]): readonly Exchang
   if (withStatic !== undefined) return [withStatic]
   const rankOf = (exchange: Exchange): number => {
     if (exchange.ranges.length === 0) return exchange.ruling?.decider?.deny ? 4 : 5
-    if (ownOf(exchange) !== null) return 0
+    if (ownAllocationOf(exchange) !== null) return 0
     if (isInRange(exchange, exchange.request.requested)) return 1
     return exchange.ruling?.decider ? 2 : 3
   }
@@ -124,7 +124,7 @@ export function inOrderOfOffer(exchanges: readonly Exchange[]): readonly Exchang
  * Selects the scope that answers a message about this address, which is normally the scope that contains it. If the
  * client has a static address in another scope, a REQUEST goes to that scope, which refuses it.
  */
-export function exchangeAbout(exchanges: readonly Exchange[], address: number): Exchange {
+export function exchangeForAddress(exchanges: readonly Exchange[], address: number): Exchange {
   const first = exchanges[0] as Exchange
   if (exchanges.length === 1) return first
   const id = servingAt(first.reads, address)?.id
@@ -135,6 +135,6 @@ export function exchangeAbout(exchanges: readonly Exchange[], address: number): 
 }
 
 function hasStatic(exchange: Exchange): boolean {
-  const own = ownOf(exchange)
+  const own = ownAllocationOf(exchange)
   return own !== null && !isDhcpLease(own)
 }

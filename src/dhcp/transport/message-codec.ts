@@ -52,7 +52,7 @@ export type Option = SizedOption
 type RequestType = (typeof requestTypes)[keyof typeof requestTypes]
 
 /** The fields that can be extracted from any packet, even a malformed one. Those that are missing have a default. */
-export type Heard = {
+export type PacketSummary = {
   readonly type: RequestType | 'bootp' | 'unknown'
   /** Combines `xid` and `secs`. Relays change neither, so all copies of a packet have the same value. */
   readonly packetId: number
@@ -66,7 +66,7 @@ export type Heard = {
   readonly options: ReadonlyMap<number, Buffer>
 }
 
-export type Request = Heard & {
+export type Request = PacketSummary & {
   readonly type: RequestType
   readonly bytes: Buffer
   /** Option 61 in hex. */
@@ -74,7 +74,7 @@ export type Request = Heard & {
   readonly serverId: number
 }
 
-export type Unreadable = Heard & { readonly flaw: Cause }
+export type Unreadable = PacketSummary & { readonly flaw: Cause }
 
 export type Reply = {
   readonly type: keyof typeof replyTypes
@@ -136,10 +136,10 @@ export function readRequest(bytes: Buffer, source = 0): Request | Unreadable {
   const options = new Map<number, Buffer>()
   const flaw = checkHeader(bytes) ?? readOptions(bytes, options) ?? checkOptions(options)
   if (flaw !== null) {
-    const heard = readHeard(bytes, options)
+    const heard = readPacketSummary(bytes, options)
     return { ...heard, type: flaw.reason === 'bootp' ? 'bootp' : heard.type, flaw }
   }
-  const heard = readHeard(bytes, options)
+  const heard = readPacketSummary(bytes, options)
   // Some clients leave `ciaddr` out of an INFORM, so the source address is used instead.
   const usesSourceAddress = heard.type === 'inform' && heard.ciaddr === 0 && heard.giaddr === 0
   return Object.assign(heard, {
@@ -151,7 +151,7 @@ export function readRequest(bytes: Buffer, source = 0): Request | Unreadable {
   })
 }
 
-function clientIdOf(bytes: Buffer, options: Heard['options']): string | null {
+function clientIdOf(bytes: Buffer, options: PacketSummary['options']): string | null {
   const sent = options.get(codes.clientId)
   // Some devices send an empty identifier, or only its type byte, which cannot distinguish clients.
   if (sent !== undefined && sent.length > 1) return sent.toString('hex')
@@ -166,7 +166,10 @@ function clientIdOf(bytes: Buffer, options: Heard['options']): string | null {
 }
 
 /** Accepts any input without throwing, so that malformed packets can be logged too. */
-export function readHeard(bytes: Buffer, options: Heard['options'] = new Map()): Heard {
+export function readPacketSummary(
+  bytes: Buffer,
+  options: PacketSummary['options'] = new Map(),
+): PacketSummary {
   const hasHeader = bytes.length >= at.chaddr + MAC_BYTES
   const hasMac = hasHeader && (isMacType(bytes) || bytes[at.hardwareLength] === MAC_BYTES)
   const requested = options.get(codes.requested)
@@ -188,7 +191,7 @@ function isMacType(bytes: Buffer): boolean {
   return bytes[at.hardwareType] === ETHERNET || bytes[at.hardwareType] === IEEE_802
 }
 
-function typeOf(options: Heard['options']): RequestType | undefined {
+function typeOf(options: PacketSummary['options']): RequestType | undefined {
   return requestTypes[options.get(codes.type)?.[0] as keyof typeof requestTypes]
 }
 
@@ -237,7 +240,7 @@ export function readOptions(bytes: Buffer, options: Map<number, Buffer>): Cause 
   return flaw
 }
 
-function checkOptions(options: Heard['options']): Cause | null {
+function checkOptions(options: PacketSummary['options']): Cause | null {
   for (const [code, wanted, name] of FIXED_LENGTHS) {
     const length = options.get(code)?.length ?? wanted
     if (length !== wanted)

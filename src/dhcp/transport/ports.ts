@@ -4,8 +4,8 @@
 import type { Socket } from 'node:dgram'
 import { formatIpv4 } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
-import { BROADCAST, type Heard } from './message-codec.js'
-import { Arrivals } from './receiving-interface.js'
+import { BROADCAST, type PacketSummary } from './message-codec.js'
+import { ReceivingInterfaces } from './receiving-interface.js'
 import { bind, CannotServe, findWires, isBound, isOnWire, type Wire } from './sockets.js'
 
 /** An interface that is being served. `watcher` is the extra socket that identifies the broadcasts that it receives. */
@@ -14,7 +14,7 @@ export type Port = Wire & { readonly socket: Socket; readonly watcher: Socket | 
 const POLL_INTERVAL_MS = 2000
 
 export class Ports {
-  readonly arrivals = new Arrivals()
+  readonly arrivals = new ReceivingInterfaces()
   /** The interfaces that are being served. The array is replaced, never modified, so callers may keep it. */
   open: readonly Port[] = []
   /** All IPv4 addresses of the interfaces that are up. */
@@ -60,7 +60,7 @@ export class Ports {
    * @param receivedOn the name of the receiving interface, or null if it is unknown
    */
   ofBroadcast(
-    { giaddr, serverId = 0 }: Heard & { readonly serverId?: number },
+    { giaddr, serverId = 0 }: PacketSummary & { readonly serverId?: number },
     source: number,
     receivedOn: string | null = null,
   ): readonly Port[] {

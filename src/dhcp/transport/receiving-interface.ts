@@ -15,7 +15,7 @@ const PACKETS_MAX = 8192
 /** Identifies a packet by its header bytes from `xid` to the end of the client's MAC address. */
 const keyOf = (bytes: Buffer): string => bytes.toString('latin1', 4, 34)
 
-export class Arrivals {
+export class ReceivingInterfaces {
   readonly #interfacesByPacket = new Map<string, string[]>()
 
   /**

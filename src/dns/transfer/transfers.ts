@@ -1,12 +1,12 @@
 // Answers AXFR (RFC 5936) and IXFR (RFC 1995), a few at a time and one message per event loop turn.
 import { lossOfKey, serialOf, type Zone } from '../../ledger/index.js'
 import type { Log } from '../../lib/index.js'
-import { type Access, AS_IT_IS, NOBODY, type Service } from '../../service/index.js'
+import { type Access, LOCAL_READ, NOBODY, type Service } from '../../service/index.js'
 import type { Asker } from '../asker.js'
 import { encodeReply, nsOf, type Query, type Reply, type ResourceRecord, soaOf } from '../wire.js'
 import { Turns } from './concurrency-limit.js'
 import { readDifference, revisionOfSerial } from './difference.js'
-import { WholeFirst } from './whole-first.js'
+import { WholeFirst } from './full-transfer-first.js'
 
 export const transferKinds = ['full', 'incremental', 'soa', 'refused', 'failed'] as const
 type TransferKind = (typeof transferKinds)[number]
@@ -76,7 +76,7 @@ export class Transfers {
     if (stream === null || isCurrent) return ['soa', replyOf(zone, [soaOf(zone)])]
 
     const send: Send = reply => stream(encodeReply(query, reply))
-    const read = async () => (await this.#access.read(AS_IT_IS)).reads
+    const read = async () => (await this.#access.read(LOCAL_READ)).reads
     // A scan must not begin under the read lock that the questions of this slice share.
     await Promise.resolve()
     return this.#turns.run(async () => {

@@ -23,7 +23,7 @@ import type { Surface } from '../surface.js'
 import { ApiError, HISTORY_DAMAGED_MESSAGE } from './api-error.js'
 import { gatewayErrors } from './gateway-errors.js'
 import { replayHeaders, send } from './send.js'
-import { whyHeader } from './why.js'
+import { whyHeader } from './why-header.js'
 
 /** Sends the error as the response. Never throws, as nobody is left to catch it. */
 export function sendFailure(call: Call, error: unknown): void {

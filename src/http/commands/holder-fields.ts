@@ -39,6 +39,6 @@ export function isRepeated({ repeated }: Result): boolean {
 }
 
 /** 201 if the request created something, or 200 if it returned what the holder already had. */
-export function takenStatus(result: Result): 200 | 201 {
+export function createdOrRepeatedStatus(result: Result): 200 | 201 {
   return isRepeated(result) ? 200 : 201
 }

@@ -1,4 +1,4 @@
-// Renders a change as an entry of the audit log of /api (the "office" API): who did what from where, with the old and
+// Renders a change as an entry of the audit log of /api (the Subnet API): who did what from where, with the old and
 // new values. An `Image` is an entity's fields as the history stores them.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../ledger/index.js'

@@ -1,4 +1,4 @@
-// Maps the action and entity names in the audit log of /api (the "office" API) back to those stored in the history.
+// Maps the action and entity names in the audit log of /api (the Subnet API) back to those stored in the history.
 import type { ChangeAction, EntityKind } from '../../ledger/index.js'
 import { actionNames, officeEntityNames } from './actions.js'
 

@@ -251,11 +251,11 @@ export function streamResponse(
   headers: readonly string[],
   type = JSON_TYPE,
 ): Promise<void> {
-  return asLongList(call, () => sendChunks(call, chunks, headers, type))
+  return withLongListSlot(call, () => sendChunks(call, chunks, headers, type))
 }
 
 /** Runs `work`, unless `listsMax` long lists are already being produced. @throws ApiError 503 */
-export async function asLongList<T>({ app }: Call, work: () => Promise<T>): Promise<T> {
+export async function withLongListSlot<T>({ app }: Call, work: () => Promise<T>): Promise<T> {
   if (app.streamingListCount >= app.options.listsMax)
     throw new ApiError(
       503,

@@ -2,7 +2,7 @@
 // echoed back unchanged from GET.
 import type { TSchema } from '@sinclair/typebox'
 import type { Call } from '../call.js'
-import { dropUnchangedReadOnlyFields, type Shown } from './sent-back.js'
+import { dropUnchangedReadOnlyFields, type Shown } from './read-only-fields.js'
 import { type Check, compileCheck, FILTERS_KEYWORD, wrongFields } from './validation.js'
 
 export class BodyCheck {

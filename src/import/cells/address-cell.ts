@@ -11,7 +11,7 @@ import {
 import { addressFaults, fillTemplate, isFailure } from '../../lib/index.js'
 import { type Clause, clause, type Sentence, uncoded } from '../clauses/clause.js'
 import { type Cell, textOf } from '../tables/sheet.js'
-import { excerptOf } from './fitting.js'
+import { excerptOf } from './field-limits.js'
 import { statusOf } from './status-words.js'
 import { isTotal } from './words.js'
 

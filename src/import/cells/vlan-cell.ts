@@ -1,7 +1,7 @@
 // VLANs as people and other programs write them: `30`, `30.0`, `VLAN 30`, `web (30)`, `30 - web`.
 
 import { type Clause, clause } from '../clauses/clause.js'
-import { excerptOf } from './fitting.js'
+import { excerptOf } from './field-limits.js'
 
 export type Vlan = {
   readonly id: number | null

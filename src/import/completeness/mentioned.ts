@@ -3,7 +3,7 @@
 
 import { IMPORTED_TAG } from '../../lib/index.js'
 import { readAddress } from '../cells/address-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { statusFromHostname } from '../cells/status-words.js'
 import { OTHER_ROWS_MAX } from '../limits.js'
 import type { ParsedRow, Place, SkippedRow } from '../rows.js'

@@ -3,7 +3,7 @@
 
 import { formatAddress, formatCidr, networkRange, parseCidr } from '../../ledger/index.js'
 import { firstAtOrAfter, isFailure } from '../../lib/index.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { METADATA_BYTES_MAX } from '../limits.js'
 import type { ParsedRow } from '../rows.js'
 import type { FileColumn } from '../tables/file-columns.js'

@@ -1,14 +1,14 @@
 // Accounts for every filled cell of a table's used columns: it is in what its row gave, or the row names it. Readers
 // need do nothing for that, as their result is compared with the cells afterwards.
 import { readMask } from '../cells/address-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { type Clause, clause } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { ItemRow, ParsedRow, RowType } from '../rows.js'
 import type { Column } from '../tables/column-uses.js'
 import { type SheetRow, textOf } from '../tables/sheet.js'
 import { Columns, TableRow, unescaped } from '../tables/table-row.js'
-import { hasArrived, prefixLengthOf } from './cell-arrival.js'
+import { hasArrived, prefixLengthOf } from './cell-in-row.js'
 
 /** What a row must have for each type of table; otherwise an address. */
 const lacks: { readonly [Type in RowType]?: Clause } = {

@@ -1,6 +1,6 @@
 // An Ansible inventory in INI form. A host's groups become a tag.
 import { readAddress } from '../cells/address-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { clause } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'

@@ -1,6 +1,6 @@
 // dnsmasq's lease file: expiry, MAC (or IAID for IPv6), address, name and client id.
 import { readAddress } from '../cells/address-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { readMac } from '../cells/mac-cell.js'
 import { uncoded } from '../clauses/clause.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'

@@ -1,7 +1,7 @@
 // /etc/hosts: an address, blanks, then names.
 import { readAddress, readAddresses } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { statusFromHostname } from '../cells/status-words.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import { meaningOf } from '../tables/header-words.js'

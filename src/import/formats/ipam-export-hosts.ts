@@ -1,7 +1,7 @@
 // Reads a static address's own DHCP settings and further MACs from our own export, in the spelling that is stored.
 import { fieldsOfHost, hostOfFields, parseMac, readHostTerms } from '../../ledger/index.js'
 import { isFailure } from '../../lib/index.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { uncoded } from '../clauses/clause.js'
 import type { AddressItem, Fields } from '../rows.js'
 import {

@@ -14,7 +14,7 @@ import {
 } from '../../ledger/index.js'
 import { IMPORTED_TAG, type Writable } from '../../lib/index.js'
 import { addressFrom } from '../address-from.js'
-import { excerptOf, isHostname } from '../cells/fitting.js'
+import { excerptOf, isHostname } from '../cells/field-limits.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import type { AddressItem, Held, Item, OwnRow } from '../rows.js'
 import { dhcpHostIn } from './ipam-export-hosts.js'

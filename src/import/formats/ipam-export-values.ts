@@ -3,7 +3,7 @@ import { type NumberKind, numberKinds, parseMac } from '../../ledger/index.js'
 import { readAddress } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
 import { readDateCell } from '../cells/date-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { type CodeWith, clause, english, type Sentence, uncoded } from '../clauses/clause.js'
 import type { Fields } from '../rows.js'
 

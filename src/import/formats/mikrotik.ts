@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { readAddress, readAddresses } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { readMac } from '../cells/mac-cell.js'
 import { readVlan } from '../cells/vlan-cell.js'
 import { clause, uncoded } from '../clauses/clause.js'

@@ -1,6 +1,6 @@
 // ARP and neighbor tables: `arp -a` on Linux, macOS and Windows, `arp -n`, `ip neigh`, and Cisco's `show ip arp`.
 import { readAddress } from '../cells/address-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { readMac } from '../cells/mac-cell.js'
 import { uncoded } from '../clauses/clause.js'
 import { firstLines, numberedLines, type TextFormat } from './format.js'

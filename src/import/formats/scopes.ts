@@ -11,7 +11,7 @@ import {
 import { IMPORTED_TAG, isFailure } from '../../lib/index.js'
 import { readAddress } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { clause, uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
 import type { Fields, NetworkItem, RangeItem } from '../rows.js'

@@ -3,10 +3,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Entry, EntryField } from '../../export/index.js'
 import { IMPORTED_TAG, timestamp } from '../../lib/index.js'
-import { keyOfTag } from '../cells/fitting.js'
+import { keyOfTag } from '../cells/field-limits.js'
 import { type Clause, clause } from '../clauses/clause.js'
 import type { Compared, Fields } from '../rows.js'
-import { gives, spares } from '../tables/own-row.js'
+import { gives, spares } from '../tables/export-row-fields.js'
 import type { FieldRule } from './entry-fields.js'
 import type { FieldChange, MergeMode } from './types.js'
 

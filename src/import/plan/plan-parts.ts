@@ -16,7 +16,7 @@ import type { Clause } from '../clauses/clause.js'
 import { ROWS_CHARACTERS_MAX } from '../limits.js'
 import { tooLarge } from '../refusal.js'
 import { Repeats } from './repeats.js'
-import { packRows, reasonOf, type ShownRow, unpackRows } from './shown-rows.js'
+import { packRows, reasonOf, type ShownRow, unpackRows } from './stored-rows.js'
 import { type PlannedRow, results, type Step } from './types.js'
 
 /** Preview rows per part. */

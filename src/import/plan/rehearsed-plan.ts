@@ -9,7 +9,7 @@ import type { KeptAddress } from './addresses/mentions.js'
 import { RefusedNetworks } from './networks/refused-networks.js'
 import { makePlan } from './plan.js'
 import { type Correction, PART_ROWS, PlanParts } from './plan-parts.js'
-import type { ShownRow } from './shown-rows.js'
+import type { ShownRow } from './stored-rows.js'
 import type { PlannedRow, PlanningState, PlanOptions } from './types.js'
 
 export type PlanRequest = {

@@ -1,7 +1,7 @@
 // A row that only repeats an earlier one is `same`, unless that one is refused. Which rows are, is known only after the
 // rehearsal, so their repeats are corrected last.
 import type { Sentence } from '../clauses/clause.js'
-import type { ShownRow } from './shown-rows.js'
+import type { ShownRow } from './stored-rows.js'
 
 type Named = Pick<ShownRow, 'type' | 'value'>
 

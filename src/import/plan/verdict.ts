@@ -1,6 +1,6 @@
 // The verdict on one row of an import file: its result, the reason, and the step to run.
 
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { type Clause, clause, isClause, type Sentence, uncoded } from '../clauses/clause.js'
 import type { ItemRow, LocatedItem, RowType } from '../rows.js'
 import type { FieldChange, PlannedRow, RowResult, Step } from './types.js'

@@ -1,7 +1,7 @@
 // Makes an address or a reservation with everything that its row says about it.
 import type { ParsedAddressCell } from '../cells/address-cell.js'
 import { contains } from '../cells/cidr-cell.js'
-import { excerptOf, joinTexts } from '../cells/fitting.js'
+import { excerptOf, joinTexts } from '../cells/field-limits.js'
 import { readMac } from '../cells/mac-cell.js'
 import type { Remarked } from '../cells/remarks.js'
 import { type Clause, clause } from '../clauses/clause.js'

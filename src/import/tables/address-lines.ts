@@ -12,7 +12,7 @@ import {
 } from '../cells/address-cell.js'
 import { contains } from '../cells/cidr-cell.js'
 import { type DayOrder, readDateCell } from '../cells/date-cell.js'
-import { excerptOf, joinTexts } from '../cells/fitting.js'
+import { excerptOf, joinTexts } from '../cells/field-limits.js'
 import { type Remarked, readRemarkedAddresses } from '../cells/remarks.js'
 import { isShortAddress, readShortAddress } from '../cells/short-address.js'
 import { type Status, statusFromHostname } from '../cells/status-words.js'

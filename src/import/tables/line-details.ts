@@ -1,6 +1,6 @@
 // The details that rows of every kind of table have.
 
-import { joinTexts } from '../cells/fitting.js'
+import { joinTexts } from '../cells/field-limits.js'
 import type { Status } from '../cells/status-words.js'
 import type { Compared } from '../rows.js'
 import type { TableRow } from './table-row.js'

@@ -7,7 +7,7 @@ import {
   type UnusableCell,
 } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
-import { excerptOf, joinTexts } from '../cells/fitting.js'
+import { excerptOf, joinTexts } from '../cells/field-limits.js'
 import { type Remarked, readRemarkedAddresses } from '../cells/remarks.js'
 import { isShortAddress, readShortAddress } from '../cells/short-address.js'
 import { clause, type Sentence, uncoded } from '../clauses/clause.js'

@@ -1,7 +1,7 @@
 // Reads the rows of tables that list VLANs, AS numbers or VRFs.
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../cells/asn-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { isTotal } from '../cells/words.js'
 import { clause, type Sentence, uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'

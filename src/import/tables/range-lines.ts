@@ -8,7 +8,7 @@ import {
   readMask,
   refusedCell,
 } from '../cells/address-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { readShortAddress } from '../cells/short-address.js'
 import { isTotal } from '../cells/words.js'
 import { clause, uncoded } from '../clauses/clause.js'

@@ -1,6 +1,6 @@
 // One table row, with cells accessed by column meaning.
 
-import { keyOfTag } from '../cells/fitting.js'
+import { keyOfTag } from '../cells/field-limits.js'
 import { type Status, statusInColumn } from '../cells/status-words.js'
 import { readVlan, type Vlan } from '../cells/vlan-cell.js'
 import { normalizeWord } from '../cells/words.js'

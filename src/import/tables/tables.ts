@@ -2,7 +2,7 @@
 // are the rows above its header row (`head`). `RowEmitter` collects the result, and carries the user's choices.
 
 import { inferDayOrder } from '../cells/date-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { isShortAddress } from '../cells/short-address.js'
 import type { CellCorrection } from '../choices.js'
 import { clause, uncoded } from '../clauses/clause.js'

@@ -8,7 +8,7 @@ import { unrecordedAcks } from './dhcp/dhcp-guards.js'
 const MAIL_TLS_VERSION = 7
 
 /** Runs the rule of a request with the given command version. If it succeeds, that version applies from then on. */
-export function underVersion(
+export function runWithVersion(
   context: CommandContext,
   version: number,
   decide: () => Decision,

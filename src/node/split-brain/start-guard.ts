@@ -5,7 +5,7 @@ import { deferred } from '../../lib/index.js'
 import { type Raft, WsTransport } from '../../raft/index.js'
 import { describeCopy, describeStop, type StopCause } from '../../split-brain/index.js'
 import type { NodeResources } from '../node-resources.js'
-import { joinLines } from './join-lines.js'
+import { joinLines } from './join-instructions.js'
 import { findOwnPlace } from './own-place.js'
 import type { SplitBrainGuard } from './split-brain-guard.js'
 

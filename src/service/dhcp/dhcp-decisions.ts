@@ -1,7 +1,7 @@
 // What a node's DHCP server did with a packet, and why.
 
 import type { MemberDhcp } from '../../ledger/index.js'
-import { type Access, AS_IT_IS } from '../access.js'
+import { type Access, LOCAL_READ } from '../access.js'
 import { peerTimeoutMs } from '../cluster/peer-timeout.js'
 import type { ExplainedOffer, SupposedClient, SupposedState } from './dhcp-explanation.js'
 import { mayHaveFailed, type NodeDecision, PACKET_SPREAD_MS, packetsOf } from './dhcp-packets.js'
@@ -178,7 +178,7 @@ class Survey {
     for (const own of answers?.values() ?? [])
       this.#horizonMs = Math.max(this.#horizonMs, own[filter.limit - 1]?.timeMs ?? -Infinity)
     // Grants may have changed meanwhile.
-    const { reads } = await access.read(AS_IT_IS)
+    const { reads } = await access.read(LOCAL_READ)
     const isShown = ({ networkId }: DhcpDecision) =>
       access.visibility === null || (networkId !== null && reads.network(networkId) !== null)
     // Again, as a node of 1.2 ignores the filters that it does not know.

@@ -18,7 +18,6 @@ import {
   GIVE_BACK_VERSION,
   HOST_VERSION,
   IMPORT_EDIT_VERSION,
-  isCapWorthTelling,
   isTtlCapped,
   isUnheld,
   type KeptInRange,
@@ -38,6 +37,7 @@ import {
   type Reservation,
   type Rights,
   rdOf,
+  shouldWarnOfTtlCap,
   splitKept,
   type Tag,
   TTL_RIGHTS_VERSION,
@@ -123,7 +123,7 @@ export class ImportState implements PlanningState {
     const ttlZoneId = ttlZoneIdFor(this.rights, host, reads.zones())
     if (ttlZoneId === undefined) return false
     const details = { customFields: { dns_ttl: ttl }, ttlZoneId }
-    return isCapWorthTelling(this.rights, { ...host, details }, reads.zones())
+    return shouldWarnOfTtlCap(this.rights, { ...host, details }, reads.zones())
   }
 
   zones(): readonly Zone[] {

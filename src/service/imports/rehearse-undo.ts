@@ -3,7 +3,7 @@ import { type Import, importBytesOf, type KeptRow } from '../../ledger/index.js'
 import { NoRoomError } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
-import { roomToRehearse } from './disk-room.js'
+import { roomToRehearse } from './disk-space.js'
 import { movedCloudReservations } from './moved-reservations.js'
 import { PLAN_VERSION, rehearsalTermsOf } from './rehearse.js'
 

@@ -10,7 +10,7 @@ import { NoRoomError, type Rehearsal } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { MemberWrites } from '../addresses/hosts/member-writes.js'
 import { visitInSlices } from '../time-slicer.js'
-import { roomToRehearse } from './disk-room.js'
+import { roomToRehearse } from './disk-space.js'
 import { ImportState } from './import-state.js'
 
 /** The command version of a plan whose steps need no later one. All nodes must apply it identically. */

@@ -29,7 +29,7 @@ import {
 import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
-import { requireDiskRoom } from './disk-room.js'
+import { requireDiskRoom } from './disk-space.js'
 import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
 import { appendList, type StoredList } from './stored-list.js'
 import { appendDhcp, plannedLossCount, type StoredDhcp } from './stored-losses.js'

@@ -7,7 +7,7 @@ import {
   placeOfNetwork,
   SIGHTINGS_PER_COMMAND,
 } from '../../ledger/index.js'
-import { requireManage } from '../access/own-things.js'
+import { requireManage } from '../access/ownership.js'
 import type { Access } from '../access.js'
 import { expectResult, Refused, resultOf } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'

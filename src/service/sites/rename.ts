@@ -19,7 +19,7 @@ import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
 import { requireVersion } from '../require-version.js'
 import { upToLimit, visitInSlices } from '../time-slicer.js'
-import { type Candidate, candidatesFor } from './carriers.js'
+import { type Candidate, candidatesFor } from './labelled-objects.js'
 
 export type SiteRefusal =
   | { readonly code: 'site-exists'; readonly name: string }

@@ -1,12 +1,12 @@
 // When the silence of a pinged address counts.
 
-import { Hearing } from '../../../src/dhcp/probing/ping-health.js'
+import { PingHealth } from '../../../src/dhcp/probing/ping-health.js'
 import { t } from '../../support/tap.js'
 
 const [NOBODY, ITSELF, ROUTER] = [new Set<string>(), new Set(['127.0.0.1']), new Set(['10.0.0.1'])]
 
 t.test('a node that stops hearing itself is deaf at the second run', async t => {
-  const hearing = new Hearing()
+  const hearing = new PingHealth()
   const runs = [ITSELF, NOBODY, NOBODY, ITSELF].map(answered => [
     hearing.noteRun(answered, 0),
     hearing.isDeaf,
@@ -20,7 +20,7 @@ t.test('a node that stops hearing itself is deaf at the second run', async t => 
 })
 
 t.test('for one that never hears itself, any answer is proof for a while', async t => {
-  const hearing = new Hearing()
+  const hearing = new PingHealth()
   t.same([hearing.noteRun(NOBODY, 0), hearing.isDeaf], [false, true])
   t.same([hearing.noteRun(ROUTER, 0), hearing.isDeaf], [true, false])
   t.ok(hearing.witnesses.includes('10.0.0.1'))

@@ -1,14 +1,14 @@
 // What a REQUEST gets, for each state of the client, case of the address and outcome of a probe.
 import {
   type AddressCase,
-  type Asker,
   decideRequest,
   type ProbeCase,
+  type Requester,
   type Settled,
   type Unleased,
 } from '../../../src/dhcp/protocol/decide-request.js'
 import type { Exchange } from '../../../src/dhcp/protocol/exchange.js'
-import { askedAddress, askerOf } from '../../../src/dhcp/protocol/request-cases.js'
+import { askedAddress, requesterOf } from '../../../src/dhcp/protocol/request-cases.js'
 import { type Request, readRequest } from '../../../src/dhcp/transport/message-codec.js'
 import type { Allocation } from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
@@ -19,11 +19,11 @@ const B = '10.1.0.151'
 const US = '10.1.0.11'
 const RELAY = '10.1.0.1'
 
-const selecting: Asker = { state: 'SELECTING', choseThisNode: true }
-const selectingRelay: Asker = { state: 'SELECTING', choseThisNode: false }
-const rebooting: Asker = { state: 'INIT-REBOOT', choseThisNode: false }
-const renewing: Asker = { state: 'RENEWING', choseThisNode: false }
-const rebinding: Asker = { state: 'REBINDING', choseThisNode: false }
+const selecting: Requester = { state: 'SELECTING', choseThisNode: true }
+const selectingRelay: Requester = { state: 'SELECTING', choseThisNode: false }
+const rebooting: Requester = { state: 'INIT-REBOOT', choseThisNode: false }
+const renewing: Requester = { state: 'RENEWING', choseThisNode: false }
+const rebinding: Requester = { state: 'REBINDING', choseThisNode: false }
 const everybody = [selecting, selectingRelay, rebooting, renewing, rebinding]
 
 const unsure = { isUnsure: true, needsProbe: true }
@@ -43,13 +43,13 @@ function unleased(is: Unleased['is'], facts: Partial<Unleased> = {}): Unleased {
   }
 }
 
-function answerOf(asker: Asker, address: AddressCase, probe: ProbeCase = 'not-made'): string {
+function answerOf(asker: Requester, address: AddressCase, probe: ProbeCase = 'not-made'): string {
   const step = decideRequest(asker, address, probe)
   return 'reason' in step ? `${step.type} ${step.reason}` : step.type
 }
 
 t.test('the fields of a REQUEST tell the state and the address', async t => {
-  const table: [fields: Partial<Message>, isBroadcast: boolean, asker: Asker][] = [
+  const table: [fields: Partial<Message>, isBroadcast: boolean, asker: Requester][] = [
     [{ server: US, requested: A }, true, selecting],
     [{ server: RELAY, requested: A, giaddr: RELAY }, false, selectingRelay],
     [{ requested: A }, true, rebooting],
@@ -66,7 +66,11 @@ t.test('the fields of a REQUEST tell the state and the address', async t => {
     const request = readRequest(packet({ type: 'request', ...fields })) as Request
     const exchange = { request, arrival: { local: numberOf(US), isBroadcast } } as Exchange
     const address = askedAddress(request)
-    t.strictSame([textOf(address), askerOf(exchange, address)], [A, asker], JSON.stringify(fields))
+    t.strictSame(
+      [textOf(address), requesterOf(exchange, address)],
+      [A, asker],
+      JSON.stringify(fields),
+    )
   }
 })
 
@@ -123,7 +127,7 @@ t.test("an address that is not the client's lease depends on the state", async t
 })
 
 t.test('after a probe', async t => {
-  const table: [Asker, Unleased, ProbeCase, string][] = [
+  const table: [Requester, Unleased, ProbeCase, string][] = [
     [selecting, unleased('free', probed), 'nobody', 'lease free'],
     [selecting, unleased('free', probed), 'busy', 'lease free'],
     [selecting, unleased('free', probed), 'impossible', 'lease free'],

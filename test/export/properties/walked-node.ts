@@ -1,6 +1,6 @@
 // The state that a seed stands for: the end of an episode of the walk, brought to rest and topped up.
 
-import { isHostname } from '../../../src/import/cells/fitting.js'
+import { isHostname } from '../../../src/import/cells/field-limits.js'
 import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import { endStateOf } from '../../ledger/walk/walk.js'
 import { expire } from '../../ledger/world.js'

@@ -6,7 +6,7 @@ import {
   tagOperations,
   webhookEvents,
 } from '../../../src/ledger/index.js'
-import { candidatesFor } from '../../../src/service/sites/carriers.js'
+import { candidatesFor } from '../../../src/service/sites/labelled-objects.js'
 import { HOUR_MS } from '../world.js'
 import { details, tooManyIds } from './attributes.js'
 import { secret } from './cluster-generators.js'

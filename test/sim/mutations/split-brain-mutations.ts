@@ -48,7 +48,7 @@ export const splitBrainMutations: readonly Mutation[] = [
     name: 'poll-former-addresses-once',
     foundAt: 17,
     foundIn: 'admin',
-    module: 'src/split-brain/former-poll',
+    module: 'src/split-brain/former-member-poll',
     edits: [{ find: 'view.nowMs + ASK_AGAIN_MS', replace: 'Infinity' }],
   },
   {

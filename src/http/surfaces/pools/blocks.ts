@@ -3,7 +3,7 @@
 import { Type } from '@sinclair/typebox'
 import { formatCidr } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import { takenStatus } from '../../commands/holder-fields.js'
+import { createdOrRepeatedStatus } from '../../commands/holder-fields.js'
 import { allocateBlockCommand } from '../../commands/pool-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
@@ -39,7 +39,7 @@ const allocate = defineRoute({
     const { result, headers } = await submit(call, command, body)
     const { allocation, network } = expectResult(result, 'block')
     headers.push('ETag', `"${allocation.revision}"`)
-    const status = body.holder === undefined ? 200 : takenStatus(result)
+    const status = body.holder === undefined ? 200 : createdOrRepeatedStatus(result)
     return { status, body: schemas.Block.toJson(allocation, network), headers }
   },
 })

@@ -3,7 +3,7 @@
 import type { TSchema } from '@sinclair/typebox'
 import type { Call } from '../../call.js'
 import { commaSeparatedJson, type InnerListSource } from '../../lists/lists.js'
-import type { Shown } from '../../request/sent-back.js'
+import type { Shown } from '../../request/read-only-fields.js'
 import { poolDetailJsonHead } from './schemas.js'
 
 type FoundPool<Item> = {

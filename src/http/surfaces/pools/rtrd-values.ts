@@ -4,7 +4,7 @@
 import { Type } from '@sinclair/typebox'
 import { formatNumber } from '../../../ledger/index.js'
 import { expectResult } from '../../../service/index.js'
-import { takenStatus } from '../../commands/holder-fields.js'
+import { createdOrRepeatedStatus } from '../../commands/holder-fields.js'
 import { allocateNumberCommand, plainValue } from '../../commands/number-commands.js'
 import { submit } from '../../commands/submit.js'
 import { answerInnerList, pageParameters } from '../../lists/lists.js'
@@ -46,7 +46,7 @@ const allocate = defineRoute({
     const { result, headers } = await submit(call, command, body)
     const { number, pool } = expectResult(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
-    const status = body.holder === undefined ? 200 : takenStatus(result)
+    const status = body.holder === undefined ? 200 : createdOrRepeatedStatus(result)
     return { status, body: schemas.RtrdValue.toJson(number, pool), headers }
   },
 })

@@ -1,4 +1,4 @@
-// The API under /api, known in the code as "office": subnets, addresses, users and reports.
+// The Subnet API under /api, whose released name is "office": subnets, addresses, users and reports.
 import { plainIdFormat } from '../../request/ids.js'
 import type { Surface } from '../../surface.js'
 import { conflictRoutes } from './addresses/conflict-check.js'

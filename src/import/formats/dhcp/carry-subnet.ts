@@ -1,6 +1,6 @@
 // Gives one subnet its gateway, settings and rules, from what the old server tells each of its clients.
 
-import { FIELDS_MAX } from '../../cells/fitting.js'
+import { FIELDS_MAX } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import type { Fields } from '../../rows.js'
 import { type Carried, carry, givenByRule, type Place } from './carry.js'

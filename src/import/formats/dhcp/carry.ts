@@ -8,7 +8,7 @@ import {
   readHostTerms,
 } from '../../../ledger/index.js'
 import { isFailure, LONG_LEASE_SECONDS_MAX, leaseTimeText, NO_ROUTER } from '../../../lib/index.js'
-import { FIELD_VALUE_MAX } from '../../cells/fitting.js'
+import { FIELD_VALUE_MAX } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import type { Fields } from '../../rows.js'
 import { bootClients, carryBoot, FILE, isBootKey } from './carry-boot.js'

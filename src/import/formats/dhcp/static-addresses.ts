@@ -2,7 +2,7 @@
 import { isIPv4 } from 'node:net'
 import { OTHER_MACS_MAX } from '../../../ledger/index.js'
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { isHostname } from '../../cells/fitting.js'
+import { isHostname } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import type { LostHost } from '../../loss.js'
 import type { Fields, ParsedRow } from '../../rows.js'

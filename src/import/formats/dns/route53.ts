@@ -1,6 +1,6 @@
 // What `aws route53 list-resource-record-sets` writes. It is read as a zone file, with a row for each value.
 
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { uncoded } from '../../clauses/clause.js'
 import { FileRefused } from '../../refusal.js'
 import type { RowEmitter } from '../../row-emitter.js'

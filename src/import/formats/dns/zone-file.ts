@@ -1,14 +1,14 @@
 // DNS zone files (RFC 1035, 5), read for the host names of addresses, and for the records of our zones.
 import { readAddress } from '../../cells/address-cell.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { clause, uncoded } from '../../clauses/clause.js'
 import type { RowEmitter } from '../../row-emitter.js'
 import type { TextFormat } from '../format.js'
 import { addressOfReverseName, placeInReverseZone } from './reverse-names.js'
 import { zoneNameIn } from './zone-name.js'
 import { readZone } from './zone-records.js'
+import { ZoneTop } from './zone-settings.js'
 import { qualifiedName, type Statement, statementsOf } from './zone-statements.js'
-import { ZoneTop } from './zone-top.js'
 
 /** `$ORIGIN`, `$TTL` or an SOA record. */
 const ZONE_HEADER = /^\$(?:ORIGIN|TTL|GENERATE|INCLUDE(?:-BEGIN)?)\s|^\S*\s[^;\n]*\bSOA\b/m

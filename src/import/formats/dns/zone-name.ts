@@ -1,6 +1,6 @@
 // Finds the name of a zone file's zone, which often only the old server's configuration has.
 import { dnsNameOf } from '../../../ledger/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import type { Choices } from '../../choices.js'
 import { type Clause, uncoded } from '../../clauses/clause.js'
 import { RowRefused } from '../../refusal.js'

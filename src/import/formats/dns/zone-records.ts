@@ -8,13 +8,13 @@ import {
   withOrigin,
 } from '../../../ledger/index.js'
 import { readAddress } from '../../cells/address-cell.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause, uncoded } from '../../clauses/clause.js'
 import type { RowEmitter } from '../../row-emitter.js'
 import type { NameInZone } from '../../rows.js'
 import { addressOfReverseName, placeInReverseZone } from './reverse-names.js'
+import type { ZoneTop } from './zone-settings.js'
 import { qualifiedName, type Statement } from './zone-statements.js'
-import type { ZoneTop } from './zone-top.js'
 
 /** Of signing, and of the old server's own business. To lose them is no error. */
 const NOT_KEPT =

@@ -1,6 +1,6 @@
 // Gives the verdict on a second row of one address.
 import { isDeepStrictEqual } from 'node:util'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import type { ItemRow, Place } from '../../rows.js'
 import { refused, unchangedVerdict, type Verdict } from '../verdict.js'

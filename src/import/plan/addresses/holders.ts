@@ -1,6 +1,6 @@
 // Plans the holders of a file's rows. A name holds one thing in a network or pool, and what exists keeps its own.
 import { type Cidr, formatCidr } from '../../../ledger/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import type { Held, Item } from '../../rows.js'
 import { refused, type Verdict } from '../verdict.js'

@@ -9,13 +9,13 @@ import {
   parseAddress,
   stepText,
 } from '../../../ledger/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause, type Sentence } from '../../clauses/clause.js'
 import { isOfDhcp } from '../../completeness/mentioned.js'
 import { MENTIONED_RANGE_MAX, OTHER_ROWS_MAX } from '../../limits.js'
 import type { PlanParts } from '../plan-parts.js'
 import type { PlanRequest, Rehearsing } from '../rehearsed-plan.js'
-import type { ShownRow } from '../shown-rows.js'
+import type { ShownRow } from '../stored-rows.js'
 import { type KeptAddress, yieldsToRanges } from './mentions.js'
 
 const STEPS_PER_RUN = 100

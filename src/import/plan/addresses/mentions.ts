@@ -11,7 +11,7 @@ import {
   rangeContains,
   usableRange,
 } from '../../../ledger/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import type { Sentence } from '../../clauses/clause.js'
 import {
   addressesIn,

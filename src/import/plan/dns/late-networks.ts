@@ -12,7 +12,7 @@ import {
   type Zone,
 } from '../../../ledger/index.js'
 import { valueAt } from '../../../lib/index.js'
-import { isHostname } from '../../cells/fitting.js'
+import { isHostname } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import { type AddressItem, emptyAddress, type ItemRow, type NetworkItem } from '../../rows.js'
 import { cidrFrom } from '../networks/networks.js'

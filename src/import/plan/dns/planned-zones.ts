@@ -17,7 +17,7 @@ import {
   ZoneTable,
   type ZoneView,
 } from '../../../ledger/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { clause, uncoded } from '../../clauses/clause.js'
 import type { PlanningState } from '../types.js'
 import { refused, type Verdict } from '../verdict.js'

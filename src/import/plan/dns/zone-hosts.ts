@@ -16,7 +16,7 @@ import {
   type Zone,
 } from '../../../ledger/index.js'
 import { addressFrom } from '../../address-from.js'
-import { isHostname } from '../../cells/fitting.js'
+import { isHostname } from '../../cells/field-limits.js'
 import { clause } from '../../clauses/clause.js'
 import type { AddressItem, Fields, ItemRow, NameInZone } from '../../rows.js'
 import type { DynamicAddresses } from '../addresses/dynamic-addresses.js'

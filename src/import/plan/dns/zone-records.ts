@@ -11,10 +11,10 @@ import {
   zoneNameOf,
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause, uncoded } from '../../clauses/clause.js'
 import type { ItemRow, RecordItem } from '../../rows.js'
-import { gives, spares } from '../../tables/own-row.js'
+import { gives, spares } from '../../tables/export-row-fields.js'
 import { NOT_CLEARED } from '../comparison.js'
 import { entryFields } from '../entry-fields.js'
 import type { Merger } from '../merger.js'

@@ -19,7 +19,7 @@ import {
 } from '../../../ledger/index.js'
 import { isFailure } from '../../../lib/index.js'
 import { addressFrom } from '../../address-from.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, clause, uncoded } from '../../clauses/clause.js'
 import type { PackedRows } from '../../packed-rows.js'
 import type { AddressItem, ItemRow, ZoneItem } from '../../rows.js'

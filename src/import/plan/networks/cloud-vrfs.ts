@@ -8,7 +8,7 @@ import {
   isSingleAddress,
   lastAddress,
 } from '../../../ledger/index.js'
-import { fitToStoredFields } from '../../cells/fitting.js'
+import { fitToStoredFields } from '../../cells/field-limits.js'
 import { type Clause, clause } from '../../clauses/clause.js'
 import { PackedRows, RowPacker } from '../../packed-rows.js'
 import type { ItemRow } from '../../rows.js'

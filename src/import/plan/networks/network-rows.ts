@@ -13,10 +13,10 @@ import {
   type VlanLink,
 } from '../../../ledger/index.js'
 import { addressFrom } from '../../address-from.js'
-import { FIELDS_MAX, storableTags } from '../../cells/fitting.js'
+import { FIELDS_MAX, storableTags } from '../../cells/field-limits.js'
 import { type Clause, clause, uncoded } from '../../clauses/clause.js'
 import { emptyNetwork, type ItemRow, type NetworkItem } from '../../rows.js'
-import { clearing, gives, spares } from '../../tables/own-row.js'
+import { clearing, gives, spares } from '../../tables/export-row-fields.js'
 import { type HolderPlanner, heldByOther } from '../addresses/holders.js'
 import { isAllocatedAsBlock } from '../addresses/overlaps.js'
 import { withGrantedWire, withServedSettings } from '../dhcp.js'

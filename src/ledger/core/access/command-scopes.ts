@@ -5,10 +5,13 @@ import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
 import { type Refused, refuse } from '../decision.js'
 import { isAtLeast, type Level } from './entities.js'
-import { type Guarded, refuseTouches, type Touches } from './touch.js'
+import { type GrantCheckContext, refuseTouches, type Touches } from './touch.js'
 
 /** A command's grant check: the level that it needs, and a function that lists its targets. */
-export type Scoped<C> = readonly [level: Level, touches: (context: Guarded, command: C) => Touches]
+export type Scoped<C> = readonly [
+  level: Level,
+  touches: (context: GrantCheckContext, command: C) => Touches,
+]
 
 /**
  * A grant check that accepts a grant of this level in any scope. It is for commands that have no target of their own,
@@ -30,5 +33,9 @@ export function refuseUngranted(context: CommandContext, command: Command): Refu
   // `force` declares that a device is gone. If that is wrong, two devices can end up with the same address, so it needs
   // the `manage` level.
   const level = 'force' in command && command.force === true ? 'manage' : check[0]
-  return refuseTouches(context as Guarded, level, check[1](context as Guarded, command))
+  return refuseTouches(
+    context as GrantCheckContext,
+    level,
+    check[1](context as GrantCheckContext, command),
+  )
 }

@@ -10,8 +10,8 @@ import type { Origin } from '../entities.js'
 import { isAtLeast } from './entities.js'
 import { type IdentityView, isPast } from './identities.js'
 import type { Principal, User } from './identity.js'
+import { type Acting, lossOf } from './lost-access.js'
 import type { Rights } from './rights.js'
-import { type Acting, lossOf } from './standing.js'
 import { rightsOfPrincipal } from './token-limits.js'
 
 export const NOT_SIGNED_IN: IdentityRefusal = { code: 'not-signed-in' }

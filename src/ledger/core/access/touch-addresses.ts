@@ -13,7 +13,7 @@ import { invalid, type Refused, refuse } from '../decision.js'
 import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { placeOfContent } from './places.js'
-import { blockSize, type Guarded, sees, type Touch } from './touch.js'
+import { blockSize, type GrantCheckContext, sees, type Touch } from './touch.js'
 import { ifSeen, placeOf, seenAllocation, seenVrfId } from './touch-targets.js'
 
 type RequestedPlace = CreateAllocationCommand['place']
@@ -23,7 +23,7 @@ export const ONE = () => 1n
 
 /** @param outside whether the address may lie outside every network */
 export function atAddress(
-  context: Guarded,
+  context: GrantCheckContext,
   vrf: string,
   ip: string,
   outside: boolean,
@@ -41,7 +41,7 @@ export function atAddress(
 }
 
 /** The touch for changing or releasing an existing allocation. */
-export function changing(context: Guarded, allocation: Allocation): Touch {
+export function touchToChange(context: GrantCheckContext, allocation: Allocation): Touch {
   return {
     places: [placeOf(context, allocation)],
     what: () => claimText(allocation),
@@ -53,8 +53,8 @@ export function changing(context: Guarded, allocation: Allocation): Touch {
  * The touch for allocating addresses. If `holder` already has an allocation there, or the request names a shared
  * address, the request counts as a change of that allocation instead.
  */
-export function taking(
-  context: Guarded,
+export function touchToAllocate(
+  context: GrantCheckContext,
   { node, touch }: Located,
   wanted: RequestedPlace,
   holder?: string,
@@ -66,7 +66,7 @@ export function taking(
     // Outside every network, the holder's allocation may be hidden from the caller. The second case then requires a
     // grant at that allocation's place, which the caller lacks, so the request is refused.
     if (existing !== null && sees(context, placeOf(context, existing)))
-      return { ...changing(context, existing), places, holder }
+      return { ...touchToChange(context, existing), places, holder }
     if (existing !== null) return { places: [placeOf(context, existing)], what }
   }
   const family = node?.network.family ?? 4
@@ -95,7 +95,7 @@ export function sized(family: Family, count: bigint): Pick<Touch, 'size' | 'adds
 
 /** Refuses a new `nat_inside` value unless it is the id of an allocation that the caller may view. */
 export function natReference(
-  context: Guarded,
+  context: GrantCheckContext,
   set?: CustomFieldChanges,
   old?: CustomFields,
 ): readonly Refused[] {

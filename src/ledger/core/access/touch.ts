@@ -12,7 +12,7 @@ import { cidrOfScope, type Place, placeOfNetwork, type Span } from './places.js'
 import type { Allowance, Rights } from './rights.js'
 
 /** The context of a command whose caller needs a grant check, so that `rights` is not null. */
-export type Guarded = CommandContext & { readonly rights: Rights }
+export type GrantCheckContext = CommandContext & { readonly rights: Rights }
 
 /** One target of a command. Some fields are functions, so that they are computed only for a refusal or a limit. */
 export type Touch = {
@@ -67,7 +67,11 @@ function allowancesAt(rights: Rights, places: readonly CachedPlace[]): readonly 
   return allowances
 }
 
-export function refuseTouches(context: Guarded, level: Level, touches: Touches): Refused | null {
+export function refuseTouches(
+  context: GrantCheckContext,
+  level: Level,
+  touches: Touches,
+): Refused | null {
   if (isFailure(touches)) return touches
   for (const touch of touches) {
     const refused = isFailure(touch) ? touch : refuseTouch(context, touch.level ?? level, touch)
@@ -77,7 +81,7 @@ export function refuseTouches(context: Guarded, level: Level, touches: Touches):
 }
 
 /** Passes if any allowance permits the touch. Otherwise, an exceeded limit is reported rather than a missing grant. */
-function refuseTouch(context: Guarded, level: Level, touch: Touch): Refused | null {
+function refuseTouch(context: GrantCheckContext, level: Level, touch: Touch): Refused | null {
   let firstLimitRefusal: Refused | null = null
   for (const { grant, level: granted } of allowancesAt(context.rights, touch.places)) {
     if (!isAtLeast(granted, level)) continue
@@ -88,7 +92,7 @@ function refuseTouch(context: Guarded, level: Level, touch: Touch): Refused | nu
   return firstLimitRefusal ?? refuse({ code: 'not-granted', level, what: touch.what() })
 }
 
-function refuseByLimit(context: Guarded, grant: Grant, touch: Touch): Refused | null {
+function refuseByLimit(context: GrantCheckContext, grant: Grant, touch: Touch): Refused | null {
   const { ownOnly, prefixLengthMin, addressesMax } = grant
   const { userId } = context.rights
   const { size, holderId = userId } = touch
@@ -121,7 +125,7 @@ function limitRefusal(
 /** Caches the parsed CIDR of each scope, because parsing it for every allocation would be too slow. */
 const scopeCidrs = new WeakMap<Scope, Cidr | null>()
 
-function addressesCountedFor({ state }: Guarded, scope: Scope, userId: number): bigint {
+function addressesCountedFor({ state }: GrantCheckContext, scope: Scope, userId: number): bigint {
   if (!scopeCidrs.has(scope)) scopeCidrs.set(scope, cidrOfScope(scope))
   return state.holdings.of(userId, scope.id, scopeCidrs.get(scope) ?? null)
 }

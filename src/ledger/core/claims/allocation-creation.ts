@@ -21,7 +21,7 @@ import { warnOfNodeAddress } from '../dhcp/node-addresses.js'
 import { deviceAt } from '../dhcp/promises.js'
 import { checkMayMarkAsScope } from '../dhcp/scope-marks.js'
 import { checkNoLostLease } from '../dhcp/unsure-ranges.js'
-import { publishName } from '../dns/answer-warnings.js'
+import { handleNewHostname } from '../dns/answer-warnings.js'
 import { decidePublication } from '../dns/published-names.js'
 import { warnIfTtlCapped, withTtlRights } from '../dns/ttl-rights.js'
 import type { Allocation } from '../entities.js'
@@ -29,6 +29,7 @@ import { claimText } from '../history/images.js'
 import { warnOfReferencedChoice } from '../references/chosen-warning.js'
 import { warnOfRecordsTo } from '../references/reference-warnings.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
+import { recordAllocationChange } from './allocation-history.js'
 import { warnOfAllocation } from './allocation-warnings.js'
 import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocations.js'
 import { noteExpiryChange } from './expiry-shift.js'
@@ -44,7 +45,7 @@ import {
   chooseNetwork,
   reservationNamedBy,
 } from './placement.js'
-import { checkMayAllocate, recordAllocationChange } from './region-checks.js'
+import { checkMayAllocate } from './region-checks.js'
 import { withReservedDetails } from './reservation-details.js'
 import { converting } from './reservation-life.js'
 
@@ -115,7 +116,7 @@ export function allocateAt(
   const { ttlMs, holder } = request
   const node = chooseNetwork(context, request)
   if (isFailure(node)) return node
-  const repeated = allocateAgain(context, node, request)
+  const repeated = reuseHolderAllocation(context, node, request)
   if (repeated !== null) return repeated
   const reserved = reservationNamedBy(context, node, request.place)
   const command = withReservedDetails(request, reserved?.details ?? null)
@@ -225,7 +226,7 @@ function claimHeldAddress(
  * request's attributes, only the TTL is applied to the existing allocation.
  * @returns null if a new allocation must be created
  */
-export function allocateAgain(
+export function reuseHolderAllocation(
   context: CommandContext,
   node: NetworkNode,
   { holder: name, place, ttlMs }: Pick<CreateAllocationCommand, 'holder' | 'place' | 'ttlMs'>,
@@ -324,7 +325,7 @@ export function claimChosenAddresses(
     { before: null, after: allocation.expiresMs },
   )
   recordAllocationChange(context, 'allocation.created', null, allocation)
-  if (facts.hostname !== null) publishName(context, allocation)
+  if (facts.hostname !== null) handleNewHostname(context, allocation)
   if (allocation.details?.ttlZoneId !== undefined) warnIfTtlCapped(context, allocation, former)
   // The remaining warnings do not apply to DHCP leases.
   if (facts.details?.dhcp) return allocation

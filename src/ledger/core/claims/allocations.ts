@@ -19,20 +19,20 @@ import { answer, type Decision, invalid, type Refused, refuse } from '../decisio
 import {
   checkLeaseEdit,
   editedTags,
-  keepingPromises,
   promisesIn,
   usedUntilMs,
   warnOfHandOver,
   warnOfPromise,
   withExpiry,
   withPromises,
+  withPromisesPreserved,
 } from '../dhcp/dhcp-guards.js'
 import { changesHostTerms, checkEditedHost } from '../dhcp/host-guards.js'
 import { warnOfHost } from '../dhcp/host-warnings.js'
 import { isClientNamed, isDhcpLease } from '../dhcp/leases.js'
 import { checkMayMarkAsScope } from '../dhcp/scope-marks.js'
 import { checkMayBeStatic } from '../dhcp/shared-macs.js'
-import { publishName } from '../dns/answer-warnings.js'
+import { handleNewHostname } from '../dns/answer-warnings.js'
 import { withNameIfFree } from '../dns/lease-names.js'
 import { withNameSource } from '../dns/name-source.js'
 import { decideAddressRecord, decidePublication } from '../dns/published-names.js'
@@ -47,10 +47,10 @@ import {
   releasedDetails,
   withNaming,
 } from './allocation-details.js'
+import { recordAllocationChange } from './allocation-history.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
 import { holdersOf, isShared } from './holder.js'
 import { checkMarking } from './marked-runs.js'
-import { recordAllocationChange } from './region-checks.js'
 import { checkMaySkipHold } from './skip-hold.js'
 
 const HOUR_MS = 3_600_000
@@ -108,10 +108,11 @@ export function changeAllocation(
   const withTtlCap = withTtlRights(context, withNaming(withName, publication ?? {}), old, set)
   const updated = withNameSource(context, old, withTtlCap, set)
   // A DHCP client may use the address for as long as it was promised, even if the MAC address or settings change.
-  const after = changesDhcpHost ? keepingPromises(context, old, updated) : updated
+  const after = changesDhcpHost ? withPromisesPreserved(context, old, updated) : updated
   const decision = saveIfChanged(context, 'allocation.updated', old, after)
   warnIfTtlCapped(context, after, set.customFields?.dns_ttl === undefined ? old : undefined)
-  if (hasNewMac || set.otherMacs || set.hostname !== undefined) publishName(context, after, old)
+  if (hasNewMac || set.otherMacs || set.hostname !== undefined)
+    handleNewHostname(context, after, old)
   if (details?.dhcpSettings !== old.details?.dhcpSettings) warnOfHost(context, after)
   return decision
 }
@@ -246,7 +247,7 @@ export function endAllocation(
       ? withPromises(context, edited, [])
       : isDeviceGone
         ? edited
-        : keepingPromises(context, allocation, edited)
+        : withPromisesPreserved(context, allocation, edited)
   return endClaim(context, allocation, { ...ended, status, heldUntilMs })
 }
 

@@ -96,7 +96,7 @@ export const Reservation = record({
     historyAs('discovered', flag, discovered => discovered || undefined),
     () => false,
   ),
-  /** Made because an imported file mentions the address; see kept.ts. Absent unless true. */
+  /** Made because an imported file mentions the address; see import-reservations.ts. Absent unless true. */
   isKept: optional(historyAs('kept', flag, isKept => isKept || undefined)),
   /** Only with `isKept`. Absent if the reservation was made before `MENTION_ORIGIN_VERSION`. */
   mentionedAs: optional(oneOf(mentionKinds)),

@@ -12,7 +12,7 @@ import { formatCidr } from '../../space/address/cidr-text.js'
 import { networkRange } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
-import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
+import { type GrantCheckContext, knownPlaceOf, refuseTouches } from '../access/touch.js'
 import { claimExpiryMs, correctedExpiryMs } from '../claims/expiry-shift.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Range } from '../claims/range.js'
@@ -90,7 +90,7 @@ export function withOthersPromises(
 }
 
 /** For a static address that changes or ends: what was only assumed is written down, so that no change shortens it. */
-export function keepingPromises(
+export function withPromisesPreserved(
   context: CommandContext,
   before: Allocation,
   after: Allocation,
@@ -141,7 +141,7 @@ export function withExpiry(
   if (context.version >= PROMISE_VERSION && !isDhcpLease(claim))
     return askedMs === claim.expiresMs
       ? claim
-      : keepingPromises(context, claim, { ...claim, expiresMs: askedMs })
+      : withPromisesPreserved(context, claim, { ...claim, expiresMs: askedMs })
   const expiresMs = askedMs && Math.max(askedMs, usedUntilMs(context, claim) ?? askedMs)
   if (claim.details?.dhcp !== true) return { ...claim, expiresMs }
   const { dhcp: _, isNamed: __, confirmedAt: _at, isPxe: _pxe, ...details } = claim.details
@@ -201,7 +201,7 @@ export function checkMayUseMac(
   if (context.rights === null) return null
   const serving = context.version >= PROMISE_VERSION ? servingNode(node) : node
   if (serving?.network.dhcp === undefined) return null
-  const check = () => checkUsersOfMac(context as Guarded, { node, serving }, mac)
+  const check = () => checkUsersOfMac(context as GrantCheckContext, { node, serving }, mac)
   if (context.version < PROMISE_VERSION) return check()
   const rows = readsSpent(context, 'macs')
   if (rows > READS_MAX) return refuse({ code: 'too-many-rows', rows, rowsMax: READS_MAX })
@@ -211,7 +211,7 @@ export function checkMayUseMac(
 }
 
 function checkUsersOfMac(
-  context: Guarded,
+  context: GrantCheckContext,
   { node, serving }: Record<'node' | 'serving', NetworkNode>,
   mac: string,
 ): Refused | null {

@@ -1,7 +1,7 @@
 // Decides when the hold on a DHCP client's address may end early: for that same client, or for another by force.
 
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { type Guarded, knownPlaceOf, refuseTouches } from '../access/touch.js'
+import { type GrantCheckContext, knownPlaceOf, refuseTouches } from '../access/touch.js'
 import type { CommandContext } from '../command-context.js'
 import type { Refused } from '../decision.js'
 import type { Allocation } from '../entities.js'
@@ -52,5 +52,5 @@ export function checkMayEndHold(
   if (held === null || context.rights === null) return null
   const places = [knownPlaceOf(node.network)]
   const touch = { places, what: () => claimText(held), creators: () => [held.creatorId ?? null] }
-  return refuseTouches(context as Guarded, 'allocate', [touch])
+  return refuseTouches(context as GrantCheckContext, 'allocate', [touch])
 }

@@ -2,7 +2,7 @@
 
 import { formatAddress } from '../../space/address/address-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { type Guarded, refuseTouches } from '../access/touch.js'
+import { type GrantCheckContext, refuseTouches } from '../access/touch.js'
 import { placeOf } from '../access/touch-targets.js'
 import type { AllocationFacts } from '../allocation-facts.js'
 import type { CommandContext } from '../command-context.js'
@@ -85,7 +85,7 @@ function checkManages(
     what: () => `the DHCP settings and further MACs of ${formatAddress(family, first)}`,
     creators: () => (existing === undefined ? [] : [existing.creatorId ?? null]),
   }
-  return refuseTouches(context as Guarded, 'manage', [touch])
+  return refuseTouches(context as GrantCheckContext, 'manage', [touch])
 }
 
 function checkMacs(

@@ -5,7 +5,7 @@ import { WISH_VERSION } from '../../declarations/command-versions.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
-import { type Guarded, refuseTouches } from '../access/touch.js'
+import { type GrantCheckContext, refuseTouches } from '../access/touch.js'
 import { inNetwork } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import type { Refused } from '../decision.js'
@@ -26,5 +26,5 @@ export function checkMayMarkAsScope(
   const getsTag = run.tags.includes(IMPORTED_TAG) && !old?.tags.includes(IMPORTED_TAG)
   if (!isServable || !getsTag) return null
   const what = () => `the tag ${IMPORTED_TAG} of the run at ${formatAddress(family, run.first)}`
-  return refuseTouches(context as Guarded, 'manage', [{ ...inNetwork(node), what }])
+  return refuseTouches(context as GrantCheckContext, 'manage', [{ ...inNetwork(node), what }])
 }

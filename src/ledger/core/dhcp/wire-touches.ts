@@ -7,7 +7,7 @@ import type { Cidr } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress, nodesWithin } from '../../space/networks/tree-queries.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
-import { type Guarded, spanOf, type Touch } from '../access/touch.js'
+import { type GrantCheckContext, spanOf, type Touch } from '../access/touch.js'
 import { ofNetwork } from '../access/touch-targets.js'
 import { servingNode } from './served.js'
 
@@ -21,7 +21,7 @@ export function parseWirePlace(text: string): Cidr | null {
  * To name a place is to answer its clients, and all those of the scope that serves it.
  * @param isPlanned whether it counts as a network of its own, and not as a part of the one around it
  */
-export function ofWirePlace(context: Guarded, text: string, isPlanned = false): Touch[] {
+export function ofWirePlace(context: GrantCheckContext, text: string, isPlanned = false): Touch[] {
   const { space, version } = context
   const cidr = parseWirePlace(text)
   // The rule refuses it.

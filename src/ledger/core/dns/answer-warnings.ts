@@ -24,7 +24,11 @@ const MANY_NAMESAKES = 4
  * caller is warned if another host or a record has it. Nothing is written for the name itself, because its DNS records
  * are derived from the allocation (see `recordsOf`).
  */
-export function publishName(context: CommandContext, claim: Allocation, before?: Allocation): void {
+export function handleNewHostname(
+  context: CommandContext,
+  claim: Allocation,
+  before?: Allocation,
+): void {
   const {
     rows,
     state: { zones },

@@ -5,13 +5,20 @@ import { PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { CHANGES_PER_REVISION } from '../../declarations/limits.js'
 import type { ZoneView } from '../../features/dns/zone-table.js'
 import { withNaming } from '../claims/allocation-details.js'
+import { recordAllocationChange } from '../claims/allocation-history.js'
 import { holdersOf } from '../claims/holder.js'
-import { recordAllocationChange } from '../claims/region-checks.js'
 import type { CommandContext } from '../command-context.js'
 import { shareMac } from '../dhcp/host.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
-import { areTwins, isTaken, isTrustedLabel, keysOf, obstacleTo, readNameUse } from './name-rule.js'
+import {
+  areDualStackPair,
+  isTaken,
+  isTrustedLabel,
+  keysOf,
+  obstacleTo,
+  readNameUse,
+} from './name-rule.js'
 import { keyOfName } from './names.js'
 import { fqdnOf, NAMESAKES_MAX, type Publisher } from './published.js'
 
@@ -57,7 +64,7 @@ function rivalsOf(
   // A zone may come later.
   if (name === null) return !hasIt && isTrustedLabel(wish.hostname ?? '') ? null : []
   const use = readNameUse(context, name)
-  const isRival = (other: Allocation) => other.id !== wish.id && !areTwins(wish, other)
+  const isRival = (other: Allocation) => other.id !== wish.id && !areDualStackPair(wish, other)
   const mayJoin = (other: Allocation) => !isRival(other) || yields(other)
   const isBarred = hasIt ? isTaken(use, mayJoin) : obstacleTo(context, use, mayJoin) !== null
   return isBarred ? null : use.namesakes.filter(isRival)
@@ -91,7 +98,7 @@ export function* clientsDisplacedBy(
   }
   for (const [name, owners] of byName)
     for (const lease of clientsNamed(context, name, zones))
-      if (!owners.every(owner => areTwins(owner, lease))) yield lease
+      if (!owners.every(owner => areDualStackPair(owner, lease))) yield lease
 }
 
 function clientsNamed(context: CommandContext, name: string, zones: ZoneView): Allocation[] {

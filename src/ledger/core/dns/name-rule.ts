@@ -79,7 +79,7 @@ export function isTrustedLabel(label: string): boolean {
 }
 
 /** Whether the two allocations are the IPv4 and the IPv6 address of one device, as shown by a shared MAC address. */
-export function areTwins(a: Publisher, b: Publisher): boolean {
+export function areDualStackPair(a: Publisher, b: Publisher): boolean {
   return a.family !== b.family && shareMac(a, b)
 }
 

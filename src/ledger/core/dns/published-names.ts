@@ -2,14 +2,14 @@
 // else's name to their own address.
 
 import { PROMISE_VERSION, TTL_RIGHTS_VERSION } from '../../declarations/command-versions.js'
-import { type Guarded, refuseTouches } from '../access/touch.js'
+import { type GrantCheckContext, refuseTouches } from '../access/touch.js'
 import { placeOf } from '../access/touch-targets.js'
 import type { CommandContext } from '../command-context.js'
 import { type Refused, refuse } from '../decision.js'
 import { isClientNamed } from '../dhcp/leases.js'
 import type { Allocation } from '../entities.js'
 import { dnsOnlyOf } from './name-fields.js'
-import { areTwins, keysOf, type NameUse, obstacleTo, readNameUse } from './name-rule.js'
+import { areDualStackPair, keysOf, type NameUse, obstacleTo, readNameUse } from './name-rule.js'
 import { keyOfName } from './names.js'
 import { fqdnOf, isUnpublished, type Publisher, recordsOf, withBothRecords } from './published.js'
 
@@ -42,7 +42,7 @@ export function decidePublication(
     before?.vrfId === allocation.vrfId &&
     name === publishedName(context, { ...before, details: null })
   if (hadName && !isUnpublished(before)) return PUBLISHED
-  const guarded = context as Guarded
+  const guarded = context as GrantCheckContext
   if (context.version < PROMISE_VERSION)
     return checkRightsOverName(guarded, name, allNamesakes(context, name)) ?? PUBLISHED
 
@@ -55,7 +55,7 @@ export function decidePublication(
   // A matching MAC address is weak proof of being the same device, because anybody can learn it. It therefore allows
   // sharing only a name that a DHCP client chose. Any other name needs permission to edit the other allocation.
   const mayShareName = (other: Allocation) =>
-    (isClientNamed(other) && areTwins(allocation, other)) || mayEdit(guarded, other)
+    (isClientNamed(other) && areDualStackPair(allocation, other)) || mayEdit(guarded, other)
   const reason = refused === null ? obstacleTo(context, use, mayShareName) : 'taken'
   if (reason === null) return PUBLISHED
   context.warn({ code: 'name-not-published', name, reason })
@@ -83,7 +83,7 @@ export function decideAddressRecord(
 
 /** Refuses unless the caller has rights over the name's existing record and allocations (`namesakes`), if any. */
 function checkRightsOverName(
-  context: Guarded,
+  context: GrantCheckContext,
   name: string,
   namesakes: Iterable<Allocation>,
 ): Refused | null {
@@ -96,7 +96,7 @@ function checkRightsOverName(
   return null
 }
 
-function mayEdit(context: Guarded, other: Allocation): boolean {
+function mayEdit(context: GrantCheckContext, other: Allocation): boolean {
   const creators = () => [other.creatorId ?? null]
   const touch = { places: [placeOf(context, other)], what: () => '', creators }
   return refuseTouches(context, 'allocate', [touch]) === null

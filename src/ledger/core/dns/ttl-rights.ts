@@ -45,7 +45,7 @@ export function isTtlCapped(host: Publisher, zones: ZoneView): boolean {
  * Whether to warn the caller that the host's `dns_ttl` is capped. A caller who cannot view the host's zone is warned
  * regardless of the value, so that the warning reveals neither the zone's TTL nor whether the zone exists.
  */
-export function isCapWorthTelling(
+export function shouldWarnOfTtlCap(
   rights: Rights | null,
   host: Publisher,
   zones: ZoneView,
@@ -98,7 +98,7 @@ export function warnIfTtlCapped(
   before?: Allocation,
 ): void {
   const { rights, state } = context
-  if (!isCapWorthTelling(rights, host, state.zones)) return
+  if (!shouldWarnOfTtlCap(rights, host, state.zones)) return
   if (before !== undefined && isTtlCapped(before, state.zones)) return
   context.warn({ code: 'dns-ttl-capped', ip: formatAddress(host.family, host.first) })
 }

@@ -6,7 +6,7 @@ import { unsureUntilMs } from '../../core/dhcp/unsure.js'
 import type { Network } from '../../core/entities.js'
 import type { ClusterIdentity } from '../../core/ports.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
-import { fillOfScope, type ScopeUse, tightestUse } from '../dhcp/fill.js'
+import { fillOfScope, type ScopeUse, tightestUse } from '../dhcp/scope-utilization.js'
 import type { AlertCondition } from './alert-conditions.js'
 import type { Alert, AlertKind, AlertSeverity } from './entities.js'
 

@@ -1,14 +1,14 @@
 // Lists the targets ("touches") of each allocation command, which the caller's grants must cover.
 
 import { isFailure } from '../../../lib/index.js'
-import { type Guarded, sees, spanOf, type Touches } from '../../core/access/touch.js'
+import { type GrantCheckContext, sees, spanOf, type Touches } from '../../core/access/touch.js'
 import {
   atAddress,
-  changing,
   type Located,
   natReference,
   sized,
-  taking,
+  touchToAllocate,
+  touchToChange,
 } from '../../core/access/touch-addresses.js'
 import {
   inNetwork,
@@ -30,12 +30,15 @@ import type { CreateAllocationCommand } from './commands.js'
 import { type Destination, destinationOf } from './moving.js'
 import { networkToRestoreIn } from './restoring.js'
 
-export function ofNewAllocation(context: Guarded, command: CreateAllocationCommand): Touches {
+export function ofNewAllocation(
+  context: GrantCheckContext,
+  command: CreateAllocationCommand,
+): Touches {
   // With `among`, the network is not known yet, so the rule checks the grants for the network that it chooses.
   if (command.among !== undefined) return []
   const { place, facts, holder } = command
   return atDestination(context, command, found => [
-    taking(context, found, place, holder),
+    touchToAllocate(context, found, place, holder),
     ...natReference(context, facts?.customFields),
   ])
 }
@@ -44,12 +47,12 @@ export function ofNewAllocation(context: Guarded, command: CreateAllocationComma
  * A move adds one address to the total of the allocation's creator. It adds none if the old address is freed at once,
  * without a hold, and every grant that covers the new address also covers the old one.
  */
-export function ofMove(context: Guarded, command: Command<'allocation.move'>): Touches {
+export function ofMove(context: GrantCheckContext, command: Command<'allocation.move'>): Touches {
   const { rights, space } = context
   return using(seenAllocation(context, command.id), old =>
     using(destinationOf(context, command, old), destination =>
       atDestination(context, destination, ({ touch }) => {
-        const source = changing(context, old)
+        const source = touchToChange(context, old)
         const adds = () => {
           const holdHours = space.nodeOfClaims(old.networkId)?.network.holdHours
           const isFreed = holdHours === 0 && usedUntilMs(context, old) === null
@@ -64,17 +67,20 @@ export function ofMove(context: Guarded, command: Command<'allocation.move'>): T
 }
 
 /** As in a move, the caller needs no grant for the outside addresses of the NAT links. */
-export function ofRelinking(context: Guarded, command: Command<'allocation.relink'>): Touches {
+export function ofRelinking(
+  context: GrantCheckContext,
+  command: Command<'allocation.relink'>,
+): Touches {
   return using(seenAllocation(context, command.id), host =>
     using(seenAllocation(context, command.fromId), former => [
-      changing(context, host),
-      changing(context, former),
+      touchToChange(context, host),
+      touchToChange(context, former),
     ]),
   )
 }
 
 function atDestination(
-  context: Guarded,
+  context: GrantCheckContext,
   { networkId: id, place }: Destination,
   touchesAt: (found: Located) => Touches,
 ): Touches {
@@ -102,19 +108,22 @@ function atDestination(
 }
 
 export function ofAllocation(
-  context: Guarded,
+  context: GrantCheckContext,
   command: { readonly id: number; readonly set?: { readonly customFields?: CustomFieldChanges } },
 ): Touches {
   return using(seenAllocation(context, command.id), found => [
-    changing(context, found),
+    touchToChange(context, found),
     ...natReference(context, command.set?.customFields, found.details?.customFields),
   ])
 }
 
 /** The allocation may be restored into a different network from the one in which it ended. */
-export function ofRestoration(context: Guarded, { id }: Command<'allocation.restore'>): Touches {
+export function ofRestoration(
+  context: GrantCheckContext,
+  { id }: Command<'allocation.restore'>,
+): Touches {
   return using(seenAllocation(context, id), found => {
-    const touch = changing(context, found)
+    const touch = touchToChange(context, found)
     const node = networkToRestoreIn(context, found)
     if (isFailure(node) || found.status === 'allocated') return [touch]
     const { id: networkId, vrfId } = node.network

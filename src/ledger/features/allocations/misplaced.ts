@@ -1,7 +1,7 @@
 // Moves misplaced claims (allocations, live or on hold) to the VRF of their network. Before command version 9, an
 // allocation that was restored after its network had moved kept the old VRF.
 
-import { recordAllocationChange } from '../../core/claims/region-checks.js'
+import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, refuse } from '../../core/decision.js'

@@ -26,7 +26,7 @@ import { warnOfHost } from '../../core/dhcp/host-warnings.js'
 import { DECLINED, isClientNamed, isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkMayBeStatic } from '../../core/dhcp/shared-macs.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
-import { publishName } from '../../core/dns/answer-warnings.js'
+import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { withNameIfFree } from '../../core/dns/lease-names.js'
 import { decidePublication } from '../../core/dns/published-names.js'
 import type { Allocation } from '../../core/entities.js'
@@ -102,7 +102,7 @@ export function restoreAllocation(
     context.forgetEndedClaim(id)
     return replaceAllocation(context, 'allocation.restored', found, restored)
   })
-  publishName(context, allocation)
+  handleNewHostname(context, allocation)
   warnOfHost(context, allocation)
   warnOfRecordsTo(context, allocation, found.revision)
   return answer({ type: 'allocation', allocation })

@@ -3,13 +3,13 @@
 import { tagValue } from '../../../lib/index.js'
 import type { Place } from '../../core/access/places.js'
 import type { Rights } from '../../core/access/rights.js'
-import type { Guarded, Touches } from '../../core/access/touch.js'
+import type { GrantCheckContext, Touches } from '../../core/access/touch.js'
 import type { Tag } from '../../core/catalogue/entities.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { SITE_RENAME_OBJECTS_MAX } from './commands.js'
-import { carrierFinders } from './site-carriers.js'
+import { carrierFinders } from './labelled-objects.js'
 import { updateTag } from './tag-catalogue.js'
 
 type Rename = Command<'site.rename'>
@@ -26,7 +26,7 @@ export function mayRelabel(rights: Rights, place: Place | null): boolean {
   return place !== null && rights.allowances('manage', place).some(({ grant }) => !grant?.ownOnly)
 }
 
-export function ofSiteRename(context: Guarded, command: Rename): Touches {
+export function ofSiteRename(context: GrantCheckContext, command: Rename): Touches {
   const isManaged = command.relabels.every(({ kind, ids }) =>
     ids.every(id => {
       const carrier = carrierFinders[kind](context, id)

@@ -2,8 +2,8 @@
 // records that in history.
 
 import { ApiToken } from '../../core/access/identity.js'
+import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import { claimExpiryMs } from '../../core/claims/expiry-shift.js'
-import { recordAllocationChange } from '../../core/claims/region-checks.js'
 import { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'

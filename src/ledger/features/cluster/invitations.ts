@@ -1,7 +1,7 @@
 // An invitation lets one machine join. The cluster's record keeps the hash of its secret; the secret is only in the token.
 
 import type { IdentityView } from '../../core/access/identities.js'
-import { lossOf } from '../../core/access/standing.js'
+import { lossOf } from '../../core/access/lost-access.js'
 import type { Member } from '../../core/entities.js'
 import { shouldVote } from './voting.js'
 

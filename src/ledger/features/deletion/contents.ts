@@ -1,6 +1,6 @@
 // A network with its contents, and the grants that it takes to delete or restore them.
 import { placeOfNetwork } from '../../core/access/places.js'
-import { type Guarded, refuseTouches, type Touch } from '../../core/access/touch.js'
+import { type GrantCheckContext, refuseTouches, type Touch } from '../../core/access/touch.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import type { Range } from '../../core/claims/range.js'
 import type { Reservation } from '../../core/claims/reservation.js'
@@ -26,10 +26,14 @@ export type Contents = {
 
 export function checkManages(
   context: CommandContext,
-  touches: (context: Guarded) => readonly Touch[],
+  touches: (context: GrantCheckContext) => readonly Touch[],
 ): Refused | null {
   if (context.rights === null) return null
-  return refuseTouches(context as Guarded, 'manage', touches(context as Guarded))
+  return refuseTouches(
+    context as GrantCheckContext,
+    'manage',
+    touches(context as GrantCheckContext),
+  )
 }
 
 export function ofContents({ network, allocations, holds, reservations }: Contents): Touch {
@@ -53,6 +57,6 @@ export function ofVlan({ claim, pool }: Vlan): Touch {
 }
 
 /** A DHCP scope also answers the clients of the places that share its link. */
-export function ofSharedLink(context: Guarded, network: Network): readonly Touch[] {
+export function ofSharedLink(context: GrantCheckContext, network: Network): readonly Touch[] {
   return dhcpOf(network)?.sharesWireWith?.flatMap(text => ofWirePlace(context, text)) ?? []
 }

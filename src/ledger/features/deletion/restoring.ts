@@ -1,6 +1,6 @@
 // Undoes the deletion of networks, all or nothing. Every object gets its id, details and timestamps back.
 import { isFailure } from '../../../lib/index.js'
-import type { Guarded, Touch } from '../../core/access/touch.js'
+import type { GrantCheckContext, Touch } from '../../core/access/touch.js'
 import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
 import { replaceAllocation } from '../../core/claims/allocations.js'
 import { holdersOf } from '../../core/claims/holder.js'
@@ -13,7 +13,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
-import { publishName } from '../../core/dns/answer-warnings.js'
+import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { decidePublication } from '../../core/dns/published-names.js'
 import { type Allocation, Network, type NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
@@ -141,7 +141,7 @@ function restoreNetwork(
 }
 
 /** The caller's own addresses count against `addresses_max` again. Others get back only what they had. */
-function ofQuota({ rights: { userId } }: Guarded, contents: Contents): Touch {
+function ofQuota({ rights: { userId } }: GrantCheckContext, contents: Contents): Touch {
   const { allocations, holds, reservations } = contents
   const own = [
     ...[...allocations, ...holds].filter(({ creatorId }) => creatorId === userId),
@@ -180,7 +180,7 @@ function restoreHost(
   const publication = checkNoLostLease(context, node, live) ?? decidePublication(context, live)
   if (isFailure(publication)) return publication
   const restored = withNaming(live, publication)
-  publishName(context, replaceAllocation(context, 'allocation.restored', ended, restored))
+  handleNewHostname(context, replaceAllocation(context, 'allocation.restored', ended, restored))
   return null
 }
 

@@ -45,7 +45,7 @@ import { claimText } from '../../core/history/images.js'
 import { changesNothing } from '../../core/no-change.js'
 import { parseMac } from '../../space/address/mac-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { endHint, isBarred, isHintNow, whatYields } from './lease-obstacles.js'
+import { endHint, isBarred, isHintNow, replaceableOccupants } from './lease-obstacles.js'
 import { forgetUnrecordedAcks } from './promise-rules.js'
 
 const DECLINED_HOLD_MS = 3_600_000
@@ -95,7 +95,7 @@ export function giveLease(context: CommandContext, command: Command<'dhcp.lease'
     !isBarred(context, network, lease.first, true)
   )
     return refuse({ code: 'holder-differs', name: request.holder, value: claimText(lease) })
-  const replaceable = whatYields(context, node, address, request)
+  const replaceable = replaceableOccupants(context, node, address, request)
   if (isFailure(replaceable)) return replaceable
   const { held, hint, discovered } = replaceable
   if (withMac.length >= LEASES_PER_MAC_MAX)

@@ -1,7 +1,7 @@
 // What the commands of DHCP touch.
 
 import { DHCP_LIST_MAX, isFailure } from '../../../lib/index.js'
-import type { Guarded, Touches } from '../../core/access/touch.js'
+import type { GrantCheckContext, Touches } from '../../core/access/touch.js'
 import { ofNetwork, seenNetwork, using } from '../../core/access/touch-targets.js'
 import type { Command } from '../../core/commands.js'
 import { dhcpOf } from '../../core/dhcp/scope.js'
@@ -10,7 +10,10 @@ import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { ofWholeNetwork } from '../networks/grants.js'
 
 /** To take over is to change allocations, whoever made them. */
-export function ofDhcp(context: Guarded, command: Command<'dhcp.set' | 'dhcp.off'>): Touches {
+export function ofDhcp(
+  context: GrantCheckContext,
+  command: Command<'dhcp.set' | 'dhcp.off'>,
+): Touches {
   const { networkId: id } = command
   const own =
     'takeOver' in command && command.takeOver
@@ -23,7 +26,10 @@ export function ofDhcp(context: Guarded, command: Command<'dhcp.set' | 'dhcp.off
 }
 
 /** To resume all scopes takes `manage` on the whole VRF. */
-export function ofResume(context: Guarded, { networkId }: Command<'dhcp.resume'>): Touches {
+export function ofResume(
+  context: GrantCheckContext,
+  { networkId }: Command<'dhcp.resume'>,
+): Touches {
   if (networkId !== null) return using(seenNetwork(context, networkId), node => [ofNetwork(node)])
   const span = { family: 4, first: 0n, last: 0xffff_ffffn } as const
   return [{ places: [{ vrfId: DEFAULT_VRF_ID, span }], what: () => 'all scopes' }]

@@ -52,7 +52,7 @@ export function isHintNow(
 }
 
 /** Returns the occupants that a lease of the address would replace, or a refusal. It does not change any state. */
-export function whatYields(
+export function replaceableOccupants(
   context: CommandContext,
   node: NetworkNode,
   address: Address,

@@ -1,9 +1,9 @@
 // What the steps of an import touch.
 import { isFailure } from '../../../lib/index.js'
 import { refuseUngranted } from '../../core/access/command-scopes.js'
-import type { Guarded, Touches } from '../../core/access/touch.js'
+import type { GrantCheckContext, Touches } from '../../core/access/touch.js'
 import { refuseTouches } from '../../core/access/touch.js'
-import { atAddress, natReference, ONE, taking } from '../../core/access/touch-addresses.js'
+import { atAddress, natReference, ONE, touchToAllocate } from '../../core/access/touch-addresses.js'
 import { ifSeen, inNetwork, seenSite, using } from '../../core/access/touch-targets.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -12,23 +12,23 @@ import { parseCidr } from '../../space/address/cidr-text.js'
 import { ofNewReservation } from '../reservations/grants.js'
 import type { BlockStep, ClaimStep, KeepStep, PlainStep, ReserveStep } from './steps.js'
 
-export function ofImportedClaim(context: Guarded, step: ClaimStep): Touches {
+export function ofImportedClaim(context: GrantCheckContext, step: ClaimStep): Touches {
   const { vrf, place, outside = false, facts } = step
   const ip = 'ip' in place ? place.ip : 'first' in place ? place.first : ''
   return using(atAddress(context, vrf, ip, outside), found => [
-    taking(context, found, place, holderOf(step)),
+    touchToAllocate(context, found, place, holderOf(step)),
     ...natReference(context, facts?.customFields),
   ])
 }
 
-export function ofImportedBlock(context: Guarded, step: BlockStep): Touches {
+export function ofImportedBlock(context: GrantCheckContext, step: BlockStep): Touches {
   return using(seenSite(context, step.vrf, step.network), ({ vrfId, cidr }) => {
     const node = ifSeen(context, context.space.locate(vrfId, cidr).exact)
     if (node === null) return invalid('network', step.network, 'is not there')
     const block = parseCidr(step.cidr)
     if (isFailure(block)) return invalid('block', step.cidr, block.reason)
     return [
-      taking(context, { node, touch: inNetwork(node) }, block, holderOf(step)),
+      touchToAllocate(context, { node, touch: inNetwork(node) }, block, holderOf(step)),
       ...natReference(context, step.facts?.customFields),
     ]
   })
@@ -44,7 +44,7 @@ export function refuseUngrantedStep(
   step: PlainStep | Command,
 ): Refused | null {
   if (context.rights === null) return null
-  const guarded = context as Guarded
+  const guarded = context as GrantCheckContext
   if (step.type === 'address.keep') return refuseTouches(guarded, 'allocate', ofKept(guarded, step))
   if (isPlacing(step)) return refuseTouches(guarded, 'allocate', ofPlacing(guarded, step))
   if (typeof context.commands[step.type].grant !== 'string') return refuseUngranted(context, step)
@@ -52,7 +52,7 @@ export function refuseUngrantedStep(
 }
 
 /** A kept address counts for nobody, so it must not be a way around `addresses_max`. */
-function ofKept(context: Guarded, { vrf, ip }: KeepStep): Touches {
+function ofKept(context: GrantCheckContext, { vrf, ip }: KeepStep): Touches {
   return using(atAddress(context, vrf, ip, false), ({ touch }) => [
     { ...touch, adds: ONE, holderId: null },
   ])
@@ -65,7 +65,7 @@ function isPlacing(step: PlainStep | Command): step is Placing {
   return /^(allocation\.create|block\.place|reservation\.add)$/.test(step.type) && 'vrf' in step
 }
 
-function ofPlacing(context: Guarded, step: Placing): Touches {
+function ofPlacing(context: GrantCheckContext, step: Placing): Touches {
   if (step.type === 'block.place') return ofImportedBlock(context, step)
   return step.type === 'allocation.create'
     ? ofImportedClaim(context, step)

@@ -2,8 +2,8 @@
 // An import is stored in parts. A part's `done` holds its undo records. Its `news` lists the rows that did not go as
 // planned: those that were `refused`, that already existed (`same`), or that an undo could not revert (`kept`).
 
+import { lossOf } from '../../core/access/lost-access.js'
 import type { Rights } from '../../core/access/rights.js'
-import { lossOf } from '../../core/access/standing.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'

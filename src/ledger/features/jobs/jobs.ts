@@ -1,7 +1,7 @@
 // Bulk tagging, either immediate or as a job that the leader runs in batches.
 
 import { because, isFailure } from '../../../lib/index.js'
-import { mayActFor } from '../../core/access/standing.js'
+import { mayActFor } from '../../core/access/lost-access.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'

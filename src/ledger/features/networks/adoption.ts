@@ -3,10 +3,10 @@
 // have the same gateway, and takes it over from the parent.
 // Ranges move like claims. Without a parent, it adopts what was outside all networks.
 
+import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import { RANGES_MAX, type Range } from '../../core/claims/range.js'
 import { checkRangeCount, moveRange, rangeInTheWay } from '../../core/claims/range-places.js'
-import { recordAllocationChange } from '../../core/claims/region-checks.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { moveReservation } from '../../core/claims/reservation-life.js'
 import { reservationsAt } from '../../core/claims/reservation-placement.js'

@@ -4,7 +4,7 @@ import { isFailure } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import {
   blockSize,
-  type Guarded,
+  type GrantCheckContext,
   sees,
   spanOf,
   type Touch,
@@ -38,7 +38,10 @@ import { seenParentOf } from './network-deletion.js'
 import { commonSupernet, subtreeOf } from './network-reshaping.js'
 import { vlanOf, vlanWithId } from './vlan-links.js'
 
-export function ofNewNetwork(context: Guarded, command: Command<'network.create'>): Touches {
+export function ofNewNetwork(
+  context: GrantCheckContext,
+  command: Command<'network.create'>,
+): Touches {
   // The rule checks the network that it chooses.
   if (command.among !== undefined) return []
   const { vrf, place, holder } = command
@@ -65,7 +68,7 @@ export function ofNewNetwork(context: Guarded, command: Command<'network.create'
 
 /** Both change the network that is there, or else make it. */
 export function ofSubnetOrPool(
-  context: Guarded,
+  context: GrantCheckContext,
   command: Command<'subnet.create' | 'pool.create'>,
 ): Touches {
   const isPool = command.type === 'pool.create'
@@ -82,7 +85,7 @@ export function ofSubnetOrPool(
 }
 
 export function ofNetworkEdit(
-  context: Guarded,
+  context: GrantCheckContext,
   command: Command<'network.update' | 'subnet.update'>,
 ): Touches {
   const claimId = 'vlanClaimId' in command.set ? command.set.vlanClaimId : null
@@ -98,18 +101,24 @@ export function ofNetworkEdit(
   })
 }
 
-export function ofDeletion(context: Guarded, command: Command<'network.delete'>): Touches {
+export function ofDeletion(
+  context: GrantCheckContext,
+  command: Command<'network.delete'>,
+): Touches {
   return using(seenNetwork(context, command.id), node => {
     const parent = command.toParent ? seenParentOf(context, node) : null
     return [withContents(context, [node]), ...(parent === null ? [] : [ofNetwork(parent)])]
   })
 }
 
-export function ofWholeNetwork(context: Guarded, { id }: { readonly id: number }): Touches {
+export function ofWholeNetwork(
+  context: GrantCheckContext,
+  { id }: { readonly id: number },
+): Touches {
   return using(seenNetwork(context, id), node => [withContents(context, [node])])
 }
 
-export function ofResize(context: Guarded, command: Command<'network.resize'>): Touches {
+export function ofResize(context: GrantCheckContext, command: Command<'network.resize'>): Touches {
   return using(seenNetwork(context, command.id), node => {
     const cidr = parseCidr(command.cidr)
     const grows = !isFailure(cidr) && cidr.prefixLength < node.network.prefixLength
@@ -117,7 +126,10 @@ export function ofResize(context: Guarded, command: Command<'network.resize'>): 
   })
 }
 
-export function ofMerge(context: Guarded, { id, others }: Command<'network.merge'>): Touches {
+export function ofMerge(
+  context: GrantCheckContext,
+  { id, others }: Command<'network.merge'>,
+): Touches {
   const nodes: NetworkNode[] = []
   for (const one of new Set([id, ...others])) {
     const node = seenNetwork(context, one)
@@ -131,7 +143,7 @@ export function ofMerge(context: Guarded, { id, others }: Command<'network.merge
 }
 
 /** A grant lies in one VRF, so each side needs its own. */
-export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): Touches {
+export function ofMove(context: GrantCheckContext, { id, vrf }: Command<'network.move'>): Touches {
   return using(seenNetwork(context, id), node =>
     using(seenVrfId(context, vrf), vrfId => {
       const { network } = node
@@ -159,7 +171,7 @@ export function ofMove(context: Guarded, { id, vrf }: Command<'network.move'>): 
  * @param replaced networks that make way for it
  */
 function occupying(
-  context: Guarded,
+  context: GrantCheckContext,
   { vrfId, cidr }: VrfCidr,
   replaced: readonly NetworkNode[] = [],
 ): Touch {
@@ -192,13 +204,13 @@ function occupying(
   return { places: [place, placeOfNetwork(parent.network)], what, size, creators }
 }
 
-function growing(context: Guarded, nodes: readonly NetworkNode[], cidr: Cidr): Touch {
+function growing(context: GrantCheckContext, nodes: readonly NetworkNode[], cidr: Cidr): Touch {
   const vrfId = nodes[0]?.network.vrfId ?? 0
   return joined(withContents(context, nodes), occupying(context, { vrfId, cidr }, nodes))
 }
 
 /** The networks, and all that is directly in them. A refusal names the first. */
-export function withContents(context: Guarded, nodes: readonly NetworkNode[]): Touch {
+export function withContents(context: GrantCheckContext, nodes: readonly NetworkNode[]): Touch {
   const creatorsOf = (node: NetworkNode) => {
     const { network } = node
     return [
@@ -215,7 +227,7 @@ export function withContents(context: Guarded, nodes: readonly NetworkNode[]): T
 
 /** Of the node's own claims and reservations at the site. @param node null or hidden: outside every network */
 function creatorsIn(
-  context: Guarded,
+  context: GrantCheckContext,
   node: NetworkNode | null,
   site: VrfCidr,
 ): readonly (number | null)[] {
@@ -241,7 +253,7 @@ export function joined(a: Touch, b: Touch): Touch {
 
 /** Naming a VLAN needs `view` on its pool, unless the network is in it already. */
 function vlanLink(
-  context: Guarded,
+  context: GrantCheckContext,
   claimId: number | null = null,
   old: SubnetFacet | null = null,
 ): readonly Refused[] {
@@ -253,7 +265,7 @@ function vlanLink(
 
 /** A take-over names these places with the rights of whoever runs it, so their author needs the same now. */
 function wishedWire(
-  context: Guarded,
+  context: GrantCheckContext,
   site: VrfCidr,
   set: CustomFieldChanges | undefined,
   old?: CustomFields,
@@ -267,7 +279,7 @@ function wishedWire(
 }
 
 /** An import may name a network before it makes it. That takes what making it takes. */
-function ofWishedPlace(context: Guarded, text: string): Touch[] {
+function ofWishedPlace(context: GrantCheckContext, text: string): Touch[] {
   const cidr = parseWirePlace(text)
   if (cidr === null) return []
   const isPlanned =

@@ -1,8 +1,8 @@
 // Writes a resize, split, merge or move that has passed its checks.
 import { spanOf } from '../../core/access/touch.js'
 import { withNaming } from '../../core/claims/allocation-details.js'
+import { recordAllocationChange } from '../../core/claims/allocation-history.js'
 import { endKept } from '../../core/claims/import-reservations.js'
-import { recordAllocationChange } from '../../core/claims/region-checks.js'
 import { replaceReservation } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { displaceClients } from '../../core/dns/lease-names.js'

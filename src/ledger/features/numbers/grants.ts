@@ -1,6 +1,6 @@
 // What the commands for numbers touch.
 
-import type { Guarded, Touches } from '../../core/access/touch.js'
+import type { GrantCheckContext, Touches } from '../../core/access/touch.js'
 import { ofNetwork, seenNumberPool, using } from '../../core/access/touch-targets.js'
 import { heldNumber } from '../../core/claims/holders.js'
 import type { Command } from '../../core/commands.js'
@@ -9,7 +9,7 @@ import { networksInVlan } from '../networks/vlan-links.js'
 
 /** The networks in a VLAN follow it to another number, so each needs `manage`. */
 export function ofNumber(
-  context: Guarded,
+  context: GrantCheckContext,
   command: Command<`number.${'allocate' | 'update' | 'release'}`>,
 ): Touches {
   return using(seenNumberPool(context, command.pool), pool => {

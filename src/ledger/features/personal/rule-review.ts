@@ -1,7 +1,7 @@
 // Evaluates notification rules for the resources listed in the command.
 // A resource is reported once on reaching the threshold, and again only after dropping below it.
 // A "crossing" is a (rule, resource) pair; it is stored while the resource is at or above the threshold.
-import { mayActFor } from '../../core/access/standing.js'
+import { mayActFor } from '../../core/access/lost-access.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, refuse } from '../../core/decision.js'

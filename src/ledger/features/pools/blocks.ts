@@ -2,7 +2,10 @@
 
 import { isFailure } from '../../../lib/index.js'
 import { checkRevision, checkTtl } from '../../core/checks.js'
-import { allocateAgain, claimChosenAddresses } from '../../core/claims/allocation-creation.js'
+import {
+  claimChosenAddresses,
+  reuseHolderAllocation,
+} from '../../core/claims/allocation-creation.js'
 import { releaseClaim } from '../../core/claims/allocations.js'
 import { findFreeBlock } from '../../core/claims/placement.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
@@ -27,7 +30,7 @@ export function allocateBlock(
   const { network } = node
   const refused = checkBlockLength(network, prefixLength) ?? checkTtl(ttlMs, context.timeMs)
   if (refused !== null) return refused
-  const again = allocateAgain(context, node, { ...command, place: { prefixLength } })
+  const again = reuseHolderAllocation(context, node, { ...command, place: { prefixLength } })
   if (again?.ok && again.result.type === 'allocation')
     return answer({ ...again.result, type: 'block', network })
   const stopped = again ?? checkMayAllocate(node)

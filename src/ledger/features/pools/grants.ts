@@ -1,19 +1,22 @@
 // What the commands for address pools and their blocks touch.
 import { isFailure } from '../../../lib/index.js'
-import type { Guarded, Touches } from '../../core/access/touch.js'
-import { taking } from '../../core/access/touch-addresses.js'
+import type { GrantCheckContext, Touches } from '../../core/access/touch.js'
+import { touchToAllocate } from '../../core/access/touch-addresses.js'
 import { inNetwork, ofNetwork, seenPool, using } from '../../core/access/touch-targets.js'
 import type { Command } from '../../core/commands.js'
 import { parseCidr } from '../../space/address/cidr-text.js'
 import { withContents } from '../networks/grants.js'
 
-export function ofNewBlock(context: Guarded, command: Command<'block.allocate'>): Touches {
+export function ofNewBlock(
+  context: GrantCheckContext,
+  command: Command<'block.allocate'>,
+): Touches {
   return using(seenPool(context, command.pool), node => [
-    taking(context, { node, touch: inNetwork(node) }, command, command.holder),
+    touchToAllocate(context, { node, touch: inNetwork(node) }, command, command.holder),
   ])
 }
 
-export function ofBlock(context: Guarded, command: Command<'block.release'>): Touches {
+export function ofBlock(context: GrantCheckContext, command: Command<'block.release'>): Touches {
   return using(seenPool(context, command.pool), node => {
     const cidr = parseCidr(command.cidr)
     const { id } = node.network
@@ -25,7 +28,7 @@ export function ofBlock(context: Guarded, command: Command<'block.release'>): To
 }
 
 export function ofPool(
-  context: Guarded,
+  context: GrantCheckContext,
   { type, name }: Command<'pool.update' | 'pool.delete'>,
 ): Touches {
   return using(seenPool(context, name), node => [

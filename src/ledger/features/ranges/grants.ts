@@ -1,7 +1,7 @@
 // What the commands for ranges touch.
 import { isFailure } from '../../../lib/index.js'
-import { type Guarded, sees, type Touch, type Touches } from '../../core/access/touch.js'
-import { atAddress, changing } from '../../core/access/touch-addresses.js'
+import { type GrantCheckContext, sees, type Touch, type Touches } from '../../core/access/touch.js'
+import { atAddress, touchToChange } from '../../core/access/touch-addresses.js'
 import {
   ofNetwork,
   placeOf,
@@ -16,7 +16,7 @@ import type { Command } from '../../core/commands.js'
 import { type Refused, refuse } from '../../core/decision.js'
 import { joined } from '../networks/grants.js'
 
-export function ofNewRange(context: Guarded, command: Command<'range.create'>): Touches {
+export function ofNewRange(context: GrantCheckContext, command: Command<'range.create'>): Touches {
   const { networkId: id, vrf, outside } = command
   if (id === null)
     return using(atAddress(context, vrf, command.first, outside), ({ node, touch }) =>
@@ -32,7 +32,7 @@ export function ofNewRange(context: Guarded, command: Command<'range.create'>): 
 }
 
 export function ofRange(
-  context: Guarded,
+  context: GrantCheckContext,
   command: Command<'range.update' | 'range.delete'>,
 ): Touches {
   return using(seenRange(context, command.id), ({ node, range }) => {
@@ -49,7 +49,7 @@ export function ofRange(
   })
 }
 
-export function ofRunOpening(context: Guarded, command: Command<'range.open'>): Touches {
+export function ofRunOpening(context: GrantCheckContext, command: Command<'range.open'>): Touches {
   const opened = seenRange(context, command.id)
   if (!isFailure(opened))
     return [
@@ -64,7 +64,9 @@ export function ofRunOpening(context: Guarded, command: Command<'range.open'>): 
   return using(seenAllocation(context, command.id), run => {
     const node = context.space.node(run.networkId)
     return [
-      node === null ? changing(context, run) : joined(ofNetwork(node), changing(context, run)),
+      node === null
+        ? touchToChange(context, run)
+        : joined(ofNetwork(node), touchToChange(context, run)),
     ]
   })
 }

@@ -1,7 +1,13 @@
 // What the commands for reservations touch.
 
 import { placeOfContent } from '../../core/access/places.js'
-import { type Guarded, sees, spanOf, type Touch, type Touches } from '../../core/access/touch.js'
+import {
+  type GrantCheckContext,
+  sees,
+  spanOf,
+  type Touch,
+  type Touches,
+} from '../../core/access/touch.js'
 import {
   atAddress,
   type Located,
@@ -28,7 +34,7 @@ import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
 import type { ReserveStep } from '../imports/steps.js'
 
 export function ofNewReservation(
-  context: Guarded,
+  context: GrantCheckContext,
   command: Command<`reservation.${'create' | 'add' | 'place'}`> | ReserveStep,
 ): Touches {
   const reference = natReference(context, command.details?.customFields)
@@ -54,7 +60,7 @@ export function ofNewReservation(
 
 /** @param adds what the caller gains if it is nobody's, and so has counted for nobody */
 export function ofReservation(
-  context: Guarded,
+  context: GrantCheckContext,
   command: { readonly id: number; readonly set?: { readonly customFields?: CustomFieldChanges } },
   adds = () => 0n,
 ): Touches {
@@ -76,14 +82,17 @@ export function ofReservation(
 
 /** No grant makes a region. */
 export function ofConversion(
-  context: Guarded,
+  context: GrantCheckContext,
   { id, to }: Command<'reservation.convert'>,
 ): Touches {
   if ('host' in to) return ofReservation(context, { id, set: to.host.facts }, ONE)
   return refuse({ code: 'not-permitted', permission: 'allocate', userId: context.rights.userId })
 }
 
-export function ofReservedAddress(context: Guarded, command: Command<'reservation.drop'>): Touches {
+export function ofReservedAddress(
+  context: GrantCheckContext,
+  command: Command<'reservation.drop'>,
+): Touches {
   const { networkId, ip } = command
   const dropping = ({ node, touch }: Located) => {
     const found = () => node && reservationNamedBy(context, node, { ip })

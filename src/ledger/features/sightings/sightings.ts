@@ -1,6 +1,6 @@
 // Records sightings, reserves the free addresses among them, and forgets both again.
 import { assert, because, isFailure } from '../../../lib/index.js'
-import { type Guarded, refuseTouches, spanOf } from '../../core/access/touch.js'
+import { type GrantCheckContext, refuseTouches, spanOf } from '../../core/access/touch.js'
 import { inNetwork } from '../../core/access/touch-targets.js'
 import { readAddress } from '../../core/checks.js'
 import { keep } from '../../core/claims/import-reservations.js'
@@ -93,7 +93,7 @@ function readReport(
 function mayRecord(context: CommandContext, node: NetworkNode): boolean {
   if (context.rights === null) return true
   const touch = { ...inNetwork(node), holderId: null, adds: () => 1n }
-  return refuseTouches(context as Guarded, 'manage', [touch]) === null
+  return refuseTouches(context as GrantCheckContext, 'manage', [touch]) === null
 }
 
 /** Those that lie wholly in one of the CIDRs. */

@@ -11,7 +11,7 @@ import {
   scopeOfFields,
 } from '../../../ledger/index.js'
 import { IMPORTED_TAG } from '../../../lib/index.js'
-import { isOwnOf } from '../../access/own-things.js'
+import { isOwnOf } from '../../access/ownership.js'
 import type { Access } from '../../access.js'
 import { Ipv4Places } from '../../imports/ipv4-places.js'
 import { generalLoss, type ListedLoss } from '../../imports/row-losses.js'

@@ -9,7 +9,7 @@ import { etagWith, notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { replayHeaders } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
-import { isRepeated, REPEATED, takenStatus } from '../../../commands/holder-fields.js'
+import { createdOrRepeatedStatus, isRepeated, REPEATED } from '../../../commands/holder-fields.js'
 import { expectAllocation, submit } from '../../../commands/submit.js'
 import { expiryListParameters } from '../../../lists/expiry-lists.js'
 import { answerSlowList, pageParameters } from '../../../lists/lists.js'
@@ -60,7 +60,7 @@ const createAllocation = defineRoute({
     const { result, headers } = await submit(call, allocationCommand<never>(body, ''), body)
     const allocation = expectAllocation(result)
     headers.push('Location', `/api/v1/allocations/${formatId.allocation(allocation.id)}`)
-    return allocationAnswer(call, allocation, takenStatus(result), headers)
+    return allocationAnswer(call, allocation, createdOrRepeatedStatus(result), headers)
   },
 })
 

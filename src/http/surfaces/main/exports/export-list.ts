@@ -17,7 +17,7 @@ import { ApiError, invalidValueError, quoted } from '../../../answer/api-error.j
 import { sendText } from '../../../answer/send.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
-import { asLongList, pathAndParameters } from '../../../lists/lists.js'
+import { pathAndParameters, withLongListSlot } from '../../../lists/lists.js'
 import { requestedTags, splitCommaList } from '../../../lists/tag-filter.js'
 import { isNotModified } from '../../../request/request-headers.js'
 import { wantedLabelsOf } from '../sites/inherited-labels.js'
@@ -66,7 +66,7 @@ export async function sendList(
     assert(selection.vrf !== null, 'a list is of one VRF')
     return { ...selection, vrf: selection.vrf }
   }
-  await asLongList(call, async () => {
+  await withLongListSlot(call, async () => {
     const list = await withSignal(call, async signal => {
       const read = await readAddressList(call.access, select, signal)
       // This comes first, because a tag also looks unknown once all of its hosts are hidden.

@@ -5,7 +5,7 @@ import { omitUndefined } from '../../../../lib/index.js'
 import { expectResult, type ResultOf } from '../../../../service/index.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
-import { REPEATED, takenStatus } from '../../../commands/holder-fields.js'
+import { createdOrRepeatedStatus, REPEATED } from '../../../commands/holder-fields.js'
 import { allocateNumberCommand, plainValue } from '../../../commands/number-commands.js'
 import { submit } from '../../../commands/submit.js'
 import { answerList, pageParameters, rowsOf } from '../../../lists/lists.js'
@@ -36,7 +36,12 @@ const allocate = defineRoute({
   handle: async (call, { body }) => {
     const command = allocateNumberCommand(poolNameOf(call, 'number'), body)
     const { result, headers } = await submit(call, command, body)
-    return numberAnswer(call, expectResult(result, 'number'), takenStatus(result), headers)
+    return numberAnswer(
+      call,
+      expectResult(result, 'number'),
+      createdOrRepeatedStatus(result),
+      headers,
+    )
   },
 })
 

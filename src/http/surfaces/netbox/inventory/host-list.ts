@@ -14,7 +14,7 @@ import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import { ApiError } from '../../../answer/api-error.js'
 import type { App } from '../../../app.js'
 import { withSignal } from '../../../call-signal.js'
-import { asLongList } from '../../../lists/lists.js'
+import { withLongListSlot } from '../../../lists/lists.js'
 import type { Answer } from '../../../route.js'
 import { hostTerms, searchAddresses } from '../addresses/address-search.js'
 import { matcherOf, type ResponseObject } from '../common-fields.js'
@@ -146,7 +146,7 @@ async function keptIds(
   const key = createHash('sha256').update(question).digest('base64url')
   const kept = lists.get(key)
   if (kept !== undefined && kept.untilMs > app.clock.monotonicMs()) return kept
-  const found = await asLongList(call, () => findIds(context, filters, selection))
+  const found = await withLongListSlot(call, () => findIds(context, filters, selection))
   if (found.ids.length > limit)
     lists.set(key, { ...found, untilMs: app.clock.monotonicMs() + KEPT_MS })
   const [oldest] = lists.keys()

@@ -20,8 +20,8 @@ import {
   submit,
   submitOrReplay,
 } from '../../../commands/submit.js'
+import { isSame } from '../../../request/read-only-fields.js'
 import { ifMatchRevision } from '../../../request/request-headers.js'
-import { isSame } from '../../../request/sent-back.js'
 import { internalIdOf, uuidOf } from '../../../request/uuids.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
 import { answerWithEtag } from '../answers.js'

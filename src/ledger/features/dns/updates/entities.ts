@@ -1,5 +1,5 @@
 // The keys with which programs update a zone, and what an update is made of (RFC 2136).
-import type { Loss } from '../../../core/access/standing.js'
+import type { Loss } from '../../../core/access/lost-access.js'
 import {
   count,
   flag,

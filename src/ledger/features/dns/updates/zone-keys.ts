@@ -1,7 +1,7 @@
 // Creates, shares and deletes the keys for updates, and says whether one may still be used.
 import { because, isFailure } from '../../../../lib/index.js'
 import type { IdentityView } from '../../../core/access/identities.js'
-import { type Loss, lossOf } from '../../../core/access/standing.js'
+import { type Loss, lossOf } from '../../../core/access/lost-access.js'
 import { isSignedInAdmin } from '../../../core/access/token-limits.js'
 import { checkBytes } from '../../../core/checks.js'
 import type { CommandContext } from '../../../core/command-context.js'

@@ -1,7 +1,7 @@
 // Whether a webhook may still act for its maker.
 
 import type { IdentityView } from '../../core/access/identities.js'
-import { type Loss, lossOf } from '../../core/access/standing.js'
+import { type Loss, lossOf } from '../../core/access/lost-access.js'
 import { NO_OWNER, REVOKED_TOKEN, type WebhookWithoutSecret } from './entities.js'
 
 /** What a node's options allow. */

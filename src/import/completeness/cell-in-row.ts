@@ -2,7 +2,7 @@
 import { readAddress, readMask } from '../cells/address-cell.js'
 import { cidrOf } from '../cells/cidr-cell.js'
 import { readDateCell } from '../cells/date-cell.js'
-import { excerptOf } from '../cells/fitting.js'
+import { excerptOf } from '../cells/field-limits.js'
 import { readMac } from '../cells/mac-cell.js'
 import { statusFromHostname, statusOf } from '../cells/status-words.js'
 import type { ColumnUse } from '../choices.js'

@@ -1,6 +1,6 @@
 // Which CIDRs `ipam scan` accepts, and which addresses it would ping. Nothing is sent.
 import { formatAddress } from '../../src/ledger/index.js'
-import { parseTargets, piecesOf } from '../../src/scan/pieces.js'
+import { parseTargets, piecesOf } from '../../src/scan/targets.js'
 import { t } from '../support/tap.js'
 
 t.test('targets are sorted, and a target inside another is dropped', async t => {

@@ -1,6 +1,6 @@
 // What only a whole zone file tells: the settings of its zone, and the TTL of each set of records.
 import { dnsNameOf, ZONE_LIST_LIMITS } from '../../../ledger/index.js'
-import { excerptOf } from '../../cells/fitting.js'
+import { excerptOf } from '../../cells/field-limits.js'
 import { type Clause, uncoded } from '../../clauses/clause.js'
 import type { ZoneItem } from '../../rows.js'
 import { qualifiedName, type Statement } from './zone-statements.js'
