@@ -151,7 +151,7 @@ export { wordsOfData } from './features/dns/data/words.js'
 export { editedRecord } from './features/dns/dns-records.js'
 export * from './features/dns/entities.js'
 export { readRecord } from './features/dns/record-terms.js'
-export * from './features/dns/serials.js'
+export * from './features/dns/serial-arithmetic.js'
 export * from './features/dns/transferred.js'
 export { actorOfKey } from './features/dns/updates/apply-update.js'
 export * from './features/dns/updates/entities.js'
@@ -179,7 +179,7 @@ export {
   type CarriedKind,
   type CarryObstacle,
   carryObstacles,
-} from './features/networks/carry/followers.js'
+} from './features/networks/carry/zones-and-grants.js'
 export * from './features/networks/commands.js'
 export { GATEWAY_OF_STEP, gatewayAtEnd, isGatewayEnd } from './features/networks/gateway-ends.js'
 export { SHOWN_MAX } from './features/networks/impact/counted-sample.js'

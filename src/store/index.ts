@@ -8,15 +8,15 @@ export { checkState, checkStateFile } from './check/check-state.js'
 export type { CheckArea, CheckFinding } from './check/findings.js'
 export { readMisplacedNotes } from './check/misplaced-notes.js'
 export { decodeRequest, encodeRequest, predecodeRequest } from './codec/request-codec.js'
-export { removeDatabase, searchIndexFile, syncPath } from './directory-layout.js'
-export type { Rehearsal } from './dry-run/rehearsals.js'
-export { SCHEMA_VERSION } from './migrations/index.js'
 export {
   assertRoomToConvert,
   convertState,
   inspectSchema,
   removeDerivedFiles,
-} from './older-state.js'
+} from './convert-to-older-schema.js'
+export { removeDatabase, searchIndexFile, syncPath } from './directory-layout.js'
+export type { Rehearsal } from './dry-run/rehearsals.js'
+export { SCHEMA_VERSION } from './migrations/index.js'
 export { loadDriver } from './open.js'
 export { migrateStateFile } from './open-state.js'
 export type { NotificationFilter, PersonalReads } from './reads/personal-view.js'

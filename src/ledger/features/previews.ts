@@ -3,7 +3,7 @@
 import { isFailure } from '../../lib/index.js'
 import { placeOfNetwork } from '../core/access/places.js'
 import { sees } from '../core/access/touch.js'
-import { findFreeBlock } from '../core/claims/placement.js'
+import { findFreeBlock } from '../core/claims/choose-addresses.js'
 import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'

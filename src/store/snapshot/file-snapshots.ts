@@ -11,8 +11,8 @@ import type {
   SnapshotSink,
   SnapshotSource,
 } from '../../raft/index.js'
+import { copiesToConvertBackup } from '../convert-to-older-schema.js'
 import { type PointStep, setCurrentDatabase, statePath } from '../directory-layout.js'
-import { copiesToConvertBackup } from '../older-state.js'
 import { FileSink } from './file-sink.js'
 import { asNoRoomError, assertRoomForCopy, type DiskSpace } from './no-room-error.js'
 import { isSameHeader } from './same-snapshot.js'

@@ -20,7 +20,7 @@ async function run(job: SnapshotJob): Promise<SnapshotHeader> {
   if (job.type === 'copy') copy(job.databasePath, job.path)
   if (job.type === 'convert') {
     // Loaded on demand, because the other jobs need neither the migrations nor the ledger.
-    const { convertBackupCopy } = await import('../older-state.js')
+    const { convertBackupCopy } = await import('../convert-to-older-schema.js')
     convertBackupCopy(job.path, job.release)
   }
   const header = computeHeader(job.path)

@@ -9,7 +9,7 @@ import type { CommandContext } from '../command-context.js'
 import type { Command } from '../commands.js'
 import { type Refused, refuse } from '../decision.js'
 import { type Purpose, READS_MAX, readsSpent, spendReads, trySpendReads } from '../read-budget.js'
-import { type Offer, offerOf, TOO_MANY } from './offer.js'
+import { type Offer, offerOf, TOO_MANY } from './candidate-networks.js'
 import { NETWORKS_EXAMINED_MAX, type NetworkChoice } from './terms.js'
 
 export type Wish<Plain extends Command> = {

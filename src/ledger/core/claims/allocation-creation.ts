@@ -28,23 +28,23 @@ import type { Allocation } from '../entities.js'
 import { claimText } from '../history/images.js'
 import { warnOfReferencedChoice } from '../references/chosen-warning.js'
 import { warnOfRecordsTo } from '../references/reference-warnings.js'
+import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocation-changes.js'
 import { newDetails, readFacts, withNaming } from './allocation-details.js'
 import { recordAllocationChange } from './allocation-history.js'
 import { warnOfAllocation } from './allocation-warnings.js'
-import { checkSharing, endHold, replaceAllocation, saveIfChanged } from './allocations.js'
-import { noteExpiryChange } from './expiry-shift.js'
-import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
-import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
-import { endKeptWithWarning } from './kept-in-range.js'
-import { checkNoRangeAround } from './marked-runs.js'
-import { storedNode } from './outside.js'
 import {
   addressNamedBy,
   type ChosenAddresses,
   chooseAddresses,
   chooseNetwork,
   reservationNamedBy,
-} from './placement.js'
+} from './choose-addresses.js'
+import { noteExpiryChange } from './expiry-shift.js'
+import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
+import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
+import { endKeptWithWarning } from './kept-in-range.js'
+import { checkNoRangeAround } from './marked-runs.js'
+import { storedNode } from './outside.js'
 import { checkMayAllocate } from './region-checks.js'
 import { withReservedDetails } from './reservation-details.js'
 import { converting } from './reservation-life.js'

@@ -3,7 +3,7 @@
 import { assert } from '../../../lib/index.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation, PendingPoolDeletion } from '../entities.js'
-import { replaceAllocation } from './allocations.js'
+import { replaceAllocation } from './allocation-changes.js'
 
 /**
  * The most claims that the delete command itself releases. Leaves room for its own rows within the command's row limit.

@@ -11,9 +11,9 @@ import { invalid, type Refused, refuse } from '../decision.js'
 import { DHCP_HOLDER_PREFIX } from '../dhcp/leases.js'
 import type { Allocation, Network, NumberClaim } from '../entities.js'
 import { claimText } from '../history/images.js'
+import { namedAddress } from './choose-addresses.js'
 import { HOLDER_BYTES_MAX, holdersOf, isShared } from './holder.js'
 import { isWithin } from './holder-index.js'
-import { namedAddress } from './placement.js'
 
 /** An import names a block by its CIDR. */
 type Wanted = CreateAllocationCommand['place'] | Cidr

@@ -1,11 +1,11 @@
 // Maps each allocation command to its rule and, if a grant can allow it, to the level needed and its targets.
 
-import { createAllocation } from '../../core/claims/allocation-creation.js'
 import {
   releaseAllocation,
   renewAllocation,
   updateAllocation,
-} from '../../core/claims/allocations.js'
+} from '../../core/claims/allocation-changes.js'
+import { createAllocation } from '../../core/claims/allocation-creation.js'
 import type { Feature } from '../../core/feature.js'
 import { decideBulk } from './bulk.js'
 import { allocationCommands } from './commands.js'

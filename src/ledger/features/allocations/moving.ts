@@ -3,13 +3,21 @@
 
 import { isFailure, tagValue } from '../../../lib/index.js'
 import { wantedLabel } from '../../core/choice/wanted-label.js'
+import {
+  liveAllocation,
+  releaseClaim,
+  replaceAllocation,
+} from '../../core/claims/allocation-changes.js'
 import { claimPlace } from '../../core/claims/allocation-creation.js'
 import { leftDetails, movedDetails, withNaming } from '../../core/claims/allocation-details.js'
-import { liveAllocation, releaseClaim, replaceAllocation } from '../../core/claims/allocations.js'
+import {
+  addressNamedBy,
+  chooseAddresses,
+  chooseNetwork,
+} from '../../core/claims/choose-addresses.js'
 import { correctedExpiryMs } from '../../core/claims/expiry-shift.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
 import { checkNoRangeAround } from '../../core/claims/marked-runs.js'
-import { addressNamedBy, chooseAddresses, chooseNetwork } from '../../core/claims/placement.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'

@@ -9,8 +9,8 @@ import {
   isAllocatable,
   unheldAt,
 } from '../../core/claims/address-holders.js'
+import { replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
-import { replaceAllocation } from '../../core/claims/allocations.js'
 import { checkHoldersFree } from '../../core/claims/holders.js'
 import { endKept, keptIn, lowestTaken } from '../../core/claims/import-reservations.js'
 import { checkMarking } from '../../core/claims/marked-runs.js'

@@ -3,15 +3,15 @@
 
 import { because, IMPORTED_TAG, isFailure, LONG_LEASE_SECONDS_MAX } from '../../../lib/index.js'
 import { readAddress } from '../../core/checks.js'
-import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
-import { newDetails, releasedDetails, withNaming } from '../../core/claims/allocation-details.js'
 import {
   endAllocation,
   endClaim,
   endHold,
   liveAllocation,
   replaceAllocation,
-} from '../../core/claims/allocations.js'
+} from '../../core/claims/allocation-changes.js'
+import { claimChosenAddresses } from '../../core/claims/allocation-creation.js'
+import { newDetails, releasedDetails, withNaming } from '../../core/claims/allocation-details.js'
 import {
   correctedExpiryMs,
   forgetKeptLeases,

@@ -2,7 +2,7 @@
 
 import { assert, bootAfter, IMPORTED_TAG, isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
-import { endClaim, replaceAllocation } from '../../core/claims/allocations.js'
+import { endClaim, replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { holdersOf } from '../../core/claims/holder.js'
 import { RANGES_MAX, rangeText } from '../../core/claims/range.js'
 import { checkRangeCount } from '../../core/claims/range-places.js'

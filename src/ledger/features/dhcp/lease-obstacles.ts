@@ -1,8 +1,8 @@
 // Checks whether an address can be leased, and which of its current occupants a new lease may replace.
 
 import { addressTaken, checkAddressInNetwork, unheldAt } from '../../core/claims/address-holders.js'
+import { endClaim, endHold } from '../../core/claims/allocation-changes.js'
 import { releasedDetails } from '../../core/claims/allocation-details.js'
-import { endClaim, endHold } from '../../core/claims/allocations.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'

@@ -6,7 +6,7 @@ import {
   endHold,
   liveAllocation,
   replaceAllocation,
-} from '../../core/claims/allocations.js'
+} from '../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'

@@ -15,7 +15,7 @@ import {
 } from '../../declarations/field.js'
 import { listOf, part, type RecordOf, record } from '../../declarations/record.js'
 import { recordTypes } from '../../declarations/record-types.js'
-import { serialOf } from './serials.js'
+import { serialOf } from './serial-arithmetic.js'
 
 export const ZONES_MAX = 50_000
 const FIRST_ZONES_MAX = 500

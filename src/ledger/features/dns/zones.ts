@@ -20,7 +20,7 @@ import { imageOf } from '../../declarations/record.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { zonesAffectedBy } from './affected-zones.js'
 import { Zone, zonesMaxOf } from './entities.js'
-import { SERIAL_MAX, serialOffsetOf } from './serials.js'
+import { SERIAL_MAX, serialOffsetOf } from './serial-arithmetic.js'
 import { changedZone, NAME_RULE, type ZoneContext } from './zone-terms.js'
 
 const DEFAULT_TTL = 60

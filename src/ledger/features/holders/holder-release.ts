@@ -6,7 +6,7 @@ import { placeOfNetwork } from '../../core/access/places.js'
 import { sees, seesVrf } from '../../core/access/touch.js'
 import { ifSeen, seenAllocation, seenNumberPool } from '../../core/access/touch-targets.js'
 import { readAddress } from '../../core/checks.js'
-import { releaseClaim, replaceAllocation } from '../../core/claims/allocations.js'
+import { releaseClaim, replaceAllocation } from '../../core/claims/allocation-changes.js'
 import {
   HOLDERS_PER_COMMAND,
   type HolderEntry,
@@ -28,7 +28,7 @@ import { rangeSize } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
 import { deleteNetwork } from '../networks/networks.js'
-import { releaseNumber } from '../numbers/numbers.js'
+import { releaseNumber } from '../numbers/allocate-numbers.js'
 
 /** What a holder has. `as` is the command whose rights it takes to let go. */
 type Held = {

@@ -5,14 +5,14 @@ import { isFailure, type Writable } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
 import { placeOf } from '../../core/access/touch-targets.js'
 import { addressReservedRefusal } from '../../core/claims/address-holders.js'
+import { endClaim } from '../../core/claims/allocation-changes.js'
 import { allocateAt } from '../../core/claims/allocation-creation.js'
-import { endClaim } from '../../core/claims/allocations.js'
-import { nodeForAddress } from '../../core/claims/outside.js'
 import {
   type ChosenAddresses,
   chooseAddresses,
   chooseNamedBlock,
-} from '../../core/claims/placement.js'
+} from '../../core/claims/choose-addresses.js'
+import { nodeForAddress } from '../../core/claims/outside.js'
 import { changeReservationDetails } from '../../core/claims/reservation-details.js'
 import { reserve } from '../../core/claims/reservation-life.js'
 import {

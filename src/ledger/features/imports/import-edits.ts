@@ -2,7 +2,11 @@
 
 import { isFailure } from '../../../lib/index.js'
 import { checkTtl } from '../../core/checks.js'
-import { changeAllocation, liveAllocation, renewAllocation } from '../../core/claims/allocations.js'
+import {
+  changeAllocation,
+  liveAllocation,
+  renewAllocation,
+} from '../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused } from '../../core/decision.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'

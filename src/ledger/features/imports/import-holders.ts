@@ -1,7 +1,7 @@
 // Gives holders to what an import step creates. Unlike a request, a step never repeats or joins, as its undo would
 // then remove what it did not make.
 import { isFailure } from '../../../lib/index.js'
-import { replaceAllocation } from '../../core/claims/allocations.js'
+import { replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { HOLDERS_MAX } from '../../core/claims/holder.js'
 import {
   checkHolder,

@@ -1,7 +1,7 @@
 // Makes room for what a DHCP server's files bring: leases, ranges and fixed addresses.
 
 import { isFailure } from '../../../lib/index.js'
-import { liveAllocation, releaseClaim } from '../../core/claims/allocations.js'
+import { liveAllocation, releaseClaim } from '../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid, type Refused } from '../../core/decision.js'
 import { promisesIn } from '../../core/dhcp/dhcp-guards.js'

@@ -1,7 +1,7 @@
 // Undoes one import step, unless the entity was modified since.
 
 import { checkRevision } from '../../core/checks.js'
-import { endHold, releaseClaim } from '../../core/claims/allocations.js'
+import { endHold, releaseClaim } from '../../core/claims/allocation-changes.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -22,7 +22,7 @@ import type { DnsRecord } from '../dns/entities.js'
 import { deleteZone } from '../dns/zones.js'
 import { checkVlansUnused } from '../networks/vlan-links.js'
 import { deleteVrf } from '../networks/vrfs.js'
-import { endNumberClaim } from '../numbers/number-claims.js'
+import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import { deleteRange } from '../ranges/ranges.js'
 import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'

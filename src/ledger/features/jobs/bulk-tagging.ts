@@ -2,7 +2,7 @@
 // says what to do (add, remove or replace which tags), and a `TagItem` names one resource.
 import { because, isFailure } from '../../../lib/index.js'
 import { readTags } from '../../core/catalogue/tags.js'
-import { changeAllocation } from '../../core/claims/allocations.js'
+import { changeAllocation } from '../../core/claims/allocation-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'

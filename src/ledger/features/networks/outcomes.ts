@@ -1,7 +1,7 @@
 // Refusals and warnings for resizing, splitting, merging or moving a network. `holder` is what occupies the address in question.
 
 import type { ClaimHolder } from '../../core/outcomes.js'
-import type { CarriedKind, CarryObstacle } from './carry/followers.js'
+import type { CarriedKind, CarryObstacle } from './carry/zones-and-grants.js'
 
 export type ReshapeRefusal =
   /** The range of a pool or region cannot change. */

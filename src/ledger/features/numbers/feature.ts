@@ -1,9 +1,9 @@
 // The rule of each command, and what a grant must allow for it.
 import type { Feature } from '../../core/feature.js'
+import { allocateNumber, releaseNumber, updateNumber } from './allocate-numbers.js'
 import { numberCommands } from './commands.js'
 import { ofNumber } from './grants.js'
 import { createNumberPool, deleteNumberPool, updateNumberPool } from './number-pools.js'
-import { allocateNumber, releaseNumber, updateNumber } from './numbers.js'
 
 export const numbers: Feature<typeof numberCommands> = {
   commands: numberCommands,

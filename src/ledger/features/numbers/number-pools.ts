@@ -13,7 +13,7 @@ import { WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
 import { imageOf } from '../../declarations/record.js'
 import { explainInvalidAdministrator, numberLimits } from '../../space/numbers/number-format.js'
 import { checkVlansUnused, VLAN_ID_MAX } from '../networks/vlan-links.js'
-import { endNumberClaim } from './number-claims.js'
+import { endNumberClaim } from './end-number-claim.js'
 import { checkNewDomain, warnOfSharedIds } from './vlan-domains.js'
 
 export function createNumberPool(

@@ -4,7 +4,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused } from '../../core/decision.js'
 import type { NumberPool } from '../../core/entities.js'
 import { VLAN_DOMAIN_VERSION } from '../../declarations/command-versions.js'
-import { numberTaken } from './number-taken.js'
+import { numberTaken } from './number-taken-refusal.js'
 
 /** Whether the pool can go to another domain with the VLANs that it has. */
 export function checkNewDomain(

@@ -2,12 +2,12 @@
 
 import { isFailure } from '../../../lib/index.js'
 import { checkRevision, checkTtl } from '../../core/checks.js'
+import { releaseClaim } from '../../core/claims/allocation-changes.js'
 import {
   claimChosenAddresses,
   reuseHolderAllocation,
 } from '../../core/claims/allocation-creation.js'
-import { releaseClaim } from '../../core/claims/allocations.js'
-import { findFreeBlock } from '../../core/claims/placement.js'
+import { findFreeBlock } from '../../core/claims/choose-addresses.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'

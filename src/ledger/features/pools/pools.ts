@@ -3,7 +3,7 @@
 
 import { assert, because, isFailure } from '../../../lib/index.js'
 import { checkName, checkRevision } from '../../core/checks.js'
-import { endHold, replaceAllocation } from '../../core/claims/allocations.js'
+import { endHold, replaceAllocation } from '../../core/claims/allocation-changes.js'
 import {
   CLAIMS_RELEASED_PER_DELETE_MAX,
   deferToSweep,

@@ -2,8 +2,8 @@
 
 import { isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
+import { endAllocation } from '../../core/claims/allocation-changes.js'
 import { checkReason, releasedDetails } from '../../core/claims/allocation-details.js'
-import { endAllocation } from '../../core/claims/allocations.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
 import type { CommandContext } from '../../core/command-context.js'

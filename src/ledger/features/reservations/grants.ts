@@ -23,7 +23,7 @@ import {
   using,
 } from '../../core/access/touch-targets.js'
 import { isUnheld } from '../../core/claims/address-holders.js'
-import { reservationNamedBy } from '../../core/claims/placement.js'
+import { reservationNamedBy } from '../../core/claims/choose-addresses.js'
 import type { Reservation } from '../../core/claims/reservation.js'
 import { reservationText } from '../../core/claims/reservation-text.js'
 import type { Command } from '../../core/commands.js'

@@ -1,7 +1,7 @@
 // Ends whatever is due, in batches: leases, then holds on released addresses, then reservations.
 
 import { checkRowsMax } from '../../core/checks.js'
-import { endAllocation, endHold, replaceAllocation } from '../../core/claims/allocations.js'
+import { endAllocation, endHold, replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { endOverdueBlock } from '../../core/claims/deletions.js'
 import { forgetKeptLeases } from '../../core/claims/expiry-shift.js'
 import type { CommandContext } from '../../core/command-context.js'

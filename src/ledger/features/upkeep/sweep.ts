@@ -8,7 +8,7 @@ import { answer, type Decision } from '../../core/decision.js'
 import type { PendingPoolDeletion } from '../../core/entities.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
-import { endNumberClaim } from '../numbers/number-claims.js'
+import { endNumberClaim } from '../numbers/end-number-claim.js'
 
 /**
  * Handles one batch (a `slice`), oldest deletions first. A `PendingPoolDeletion` records a deleted pool that still has to be

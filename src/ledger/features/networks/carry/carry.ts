@@ -11,9 +11,9 @@ import { formatCidr } from '../../../space/address/cidr-text.js'
 import { cidrContains } from '../../../space/address/range.js'
 import { ZoneTable, type ZoneView } from '../../dns/zone-table.js'
 import { storeZone } from '../../dns/zones.js'
-import type { CarriedKind, Followers, Shift } from './followers.js'
 import { type GrantChange, grantsFollowing, replaceGrant, scopeOfNetwork } from './grants.js'
 import { type ZoneChange, zonesFollowing } from './zones.js'
+import type { CarriedKind, Followers, Shift } from './zones-and-grants.js'
 
 /** In one warning or refusal. */
 const NAMED_MAX = 3

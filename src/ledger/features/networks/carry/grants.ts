@@ -5,7 +5,7 @@ import type { CommandContext } from '../../../core/command-context.js'
 import type { Network } from '../../../core/entities.js'
 import { formatCidr } from '../../../space/address/cidr-text.js'
 import { addGrant, deleteGrant } from '../../teams/grants.js'
-import type { Followers, Shift } from './followers.js'
+import type { Followers, Shift } from './zones-and-grants.js'
 
 export type GrantChange = { readonly before: Grant; readonly scope: Scope }
 

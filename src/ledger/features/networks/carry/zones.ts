@@ -9,7 +9,7 @@ import { type Zone, zonesMaxOf } from '../../dns/entities.js'
 import type { ZoneView } from '../../dns/zone-table.js'
 import { ZONE_LIST_LIMITS } from '../../dns/zone-terms.js'
 import { freshZone, readNewZoneName } from '../../dns/zones.js'
-import type { CarryObstacle, Followers, Shift } from './followers.js'
+import type { CarryObstacle, Followers, Shift } from './zones-and-grants.js'
 
 /** `before` is null for a new reverse zone, whose id is 0. */
 export type ZoneChange = {

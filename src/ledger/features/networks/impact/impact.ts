@@ -2,7 +2,7 @@
 import type { Grant } from '../../../core/access/entities.js'
 import type { CommandContext } from '../../../core/command-context.js'
 import { type Carriage, seenGrants, seenZoneChanges } from '../carry/carry.js'
-import type { CarryObstacle } from '../carry/followers.js'
+import type { CarryObstacle } from '../carry/zones-and-grants.js'
 import type { Reshaping } from '../reshape-contents.js'
 import { type AccessChange, accessChanges } from './access.js'
 import { type AffectedClient, affectedClients } from './clients.js'

@@ -17,9 +17,9 @@ import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { formatNumber, isReserved, parseNumber } from '../../space/numbers/number-format.js'
 import { saveNetwork } from '../networks/networks.js'
 import { checkVlansUnused, lowestFreeNumber, networksInVlan } from '../networks/vlan-links.js'
-import { endNumberClaim } from './number-claims.js'
+import { endNumberClaim } from './end-number-claim.js'
 import { findNumberPool } from './number-pools.js'
-import { numberTaken } from './number-taken.js'
+import { numberTaken } from './number-taken-refusal.js'
 
 export function allocateNumber(
   context: CommandContext,
