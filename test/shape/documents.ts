@@ -20,7 +20,7 @@ const foreign: readonly { readonly pattern: RegExp; readonly what: string }[] = 
 ]
 
 /** A folder outside the repository. Only tests may refer to it, and they must pass without it. */
-const SHARED = /\.\.\/shared\b/
+const SHARED = /\.\.\/shared(?![\w-])/
 
 export function foreignMentions(texts: Texts): string[] {
   const findings: string[] = []
