@@ -77,7 +77,7 @@ const summaries: readonly Exception[] = [
         '* -id -tenant -tenant_id -site -site_id -role_id -prefix -within -within_include -vlan_id',
       '/api/ipam/prefixes/:id/': 'wide',
       '/api/ipam/ip-ranges/': '* -id -start_address -end_address -contains -parent',
-      '/api/ipam/ip-addresses/': 'plain offset brief fields omit next-page status',
+      '/api/ipam/ip-addresses/': 'plain offset brief fields omit next-page status vrf_id',
     },
   },
   {
@@ -170,7 +170,7 @@ const unindexed: readonly Exception[] = [
       '/api/v1/export/warnings': 'q state expires_before',
       '/api/reports/inventory': 'status=reserved',
       '/api/ipam/ip-addresses/':
-        '* -q -id -tag -tag_id -tenant -tenant_id -address -parent -dns_name -role -cf_asset -dns_name__ic -plain -offset -brief -fields -omit -next-page -status',
+        '* -q -id -tag -tag_id -tenant -tenant_id -address -parent -dns_name -role -cf_asset -dns_name__ic -plain -offset -brief -fields -omit -next-page -status -vrf_id',
     },
   },
   {
