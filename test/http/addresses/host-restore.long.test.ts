@@ -138,6 +138,22 @@ t.test('a name is checked in the VRF that its network moves to', async t => {
   t.same(await inventory(), ['db 10.2.0.1/24'])
 })
 
+t.test('a network that grows and moves in one request is checked with what it adopts', async t => {
+  const { anna, make, grant, inventory } = await start(t)
+  await make('vrfs', { name: 'lab' })
+  grant({ kind: 'cidr', id: 2, cidr: '10.1.0.0/16' })
+  await make('networks', { cidr: '10.1.0.0/16', vrf: 'lab' })
+  const { id } = await make('networks', { cidr: '10.1.8.0/24', vrf: 'lab' })
+  await make('allocations', { ip: '10.1.10.1', vrf: 'lab', hostname: 'db' })
+  await make('allocations', { ip: '10.2.0.1', hostname: 'db' })
+  const before = await inventory()
+  const growAndMove = (prefix: string) =>
+    anna(`PATCH /api/ipam/prefixes/${id.replace('net-', '')}/`, { prefix, vrf: 1 })
+  t.match(await growAndMove('10.1.8.0/22'), NAME_REFUSED)
+  t.same(await inventory(), before)
+  t.match(await growAndMove('10.1.8.0/23'), OK)
+})
+
 t.test('a member restores and undoes their own harmless changes', async t => {
   const { admin, anna, make, inventory, undoOf, doAndUndo, gateway, asking, office } =
     await start(t)

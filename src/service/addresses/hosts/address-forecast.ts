@@ -2,14 +2,19 @@
 // step builds on the earlier ones, so the result does not depend on how a change is divided into steps.
 import {
   type Allocation,
+  type Cidr,
   type Command,
   type CustomFields,
   currentVrfId,
   isImportedLease,
   type Network,
   type NetworkLookup,
+  networkRange,
   parseAddress,
+  parseCidr,
+  rangeContains,
 } from '../../../ledger/index.js'
+import { isFailure } from '../../../lib/index.js'
 import type { Reads } from '../../../store/index.js'
 import { lookupOf } from '../../history/undo/reads.js'
 import type { View } from '../../view.js'
@@ -55,6 +60,8 @@ export class AddressForecast {
   readonly #moved: AddressChange[] = []
   /** The VRFs to which steps move networks. */
   readonly #destinationVrfIds = new Set<number>()
+  /** The CIDRs that earlier steps have given to networks, by network id. */
+  readonly #resized = new Map<number, Cidr>()
   readonly #lookup: NetworkLookup
 
   /** @param view the unscoped view */
@@ -71,6 +78,10 @@ export class AddressForecast {
   *apply(step: Step, index: number): Generator<null> {
     const { reads } = this.view
     if (step.type === 'network.move') return yield* this.#moveNetwork(step, index)
+    if (step.type === 'network.resize') {
+      const cidr = parseCidr(step.cidr)
+      if (!isFailure(cidr)) this.#resized.set(step.id, cidr)
+    }
     const id = addressIdOf(step)
     const isRelevant = id !== null && (this.#changes.has(id) || mayChangeName(step, reads))
     const known = isRelevant ? this.#changeOf(id) : null
@@ -106,8 +117,15 @@ export class AddressForecast {
     const network = reads.network(id)
     const destination = reads.vrfNamed(vrf)
     if (network === null || destination === null) return
+    const cidr = this.#resized.get(id)
+    // A network that has grown also takes along the addresses that it adopted, in whichever VRF it was at that time.
+    const vrfIds = new Set([network.vrfId, ...this.#destinationVrfIds])
+    const sources =
+      cidr === undefined
+        ? networksWithin(reads, network.vrfId, network)
+        : [...vrfIds].flatMap(vrfId => networksOverlapping(reads, vrfId, cidr))
     this.#destinationVrfIds.add(destination.id)
-    for (const address of namedAddressesIn(network, this.view)) {
+    for (const address of namedAddressesIn(sources, cidr ?? network, reads)) {
       const change = address && this.#changeOf(address.id)
       if (change) this.#changes.set(change.before.id, { ...change, step })
       yield null
@@ -157,16 +175,31 @@ function isStoredAs(test: (address: Allocation) => boolean, id: number, reads: R
   return stored !== null && test(asLive(stored))
 }
 
-/** Includes the networks inside it. Yields null for other rows, so that the caller can pause there too. */
-function* namedAddressesIn(network: Network, view: View): Generator<Allocation | null> {
-  const { reads } = view
-  for (const { id: networkId } of networksWithin(reads, network.vrfId, network)) {
+/** The networks that can have an address of the CIDR, including the hidden one for addresses outside all networks. */
+function networksOverlapping(reads: Reads, vrfId: number, cidr: Cidr): Network[] {
+  return [
+    ...reads.surroundings(vrfId, cidr, 0).containing,
+    ...networksWithin(reads, vrfId, cidr),
+    ...reads.plan.outsideNetworks(vrfId),
+  ]
+}
+
+/** The networks' named addresses that lie in the CIDR. Yields null for other rows, so that the caller can pause. */
+function* namedAddressesIn(
+  networks: Iterable<Network>,
+  cidr: Cidr,
+  reads: Reads,
+): Generator<Allocation | null> {
+  const range = networkRange(cidr)
+  const isWanted = (address: Allocation): boolean =>
+    address.hostname !== null && address.family === cidr.family && rangeContains(range, address)
+  for (const { id: networkId } of networks) {
     let page: readonly Allocation[] = []
     do {
       const afterId = page.at(-1)?.id ?? 0
       page = reads.allocationPage({ networkId, ended: false }, { afterId, limit: PAGE_ROWS })
       yield null
-      yield* page.map(address => (address.hostname === null ? null : address))
+      yield* page.map(address => (isWanted(address) ? address : null))
     } while (page.length === PAGE_ROWS)
   }
 }
