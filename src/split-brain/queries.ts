@@ -39,7 +39,8 @@ export function reportOf(state: GuardState, view: View): Report {
 
 /**
  * Two nodes that go on after a mistaken recovery lose their leader whenever one of them restarts. They count as running
- * meanwhile, or that restart would stop the cluster with the newer data.
+ * meanwhile, or that restart would stop the cluster with the newer data. This applies only to voters, because a
+ * non-voter cannot help to elect the next leader, and may have outlived all the voters.
  */
 function activityOf(state: GuardState, nowMs: number): Activity {
   if (state.copyRefusal !== null) return 'copy'

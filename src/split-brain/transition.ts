@@ -88,6 +88,7 @@ function record(step: Step, event: GuardEvent): void {
     case 'leader':
       state.hasLeader = event.hasLeader
       state.hasHadLeader ||= event.hasLeader
+      if (event.isNonVoter) state.ranBesideAtMs = null
       break
     case 'called-copy':
       // A node that has had a leader does not believe it, because that member may have admitted the copy instead.

@@ -36,7 +36,12 @@ export type GuardEvent =
   | { readonly type: 'located'; readonly place: Place }
   /** A member of this cluster has connected, or has announced a change. */
   | { readonly type: 'member-report'; readonly peer: Pick<Peer, 'ignoredRecoveries'> }
-  | { readonly type: 'leader'; readonly hasLeader: boolean }
+  | {
+      readonly type: 'leader'
+      readonly hasLeader: boolean
+      /** Whether this node is a Raft learner. That can change only while it has a leader. */
+      readonly isNonVoter?: boolean
+    }
   /** A member has refused this process as a copy. */
   | {
       readonly type: 'called-copy'
@@ -119,7 +124,7 @@ export type GuardState = {
   readonly meetings: readonly Meeting[]
   readonly hasLeader: boolean
   readonly hasHadLeader: boolean
-  /** When this node last met another cluster while its own had a leader. */
+  /** When this node last met another cluster while its own had a leader. A non-voter forgets it with the leader. */
   readonly ranBesideAtMs: number | null
   /** Why this process counts as a copy; null if it does not. */
   readonly copyRefusal: string | null

@@ -137,6 +137,28 @@ t.test(
   },
 )
 
+t.test('a non-voter counts as running only while it has a leader', async t => {
+  const node = ask([null, null])
+  node.send({ type: 'leader', hasLeader: true, isNonVoter: true })
+  node.send({ type: 'met', peer: recovered })
+  t.equal(activityOf(node), 'running')
+  node.send({ type: 'leader', hasLeader: false, isNonVoter: true })
+  t.equal(activityOf(node), 'leaderless')
+
+  const nonVoter = { ...member(), ...reportOf(node.state, node.view) }
+  t.equal(
+    ask([recovered, nonVoter]).state.phase,
+    'serving',
+    'it still tells a restarting voter that the cluster has run beside this recovery',
+  )
+  const laterRecovery = peer('newer', 3, 'disk-3', 'running')
+  t.equal(
+    ask([laterRecovery, nonVoter]).state.phase,
+    'refusing',
+    'it does not let a lost voter serve beside a later recovery',
+  )
+})
+
 t.test('a second recovery of a reverted disk is not a recovery of the first one', async t => {
   const first = { clusterUuid: 'first', idSpace: 'old', removed: [1, 2], members: withDisks(3, 4) }
   const descent = {

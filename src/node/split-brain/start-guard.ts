@@ -61,7 +61,8 @@ export function reportToGuard(
   const onStatus = ({ leaderId }: { readonly leaderId: number }): void => {
     if (hasLeader === (leaderId !== 0)) return
     hasLeader = leaderId !== 0
-    guard.dispatch({ type: 'leader', hasLeader })
+    const { nodeId, membership } = raft.status()
+    guard.dispatch({ type: 'leader', hasLeader, isNonVoter: membership.learners.includes(nodeId) })
   }
   const onPeerUpdate = (): void => {
     for (const peer of bootstrap.connectedPeers()) guard.dispatch({ type: 'member-report', peer })
