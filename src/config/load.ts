@@ -1,11 +1,9 @@
 // Merges file, environment and flags (later wins) into a validated Config. Errors name the option and its source.
-import { readFileSync } from 'node:fs'
-import { parse } from 'yaml'
 import type { AuthorityPaths, CertificatePaths } from './certificates.js'
-import { closestWord } from './closest-word.js'
+import { type ConfigFile, readConfigFile } from './config-file.js'
 import { type DhcpConfig, dhcpOf } from './dhcp-options.js'
 import { type DnsConfig, dnsOf } from './dns-options.js'
-import { decodeTextFile } from './file-text.js'
+import { emptyValueWarnings } from './empty-values.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
 import { parseOption } from './parse-option.js'
 import { type Providers, providersOf } from './provider-options.js'
@@ -137,40 +135,55 @@ export class UnlistedNodeError extends ConfigError {}
 /** Validated values by option key, before they become a Config; also what `--check` prints. */
 export type OptionValues = { readonly [Key in OptionKey]: unknown }
 
+type LoadedConfig = {
+  readonly config: Config
+  readonly values: OptionValues
+  /** Likely mistakes that do not prevent a start, each as a line for the administrator. */
+  readonly warnings: readonly string[]
+}
+
 /** Time for load balancers to notice that a node is stopping: longer than deploy/haproxy.cfg waits between checks. */
 const DRAIN_MS = 500
 export const DEFAULT_PORT = 8080
 
 /** @throws ConfigError with one full sentence. */
-export function loadConfig(sources: ConfigSources): { config: Config; values: OptionValues } {
-  const read = readValues(sources, optionTable) as OptionValues
+export function loadConfig(sources: ConfigSources): LoadedConfig {
+  const file = readConfigFile(sources.file)
+  const read = readValues(sources, file, optionTable) as OptionValues
   const { recordedNode } = sources
   const listed = (read.nodes ?? []) as readonly NodeSpec[]
   const complete = recordedNode ? { ...read, nodes: [...listed, recordedNode] } : read
   const config = buildConfig(complete, sources.environment)
-  return { config, values: withDerivedValues(complete, config) }
+  const values = withDerivedValues(complete, config)
+  const unsetKeys = file.emptyKeys.filter(key => !isGiven(key, sources, file))
+  return { config, values, warnings: emptyValueWarnings(unsetKeys, sources.file) }
 }
 
 /** The directory that a node would use. Its other options need not be complete. @throws ConfigError */
 export function loadDataDirectory(sources: ConfigSources): string {
   const specs = optionTable.filter(({ key }) => key === 'data_dir')
-  return readValues(sources, specs).data_dir as string
+  return readValues(sources, readConfigFile(sources.file), specs).data_dir as string
 }
 
 /** The options that are set, without defaults. They need not be complete. @throws ConfigError */
 export function loadGivenOptions(sources: ConfigSources): Partial<OptionValues> {
-  const fromFile = sources.file === null ? {} : readFile(sources.file)
-  const isGiven = ({ key }: OptionSpec) =>
-    (sources.flags[key as OptionKey] ??
-      sources.environment[environmentName(key)] ??
-      fromFile[key]) !== undefined
-  const values = Object.entries(readValues(sources, optionTable.filter(isGiven)))
+  const file = readConfigFile(sources.file)
+  const specs = optionTable.filter(({ key }) => isGiven(key, sources, file))
+  const values = Object.entries(readValues(sources, file, specs))
   return Object.fromEntries(values.filter(([, value]) => value !== null))
 }
 
+function isGiven(key: string, { flags, environment }: ConfigSources, file: ConfigFile): boolean {
+  const value = flags[key as OptionKey] ?? environment[environmentName(key)] ?? file.values[key]
+  return value !== undefined
+}
+
 /** A flag overrides the environment, which overrides the file. */
-function readValues(sources: ConfigSources, specs: readonly OptionSpec[]): Record<string, unknown> {
-  const fromFile = sources.file === null ? {} : readFile(sources.file)
+function readValues(
+  sources: ConfigSources,
+  { values: fromFile }: ConfigFile,
+  specs: readonly OptionSpec[],
+): Record<string, unknown> {
   const values: Record<string, unknown> = {}
   for (const spec of specs) {
     const flag = (sources.flags as Record<string, unknown>)[spec.key]
@@ -191,50 +204,6 @@ function withDerivedValues(values: OptionValues, config: Config): OptionValues {
   const { listen, peerListen, coreAuthMode, drainMs } = config
   const peer_listen = peerListen.length === 0 ? null : peerListen
   return { ...values, listen, peer_listen, 'auth.core': coreAuthMode, 'http.drain': drainMs }
-}
-
-function readFile(path: string): Record<string, unknown> {
-  let text: string
-  let document: unknown
-  try {
-    text = decodeTextFile(readFileSync(path))
-    document = parse(text)
-  } catch (error) {
-    throw new ConfigError(`cannot read ${path}: ${(error as Error).message}`)
-  }
-  if (text.trim() === '') {
-    throw new ConfigError(
-      `${path} is empty. For a standalone node, start without a configuration file`,
-    )
-  }
-  if (document === null) return {}
-  if (typeof document !== 'object' || Array.isArray(document)) {
-    throw new ConfigError(`${path} must hold keys and values`)
-  }
-  const flat: Record<string, unknown> = {}
-  flatten(document as Record<string, unknown>, '', flat)
-  const known = optionTable.map(spec => spec.key as string)
-  for (const key of Object.keys(flat)) {
-    if (known.includes(key)) continue
-    const hint = closestWord(key, known)
-    throw new ConfigError(
-      `${path} has an unknown key ${key}${hint === null ? '' : `; did you mean ${hint}?`}`,
-    )
-  }
-  return flat
-}
-
-function flatten(
-  tree: Record<string, unknown>,
-  prefix: string,
-  into: Record<string, unknown>,
-): void {
-  for (const [name, value] of Object.entries(tree)) {
-    const key = prefix + name
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-      flatten(value as Record<string, unknown>, `${key}.`, into)
-    } else if (value !== null) into[key] = value
-  }
 }
 
 /** PORT is set by hosting platforms; our own options take precedence over it. */

@@ -62,9 +62,9 @@ async function serve(
   void systemd?.status(statusLine('reading the configuration'))
   const { environment } = io
   const file = options.config ?? environment.IPAM_CONFIG ?? null
-  const { config, values } = await load(file, options, environment)
+  const { config, values, warnings } = await load(file, options, environment)
   if (options.check) {
-    for (const warning of exposedSecretWarnings(values)) io.stderr(warning)
+    for (const warning of [...warnings, ...exposedSecretWarnings(values)]) io.stderr(warning)
     await checkCertificates(config, { isStrict: true, warn: io.stderr })
     io.stdout(formatEffectiveConfig(values))
     return
@@ -76,7 +76,7 @@ async function serve(
     '../../node/index.js'
   )
   const { stdout, stderr, print } = daemonOutput(config)
-  for (const warning of exposedSecretWarnings(values)) stderr(warning)
+  for (const warning of [...warnings, ...exposedSecretWarnings(values)]) stderr(warning)
   await checkCertificates(config, { isStrict: false, warn: stderr })
   keepSqliteFilesIn(config.dataDirectory)
   // For webhooks, mail, LDAP, OpenID Connect and the keys of workloads.
