@@ -1,4 +1,4 @@
-# Has the pods of ipam.yaml answer DNS: kubectl patch statefulset ipam --patch-file ipam-dns.patch.yaml
+# Has the pods of ipam.yaml answer DNS: kubectl patch statefulset ipam --patch-file ipam-dns.patch.yaml && ./update-pods
 spec:
   template:
     spec:

@@ -60,8 +60,11 @@ metadata:
 spec:
   replicas: 3
   serviceName: ipam-nodes
-  # A cluster forms once all its nodes have connected. Updates still go one pod at a time, each after the previous one is ready.
+  # A cluster forms once all its nodes have connected, so the pods must start together.
   podManagementPolicy: Parallel
+  # After a change to the template, run ./update-pods. A rolling update would ignore the disruption budget, and could
+  # delete a pod while another is down. The null removes the default that Kubernetes adds for a rolling update.
+  updateStrategy: { type: OnDelete, rollingUpdate: null }
   selector:
     matchLabels: { app: ipam }
   template:

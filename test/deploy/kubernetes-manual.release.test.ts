@@ -52,5 +52,6 @@ async function deploy(t: Test, release: string): Promise<Operator> {
     printSecret: 'kubectl exec ipam-0 -- cat /etc/ipam/cluster.secret',
   })
   await operator.signIn()
+  if (release === OLD_RELEASE) await operator.follow('updateStrategy')
   return operator
 }

@@ -1,7 +1,7 @@
 // Simulates the `kubectl` commands of docs/operate/kubernetes.md. The real kubectl applies `patch` and `set` to local
 // files. The other commands, the StatefulSet controller and the kubelet are simulated.
 import { execFileSync } from 'node:child_process'
-import { randomUUID } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
@@ -41,6 +41,7 @@ export class SimulatedKubectl {
   readonly #pods = new Map<string, Pod>()
   readonly #lab: ContainerLab
   #restartCount = 0
+  #replicas = 0
 
   constructor(lab: ContainerLab) {
     this.#lab = lab
@@ -49,15 +50,15 @@ export class SimulatedKubectl {
   async call({ args, inputFile }: Invocation): Promise<string | Buffer> {
     const is = (prefix: string) => args.join(' ').startsWith(prefix)
     if (is('exec ')) return this.#exec(args, inputFile)
-    if (is(`get ${STATEFUL_SET} `))
-      return this.#runLocally(STATEFUL_SET, ['patch', '-p', '{}', ...args.slice(2)])
+    if (is(`get ${STATEFUL_SET} `)) return this.#getStatefulSet(args.at(-1) ?? '')
+    if (is('get pods -l app=ipam ')) return this.#getPods(args.at(-1) ?? '')
     if (is('patch ') || is('set ')) this.#edit(args)
     else if (is('create -f -')) await this.create(readFileSync(inputFile, 'utf8'))
-    else if (is('delete pod/')) await this.#stop(args[1]?.slice('pod/'.length) ?? '')
+    else if (is('delete pod/')) await this.#delete(args[1]?.slice('pod/'.length) ?? '')
     else if (is(`scale ${STATEFUL_SET} --replicas=`))
       await this.#scale(Number(args[2]?.split('=')[1]))
     else if (is(`rollout restart ${STATEFUL_SET}`)) this.#restartCount++
-    else if (is(`rollout status ${STATEFUL_SET}`)) await this.#rollOut()
+    else if (is('create --raw ')) await this.#evict(args[2] ?? '')
     // Pods are created and deleted synchronously here, so `wait` has nothing to wait for.
     else if (!is('wait ')) throw new Error(`not simulated: kubectl ${args.join(' ')}`)
     return ''
@@ -78,7 +79,42 @@ export class SimulatedKubectl {
   }
 
   get #revision(): string {
-    return JSON.stringify([this.#resources.get(STATEFUL_SET), this.#restartCount])
+    return createHash('sha256')
+      .update(JSON.stringify([this.#template, this.#restartCount]))
+      .digest('hex')
+  }
+
+  #getStatefulSet(format: string): string {
+    const patch = JSON.stringify({
+      metadata: { namespace: 'default', generation: 1 },
+      spec: { replicas: this.#replicas },
+      status: { observedGeneration: 1, updateRevision: this.#revision },
+    })
+    const statefulSet = this.#resources.get(STATEFUL_SET)
+    return this.#runLocally(statefulSet, ['patch', '-p', patch, '-o', format])
+  }
+
+  /** kubectl prints local files one resource at a time, so the format's loop over the items runs here. */
+  async #getPods(format: string): Promise<string> {
+    const itemFormat = format.replace('{range .items[*]}', '').replace('{end}', '')
+    let output = ''
+    for (const [name, { revision, spec }] of this.#pods) {
+      const readiness = await this.#lab.curl(spec.slot, '/readyz').then(
+        () => 'True',
+        () => 'False',
+      )
+      const pod = {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name, labels: { 'controller-revision-hash': revision } },
+        status: {
+          conditions: [{ type: 'Ready', status: readiness }],
+          containerStatuses: [{ name: 'ipam', started: true }],
+        },
+      }
+      output += this.#runLocally(pod, ['patch', '-p', '{}', '-o', itemFormat])
+    }
+    return output
   }
 
   #exec(args: readonly string[], inputFile: string): Promise<Buffer> {
@@ -90,34 +126,41 @@ export class SimulatedKubectl {
 
   #edit(args: readonly string[]): void {
     const name = args.find(arg => this.#resources.has(arg)) ?? ''
-    const edited = this.#runLocally(name, [...args.filter(arg => arg !== name), '-o', 'json'])
+    const edited = this.#runLocally(this.#resources.get(name), [
+      ...args.filter(arg => arg !== name),
+      '-o',
+      'json',
+    ])
     // `set image` prints nothing if nothing changes.
     if (edited !== '') this.#resources.set(name, JSON.parse(edited))
   }
 
   /** kubectl gets no network and an empty home directory, so that it cannot reach a real cluster. */
-  #runLocally(name: string, args: readonly string[]): string {
+  #runLocally(resource: object | undefined, args: readonly string[]): string {
     const home = this.#lab.directory('kubectl')
     const file = join(home, 'resource.json')
-    writeFileSync(file, JSON.stringify(this.#resources.get(name)))
+    writeFileSync(file, JSON.stringify(resource))
     const command = ['--net', 'kubectl', ...args, '--local', '-f', file]
     return String(execFileSync('unshare', command, { env: { PATH: process.env.PATH, HOME: home } }))
   }
 
   async #scale(replicas: number): Promise<void> {
+    this.#replicas = replicas
     await Promise.all(PODS.slice(replicas).map(name => this.#stop(name)))
     for (const name of PODS.slice(0, replicas))
       if (!this.#pods.has(name)) await this.#start(name, this.#template)
   }
 
-  async #rollOut(): Promise<void> {
-    for (const name of PODS.filter(each => this.#pods.has(each)).reverse()) {
-      if (this.#pods.get(name)?.revision !== this.#revision) {
-        await this.#stop(name)
-        await this.#start(name, this.#template)
-      }
-      await this.#lab.waitUntilReady(PODS.indexOf(name))
-    }
+  async #evict(path: string): Promise<void> {
+    const name = PODS.find(pod => path === `/api/v1/namespaces/default/pods/${pod}/eviction`)
+    if (name === undefined) throw new Error(`not simulated: POST ${path}`)
+    await this.#delete(name)
+  }
+
+  /** A pod of the StatefulSet comes back with the current template. */
+  async #delete(name: string): Promise<void> {
+    await this.#stop(name)
+    await this.#scale(this.#replicas)
   }
 
   async #stop(name: string): Promise<void> {
