@@ -79,6 +79,11 @@ echo "lost: $(cat /tmp/lost 2>/dev/null | wc -l)"
 wait_for_one_version
 echo "command version: $(versions)"
 
+systemctl kill --kill-who=main -s STOP ipam-3
+ipam-rolling-restart node1 node2 node3
+echo "with node3 frozen: $?"
+systemctl kill --kill-who=main -s CONT ipam-3
+
 # A wrong secret cuts off each node that restarts, while a balancer keeps asking whether it is ready.
 secret=$(cat /etc/ipam/cluster.secret)
 head -c 32 /dev/urandom | base64 > /etc/ipam/cluster.secret

@@ -56,6 +56,7 @@ t.test(
       'every node has all that was written',
       ...(isUpgrade ? ['all run the new program'] : []),
       `command version: ${COMMAND_VERSION}`,
+      'with node3 frozen: 1',
       'node3: restarting',
       'with a wrong secret: 1',
       'the other two go on',
