@@ -11,6 +11,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer; the cluster goes on while most of its nodes do"
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      # With service discovery, a node that is gone has no `up` series, so no other rule would fire.
+      - alert: IpamNoTargets
+        expr: absent(up{job="ipam"})
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: Prometheus finds no node to scrape; check that the nodes exist and that the job is named ipam
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       - alert: IpamNonVoterDown
         expr: up{job="ipam"} == 0 and on (job, instance) last_over_time(ipam_non_voter{job="ipam"}[30d]) == 1
         for: 5m
@@ -94,6 +102,21 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: Node {{ $labels.peer }} is {{ $value }} entries behind and does not catch up
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      # This rule and the next leave out a node that does not answer, which IpamNodeDown reports.
+      - alert: IpamNodeStuck
+        expr: raft_peer_can_store{job="ipam"} == 0 and raft_peer_active{job="ipam"} == 1 unless peer_non_voter{job="ipam"} == 1
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: Node {{ $labels.peer }} answers but cannot store entries, so the quorum cannot rely on it
+          runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      - alert: IpamReplicationDelayed
+        expr: raft_peer_log_wait_seconds{job="ipam"} > 10 and raft_peer_active{job="ipam"} == 1
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: An entry has waited {{ $value | humanizeDuration }} for node {{ $labels.peer }}; check its disk and its link to the leader
           runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
       # Non-voters do not need to reach each other.
       - alert: IpamPeerUnreachable

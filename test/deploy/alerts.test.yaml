@@ -348,3 +348,55 @@ tests:
             exp_annotations:
               summary: "The DHCP scope 10.0.0.0/24 is nearly full; add a range or shorten the lease time"
               runbook: docs/operate/troubleshooting.md#a-client-gets-no-address
+
+  # Service discovery loses all targets.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="ipam", instance="a"}', values: "1x10 stale" }
+      - { series: 'up{job="other", instance="c"}', values: "1x20" }
+    alert_rule_test:
+      - { eval_time: 14m, alertname: IpamNoTargets }
+      - eval_time: 17m
+        alertname: IpamNoTargets
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam }
+            exp_annotations:
+              summary: Prometheus finds no node to scrape; check that the nodes exist and that the job is named ipam
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+
+  # Node 2 is a stuck voter, node 3 is down, node 4 is a stuck non-voter, and node 5 is healthy.
+  - interval: 1m
+    input_series:
+      - { series: 'raft_peer_can_store{job="ipam", instance="a", peer="2"}', values: "1x4 0x15" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="2"}', values: "1x20" }
+      - { series: 'raft_peer_log_wait_seconds{job="ipam", instance="a", peer="2"}', values: "0x4 30x15" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="2"}', values: "0x20" }
+      - { series: 'raft_peer_can_store{job="ipam", instance="a", peer="3"}', values: "0x20" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="3"}', values: "0x20" }
+      - { series: 'raft_peer_log_wait_seconds{job="ipam", instance="a", peer="3"}', values: "30x20" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="3"}', values: "0x20" }
+      - { series: 'raft_peer_can_store{job="ipam", instance="a", peer="4"}', values: "0x20" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="4"}', values: "1x20" }
+      - { series: 'raft_peer_log_wait_seconds{job="ipam", instance="a", peer="4"}', values: "30x20" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="4"}', values: "1x20" }
+      - { series: 'raft_peer_can_store{job="ipam", instance="a", peer="5"}', values: "1x20" }
+      - { series: 'raft_peer_active{job="ipam", instance="a", peer="5"}', values: "1x20" }
+      - { series: 'raft_peer_log_wait_seconds{job="ipam", instance="a", peer="5"}', values: "2x20" }
+      - { series: 'peer_non_voter{job="ipam", instance="a", peer="5"}', values: "0x20" }
+    alert_rule_test:
+      - { eval_time: 6m, alertname: IpamNodeStuck }
+      - eval_time: 8m
+        alertname: IpamNodeStuck
+        exp_alerts:
+          - exp_labels: { severity: page, job: ipam, instance: a, peer: 2 }
+            exp_annotations:
+              summary: Node 2 answers but cannot store entries, so the quorum cannot rely on it
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
+      - { eval_time: 9m, alertname: IpamReplicationDelayed }
+      - eval_time: 12m
+        alertname: IpamReplicationDelayed
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: ipam, instance: a, peer: 4 }
+            exp_annotations:
+              summary: An entry has waited 30s for node 4; check its disk and its link to the leader
+              runbook: docs/operate/troubleshooting.md#a-node-is-unreachable-or-behind
