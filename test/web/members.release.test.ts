@@ -65,12 +65,12 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
     t.same(await memberIds(), [1, 2, 4])
   })
 
-  await t.test('a dead node has no vote and no lag, and is offered for replacement', async t => {
+  await t.test('a dead voter has no lag, and is offered for replacement', async t => {
     await joiner.end('SIGKILL')
     await world.post('api/v1/networks', { cidr: '10.89.0.0/24' })
     await row(4, 'unreachable').waitFor()
     const [, role, lag, heard] = await row(4).getByRole('cell').allTextContents()
-    t.strictSame([role, lag], ['Cannot vote', '–'])
+    t.strictSame([role, lag], ['Voter', '–'])
     t.match(heard, /^\d+ secs?\.? ago$/)
     await page.getByRole('button', { name: 'Add a node' }).click()
     const choices = page.locator('.panel .buttons button')
@@ -82,6 +82,7 @@ t.test('cluster membership in the web console', { skip: noBrowser }, async t => 
 
   await t.test('removing a node needed for quorum takes force and typing its name', async t => {
     await page.getByRole('link', { name: 'Node 2' }).click()
+    await page.getByText('Too few voters would be working for a quorum: 1 of 2.').waitFor()
     await page.getByRole('button', { name: 'Remove node' }).click()
     await page.getByRole('alert').getByText('no majority').waitFor()
     t.same(await memberIds(), [1, 2, 4])

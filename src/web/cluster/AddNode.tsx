@@ -7,15 +7,7 @@ import { t } from '../ui/i18n'
 import { AddByHand } from './AddByHand'
 import { FlagsHint } from './FlagsHint'
 import { Invite } from './Invite'
-import {
-  isJoining,
-  isNonVoter,
-  lostVotersOf,
-  type Member,
-  type Status,
-  toleratedFailures,
-  votersOf,
-} from './status'
+import { describeGain, isNonVoter, lostVotersOf, type Member, type Status } from './status'
 import { LastHoldWarning } from './UpgradeHold'
 
 type Props = {
@@ -90,7 +82,7 @@ function NewMember({ status, replaces, onClose }: Props): ReactNode {
   // Two voters are weaker than one.
   const count = canInvite && !replaces && !isNonVoting && isAlone ? 2 : 1
   const inheritsHold = canInvite && Boolean(status.upgrade?.held_by.length)
-  const gain = isNonVoting ? t('nonVoterHint') : gainOf(before, count)
+  const gain = isNonVoting ? t('nonVoterHint') : describeGain(before, count)
   const form = { status, replaces, isNonVoting, onClose }
   // A replacement inherits the setting of the node that it replaces.
   const votingChoice = !replaces && (
@@ -113,12 +105,4 @@ function NewMember({ status, replaces, onClose }: Props): ReactNode {
       )}
     </>
   )
-}
-
-function gainOf(status: Status, newcomers: number): string {
-  const joining = status.members.filter(member => isJoining(member) && member.replaces === null)
-  const before = votersOf(status).length
-  const voters = before + joining.length + newcomers
-  const n = toleratedFailures(voters)
-  return t(n > toleratedFailures(before) ? 'votersTolerate' : 'votersStillTolerate', { voters, n })
 }

@@ -20,8 +20,9 @@ import { OpenInvitations } from './OpenInvitations'
 import { PausedExpiry } from './PausedExpiry'
 import { RuleFailures } from './RuleFailures'
 import { SecretChange } from './SecretChange'
-import { healthHeadline, useStatus } from './status'
+import { healthHeadline } from './status'
 import { UpgradeHold } from './UpgradeHold'
+import { useStatus } from './useStatus'
 
 export function ClusterPage({ subpath }: PageProps): ReactNode {
   const status = useStatus()

@@ -5,12 +5,11 @@ import { ActionButton } from '../parts/ActionButton'
 import { t } from '../ui/i18n'
 import { cancelRemoval, removeMember } from './membership'
 import {
+  describeVotersAfterJoin,
   hasPendingChange,
   isBeingDemoted,
   type Member,
   type Status,
-  toleratedFailures,
-  votersOf,
 } from './status'
 import { LastHoldWarning } from './UpgradeHold'
 import { useWaitText } from './useWaitText'
@@ -45,8 +44,6 @@ function Joining({ member, status }: Props): ReactNode {
     held: waitReason,
     replaces,
   } = member
-  // The number of voters once this node has joined. A replacement does not add one.
-  const voters = votersOf(status).length + (replaces === null ? 1 : 0)
   const isAdmin = useHasPermission('admin')
   const waitText = useWaitText(status)
   // The translated hint already covers a node that is not running.
@@ -72,7 +69,7 @@ function Joining({ member, status }: Props): ReactNode {
         <Step state={onlyWaits ? 'now' : 'later'} name={t('voting')}>
           {replaces !== null
             ? t('andNodeRemoved', { node: replaces })
-            : !onlyWaits && t('votersCanFail', { voters, n: toleratedFailures(voters) })}
+            : !onlyWaits && describeVotersAfterJoin(status)}
         </Step>
       </ol>
       {waitReason && isReachable && <p className="soon-word">{waitText(member)}</p>}

@@ -11,29 +11,36 @@ import { showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
 import { AddNode } from './AddNode'
 import { removeMember, transferLeader } from './membership'
-import { describeVotersWithout, isNonVoter, type Member, type Status } from './status'
+import {
+  canBecomeLeader,
+  canStore,
+  describeVotersWithout,
+  isNonVoter,
+  type Member,
+  type Status,
+} from './status'
 import { LastHoldWarning } from './UpgradeHold'
 import { VotingChange } from './VotingChange'
 
 type Props = { readonly member: Member; readonly status: Status; readonly onClose: () => void }
 
 export function NodePanel({ member, status, onClose }: Props): ReactNode {
-  const { node_id: id, addr, api_addr: apiAddress, history_conflict: conflict, role } = member
+  const { node_id: id, addr, api_addr: apiAddress, history_conflict: conflict } = member
   const isAdmin = useHasPermission('admin')
   const isStandalone = useSession()?.mode === 'standalone'
   const [isReplacing, setReplacing] = useState(false)
   if (isReplacing)
     return <AddNode status={status} replaces={member} onClose={() => setReplacing(false)} />
   const transferLeadership = async (to: number): Promise<void> => {
-    const previousLeader = status.leader_id
+    const previousLeader = status.members.find(({ node_id }) => node_id === status.leader_id)
     await transferLeader(to)
     showNotice(
       t('nodeIsLeader', { node: to }),
       // The notice's Undo action.
-      previousLeader === null
+      previousLeader === undefined || !canStore(previousLeader)
         ? undefined
         : async () => {
-            await transferLeader(previousLeader)
+            await transferLeader(previousLeader.node_id)
           },
     )
   }
@@ -54,7 +61,7 @@ export function NodePanel({ member, status, onClose }: Props): ReactNode {
       {isAdmin && !isStandalone && !member.leaving && (
         <>
           <div className="buttons">
-            {role === 'follower' && (
+            {canBecomeLeader(member) && (
               <ActionButton work={() => transferLeadership(id)}>{t('makeLeader')}</ActionButton>
             )}
             <Button variant="default" onClick={() => setReplacing(true)}>

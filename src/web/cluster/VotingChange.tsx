@@ -7,10 +7,10 @@ import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { demoteMember, promoteMember } from './membership'
 import {
+  describeVotersWith,
   describeVotersWithout,
   type Member,
   type Status,
-  toleratedFailures,
   votersOf,
 } from './status'
 
@@ -22,9 +22,9 @@ export function VotingChange({ member, status }: Props): ReactNode {
   return hasOtherVoters && <Demotion member={member} status={status} />
 }
 
-function Promotion({ member: { node_id: node }, status }: Props): ReactNode {
-  const voters = votersOf(status).filter(({ node_id }) => node_id !== node).length + 1
-  const tolerance = t('votersTolerate', { voters, n: toleratedFailures(voters) })
+function Promotion({ member, status }: Props): ReactNode {
+  const { node_id: node } = member
+  const tolerance = describeVotersWith(member, status)
   const send = async (): Promise<void> => {
     if ((await promoteMember(node)) === 'done') showNotice(t('nodePromoted', { node }))
   }

@@ -3,7 +3,15 @@ import type { ReactNode } from 'react'
 import type { Column } from '../parts/List'
 import { formatAge, formatCount, t, tenths } from '../ui/i18n'
 import { Link } from '../ui/Link'
-import { hasTrouble, isJoining, isNonVoter, isOutdated, type Member, type Status } from './status'
+import {
+  hasTrouble,
+  isJoining,
+  isNonVoter,
+  isOutdated,
+  isStuck,
+  type Member,
+  type Status,
+} from './status'
 
 /** The CSS class that highlights a cell in amber. */
 const warningClass = (isWarning: boolean): string => (isWarning ? 'soon-word' : '')
@@ -78,15 +86,15 @@ function roleOf(member: Member): ReactNode {
   const { role, reachable: isReachable } = member
   if (isNonVoter(member)) return t('nonVoter')
   if (role === 'learner') return t('joins')
-  if (!isReachable) return <span className="quiet">{t('cannotVote')}</span>
-  return role === 'leader' ? <b>{t('leads')}</b> : t('votes')
+  return role === 'leader' && isReachable ? <b>{t('leads')}</b> : t('votes')
 }
 
 function NodeName({ member }: { readonly member: Member }): ReactNode {
   const { node_id: id, addr, reachable: isReachable, name } = member
   // An absent non-voter is shown in amber, because red would suggest a risk to the quorum.
   const [absentDot, absentText] = isNonVoter(member) ? ['away', 'soon-word'] : ['ill', 'wrong-word']
-  const health = !isReachable ? absentDot : isJoining(member) ? 'new' : 'well'
+  const fault = !isReachable ? 'unreachable' : isStuck(member) ? 'stuck' : null
+  const health = fault !== null ? absentDot : isJoining(member) ? 'new' : 'well'
   return (
     <>
       <span className="node-name">
@@ -95,7 +103,7 @@ function NodeName({ member }: { readonly member: Member }): ReactNode {
           <b>{t('nodeN', { node: id })}</b>
         </Link>
         {name && <span className="quiet">{name}</span>}
-        {!isReachable && <span className={absentText}>{t('unreachable')}</span>}
+        {fault !== null && <span className={absentText}>{t(fault)}</span>}
       </span>
       {addr && <span className="mono quiet node-address">{addr}</span>}
     </>

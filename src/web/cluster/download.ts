@@ -6,7 +6,7 @@ import { linkTo } from '../api/request'
 import { makeStore } from '../api/store'
 import { collectWarnings } from '../api/warnings'
 import { t } from '../ui/i18n'
-import { statusKey } from './status'
+import { statusKey } from './useStatus'
 
 type Failure = {
   readonly type: 'failed'

@@ -2,7 +2,7 @@
 import { call, Refusal } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Method, Path, Request } from '../api/request'
-import { statusKey } from './status'
+import { statusKey } from './useStatus'
 
 /** A slow change returns 503 but continues in the background. */
 const STATUS_STILL_RUNNING = 503

@@ -1,34 +1,10 @@
 // The cluster status as one node sees it, and the number of further failures the cluster can tolerate.
 
-import { useQuery } from '@tanstack/react-query'
-import { call } from '../api/call'
-import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
-import { t } from '../ui/i18n'
+import { type TextKey, t } from '../ui/i18n'
 
 export type Member = Api.Member
 export type Status = Api.ClusterStatus
-
-/** The status is polled faster while a member is joining or leaving. */
-const IDLE_POLL_MS = 5_000
-const CHANGING_POLL_MS = 700
-
-export const statusKey = ['cluster']
-
-export const readStatus = (signal: AbortSignal): Promise<Status> =>
-  call({ method: 'GET', path: '/api/v1/cluster/status' }, { signal })
-
-/** undefined while loading, and for a member, who may not read it. */
-export function useStatus(): Status | undefined {
-  const mayRead = useHasPermission('read')
-  const { data } = useQuery({
-    queryKey: statusKey,
-    enabled: mayRead,
-    queryFn: ({ signal }) => readStatus(signal),
-    refetchInterval: ({ state }) => (isChanging(state.data) ? CHANGING_POLL_MS : IDLE_POLL_MS),
-  })
-  return mayRead ? data : undefined
-}
 
 /** Nodes of older releases omit `voting`. */
 export const isNonVoter = ({ role, voting }: Member): boolean =>
@@ -39,20 +15,58 @@ export const isJoining = (member: Member): boolean =>
   member.role === 'learner' && !isNonVoter(member)
 export const hasPendingChange = (member: Member): boolean =>
   isJoining(member) || isBeingDemoted(member) || member.leaving
-const isChanging = (status: Status | undefined): boolean =>
-  status?.members.some(hasPendingChange) === true
 
-/** How many voters can fail without losing quorum. */
-export const toleratedFailures = (voters: number): number => Math.floor((voters - 1) / 2)
+/** Whether the member would count towards a quorum now. */
+export const canStore = (member: Member): boolean => member.reachable
+/** It answers, but its disk hangs or its log has stopped advancing. */
+export const isStuck = (member: Member): boolean => member.reachable && !canStore(member)
+export const canBecomeLeader = (member: Member): boolean =>
+  member.role === 'follower' && canStore(member)
 
 export const votersOf = ({ members }: Status): readonly Member[] =>
   members.filter(({ role }) => role !== 'learner')
 
+/** `n` of the `voters` can fail without losing quorum. It is negative if too few of them are `working`. */
+type Tolerance = { readonly voters: number; readonly working: number; readonly n: number }
+
+/** @param newcomers the number of joining nodes, which count as working because they vote only once they have caught up */
+function toleranceOf(members: readonly Member[], newcomers = 0): Tolerance {
+  const voters = members.length + newcomers
+  const working = members.filter(canStore).length + newcomers
+  const quorum = Math.floor(voters / 2) + 1
+  return { voters, working, n: working - quorum }
+}
+
+const describeTolerance = (text: TextKey, tolerance: Tolerance): string =>
+  t(tolerance.n < 0 ? 'tooFewVotersWork' : text, tolerance)
+
+const otherVotersOf = ({ node_id: id }: Member, status: Status): readonly Member[] =>
+  votersOf(status).filter(({ node_id }) => node_id !== id)
+
 /** The fault tolerance that remains once this member no longer votes. */
-export function describeVotersWithout({ node_id: id }: Member, status: Status): string {
-  const voters = votersOf(status).filter(({ node_id }) => node_id !== id).length
-  const n = toleratedFailures(voters)
-  return n > 0 ? t('votersRemain', { voters, n }) : t('votersRemainNoRedundancy', { n: voters })
+export function describeVotersWithout(member: Member, status: Status): string {
+  const tolerance = toleranceOf(otherVotersOf(member, status))
+  // If the voters stay the same, the status has the exact number, which allows for broken links too.
+  const n =
+    member.role === 'learner' ? Math.min(tolerance.n, status.failures_tolerated) : tolerance.n
+  if (n === 0) return t('votersRemainNoRedundancy', { n: tolerance.voters })
+  return describeTolerance('votersRemain', { ...tolerance, n })
+}
+
+/** The fault tolerance once this member is promoted. */
+export const describeVotersWith = (member: Member, status: Status): string =>
+  describeTolerance('votersTolerate', toleranceOf([...otherVotersOf(member, status), member]))
+
+/** The fault tolerance once a joining node votes. */
+export const describeVotersAfterJoin = (status: Status): string =>
+  describeTolerance('votersCanFail', toleranceOf(votersOf(status), 1))
+
+/** What the cluster gains from this many more voters, beyond those that are joining already. */
+export function describeGain(status: Status, newcomers: number): string {
+  const joining = status.members.filter(member => isJoining(member) && member.replaces === null)
+  const before = toleranceOf(votersOf(status))
+  const after = toleranceOf(votersOf(status), joining.length + newcomers)
+  return describeTolerance(after.n > before.n ? 'votersTolerate' : 'votersStillTolerate', after)
 }
 
 /** The voters that do not answer, and that are neither leaving nor being replaced. */
@@ -65,25 +79,35 @@ export const lostVotersOf = (status: Status): readonly Member[] =>
 /** The page's headline: whether the cluster can tolerate another failure. */
 export function healthHeadline(status: Status): string {
   const voters = votersOf(status)
-  const unreachable = voters.filter(({ reachable }) => !reachable)
   const spareVoters = status.failures_tolerated
   if (status.removed) return t('nodeWasRemoved', { node: status.node_id })
-  const names = unreachable.map(({ node_id }) => node_id).join(', ')
+  const faults = [
+    ...nameNodes(
+      'nodesDown',
+      voters.filter(({ reachable }) => !reachable),
+    ),
+    ...nameNodes('nodesStuck', voters.filter(isStuck)),
+  ]
   const all = status.members.length
   const hasBrokenLink = status.attention.some(({ code }) => code === 'link-down')
   const joining = status.members.filter(isJoining).length
   const allUp = status.members.some(isNonVoter) ? 'allVotersUp' : 'allNodesUp'
   const reachability =
-    unreachable.length > 0
-      ? t('nodesDown', { n: unreachable.length, names })
+    faults.length > 0
+      ? faults.join('. ')
       : joining > 0
         ? t('nodesJoining', { all, n: joining })
         : t(hasBrokenLink ? 'someConnectionsDown' : allUp)
-  if (status.leader_id === null)
-    return unreachable.length === 0 ? t('noLeader') : `${reachability}. ${t('noLeader')}`
-  if (all === 1) return t('singleNode')
+  if (status.leader_id === null) return [...faults, t('noLeader')].join('. ')
+  if (all === 1 && faults.length === 0) return t('singleNode')
   const tolerance = spareVoters > 0 ? t('nCanFail', { n: spareVoters }) : t('noRedundancy')
   return t('twoClauses', { first: reachability, second: tolerance })
+}
+
+/** A clause about these members, or none if the list is empty. */
+function nameNodes(text: TextKey, members: readonly Member[]): string[] {
+  const names = members.map(({ node_id }) => node_id).join(', ')
+  return members.length === 0 ? [] : [t(text, { n: members.length, names })]
 }
 
 /** Whether the node that was asked finds this wrong with the member. */
