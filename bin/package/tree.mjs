@@ -11,7 +11,7 @@ export const manifest = readManifest(root)
 const FOLDERS = ['dist/bin', 'dist/program', 'dist/web', 'dist/manual', 'deploy', 'docs']
 /** Source maps, code caches, `npm run cluster`, what only the .deb needs, and hidden files such as a `.env`. */
 const LEFT_OUT = /\.(map|cache)$|\/cluster\.js$|\/LICENSES\.txt$|^deploy\/debian\/|\/\./
-const SCRIPT = /^deploy\/ipam-/
+const SCRIPT = /^deploy\/(ipam-|\w+\/update-)/
 
 export function writeTree(tree) {
   for (const path of programFiles())

@@ -17,6 +17,7 @@ import {
   type RefusalReason,
   splitIntoFrames,
 } from './forward-frame.js'
+import { requireFreshness } from './freshness.js'
 import { LeaderViewExchange } from './leader-view.js'
 import { type MemberFactsDependencies, MemberFactsExchange } from './member-facts.js'
 import { type PendingCommand, PendingCommands } from './pending.js'
@@ -26,6 +27,7 @@ import {
   GatewayError,
   type GatewayView,
   type LeaderView,
+  type LeaderViewOptions,
   type ReadContext,
   type SubmitContext,
 } from './types.js'
@@ -147,10 +149,10 @@ export class Gateway implements GatewayView {
     }
   }
 
-  async leaderView(timeoutMs: number): Promise<LeaderView> {
+  async leaderView(timeoutMs: number, options: LeaderViewOptions = {}): Promise<LeaderView> {
     this.#assertAvailable()
     this.#scheduleSweep()
-    return this.#leaderViews.ask(timeoutMs)
+    return this.#leaderViews.ask(timeoutMs, options)
   }
 
   /** Messages from other nodes' gateways. */
@@ -211,20 +213,12 @@ export class Gateway implements GatewayView {
     throw new GatewayError('disk-stalled', 'known', message)
   }
 
-  /**
-   * The index that must be applied locally before the read is served. With `freshness`, a node that has not heard from
-   * a leader since startup waits for one.
-   */
-  async #requiredIndex(context: ReadContext, deadlineMs: number): Promise<number> {
-    const { level, freshnessMs } = context
+  /** The index that must be applied locally before the read is served. */
+  async #requiredIndex({ level, freshnessMs }: ReadContext, deadlineMs: number): Promise<number> {
     const { raft } = this.#dependencies
     if (level !== 'none') return raft.readIndex(level === 'linearizable', deadlineMs)
-    if (freshnessMs === null) return 0
-    const leaderAgeMs = raft.status().leaderHeardMs
-    if (leaderAgeMs === null) return raft.readIndex(false, deadlineMs)
-    if (leaderAgeMs <= freshnessMs) return 0
-    const message = `this node last heard from a leader ${Math.round(leaderAgeMs)} ms ago`
-    throw new GatewayError('too-stale', 'known', message)
+    if (freshnessMs !== null) await requireFreshness(this.#dependencies, freshnessMs, deadlineMs)
+    return 0
   }
 
   /** Waits `sweepMs` before the caller checks the state again, or throws if the deadline has passed. */

@@ -3,7 +3,7 @@ export type { LinkState, PeerLinkHealth } from '../raft/index.js'
 export type { ForeignNode } from '../split-brain/index.js'
 export type { GatewayDependencies, GatewayOptions } from './gateway.js'
 export { Gateway, gatewayDefaults } from './gateway.js'
-export type { QuorumRisk } from './live-quorum.js'
+export type { QuorumEvidence, QuorumRisk } from './live-quorum.js'
 export { describeRisk, quorumRisk, quorumRiskOfRemoving } from './live-quorum.js'
 export { PeerQuestions } from './peer-questions.js'
 export { PeerSearch } from './peer-search.js'
@@ -11,6 +11,7 @@ export type {
   Availability,
   GatewayView,
   LeaderView,
+  LeaderViewOptions,
   MachineFacts,
   NodeFacts,
   ReadContext,

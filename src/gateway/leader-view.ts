@@ -2,7 +2,7 @@
 import { type Deferred, deferred } from '../lib/index.js'
 import type { Clock, NodeId, Raft } from '../raft/index.js'
 import { isCount, isCounts, packr, unpackFrame } from './frame-fields.js'
-import { GatewayError, type LeaderView } from './types.js'
+import { GatewayError, type LeaderView, type LeaderViewOptions } from './types.js'
 
 export type LeaderViewExchangeOptions = {
   /** How many times this node has started. Responses echo it, so that those meant for an earlier run are ignored. */
@@ -11,7 +11,11 @@ export type LeaderViewExchangeOptions = {
   readonly resendMs: number
 }
 
-type PendingRequest = Deferred<LeaderView> & { readonly deadlineMs: number; resendAtMs: number }
+type PendingRequest = Deferred<LeaderView> & {
+  readonly deadlineMs: number
+  readonly probesDisks: boolean
+  resendAtMs: number
+}
 
 /** Frame types. */
 const VIEW_REQUEST = 3
@@ -21,6 +25,8 @@ const PENDING_REQUESTS_MAX = 1_000
 /** Older releases accept only this many fields in a response, and send no field count in their request. */
 const LEGACY_FIELDS = 7
 const FIELDS = 8
+/** Asks the leader to append an empty entry. Older releases take it for a request without a field count. */
+const PROBE = 'probe'
 const STATES = ['probe', 'replicate', 'snapshot'] as const
 
 export class LeaderViewExchange {
@@ -38,8 +44,11 @@ export class LeaderViewExchange {
   }
 
   /** @throws GatewayError no-leader, overloaded or stopping, with the outcome 'known': the request had no effect */
-  async ask(timeoutMs: number): Promise<LeaderView> {
-    const localView = this.#localView()
+  async ask(
+    timeoutMs: number,
+    { probesDisks = false }: LeaderViewOptions = {},
+  ): Promise<LeaderView> {
+    const localView = this.#localView(probesDisks)
     if (localView !== null) return localView
     if (this.#requests.size >= PENDING_REQUESTS_MAX)
       throw new GatewayError(
@@ -48,7 +57,12 @@ export class LeaderViewExchange {
         'too many queries to the leader are pending on this node',
       )
     const nowMs = this.#dependencies.clock.monotonicMs()
-    const request = { ...deferred<LeaderView>(), deadlineMs: nowMs + timeoutMs, resendAtMs: 0 }
+    const request = {
+      ...deferred<LeaderView>(),
+      deadlineMs: nowMs + timeoutMs,
+      probesDisks,
+      resendAtMs: 0,
+    }
     const id = this.#nextId++
     this.#requests.set(id, request)
     this.#send(id, request)
@@ -61,8 +75,8 @@ export class LeaderViewExchange {
     if (frame === null) return false
     const [type, sessionStart, id, body] = frame
     if (type === VIEW_REQUEST) {
-      const localView = this.#localView()
-      // A request's body is the number of view fields that its sender understands.
+      const localView = this.#localView(body === PROBE)
+      // A request's body is PROBE, or the number of view fields that its sender understands.
       const fieldCount = isCount(body) ? body : LEGACY_FIELDS
       const response =
         localView === null
@@ -87,7 +101,7 @@ export class LeaderViewExchange {
   /** Call while `isWaiting`. Answers pending requests if this node has become leader, or else expires or resends them. */
   sweep(nowMs: number): void {
     for (const [id, request] of this.#requests) {
-      const localView = this.#localView()
+      const localView = this.#localView(request.probesDisks)
       if (localView !== null) {
         this.#requests.delete(id)
         request.resolve(localView)
@@ -112,13 +126,19 @@ export class LeaderViewExchange {
     if (leaderId === 0) return
     raft.sendApplication(
       leaderId,
-      packr.pack([VIEW_REQUEST, this.#options.sessionStart, id, FIELDS]),
+      packr.pack([
+        VIEW_REQUEST,
+        this.#options.sessionStart,
+        id,
+        request.probesDisks ? PROBE : FIELDS,
+      ]),
     )
   }
 
-  #localView(): LeaderView | null {
+  #localView(probesDisks: boolean): LeaderView | null {
     const { raft } = this.#dependencies
     if (raft.roleStatus().role !== 'leader') return null
+    if (probesDisks) raft.probeDisks(0)
     const { nodeId, term, lastIndex, membership, progress, clocksAheadMs = null } = raft.status()
     const { voters, votersOutgoing, learners } = membership
     return {
@@ -128,8 +148,8 @@ export class LeaderViewExchange {
       voters,
       votersOutgoing,
       learners,
-      progress: progress.map(({ nodeId: id, state, match, active }) => {
-        return { nodeId: id, state, match, active: active || id === nodeId }
+      progress: progress.map(({ nodeId: id, state, match, active, waitMs, isDiskStuck }) => {
+        return { nodeId: id, state, match, active: active || id === nodeId, waitMs, isDiskStuck }
       }),
       clocksAheadMs,
     }
@@ -156,8 +176,9 @@ function encodeView({
   votersOutgoing,
   learners,
 }: LeaderView): unknown[] {
-  const peers = progress.map(({ nodeId, state, match, active }) => {
-    return [nodeId, STATES.indexOf(state), match, active]
+  // New facts about a peer go at the end, where earlier releases ignore them.
+  const peers = progress.map(({ nodeId, state, match, active, waitMs, isDiskStuck }) => {
+    return [nodeId, STATES.indexOf(state), match, active, waitMs, isDiskStuck]
   })
   return [leaderId, term, lastIndex, voters, votersOutgoing, learners, peers, clocksAheadMs]
 }
@@ -173,10 +194,17 @@ function decodeView(body: unknown): LeaderView | null {
   const progress: LeaderView['progress'][number][] = []
   for (const peer of peers as unknown[]) {
     if (!Array.isArray(peer)) return null
-    const [nodeId, code, match, active] = peer as unknown[]
+    const [nodeId, code, match, active, waitMs, isDiskStuck] = peer as unknown[]
     const state = isCount(code) ? STATES[code] : undefined
     if (!isCount(nodeId) || !isCount(match) || state === undefined) return null
-    progress.push({ nodeId, state, match, active: active === true })
+    progress.push({
+      nodeId,
+      state,
+      match,
+      active: active === true,
+      ...(isCount(waitMs) && { waitMs }),
+      ...(typeof isDiskStuck === 'boolean' && { isDiskStuck }),
+    })
   }
   const clocksAheadMs = typeof ahead === 'number' ? ahead : null
   return { leaderId, term, lastIndex, voters, votersOutgoing, learners, progress, clocksAheadMs }

@@ -1,6 +1,6 @@
 // The interface that the HTTP API uses to submit a command, or to wait until a read may be served by this node.
 import type { Command, IdempotencyKey, Origin, Outcome, Principal } from '../ledger/index.js'
-import type { CertificateEnd } from '../lib/index.js'
+import type { CertificateEnd, LogProgress } from '../lib/index.js'
 import type { PeerLinkHealth } from '../raft/index.js'
 import type { ForeignNode, RefusedCopy } from '../split-brain/index.js'
 
@@ -83,16 +83,16 @@ export type LeaderView = {
   /** Not empty while a joint change is under way. */
   readonly votersOutgoing: readonly number[]
   readonly learners: readonly number[]
-  readonly progress: readonly {
-    readonly nodeId: number
+  readonly progress: readonly (LogProgress & {
     readonly state: 'probe' | 'replicate' | 'snapshot'
-    /** Highest log index known to be on that node's disk. */
-    readonly match: number
-    /** Heard from within about an election timeout. */
-    readonly active: boolean
-  }[]
+  })[]
   /** How far the voters' clocks are ahead of the cluster's time; null until a majority of their clocks is known. */
   readonly clocksAheadMs: number | null
+}
+
+export type LeaderViewOptions = {
+  /** Has the leader append an empty entry first, so that later views show who has stored the entry at `lastIndex`. */
+  readonly probesDisks?: boolean
 }
 
 /** Information about a node's machine. Unknown fields are null. */
@@ -163,7 +163,7 @@ export interface GatewayView {
    * Asks the leader what it knows of the members. The result is at most one round trip old.
    * @throws GatewayError no-leader, overloaded, stopping
    */
-  leaderView(timeoutMs: number): Promise<LeaderView>
+  leaderView(timeoutMs: number, options?: LeaderViewOptions): Promise<LeaderView>
   /** This node's connections with its peers. Absent if the transport does not track them. */
   readonly peerLinks?: (() => readonly PeerLinkHealth[]) | undefined
   /** Returns the facts of the nodes that answer in time. Only nodes that support command version 7 answer. */

@@ -2,7 +2,6 @@
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'
-export { hasCaughtUp } from './cluster/catch-up.js'
 export {
   decodeJoinToken,
   encodeJoinToken,
@@ -12,6 +11,13 @@ export {
 export { lastHoldWarning, mayHaveLastHold } from './cluster/last-upgrade-hold.js'
 export { MEMBERS_FILE, memberUrl, votersFirst } from './cluster/member-url.js'
 export { nodeList } from './cluster/node-list.js'
+export {
+  canStore,
+  hasCaughtUp,
+  keepsUp,
+  LOG_WAIT_MS_MAX,
+  type LogProgress,
+} from './cluster/progress.js'
 export type { Release } from './cluster/releases.js'
 export { oldestWayBack, RELEASES } from './cluster/releases.js'
 export type { MemberSecrets, SecretReport } from './cluster/secret-report.js'

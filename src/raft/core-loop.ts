@@ -21,6 +21,7 @@ import { DiskWatch } from './disk-watch.js'
 import type { RaftDriverOptions, RaftStatus } from './driver.js'
 import { EarlyElections } from './early-elections.js'
 import { EntryClock } from './entry-clock.js'
+import { HungDisks } from './hung-disks.js'
 import { LeaderContact } from './leader-contact.js'
 import { LedgerClock } from './ledger-clock.js'
 import { LogWriter } from './log-writer.js'
@@ -28,6 +29,8 @@ import { Outbox } from './outbox.js'
 import type { ApplyEntry, TransportHandlers } from './ports.js'
 import { SnapshotCoordinator } from './snapshots/snapshot-coordinator.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
+import { StateAge } from './state-age.js'
+import { StatusBuilder } from './status-builder.js'
 import { Ticker } from './ticker.js'
 
 /** Maximum batches of work (`Ready`) taken from the core per turn; the rest wait for the next turn. */
@@ -48,6 +51,9 @@ export class CoreLoop {
   readonly ledgerClock: LedgerClock
   readonly #earlyElections: EarlyElections
   readonly contact = new LeaderContact()
+  readonly hungDisks: HungDisks
+  readonly stateAge: StateAge
+  readonly #statusBuilder: StatusBuilder
   /** null when snapshots are not sent. */
   readonly #snapshots: SnapshotCoordinator | null
 
@@ -104,6 +110,11 @@ export class CoreLoop {
       { core, clock, random, guard, onCampaign },
     )
     this.#snapshots = this.#createSnapshotCoordinator()
+    this.hungDisks = new HungDisks(transport)
+    this.stateAge = new StateAge(stateMachine.applied.index)
+    const { hungDisks, contact, stateAge, ledgerClock } = this
+    const sources = { clock, hungDisks, contact, stateAge, entryClock, ledgerClock }
+    this.#statusBuilder = new StatusBuilder(options, { ...sources, diskWatch: this.#diskWatch })
   }
 
   #createSnapshotCoordinator(): SnapshotCoordinator | null {
@@ -192,39 +203,8 @@ export class CoreLoop {
     return this.#snapshots?.underWay() ?? null
   }
 
-  /** Written field by field: Node 20 copies an object with `...` many times slower, and this is called often. */
   status(conflicts: SeenConflicts | undefined): RaftStatus {
-    const core = this.#coreStatus()
-    // A stopped loop reports no leader, whatever the core's last state was.
-    const role = this.#running ? core.role : 'follower'
-    const isLeader = role === 'leader'
-    return {
-      nodeId: core.nodeId,
-      role,
-      term: core.term,
-      vote: core.vote,
-      leaderId: this.#running ? core.leaderId : 0,
-      commit: core.commit,
-      applied: core.applied,
-      lastIndex: core.lastIndex,
-      firstIndex: core.firstIndex,
-      missing: core.missing,
-      membership: core.membership,
-      quorumSilentTicks: core.quorumSilentTicks,
-      progress: core.progress,
-      diskWaitMs: this.#diskWatch.waitMs,
-      diskStalled: this.diskStalled,
-      diskHung: this.#diskWatch.hung,
-      diskSlow: this.#diskWatch.slow,
-      fsyncMs: this.#diskWatch.fsyncMs,
-      leaderHeardMs: isLeader
-        ? core.quorumSilentTicks * this.#options.tickMs
-        : this.contact.ageMs(this.#dependencies.clock.monotonicMs()),
-      leaderCommit: isLeader ? core.commit : this.contact.commit,
-      clockSkewMs: isLeader ? this.#entryClock.skewMs(core.membership) : undefined,
-      clocksAheadMs: isLeader ? (this.ledgerClock.reading()?.differenceMs ?? null) : undefined,
-      conflicts,
-    }
+    return this.#statusBuilder.build(this.#coreStatus(), this.#running, conflicts)
   }
 
   onMessages(from: NodeId, messages: readonly Message[]): void {
@@ -301,7 +281,10 @@ export class CoreLoop {
     // At startup, a committed but unapplied membership may have prevented an election.
     this.#earlyElections.campaignIfAlone()
     this.ledgerClock.tick()
-    this.#events.onTime(this.#dependencies.clock.monotonicMs())
+    const nowMs = this.#dependencies.clock.monotonicMs()
+    const { role, leaderId } = this.#core.status()
+    this.hungDisks.onTime(nowMs, this.#diskWatch.stuck, role === 'leader' ? 0 : leaderId)
+    this.#events.onTime(nowMs)
   }
 
   /** Sends before writing locally, so that leader and followers write in parallel (Ongaro's thesis, 10.2.1). */

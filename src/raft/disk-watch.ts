@@ -69,7 +69,11 @@ export class DiskWatch {
    * would otherwise all turn clients away for the last third of every write.
    */
   get hung(): boolean {
-    if (!this.#slow) return this.#stalled
+    return this.#slow ? this.stuck : this.#stalled
+  }
+
+  /** Whether the current call has taken too long even for a slow disk, so that no quorum should rely on this node. */
+  get stuck(): boolean {
     return this.waitMs >= HUNG_STALL_FACTOR * this.#options.diskStallMs
   }
 

@@ -1,5 +1,13 @@
 // Raft's public interface, implemented by raft-driver.ts.
-import type { Index, MembershipChange, NodeId, RaftNodeStatus, Role, Term } from './core/index.js'
+import type {
+  Index,
+  MembershipChange,
+  NodeId,
+  PeerProgress,
+  RaftNodeStatus,
+  Role,
+  Term,
+} from './core/index.js'
 import type { SeenConflicts } from './disk-rollback/history-watch.js'
 
 export type RaftDriverOptions = {
@@ -38,7 +46,23 @@ export class RaftError extends Error {
   }
 }
 
-export type RaftStatus = RaftNodeStatus & {
+/** What the leader knows about one member's log. */
+export type MemberProgress = Omit<PeerProgress, 'waitTicks' | 'writeTicks'> & {
+  /** How long the oldest entry that it lacks has waited for it; 0 if it has them all. */
+  readonly waitMs: number
+  /** About the longest time that it has recently needed to receive and store entries. */
+  readonly writeMs: number
+  /** It has reported that a write has taken too long even for a slow disk. Older releases never report that. */
+  readonly isDiskStuck: boolean
+}
+
+export type RaftStatus = Omit<RaftNodeStatus, 'progress'> & {
+  /** Leader only, sorted by id, self included; else empty. */
+  readonly progress: readonly MemberProgress[]
+  /** The time since this node was last known to have applied everything committed; null if it never was. */
+  readonly stateAgeMs: number | null
+  /** How long the oldest entry that is known to be committed has waited to be applied here; 0 if none is waiting. */
+  readonly applyWaitMs: number
   /** Monotonic ms since this node last heard from a leader; null if never. On the leader, 0 while a quorum responds. */
   readonly leaderHeardMs: number | null
   /** The leader that Raft follows, if it does not answer this node. `leaderId` is 0 then. */
@@ -103,6 +127,11 @@ export interface Raft {
    */
   setLeaderSilentSince(sinceMs: number | null): void
   transferLeadership(target: NodeId): void
+  /**
+   * On the leader, appends an empty entry unless the last one is younger than `maxAgeMs`. An idle cluster has no other
+   * way to find out whose disk works.
+   */
+  probeDisks(maxAgeMs: number): void
   /** Sends a non-Raft message, such as a forwarded command, over the peer link. It may be lost. */
   sendApplication(to: NodeId, frame: Uint8Array): void
 }

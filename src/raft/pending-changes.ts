@@ -1,6 +1,6 @@
 // Membership changes proposed on this node, until they are applied or known to be lost.
 import { type Deferred, deferred } from '../lib/index.js'
-import type { Index, Term } from './core/index.js'
+import type { Index, NodeId, ProposeChangeResult, Term } from './core/index.js'
 import { Deadlines } from './deadlines.js'
 import { RaftError } from './driver.js'
 import type { ApplyEntry } from './ports.js'
@@ -61,4 +61,19 @@ export class PendingChanges {
   rejectAll(error: Error): void {
     for (const change of this.#changes.splice(0)) change.reject(error)
   }
+}
+
+const CHANGE_REFUSALS = {
+  'change-in-flight': 'another change of members is under way; try again when it is done',
+  'term-not-committed': 'the leader was just elected and has committed nothing yet; try again',
+  invalid: 'the change asks for something impossible, such as a cluster without voters',
+} as const
+
+export function changeRefused(
+  result: Exclude<ProposeChangeResult, 'accepted'>,
+  leaderId: NodeId,
+): RaftError {
+  if (result !== 'not-leader') return new RaftError('change-refused', CHANGE_REFUSALS[result])
+  if (leaderId === 0) return new RaftError('no-leader', 'the cluster has no leader now')
+  return new RaftError('change-refused', `only the leader changes members: it is node ${leaderId}`)
 }

@@ -3,7 +3,7 @@
 // treat an exception as fatal; they return undefined if the loop is not running.
 import { assert } from '../lib/index.js'
 import { AppliedWaiters } from './applied-waiters.js'
-import type { Index, MembershipChange, NodeId, ProposeChangeResult } from './core/index.js'
+import type { Index, MembershipChange, NodeId } from './core/index.js'
 import { CoreLoop } from './core-loop.js'
 import type { CoreLoopDependencies } from './core-loop-ports.js'
 import type { HistoryConflict } from './disk-rollback/conflict.js'
@@ -13,7 +13,7 @@ import { RaftError } from './driver.js'
 import { statusWithoutSilentLeader, withoutSilentLeader } from './leader-silence.js'
 import type { ClockReading, LedgerClock } from './ledger-clock.js'
 import type { RaftMetrics } from './metrics.js'
-import { PendingChanges } from './pending-changes.js'
+import { changeRefused, PendingChanges } from './pending-changes.js'
 import { ReadIndexBatcher } from './read-index-batcher.js'
 import type { SnapshotsUnderWay } from './snapshots/snapshot-traffic.js'
 import { TimeJumps } from './time-jumps.js'
@@ -46,9 +46,12 @@ const WAITING_READS_MAX = 10_000
 const READ_REQUESTS_MAX = 16
 /** A ReadIndex request is retried after this many heartbeats without a response. */
 const READ_RETRY_HEARTBEATS = 4
+/** A leadership transfer relies on the target's speed at storing an entry that is at most this old. */
+const TRANSFER_PROBE_AGE_MS = 1_000
 
 export class RaftDriver implements Raft {
   readonly #dependencies: RaftDriverDependencies
+  readonly #tickMs: number
   readonly #metrics: RaftMetrics
   readonly #loop: CoreLoop
   readonly #reads: ReadIndexBatcher
@@ -74,6 +77,7 @@ export class RaftDriver implements Raft {
       'the ticks after a stall are fewer than an election timeout, or a pause would start an election',
     )
     this.#dependencies = dependencies
+    this.#tickMs = options.tickMs
     this.#metrics = metrics
     this.#loop = new CoreLoop(
       options,
@@ -88,7 +92,10 @@ export class RaftDriver implements Raft {
         onRole: role => this.#onRole(role),
         onReadState: readState => this.#reads.handleReadState(readState),
         onEntry: entry => this.#changes.applied(entry),
-        onApplied: index => this.#appliedWaiters.advance(index),
+        onApplied: index => {
+          this.#loop.stateAge.onApplied(index)
+          this.#appliedWaiters.advance(index)
+        },
         onTurnEnd: () => this.#announce(),
         onFailed: error => this.#fail(error),
       },
@@ -99,7 +106,12 @@ export class RaftDriver implements Raft {
         callersMax: WAITING_READS_MAX,
         requestsMax: READ_REQUESTS_MAX,
       },
-      { requestReadIndex: (context, quorum) => core.readIndex(context, quorum), clock, random },
+      {
+        requestReadIndex: (context, quorum) => core.readIndex(context, quorum),
+        onAnswer: (askedMs, index) => this.#loop.stateAge.onAnswer(askedMs, index),
+        clock,
+        random,
+      },
     )
     const { index } = stateMachine.applied
     this.#appliedWaiters = new AppliedWaiters({ waitersMax: WAITING_READS_MAX }, index)
@@ -114,7 +126,8 @@ export class RaftDriver implements Raft {
       }),
       onApplication: this.#withFatalErrors((from, frame) => {
         if (!this.#loop.running || this.#history?.onFrame(from, frame)) return
-        dependencies.onApplication?.(from, frame)
+        if (!this.#loop.hungDisks.onFrame(from, frame, clock.monotonicMs()))
+          dependencies.onApplication?.(from, frame)
       }),
       onReceiving: from => {
         this.#loop.guard(() => {
@@ -269,7 +282,16 @@ export class RaftDriver implements Raft {
   }
 
   transferLeadership(target: NodeId): void {
+    this.probeDisks(TRANSFER_PROBE_AGE_MS)
     this.#loop.guard(() => this.#dependencies.core.transferLeadership(target))
+  }
+
+  probeDisks(maxAgeMs: number): void {
+    const { core } = this.#dependencies
+    this.#loop.guard(() => {
+      const isDue = this.#clock.canStamp && core.lastEntryTicks * this.#tickMs >= maxAgeMs
+      if (isDue) core.appendEmptyEntry(this.#clock.stampMs())
+    })
     this.#loop.schedule()
   }
 
@@ -364,21 +386,6 @@ export class RaftDriver implements Raft {
     if (role !== 'follower' || leaderId !== 0) this.#role = { role: 'follower', term, leaderId: 0 }
     this.#announce()
   }
-}
-
-const CHANGE_REFUSALS = {
-  'change-in-flight': 'another change of members is under way; try again when it is done',
-  'term-not-committed': 'the leader was just elected and has committed nothing yet; try again',
-  invalid: 'the change asks for something impossible, such as a cluster without voters',
-} as const
-
-function changeRefused(
-  result: Exclude<ProposeChangeResult, 'accepted'>,
-  leaderId: NodeId,
-): RaftError {
-  if (result !== 'not-leader') return new RaftError('change-refused', CHANGE_REFUSALS[result])
-  if (leaderId === 0) return new RaftError('no-leader', 'the cluster has no leader now')
-  return new RaftError('change-refused', `only the leader changes members: it is node ${leaderId}`)
 }
 
 function notRunning(): RaftError {

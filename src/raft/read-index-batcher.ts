@@ -18,11 +18,14 @@ export type ReadIndexBatcherOptions = {
 export type ReadIndexBatcherDependencies = {
   /** Sends a ReadIndex request with the id `context`. With `quorum`, the leader first confirms that it still leads. */
   readonly requestReadIndex: (context: number, quorum: boolean) => void
+  /** Called with each read index, and the time at which the newest caller that it releases had asked. */
+  readonly onAnswer?: (askedMs: number, index: Index) => void
   readonly clock: Clock
   readonly random: Random
 }
 
 type Caller = Deferred<Index> & {
+  readonly askedMs: number
   readonly deadlineMs: number
   /** The id of the first request that is sent after this caller arrived. */
   readonly firstContext: number
@@ -76,7 +79,9 @@ export class ReadIndexBatcher {
       )
     const { promise, resolve, reject } = deferred<Index>()
     const queue = this.#queueOf(quorum)
-    queue.callers.push({ promise, resolve, reject, deadlineMs, firstContext: queue.nextContext })
+    const askedMs = this.#dependencies.clock.monotonicMs()
+    const firstContext = queue.nextContext
+    queue.callers.push({ promise, resolve, reject, askedMs, deadlineMs, firstContext })
     this.#deadlines.add(deadlineMs)
     return promise
   }
@@ -113,6 +118,8 @@ export class ReadIndexBatcher {
       return
     }
     const coveredCount = queue.callers.findLastIndex(caller => caller.firstContext <= context) + 1
+    const newest = queue.callers[coveredCount - 1]
+    if (newest !== undefined) this.#dependencies.onAnswer?.(newest.askedMs, index)
     for (const caller of queue.callers.splice(0, coveredCount)) caller.resolve(index)
   }
 

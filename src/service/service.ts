@@ -2,7 +2,7 @@
 // reads and writes through that object.
 
 import type { IdentityView, KeyRing } from '../auth/index.js'
-import type { LeaderView, NodeFacts } from '../gateway/index.js'
+import type { LeaderView, LeaderViewOptions, NodeFacts } from '../gateway/index.js'
 import type { Release } from '../lib/index.js'
 import type { StoreView } from '../store/index.js'
 import { Access, type Client } from './access.js'
@@ -50,8 +50,8 @@ export class Service {
   }
 
   /** @throws GatewayError */
-  leaderView(timeoutMs: number): Promise<LeaderView> {
-    return this.internal.gateway.leaderView(timeoutMs)
+  leaderView(timeoutMs: number, options?: LeaderViewOptions): Promise<LeaderView> {
+    return this.internal.gateway.leaderView(timeoutMs, options)
   }
 
   /** The facts of the nodes that answer in time. */

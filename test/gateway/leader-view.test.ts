@@ -2,6 +2,7 @@
 
 import { packr, unpackFrame } from '../../src/gateway/frame-fields.js'
 import { LeaderViewExchange } from '../../src/gateway/leader-view.js'
+import { canStore } from '../../src/lib/index.js'
 import type { Raft, RaftStatus, RoleStatus } from '../../src/raft/index.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
@@ -49,4 +50,17 @@ t.test('a leader answers older nodes in the old format, and newer ones in full',
     { leaderId: 1, clocksAheadMs: null },
     'an older leader reports no clock offset',
   )
+})
+
+t.test('what an older leader does not measure is unknown, and counts for the node', async t => {
+  const requests: Uint8Array[] = []
+  const follower = node('follower', requests)
+  const view = follower.ask(1_000, { probesDisks: true })
+  const request = unpackFrame(requests[0] as Uint8Array)
+  t.equal(request?.length, 4, 'an older leader can read the request')
+  const body = [1, 3, 5, [1, 2], [], [], [[2, 1, 5, true]]]
+  follower.onFrame(1, packr.pack([4, request?.[1], request?.[2], body]))
+  const { progress } = await view
+  t.strictSame(progress, [{ ...peer, nodeId: 2 }])
+  t.ok(canStore(progress[0]))
 })

@@ -3,6 +3,7 @@
 // had no effect. watch(promise).ending is null while the promise is pending, and then its value or error.
 
 import type { ReadContext } from '../../src/gateway/index.js'
+import { watchLeaderCommit } from '../../src/node/health/leader-commit.js'
 import {
   allocate,
   allocationOf,
@@ -101,7 +102,9 @@ t.test(
     const { cluster, leader, follower } = await startCluster()
     const fresh = { level: 'none', freshnessMs: 1_000 } as const
     const stale = { code: 'too-stale', outcome: 'known' }
-    for (const node of cluster.nodes) t.equal(await node.read(fresh), node.store.appliedIndex())
+    for (const node of cluster.nodes)
+      t.equal(await cluster.runUntilSettled(node.read(fresh)), node.store.appliedIndex())
+    await cluster.runUntilSettled(follower.read())
     cluster.network.isolate(follower.nodeId)
     await cluster.clock.run(900)
     await follower.read(fresh)
@@ -111,7 +114,7 @@ t.test(
     await follower.read({ level: 'none', freshnessMs: null })
     cluster.network.heal()
     await cluster.clock.run(5_000)
-    await follower.read(fresh)
+    await cluster.runUntilSettled(follower.read(fresh))
     await leader.crash()
     await leader.start()
     await cluster.runUntilSettled(leader.read(fresh))
@@ -127,6 +130,26 @@ t.test(
     await t.rejects(cluster.runUntilSettled(leader.read({ ...fresh, timeoutMs: 500 })), noLeader)
   },
 )
+
+t.test('freshness limits the age of the state, although heartbeats arrive', async t => {
+  const { cluster, networkId, leader, follower, hostnames } = await startCluster()
+  watchLeaderCommit(follower.driver, follower.process)
+  await cluster.clock.run(60_000)
+  await t.resolves(follower.read({ level: 'none', freshnessMs: 2_000 }), 'idle is fresh at once')
+  t.same(await hostnames(follower, { level: 'none', freshnessMs: 100 }), [], 'or after asking')
+
+  follower.disk.hang()
+  await cluster.runUntilSettled(leader.submit(allocate(networkId, 'new')))
+  await cluster.clock.run(1_000)
+  const stale = { code: 'too-stale', outcome: 'known', message: /last known to be up to date/ }
+  await t.rejects(hostnames(follower, { level: 'none', freshnessMs: 500 }), stale)
+  t.same(await hostnames(follower, { level: 'none', freshnessMs: 10_000 }), [])
+  await cluster.clock.run(10_000)
+  await t.rejects(follower.read({ level: 'none', freshnessMs: 10_000 }), stale)
+  follower.disk.stopHanging()
+  await cluster.clock.run(100)
+  t.same(await hostnames(follower, { level: 'none', freshnessMs: 500 }), ['new'])
+})
 
 t.test('min_revision waits until that revision is applied here', async t => {
   const { cluster, networkId, leader, follower } = await startCluster({

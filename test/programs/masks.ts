@@ -9,7 +9,7 @@ const VARYING_FIELDS = [
   // When a backup was made, and where it was unpacked to be checked.
   /out\.header\.timeMs$|out\.state\.databasePath$/,
   // The machine's figures.
-  /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes|disk_slow|fsync_ms)$/,
+  /(uptime|response_time(_ms)?|memory_usage|cpu_usage|disk_\w+_bytes|disk_slow|fsync_ms|log_wait_ms)$/,
   // The build, and the sizes of its files.
   /(\b|_)(version|commit|commandVersion|program|bytes|stateBytes|headerBytes)$/,
   /ipam version .*\| out\.(rows\.0\.)?server$/,

@@ -129,3 +129,22 @@ t.test('a hanging compaction also counts as a disk stall', async t => {
   follower.disk.stopHanging()
   await cluster.waitUntilApplied('behind the cut')
 })
+
+t.test('the leader measures how long an entry waits, and learns of a hung disk', async t => {
+  const { cluster, leader } = await startCluster()
+  const hung = cluster.followersOf(leader)[0] as ClusterNode
+  const progress = () => leader.driver.status().progress.find(peer => peer.nodeId === hung.nodeId)
+  hung.disk.hang()
+  await cluster.clock.run(10_000)
+  t.has(progress(), { waitMs: 0, isDiskStuck: false }, 'an idle disk reveals nothing')
+  leader.driver.probeDisks(0)
+  await cluster.clock.run(4_000)
+  t.equal(progress()?.isDiskStuck, false, 'a slow disk may take this long')
+  leader.propose('a newer entry')
+  await cluster.clock.run(16_000)
+  t.has(progress(), { active: true, isDiskStuck: true })
+  t.equal(Math.round((progress()?.waitMs ?? 0) / 1000), 20)
+  hung.disk.stopHanging()
+  await cluster.clock.run(200)
+  t.has(progress(), { waitMs: 0, isDiskStuck: false })
+})

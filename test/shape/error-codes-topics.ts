@@ -232,11 +232,11 @@ export const topics: readonly Topic[] = [
       'no-voter-left':
         'The change would leave only non-voting nodes. Promote or add another node first.',
       'member-unreachable':
-        'The node cannot be promoted now, because it does not answer the leader.',
+        'The node cannot be promoted now, because it does not answer the leader or its disk hangs.',
       'not-electable':
-        'Leadership cannot be transferred, because the target node is non-voting or does not respond, or because no other voting node responds.',
+        'Leadership cannot be transferred, because the target node is non-voting, does not respond or does not keep up with the log, or because no other voting node qualifies.',
       'quorum-at-risk':
-        'After the removal, too few nodes would be reachable to form a quorum. `force=true` removes the node anyway, unless no voter would remain.',
+        'After the removal, too few nodes could store a write to form a quorum. `force=true` removes the node anyway, unless no voter would remain.',
     },
   },
   {

@@ -254,6 +254,7 @@ export type Attention = {
     | 'secret'
     | 'sign-in'
     | 'unreachable'
+    | 'stuck'
     | 'link-down'
     | 'slow-link'
     | 'too-old'
@@ -273,6 +274,7 @@ export type Attention = {
     | 'keys-dropped'
     | 'dns-address'
     | 'non-voter-unreachable'
+    | 'non-voter-stuck'
     | 'non-voter-link-down'
     | 'non-voter-lagging'
     | 'non-voter-delays-upgrade'
@@ -2335,6 +2337,8 @@ export type Member = {
     readonly message: string
   } | null
   readonly voting: boolean
+  readonly log_wait_ms: number | null
+  readonly can_store: boolean | null
 }
 
 export type MemberChange = {

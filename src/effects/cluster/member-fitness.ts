@@ -1,5 +1,6 @@
 // Decides which voters are fit to take over from the leader.
 import type { NodeFacts } from '../../gateway/index.js'
+import { canStore } from '../../lib/index.js'
 import type { MemberJobStatus } from './member-job.js'
 
 /** The other voters that the leader has heard from recently. Empty unless this node leads. */
@@ -11,12 +12,13 @@ export function activeVoters(status: MemberJobStatus): MemberJobStatus['progress
 }
 
 /**
- * Whether a voter's own report shows nothing that speaks against it as the leader. Facts that an older release does not
+ * Whether neither a voter's log nor its own report speaks against it as the leader. Facts that an older release does not
  * report count in its favour.
  */
 export function isFitToLead(nodeId: number, facts: NodeFacts, leader: MemberJobStatus): boolean {
   const { canServe, diskSlow, isStateDamaged, hasDiverged, links } = facts
   if (canServe === false || diskSlow || isStateDamaged || hasDiverged) return false
+  if (!canStore(leader.progress.find(peer => peer.nodeId === nodeId))) return false
   if (links === undefined) return true
   const reaches = (id: number): boolean =>
     id === nodeId ||

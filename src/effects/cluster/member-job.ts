@@ -3,7 +3,7 @@
 
 import { describeRisk, type GatewayView } from '../../gateway/index.js'
 import type { Member, MemberCommand, Origin } from '../../ledger/index.js'
-import type { Log } from '../../lib/index.js'
+import { canStore, LOG_WAIT_MS_MAX, type Log, type LogProgress } from '../../lib/index.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from '../repeating-task.js'
 import {
   type ConnectedNode,
@@ -34,12 +34,9 @@ export type MemberJobStatus = {
     readonly votersOutgoing: readonly number[]
     readonly learners: readonly number[]
   }
-  readonly progress: readonly {
-    readonly nodeId: number
-    /** The highest log index that this peer is known to have. */
-    readonly match: number
-    readonly active: boolean
-  }[]
+  readonly progress: readonly LogProgress[]
+  /** The node to which leadership is being transferred; 0 = none. */
+  readonly transferee: number
 }
 
 /** `onWake` must also fire when `connected` has news. */
@@ -56,6 +53,7 @@ export type MemberJobDependencies = RepeatingTaskDependencies & {
       deadlineMs: number,
     ): Promise<void>
     transferLeadership(target: number): void
+    probeDisks(maxAgeMs: number): void
   }
   /** null before the cluster's first command. */
   readonly addressBook: () => readonly Member[] | null
@@ -80,6 +78,8 @@ export class MemberJob {
   /** When to check again each node that did not answer at the address that it claims, in monotonic ms. */
   readonly #recheckAt = new Map<number, number>()
   #transfersTried = 0
+  /** The entry that the voters must store before the pending change is made; null until such a change is due. */
+  #probeIndex: number | null = null
   /** The reason last logged for a blocked removal or demotion. */
   #lastLoggedReason = ''
   readonly #rounds: RepeatingTask
@@ -100,6 +100,7 @@ export class MemberJob {
 
   async #takeStep(): Promise<Sleep> {
     const step = this.#nextStep()
+    if (step?.type !== 'probe') this.#probeIndex = null
     if (step !== null) await this.#execute(step)
     const status = this.#dependencies.raft.status()
     // Nothing announces that a learner has caught up, or that the voters that a removal waits for are back.
@@ -120,15 +121,14 @@ export class MemberJob {
     const members = addressBook()
     if (members === null) return null
     const { voters, votersOutgoing, learners } = status.membership
-    const active = new Set(status.progress.flatMap(peer => (peer.active ? [peer.nodeId] : [])))
-    active.add(status.nodeId)
     return nextMemberStep({
       nodeId: status.nodeId,
       addressBook: members,
       voters,
       votersOutgoing,
       learners,
-      active,
+      progress: status.progress,
+      probeIndex: this.#probeIndex ?? Number.POSITIVE_INFINITY,
       ready: this.#readyLearners(status),
       connected: connected(),
       unconfirmed: this.#unconfirmedNodes(),
@@ -155,8 +155,9 @@ export class MemberJob {
     const { lagMax, stableMs } = this.#options
     const nowMs = this.#dependencies.clock.monotonicMs()
     const ready = new Set<number>()
-    for (const { nodeId, match, active } of progress) {
-      const isCaughtUp = active && match > 0 && lastIndex - match <= lagMax
+    for (const peer of progress) {
+      const { nodeId, match } = peer
+      const isCaughtUp = canStore(peer) && match > 0 && lastIndex - match <= lagMax
       if (!isCaughtUp || !awaited.includes(nodeId)) {
         this.#caughtUpSince.delete(nodeId)
         continue
@@ -183,9 +184,13 @@ export class MemberJob {
         const change = { transition: 'auto', changes: step.changes, context: noContext } as const
         return raft.changeMembership(change, clock.monotonicMs() + STEP_TIMEOUT_MS)
       }
+      case 'probe':
+        return this.#probe()
       case 'hold':
         return this.#logHold(step.nodeId, describeRisk(step.risk))
       case 'transfer': {
+        // A target with a slow disk may need longer than the pause below, and a second target would compete with it.
+        if (raft.status().transferee !== 0) return
         // Try the candidates in turn.
         const [target] = step.to.slice(this.#transfersTried % step.to.length)
         this.#transfersTried += 1
@@ -198,6 +203,14 @@ export class MemberJob {
         await new Promise<void>(resolve => clock.after(TRANSFER_MS, resolve))
       }
     }
+  }
+
+  /** The last entry is never older than the request for the change, so it serves as the probe if it is recent. */
+  #probe(): void {
+    if (this.#probeIndex !== null) return
+    const { raft } = this.#dependencies
+    raft.probeDisks(LOG_WAIT_MS_MAX)
+    this.#probeIndex = raft.status().lastIndex
   }
 
   /** Checks the claim first, so that a mistake in one node's configuration cannot cost another member its address. */

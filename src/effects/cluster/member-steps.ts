@@ -1,6 +1,11 @@
 // Picks the next step that moves the Raft configuration toward the address book, which holds the desired membership. It
 // relies on applied state, so a new leader continues where the old one stopped.
-import { type QuorumRisk, quorumRisk, quorumRiskOfRemoving } from '../../gateway/index.js'
+import {
+  type QuorumEvidence,
+  type QuorumRisk,
+  quorumRisk,
+  quorumRiskOfRemoving,
+} from '../../gateway/index.js'
 import {
   awaitsPartner,
   knownAddressOf,
@@ -8,7 +13,7 @@ import {
   shouldVote,
   unknownAddressOf,
 } from '../../ledger/index.js'
-import { isWildcardAddress } from '../../lib/index.js'
+import { canStore, isWildcardAddress, type LogProgress } from '../../lib/index.js'
 
 /** A connected node, as it describes itself. */
 export type ConnectedNode = {
@@ -32,8 +37,10 @@ export type MembersView = {
   /** The old voters during a joint membership change; otherwise empty. */
   readonly votersOutgoing: readonly number[]
   readonly learners: readonly number[]
-  /** Heard from within about an election timeout; the leader is among them. */
-  readonly active: ReadonlySet<number>
+  /** The leader is among them. */
+  readonly progress: readonly LogProgress[]
+  /** The voters change only once a majority of the new ones has stored this entry. */
+  readonly probeIndex: number
   /** Learners that have been caught up for long enough. */
   readonly ready: ReadonlySet<number>
   readonly connected: readonly ConnectedNode[]
@@ -67,6 +74,8 @@ export type MemberStep =
   | { readonly type: 'forget'; readonly nodeId: number }
   | { readonly type: 'change'; readonly changes: readonly MemberChange[] }
   | { readonly type: 'transfer'; readonly to: readonly number[] }
+  /** A change is due, but waits until the voters have proved that their disks work. */
+  | { readonly type: 'probe' }
   /** The removal or demotion is on hold, because it would leave no majority of live voters. */
   | { readonly type: 'hold'; readonly nodeId: number; readonly risk: QuorumRisk }
 
@@ -161,7 +170,7 @@ function addLearnerStep({ addressBook, voters, learners }: MembersView): MemberS
 
 /** Promotes a learner that has caught up. If it replaces a member, the same joint change removes that member. */
 function promotionStep(view: MembersView): MemberStep | null {
-  const { addressBook, voters, learners, active } = view
+  const { addressBook, voters, learners, progress } = view
   const candidates = addressBook.filter(
     member => shouldVote(member) && isReadyLearner(member, view),
   )
@@ -170,7 +179,8 @@ function promotionStep(view: MembersView): MemberStep | null {
     const { nodeId, replaces } = member
     const removedId = [...voters, ...learners].find(id => id === replaces)
     const newVoters = [...voters.filter(id => id !== removedId), nodeId]
-    if (quorumRisk(newVoters, id => active.has(id)) !== null) continue
+    if (quorumRisk(newVoters, { progress }) !== null) continue
+    if (quorumRisk(newVoters, view) !== null) return { type: 'probe' }
     const promoted: MemberChange = { type: 'voter', nodeId }
     if (removedId === undefined) return { type: 'change', changes: [promoted] }
     const handOver = removedId === view.nodeId ? transferStep(view) : null
@@ -184,21 +194,27 @@ function promotionStep(view: MembersView): MemberStep | null {
 }
 
 function isReadyLearner({ nodeId, dataUuid }: Member, view: MembersView): boolean {
-  const { learners, active, ready, connected } = view
+  const { learners, ready, connected } = view
   if (!learners.includes(nodeId)) return false
   const isConnected = connected.some(node => node.nodeId === nodeId && node.dataUuid === dataUuid)
-  return isConnected && active.has(nodeId) && ready.has(nodeId)
+  return isConnected && isLive(nodeId, view) && ready.has(nodeId)
+}
+
+function isLive(nodeId: number, { progress }: QuorumEvidence): boolean {
+  return canStore(progress.find(peer => peer.nodeId === nodeId))
 }
 
 /** Goes from one voter to three in one joint change. @param waiting ready learners that must not vote alone */
-function pairStep(waiting: readonly Member[], { learners }: MembersView): MemberStep | null {
+function pairStep(waiting: readonly Member[], view: MembersView): MemberStep | null {
+  const { voters, learners } = view
   // A learner's replacement need not wait for a vote to take its place.
   const replacedId = learners.find(id => waiting.some(({ replaces }) => replaces === id))
   if (replacedId !== undefined)
     return { type: 'change', changes: [{ type: 'remove', nodeId: replacedId }] }
   if (waiting.length < 2) return null
-  const changes = waiting.slice(0, 2).map(({ nodeId }): MemberChange => ({ type: 'voter', nodeId }))
-  return { type: 'change', changes }
+  const pairIds = waiting.slice(0, 2).map(({ nodeId }) => nodeId)
+  if (quorumRisk([...voters, ...pairIds], view) !== null) return { type: 'probe' }
+  return { type: 'change', changes: pairIds.map(nodeId => ({ type: 'voter', nodeId })) }
 }
 
 /** The first removal or demotion that can proceed. One that is on hold does not delay the others. */
@@ -232,21 +248,23 @@ function awaitsReplacement({ nodeId }: Member, view: MembersView): boolean {
 
 /** The step toward a change that may take a node's vote; null for the last voter, which always keeps it. */
 function checkedStep(change: MemberChange, view: MembersView, isForced = false): MemberStep | null {
-  const { voters, active } = view
+  const { voters, progress } = view
   const { nodeId } = change
   if (voters.every(id => id === nodeId)) return null
   // Voters may have failed since the change was requested.
-  const risk = isForced ? null : quorumRiskOfRemoving(nodeId, voters, id => active.has(id))
+  const risk = isForced ? null : quorumRiskOfRemoving(nodeId, voters, { progress })
   if (risk !== null) return { type: 'hold', nodeId, risk }
+  if (!isForced && quorumRiskOfRemoving(nodeId, voters, view) !== null) return { type: 'probe' }
   const handOver = nodeId === view.nodeId ? transferStep(view) : null
   return handOver ?? { type: 'change', changes: [change] }
 }
 
-function transferStep({ nodeId: self, addressBook, voters, active, transfersTried }: MembersView) {
+function transferStep(view: MembersView) {
+  const { nodeId: self, addressBook, voters, transfersTried } = view
   if (transfersTried >= TRANSFERS_MAX) return null
   const to = voters.filter(id => {
     const stays = addressBook.some(member => member.nodeId === id && shouldVote(member))
-    return id !== self && active.has(id) && stays
+    return id !== self && isLive(id, view) && stays
   })
   return to.length === 0 ? null : ({ type: 'transfer', to } as const)
 }

@@ -17,6 +17,12 @@ const neededVerdicts = {
 
 const reductionVerbs = { removal: 'removed', demotion: 'demoted' }
 
+const unelectableCauses = {
+  'no-voter': 'is not a voter',
+  silent: 'does not answer the leader',
+  behind: 'does not keep up with the log; check its disk and network',
+}
+
 const pendingStates = {
   removal: 'is leaving',
   demotion: 'still votes',
@@ -27,12 +33,12 @@ const pendingStates = {
 const serviceErrors: ServiceErrors = {
   'member-not-found': ({ nodeId }) =>
     new ApiError(404, 'member-not-found', `Node ${nodeId} is not a member of the cluster.`),
-  'quorum-at-risk': ({ nodeId, change, risk, why }) =>
+  'quorum-at-risk': ({ nodeId, change, risk: { voters, live }, why }) =>
     new ApiError(
       409,
       'quorum-at-risk',
       `Without node ${nodeId} ${why}. With force=true it is ${reductionVerbs[change]} anyway.`,
-      risk,
+      { voters, live },
     ),
   // Clients of release 1.4.0 know this refusal as `quorum-at-risk`.
   'last-voter': ({ nodeId, change }) =>
@@ -42,18 +48,21 @@ const serviceErrors: ServiceErrors = {
       `Node ${nodeId} is the last voter and cannot be ${reductionVerbs[change]}, even by force. Add another node and wait until it has caught up, or promote a non-voter.`,
       { voters: [], live: [] },
     ),
-  'member-unreachable': ({ nodeId }) =>
+  'member-unreachable': ({ nodeId, isDiskStuck }) =>
     new ApiError(
       409,
       'member-unreachable',
-      `Node ${nodeId} does not answer the leader, so it cannot vote now. With force=true it is promoted once it has returned and caught up.`,
+      `${isDiskStuck ? `The disk of node ${nodeId} hangs` : `Node ${nodeId} does not answer the leader`}, so it cannot vote now. With force=true it is promoted once it has returned and caught up.`,
       { node_id: nodeId },
     ),
-  'not-electable': ({ nodeId, isVoter }) => {
-    const why = isVoter ? 'does not answer the leader' : 'is not a voter'
-    return new ApiError(409, 'not-electable', `Node ${nodeId} cannot lead now: it ${why}.`)
-  },
-  'no-successor': () => new ApiError(409, 'not-electable', 'No other voter answers the leader.'),
+  'not-electable': ({ nodeId, cause }) =>
+    new ApiError(
+      409,
+      'not-electable',
+      `Node ${nodeId} cannot lead now: it ${unelectableCauses[cause]}.`,
+    ),
+  'no-successor': () =>
+    new ApiError(409, 'not-electable', 'No other voter answers the leader and keeps up with it.'),
   'member-change-pending': ({ change, nodeId, timeoutMs }) => {
     const message = `After ${timeoutMs / 1000} s node ${nodeId} ${pendingStates[change]}; it may still happen. Check the status, or try again.`
     return new ApiError(503, 'timeout', message, { outcome: 'unknown' }, ['Retry-After', '1'])

@@ -11,11 +11,15 @@ export type HandOverDependencies = {
 
 /** One round trip lets the successor catch up, one starts its election, and one completes the election. */
 const TRANSFER_ROUND_TRIPS = 3
+/** The successor needs up to two writes to catch up and three to store its vote, and then a voter needs three. */
+const TRANSFER_WRITES = 8
+/** Slow disks must not delay a shutdown until the service manager kills the node. */
+const WRITES_MS_MAX = 10_000
 
 /**
  * Transfers leadership to the best voter, trying the next if that fails, so that clients do not wait for an election
  * timeout. Resolves once another leader is known or all candidates were tried.
- * @param options.electionMs how long to wait for each candidate, in addition to the round trips
+ * @param options.electionMs how long to wait for each candidate, in addition to round trips and disk writes
  */
 export async function handOverLeadership(
   options: { readonly electionMs: number },
@@ -26,7 +30,9 @@ export async function handOverLeadership(
     if (raft.roleStatus().role !== 'leader') return
     raft.transferLeadership(nodeId)
     // Giving up too early would make two candidates compete for the same term.
-    const withinMs = options.electionMs + TRANSFER_ROUND_TRIPS * roundTripMs
+    const writeMs = raft.status().progress.find(peer => peer.nodeId === nodeId)?.writeMs ?? 0
+    const writesMs = Math.min(TRANSFER_WRITES * writeMs, WRITES_MS_MAX)
+    const withinMs = options.electionMs + TRANSFER_ROUND_TRIPS * roundTripMs + writesMs
     if (await waitForNewLeader(withinMs, { raft, clock })) return
   }
 }

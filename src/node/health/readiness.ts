@@ -1,5 +1,6 @@
 // The checks of /readyz, in the order in which an operator should investigate them.
 import type { ReadinessCheck } from '../../http/index.js'
+import { LOG_WAIT_MS_MAX } from '../../lib/index.js'
 import type { Clock, NodeId, PeerLinkHealth, Raft, RaftStatus } from '../../raft/index.js'
 import type { StoreView } from '../../store/index.js'
 import { describeUnresolvedPeers } from '../cluster/unresolved-peers.js'
@@ -10,7 +11,10 @@ const LEADERLESS_MS_MAX = 10_000
 /** Maximum lag behind the leader's commit index, in entries. */
 const LAG_ENTRIES_MAX = 10_000
 
-/** The one check that a node may fail although it can serve. */
+/**
+ * The one check that a node may fail although it can serve. It comes last, because the restart scripts in deploy/ take
+ * its reason to mean that all other checks pass.
+ */
 const SLOW_DISK_CHECK = 'disk-speed'
 
 export type ReadinessDependencies = {
@@ -71,7 +75,7 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
     {
       name: 'log',
       check() {
-        const { role, lastIndex, leaderCommit } = raft.status()
+        const { role, lastIndex, leaderCommit, applyWaitMs } = raft.status()
         const applied = store.appliedIndex()
         // A leader's log has all that is committed, so a single node need not wait for an answer.
         const leadsWithAllApplied = role === 'leader' && applied >= lastIndex
@@ -81,7 +85,12 @@ export function readinessChecks(dependencies: ReadinessDependencies): ReadinessC
         if (!caughtUp && asked.atStart === null)
           return 'no leader has said yet how far the log goes'
         const behind = Math.max(leaderCommit, asked.atStart ?? 0, asked.latest) - applied
-        if (caughtUp && behind <= LAG_ENTRIES_MAX) return null
+        if (caughtUp && behind <= LAG_ENTRIES_MAX) {
+          // The leader stays ready, or a backlog on all nodes would empty the load balancer.
+          const isTooLateForReads = role !== 'leader' && applyWaitMs >= LOG_WAIT_MS_MAX
+          if (!isTooLateForReads) return null
+          return `${Math.round(applyWaitMs / 1000)} s behind the leader: check this node's disk and network`
+        }
         return applied === 0
           ? 'waiting for its copy of the state'
           : `${behind} entries behind the leader`

@@ -1,4 +1,5 @@
 // Metrics about each peer. Series exist for current members only, which bounds their number.
+import { canStore } from '../../lib/index.js'
 import {
   addGauge,
   addLabelledCounter,
@@ -49,6 +50,16 @@ function addProgress(registry: Registry, { raft }: PeerMetricsParts): void {
     'raft_peer_lag_entries',
     'On the leader: entries that the peer is behind',
     ({ match }, lastIndex) => Math.max(0, lastIndex - match),
+  )
+  gauge(
+    'raft_peer_log_wait_seconds',
+    'On the leader: how long the oldest entry that the peer lacks has waited for it',
+    ({ waitMs }) => waitMs / 1000,
+  )
+  gauge(
+    'raft_peer_can_store',
+    'On the leader: 1 if the peer answers, its disk does not hang, and no entry has waited 10 seconds for it',
+    peer => (canStore(peer) ? 1 : 0),
   )
   gauge(
     'raft_peer_active',

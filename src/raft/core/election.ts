@@ -14,6 +14,8 @@ import type { EntryId, NodeId, Term, VoteMessage, VoteResponseMessage, Write } f
 
 /** One tick on a node that does not lead. */
 export function tickElection(node: NodeState): void {
+  // An election cannot succeed before the votes are stored, so that time does not count against it.
+  if (node.leaderId === 0 && node.isStoringVote) return
   node.electionElapsed++
   if (node.isLearner) forgetSilentLeader(node)
   if (!node.promotable) return
@@ -43,7 +45,7 @@ function forgetSilentLeader(node: NodeState): void {
  */
 function challengeLeader(node: NodeState): void {
   if (!isChallenging(node)) return
-  node.votes = new Map([[node.nodeId, true]])
+  node.preVotes = new Map([[node.nodeId, true]])
   requestVotes(node, { pre: true, force: false })
 }
 
@@ -71,7 +73,7 @@ export function campaign(node: NodeState, how: 'pre-vote' | 'at-once'): void {
 function startPreVote(node: NodeState): void {
   becomePreCandidate(node)
   // The own word counts at once: a pre-vote promises nothing.
-  if (recordVote(node, node.nodeId, true) === 'won') startVote(node, false)
+  if (recordVote(node, node.preVotes, node.nodeId, true) === 'won') startVote(node, false)
   else requestVotes(node, { pre: true, force: false })
 }
 
@@ -115,8 +117,7 @@ function requestVotes(node: NodeState, kind: { pre: boolean; force: boolean }): 
 /** The Write that holds the own vote is on disk. */
 export function ownVotePersisted(node: NodeState, write: Write): void {
   const { term, vote } = write.hardState
-  if (node.role !== 'candidate' || term !== node.term || vote !== node.nodeId) return
-  if (!node.votes.has(node.nodeId)) countVote(node, node.nodeId, true)
+  if (term === node.term && vote === node.nodeId) countVote(node, node.nodeId, true)
 }
 
 /** A vote message of this term or, when pre, of a later one. Learners vote too: the asker may know that they were promoted. */
@@ -127,16 +128,20 @@ export function handleVote(node: NodeState, message: VoteMessage): void {
   if (!granted) return
   if (!pre) {
     node.electionElapsed = 0
-    if (message.force && node.vote === 0) extendTimeoutForTransfer(node)
+    if (message.force && node.vote === 0) {
+      extendTimeoutForTransfer(node)
+      node.transferTerm = node.term
+    }
     node.vote = message.from
-  } else if (node.role === 'pre-candidate' && isAhead(node, message)) {
+  } else if (node.role === 'pre-candidate' && node.votes === null && isAhead(node, message)) {
     yieldOnce(node, message.from)
   }
 }
 
 /**
  * Two nodes that lose their leader at the same moment would grant each other's pre-votes and then split the vote. So
- * the one with the shorter log, or else the lower id, abandons its pre-vote.
+ * the one with the shorter log, or else the lower id, abandons its pre-vote, unless it still awaits the votes of an
+ * election of its own.
  *
  * It does so only once for each rival. For example, node 3 can send but not receive, and asks for pre-votes about twice
  * a second without ever winning. If nodes 1 and 2 are 600 ms apart and always yielded, their pre-votes would rarely last
@@ -199,25 +204,34 @@ export function handleVoteResponse(node: NodeState, message: VoteResponseMessage
   const { from, pre, granted } = message
   // A late grant of a pre-vote for an earlier term says nothing about the next one.
   if (pre && granted && message.term !== node.term + 1) return
-  const askingRole = pre ? 'pre-candidate' : 'candidate'
-  if (node.role === askingRole) {
-    countVote(node, from, granted)
-  } else if (pre && isChallenging(node)) {
-    if (recordVote(node, from, granted) === 'won') startVote(node, false)
-  }
+  if (!pre) countVote(node, from, granted)
+  else if (node.role === 'pre-candidate' || isChallenging(node)) countPreVote(node, from, granted)
 }
 
-function countVote(node: NodeState, from: number, granted: boolean): void {
-  const result = recordVote(node, from, granted)
-  if (result === 'lost') becomeFollower(node, node.term, 0)
-  else if (result === 'won') {
-    if (node.role === 'pre-candidate') startVote(node, false)
-    else becomeLeader(node)
-  }
+function countPreVote(node: NodeState, from: NodeId, granted: boolean): void {
+  const result = recordVote(node, node.preVotes, from, granted)
+  if (result === 'won') startVote(node, false)
+  else if (result === 'lost' && node.role === 'pre-candidate') becomeFollower(node, node.term, 0)
+}
+
+/**
+ * Votes still count after the candidate has timed out and started a pre-vote, because it is still in the same term. A
+ * candidate with a fast disk cannot know that its voters need 9 s for three fsyncs, and would discard all their votes.
+ */
+function countVote(node: NodeState, from: NodeId, granted: boolean): void {
+  if (node.votes === null) return
+  const result = recordVote(node, node.votes, from, granted)
+  if (result === 'won') becomeLeader(node)
+  else if (result === 'lost' && node.role === 'candidate') becomeFollower(node, node.term, 0)
 }
 
 /** The first answer of a voter stands. */
-function recordVote(node: NodeState, from: number, granted: boolean): VoteResult {
-  if (!node.votes.has(from)) node.votes.set(from, granted)
-  return jointVote(node.membership, nodeId => node.votes.get(nodeId))
+function recordVote(
+  { membership }: NodeState,
+  votes: Map<NodeId, boolean>,
+  from: NodeId,
+  granted: boolean,
+): VoteResult {
+  if (!votes.has(from)) votes.set(from, granted)
+  return jointVote(membership, nodeId => votes.get(nodeId))
 }

@@ -1,7 +1,6 @@
-// Handles responses and clock ticks on the leader: it tracks each follower's progress, sends heartbeats, checks that a
-// quorum still responds, and transfers leadership.
+// Handles responses and clock ticks on the leader: it tracks each follower's progress, sends heartbeats, and checks that
+// a quorum still responds.
 
-import { isVoter } from './membership.js'
 import type { NodeState } from './node-state.js'
 import type { Progress } from './progress.js'
 import { jointVote } from './quorum.js'
@@ -9,6 +8,7 @@ import { acknowledgeRound, overlapRound } from './reads.js'
 import { leaveJointWhenDue } from './reconfiguration.js'
 import { advanceCommit, broadcastHeartbeat } from './replication.js'
 import { becomeFollower } from './roles.js'
+import { expireTransfer, sendTimeoutNow, transferAwayFromStalledDisk } from './transfer.js'
 import type {
   AppendResponseMessage,
   HeartbeatResponseMessage,
@@ -21,6 +21,7 @@ export function tickLeader(node: NodeState): void {
   const { electionTicks, heartbeatTicks } = node.options
   node.electionElapsed++
   node.heartbeatElapsed++
+  measureWaits(node)
   if (node.electionElapsed >= electionTicks) {
     node.electionElapsed = 0
     expireTransfer(node)
@@ -38,21 +39,12 @@ export function tickLeader(node: NodeState): void {
   if (node.diskStalled && node.transferee === 0) transferAwayFromStalledDisk(node)
 }
 
-/**
- * A leader whose disk hangs hands over to the follower with the longest log. It waits until a quorum of other nodes has
- * stored an entry that it has not stored itself, which proves that their disks work. If all nodes share one hung storage
- * system, for example, nobody could be elected, and this leader can at least go on serving reads.
- */
-function transferAwayFromStalledDisk(node: NodeState): void {
-  const { nodeId: self, peers, log, membership } = node
-  const writing = peers.list.filter(
-    peer => peer.nodeId !== self && peer.recentlyActive && peer.match > log.durable,
-  )
-  const isWriting = (nodeId: NodeId) => writing.some(peer => peer.nodeId === nodeId)
-  if (jointVote(membership, isWriting) !== 'won') return
-  const successors = writing.filter(peer => !peer.learner && isVoter(membership, peer.nodeId))
-  const [successor] = successors.sort((left, right) => right.match - left.match)
-  if (successor !== undefined) transferTo(node, successor.nodeId)
+/** Measures how long entries have been waiting for each member, including the leader's own disk. */
+function measureWaits({ log, peers, entryAges }: NodeState): void {
+  const storedByAll = peers.list.reduce((least, { match }) => Math.min(least, match), log.lastIndex)
+  entryAges.tick(log.lastIndex, storedByAll)
+  for (const peer of peers.list)
+    peer.tick(peer.match < log.lastIndex ? entryAges.ticksOf(peer.match + 1) : null)
 }
 
 /**
@@ -81,18 +73,6 @@ function isQuorum(node: NodeState, test: (peer: Progress) => boolean): boolean {
     return nodeId === node.nodeId || (peer !== undefined && test(peer))
   }
   return jointVote(node.membership, passes) === 'won'
-}
-
-/**
- * Writes are refused during a transfer, so a silent target gets only one election timeout. A target that responds gets
- * longer: 600 ms away, it needs 1.2 s to catch up and ask for this node's vote. If this node accepted a write
- * meanwhile, the target would depose it and then lose the election for lack of that entry.
- */
-function expireTransfer(node: NodeState): void {
-  if (node.transferee === 0) return
-  node.transferTimeouts++
-  const isResponding = node.peers.get(node.transferee)?.silentChecks === 0
-  if (!isResponding || node.transferTimeouts >= node.options.responseTimeouts) node.transferee = 0
 }
 
 export function handleAppendResponse(node: NodeState, message: AppendResponseMessage): void {
@@ -147,26 +127,4 @@ export function handleHeartbeatResponse(node: NodeState, message: HeartbeatRespo
 export function ownLogPersisted(node: NodeState, write: Write): void {
   if (node.role !== 'leader' || write.entries.length === 0) return
   if (node.peers.get(node.nodeId)?.acknowledge(node.log.durable)) advanceCommit(node)
-}
-
-/**
- * Hands leadership to `target`: it is told to campaign once it has caught up (thesis 3.10). The transfer
- * ends in `expireTransfer`, or when another target is named.
- */
-export function transferTo(node: NodeState, target: NodeId): void {
-  const peer = node.peers.get(target)
-  if (peer === undefined || peer.learner || target === node.nodeId) return
-  if (target === node.transferee) return
-  node.transferee = target
-  node.transferTimeouts = 0
-  node.electionElapsed = 0
-  if (peer.match === node.log.lastIndex) sendTimeoutNow(node, peer)
-  else {
-    peer.appendDue = true
-    node.replicationDue = true
-  }
-}
-
-function sendTimeoutNow(node: NodeState, peer: Progress): void {
-  node.outbox.send({ type: 'timeout-now', from: node.nodeId, to: peer.nodeId, term: node.term })
 }

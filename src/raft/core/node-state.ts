@@ -1,5 +1,6 @@
 // The complete in-memory state of a Raft node. The functions in this folder modify it, and `RaftNode` exposes it.
 import { assert } from '../../lib/index.js'
+import { EntryAges } from './entry-ages.js'
 import { LeaderWatch } from './leader-watch.js'
 import { membershipFault } from './membership.js'
 import type { RaftNodeOptions, RaftNodeStart } from './options.js'
@@ -56,18 +57,29 @@ export class NodeState {
   /** Ticks since forwarded reads were last swept. */
   sweepElapsed = 0
 
-  /** The votes or pre-votes received so far. A candidate's own vote is added only once it is on disk. */
-  votes = new Map<NodeId, boolean>()
+  /**
+   * The votes received in this term; null unless this node has been a candidate, and at most a pre-candidate since. Its
+   * own vote is added only once it is on disk.
+   */
+  votes: Map<NodeId, boolean> | null = null
+  /** The answers to the latest pre-vote. */
+  preVotes = new Map<NodeId, boolean>()
+  /** The term in which this node last voted for the target of a leadership transfer. */
+  transferTerm: Term = 0
 
   /** The rivals for which this node has abandoned a pre-vote since it last knew a leader or entered a term. */
   readonly yieldedTo = new Set<NodeId>()
 
   /** Leader: how many quorum checks in a row have failed. */
   failedQuorumChecks = 0
-  /** Leader: how many election timeouts the leadership transfer has taken so far. */
+  /** Leader: how many election timeouts the current phase of the leadership transfer has taken so far. */
   transferTimeouts = 0
   /** Leader: to whom leadership is being handed over; 0 = nobody. */
   transferee: NodeId = 0
+  /** Leader: whether the transferee has caught up, and has been asked to campaign. */
+  isTransfereeAsked = false
+  /** Leader: when the entries were appended. */
+  entryAges = new EntryAges()
   /** Leader: no membership change is accepted until this index is applied. */
   pendingChangeIndex: Index = 0
   /** Leader: the total size of the data in uncommitted entries. */
@@ -148,6 +160,25 @@ export class NodeState {
     const { graceTicks, isLeaderStuck } = this.leaderWatch
     if (this.leaderId === 0 || isLeaderStuck) return false
     return this.electionElapsed < this.options.electionTicks + graceTicks
+  }
+
+  /** Whether the term and the vote are still being written. That takes three fsyncs, and no answer can precede it. */
+  get isStoringVote(): boolean {
+    const { durableTerm, durableVote } = this.writes
+    return durableTerm !== this.term || durableVote !== this.vote
+  }
+
+  /**
+   * Whether this node protects the candidate that it has voted for like a leader: while it stores that vote and, in a
+   * leadership transfer, for a while afterwards. Otherwise a voter with a fast disk would lose patience, and collect the
+   * pre-votes of the slow voters just as the candidate wins.
+   */
+  get awaitsWinner(): boolean {
+    if (this.vote === 0 || this.leaderId !== 0) return false
+    const { responseTimeouts, electionTicks } = this.options
+    const isTransfer = this.transferTerm === this.term
+    const patienceTicks = isTransfer ? (responseTimeouts - 1) * electionTicks : 0
+    return this.isStoringVote || this.electionElapsed < patienceTicks
   }
 
   /**

@@ -63,6 +63,10 @@ export type PeerProgress = {
   /** Appends under way to it that were not answered yet. */
   readonly inflightMessages: number
   readonly inflightBytes: number
+  /** How long the oldest entry that it lacks has waited for it; 0 if it has them all. */
+  readonly waitTicks: number
+  /** About the longest time that it has recently needed to receive and store entries. */
+  readonly writeTicks: number
 }
 
 export type RaftNodeStatus = {
@@ -81,6 +85,8 @@ export type RaftNodeStatus = {
   readonly membership: Membership
   /** Leader: no quorum has responded for at least this many ticks. It is 0 while the quorum checks pass. */
   readonly quorumSilentTicks: number
+  /** Leader: the node to which it is transferring leadership; 0 = none. */
+  readonly transferee: NodeId
   /** Leader only, sorted by id, self included; else empty. */
   readonly progress: readonly PeerProgress[]
 }

@@ -15,6 +15,9 @@ export type ProgressState = 'probe' | 'replicate' | 'snapshot'
  */
 const LEARNER_INFLIGHT_BYTES_MAX = 1 << 20
 
+/** Each write forgets a quarter of the longest earlier one, so that one quick write does not make a disk look fast. */
+const WRITE_TIME_DECAY = 0.75
+
 export class Progress {
   state: ProgressState = 'probe'
   /** The highest index known to be on the follower's disk. Invariant: match < next. */
@@ -33,6 +36,12 @@ export class Progress {
   appendDue = false
   /** Last ReadIndex round it answered in this term. */
   round = 0
+  /** How long the oldest entry that it lacks has waited for it; 0 if it has them all. */
+  waitTicks = 0
+  /** How long it has lacked entries without storing any, not counting the time in which it did not respond. */
+  currentWriteTicks = 0
+  /** About the longest time that it has recently needed to receive and store entries. */
+  writeTicks = 0
   readonly inflights: Inflights
   /** The highest commit index sent so far. It avoids empty appends that would only repeat that index. */
   #sentCommit: Index = 0
@@ -56,6 +65,14 @@ export class Progress {
   markActive(): void {
     this.silentChecks = 0
     this.disconnected = false
+  }
+
+  /** @param oldestTicks the age of the oldest entry that it lacks; null if it has them all */
+  tick(oldestTicks: number | null): void {
+    // Entries have not waited for a new member before it was added.
+    this.waitTicks = Math.min(oldestTicks ?? 0, this.waitTicks + 1)
+    const isWriting = oldestTicks !== null && this.recentlyActive
+    this.currentWriteTicks = isWriting ? this.currentWriteTicks + 1 : 0
   }
 
   /** Whether appends may not be sent now. */
@@ -98,6 +115,8 @@ export class Progress {
   acknowledge(index: Index): boolean {
     if (index <= this.match) return false
     this.match = index
+    this.writeTicks = Math.max(this.currentWriteTicks, this.writeTicks * WRITE_TIME_DECAY)
+    this.currentWriteTicks = 0
     this.next = Math.max(this.next, index + 1)
     this.paused = false
     return true

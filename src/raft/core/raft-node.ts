@@ -2,7 +2,7 @@
 // randomness is passed in. The driver feeds it messages and ticks, and carries out the work that `ready` returns.
 import { assert } from '../../lib/index.js'
 import { campaign, learnCommitted, ownVotePersisted, tickElection } from './election.js'
-import { ownLogPersisted, tickLeader, transferTo } from './leader.js'
+import { ownLogPersisted, tickLeader } from './leader.js'
 import { NodeState } from './node-state.js'
 import type {
   PeerProgress,
@@ -24,6 +24,7 @@ import {
 import { replicate } from './replication.js'
 import { appendEntries, noData } from './roles.js'
 import { step, stepPartialMessage } from './step.js'
+import { transferTo } from './transfer.js'
 import type {
   Entry,
   EntryId,
@@ -239,6 +240,11 @@ export class RaftNode {
     return { index: log.lastIndex, term: log.lastTerm, timeMs: log.lastTimeMs }
   }
 
+  /** On the leader: how long ago the last entry was appended. */
+  get lastEntryTicks(): number {
+    return this.#node.entryAges.ticksOf(this.#node.log.lastIndex)
+  }
+
   /** The approximate memory use of the log. */
   get logBytes(): number {
     return this.#node.log.bytes
@@ -305,7 +311,7 @@ export class RaftNode {
 
   /**
    * Reports that this node's disk has stalled or recovered. While the disk is stalled, the node does not campaign. If
-   * it is the leader, it transfers leadership as soon as the other nodes prove that they form a quorum without it.
+   * it is the leader, it transfers leadership once the others prove that they form a quorum and have a better disk.
    */
   setDiskStalled(stalled: boolean): void {
     this.#node.diskStalled = stalled
@@ -329,6 +335,7 @@ export class RaftNode {
       missing,
       membership,
       quorumSilentTicks: this.#node.failedQuorumChecks * this.options.electionTicks,
+      transferee: this.#node.transferee,
       progress,
     }
   }
@@ -337,7 +344,19 @@ export class RaftNode {
     return this.#node.peers.list.map(peer => {
       const { nodeId, state, match, next, learner, recentlyActive: active } = peer
       const { messageCount: inflightMessages, bytes: inflightBytes } = peer.inflights
-      return { nodeId, state, match, next, learner, active, inflightMessages, inflightBytes }
+      const { waitTicks, writeTicks } = peer
+      return {
+        nodeId,
+        state,
+        match,
+        next,
+        learner,
+        active,
+        inflightMessages,
+        inflightBytes,
+        waitTicks,
+        writeTicks,
+      }
     })
   }
 

@@ -1,5 +1,6 @@
 // The transitions between follower, pre-candidate, candidate and leader (Raft figure 4; thesis 9.6 for the pre-vote).
 import { assert } from '../../lib/index.js'
+import { EntryAges } from './entry-ages.js'
 import type { NodeState } from './node-state.js'
 import type { EntryKind, NodeId, Term } from './types.js'
 
@@ -16,7 +17,8 @@ export function becomeFollower(node: NodeState, term: Term, leaderId: NodeId): v
 export function becomePreCandidate(node: NodeState): void {
   assert(node.role !== 'leader', 'a leader does not campaign')
   node.role = 'pre-candidate'
-  node.votes = new Map()
+  node.preVotes = new Map()
+  node.transferTerm = 0
   node.electionElapsed = 0
   node.drawElectionTimeout()
   followLeader(node, 0)
@@ -27,6 +29,7 @@ export function becomeCandidate(node: NodeState): void {
   leaveRole(node, node.term + 1)
   node.vote = node.nodeId
   node.role = 'candidate'
+  node.votes = new Map()
 }
 
 /**
@@ -34,10 +37,11 @@ export function becomeCandidate(node: NodeState): void {
  * (Raft §5.4.2), so without an entry of its own term they would stay uncommitted until a client writes.
  */
 export function becomeLeader(node: NodeState): void {
-  assert(node.role === 'candidate', 'only a candidate is elected')
+  assert(node.votes !== null, 'only a node that stood in this term is elected')
   leaveRole(node, node.term)
   node.role = 'leader'
   followLeader(node, node.nodeId)
+  node.entryAges = new EntryAges()
   const { log, peers } = node
   peers.reset(node.membership, log.lastIndex)
   const self = peers.get(node.nodeId)
@@ -59,7 +63,9 @@ export function followLeader(node: NodeState, leaderId: NodeId): void {
   if (node.leaderId === leaderId) return
   node.leaderId = leaderId
   for (const context of node.forwarded.drop()) node.outbox.answerRead({ context, index: 0 })
-  if (leaderId !== 0) endElectionBackoff(node)
+  if (leaderId === 0) return
+  node.transferTerm = 0
+  endElectionBackoff(node)
 }
 
 /** The failure of the new leader must be noticed within the normal timeout, however long its election took. */
@@ -117,7 +123,8 @@ function leaveRole(node: NodeState, term: Term): void {
   }
   for (const read of node.reads.drop()) answerRead(node, { ...read, index: 0 })
   followLeader(node, 0)
-  node.votes = new Map()
+  node.votes = null
+  node.preVotes = new Map()
   node.electionElapsed = 0
   node.heartbeatElapsed = 0
   node.drawElectionTimeout()

@@ -2,10 +2,11 @@
 // message by its type and this node's role.
 import { answerVote, campaign, handleVote, handleVoteResponse, learnCommit } from './election.js'
 import { handleAppend, handleHeartbeat, handleSnapshot } from './follower.js'
-import { handleAppendResponse, handleHeartbeatResponse, transferTo } from './leader.js'
+import { handleAppendResponse, handleHeartbeatResponse } from './leader.js'
 import type { NodeState } from './node-state.js'
 import { handleReadIndex, handleReadIndexResponse } from './reads.js'
 import { becomeFollower, followLeader } from './roles.js'
+import { transferTo } from './transfer.js'
 import type { AppendMessage, HeartbeatMessage, Message, NodeId, SnapshotMessage } from './types.js'
 
 type LeaderMessage = AppendMessage | HeartbeatMessage | SnapshotMessage
@@ -78,6 +79,7 @@ function handleNewerTerm(node: NodeState, message: Message): boolean {
       // While this node hears from a leader, it ignores vote requests. Otherwise, a node that is cut off from the
       // leader could disrupt a healthy cluster (thesis 4.2.3).
       if (!message.force && node.hearsLeader) return false
+      if (message.pre && node.awaitsWinner) return false
       if (!message.pre) becomeFollower(node, message.term, 0)
       return true
     case 'vote-response':

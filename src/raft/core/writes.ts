@@ -11,10 +11,13 @@ export class Writes {
   #lastHardState: HardState
   /** The term on disk. */
   durableTerm: Term
+  /** The vote on disk. */
+  durableVote: NodeId
 
   constructor(onDisk: HardState) {
     this.#lastHardState = onDisk
     this.durableTerm = onDisk.term
+    this.durableVote = onDisk.vote
   }
 
   /**
@@ -62,6 +65,7 @@ export class Writes {
     )
     this.#inFlight = null
     this.durableTerm = write.hardState.term
+    this.durableVote = write.hardState.vote
   }
 
   #voteChanged(vote: { readonly term: Term; readonly vote: NodeId }): boolean {

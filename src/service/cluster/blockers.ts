@@ -13,9 +13,16 @@ import type { ConnectionError } from './connection-error.js'
 const VOTES_ONCE = 'two voters are weaker than one, so it votes once'
 export const NO_THIRD_NODE = `${VOTES_ONCE} a third node is ready: ipam cluster invite`
 
+export function progressOf(
+  { progress }: LeaderView,
+  nodeId: number,
+): LeaderView['progress'][number] | undefined {
+  return progress.find(peer => peer.nodeId === nodeId)
+}
+
 /** Whether the node has answered the leader recently. */
-export function isHeard({ progress }: LeaderView, nodeId: number): boolean {
-  return progress.find(peer => peer.nodeId === nodeId)?.active === true
+export function isHeard(view: LeaderView, nodeId: number): boolean {
+  return progressOf(view, nodeId)?.active === true
 }
 
 /** @returns a phrase that says why the member's removal, demotion or promotion must wait, or null if it need not */
@@ -27,7 +34,6 @@ export function memberChangeBlockedReason(
 ): string | null {
   const { nodeId, leaving, forced, replaces, nonVoting } = member
   const { voters, learners } = view
-  const isActive = (id: number) => isHeard(view, id)
   if (leaving === true) {
     const successor = members.find(other => other.replaces === nodeId)
     const isAwaited = successor !== undefined && !voters.includes(successor.nodeId)
@@ -44,17 +50,22 @@ export function memberChangeBlockedReason(
   if (member.invited && member.dataUuid === null)
     return 'it has not connected yet, and is removed unless it starts before its invitation ends'
   if (connectionError !== null) return `it does not answer the leader: ${connectionError.message}`
-  if (!isActive(nodeId))
+  if (!isHeard(view, nodeId))
     return `it does not answer the leader: is it started${member.invited ? '' : ' with --join'}?`
+  if (progressOf(view, nodeId)?.isDiskStuck) return 'its disk hangs'
   if (nonVoting) return null
   if (awaitsPartner(member, members, voters)) return missingPartner(member, members, view)
-  const risk = quorumRisk([...voters.filter(id => id !== replaces), nodeId], isActive)
+  // The learner itself will have caught up by the time that it votes.
+  const progress = view.progress.map(peer =>
+    peer.nodeId === nodeId ? { ...peer, waitMs: 0 } : peer,
+  )
+  const risk = quorumRisk([...voters.filter(id => id !== replaces), nodeId], { progress })
   return risk === null ? null : `with it ${describeRisk(risk)}`
 }
 
-/** null if a majority of the other voters is reachable. */
+/** null if a majority of the other voters can store an entry. */
 function riskWithout(nodeId: number, view: LeaderView): string | null {
-  const risk = quorumRiskOfRemoving(nodeId, view.voters, id => isHeard(view, id))
+  const risk = quorumRiskOfRemoving(nodeId, view.voters, view)
   return risk === null ? null : `without it ${describeRisk(risk)}`
 }
 

@@ -3,18 +3,16 @@
 import {
   describeRisk,
   type LeaderView,
+  type QuorumEvidence,
   type QuorumRisk,
   quorumRiskOfRemoving,
 } from '../../gateway/index.js'
 import type { Member } from '../../ledger/index.js'
+import { canStore, type LogProgress } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import { ServiceRefused } from '../refusals.js'
-import { isHeard } from './blockers.js'
-import { peerTimeoutMs } from './peer-timeout.js'
-
-const POLL_MS = 20
-/** How long a new leader may need to hear from its followers. */
-const HEARD_WITHIN_MS = 1_000
+import { isHeard, progressOf } from './blockers.js'
+import { leaderViewAfterContact, leaderViewAfterProbe, pause } from './leader-views.js'
 
 /** A change that takes a node's vote. */
 type Reduction = 'removal' | 'demotion'
@@ -31,21 +29,25 @@ export type MemberRefusal =
       readonly risk: QuorumRisk
       readonly why: string
     }
-  | { readonly code: 'not-electable'; readonly nodeId: number; readonly isVoter: boolean }
+  | {
+      readonly code: 'not-electable'
+      readonly nodeId: number
+      readonly cause: 'no-voter' | 'silent' | 'behind'
+    }
   | { readonly code: 'last-voter'; readonly nodeId: number; readonly change: Reduction }
-  | { readonly code: 'member-unreachable'; readonly nodeId: number }
+  | { readonly code: 'member-unreachable'; readonly nodeId: number; readonly isDiskStuck: boolean }
   | { readonly code: 'no-successor' }
   | (Pending & { readonly code: 'member-change-pending'; readonly timeoutMs: number })
 
-/** @throws ServiceRefused if no majority of the voters would be reachable without the node; GatewayError */
+/** @throws ServiceRefused if no majority of the voters could store an entry without the node; GatewayError */
 export async function requireLiveQuorum(
   access: Access,
   nodeId: number,
   change: Reduction = 'removal',
 ): Promise<void> {
-  const riskIn = (view: LeaderView) =>
-    quorumRiskOfRemoving(nodeId, view.voters, id => isHeard(view, id))
-  const view = await leaderViewAfterContact(access, view => riskIn(view) === null)
+  const riskIn = (view: LeaderView & QuorumEvidence) =>
+    quorumRiskOfRemoving(nodeId, view.voters, view)
+  const view = await leaderViewAfterProbe(access, view => riskIn(view) === null)
   if (leavesNoVoter(access, view, nodeId))
     throw new ServiceRefused({ code: 'last-voter', nodeId, change })
   const risk = riskIn(view)
@@ -94,15 +96,17 @@ function isNonVoter(access: Access, nodeId: number): boolean {
 }
 
 /**
- * Refuses to promote a learner that does not answer, which would otherwise start to vote at some unexpected time. A
+ * Refuses to promote a learner that does not answer or whose disk hangs, which would otherwise start to vote at some unexpected time. A
  * voter passes, so that its pending demotion can always be cancelled.
  * @throws ServiceRefused member-unreachable; GatewayError
  */
 export async function requirePromotable(access: Access, nodeId: number): Promise<void> {
+  const isDiskStuck = (view: LeaderView) => progressOf(view, nodeId)?.isDiskStuck === true
   const isPromotable = (view: LeaderView) =>
-    !view.learners.includes(nodeId) || isHeard(view, nodeId)
+    !view.learners.includes(nodeId) || (isHeard(view, nodeId) && !isDiskStuck(view))
   const view = await leaderViewAfterContact(access, isPromotable)
-  if (!isPromotable(view)) throw new ServiceRefused({ code: 'member-unreachable', nodeId })
+  if (!isPromotable(view))
+    throw new ServiceRefused({ code: 'member-unreachable', nodeId, isDiskStuck: isDiskStuck(view) })
 }
 
 /** Resolves once the Raft configuration matches the setting. @throws ServiceRefused member-change-pending */
@@ -138,57 +142,62 @@ export async function transferLeadership(
   { nodeId, startedMs }: { readonly nodeId: number | null; readonly startedMs: number },
 ): Promise<void> {
   const { raft } = access.service
-  const view = await leaderViewAfterContact(access, view => !awaitsSuccessor(view, nodeId))
+  const view = await leaderViewAfterProbe(access, view => !awaitsSuccessor(access, view, nodeId))
   const target = nodeId ?? mostCaughtUp(access, view)
   if (target === view.leaderId) return
   requireElectable(access, view, target)
   raft.transferLeadership(target)
-  let askedTerm = raft.status().term
+  const askedTerm = raft.status().term
+  let hasAskedAgain = false
   await pollUntil(access, startedMs, { change: 'transfer', nodeId: target }, () => {
     const { leaderId, term } = raft.status()
-    // A different node won the election, so ask the new leader to transfer.
-    if (leaderId !== 0 && leaderId !== target && term !== askedTerm) {
-      askedTerm = term
+    // The request may have coincided with another election, so the new leader is asked too. That happens only once,
+    // because a target that cannot win would otherwise depose one leader after another.
+    const hasOtherLeader = leaderId !== 0 && leaderId !== target && term !== askedTerm
+    if (hasOtherLeader && !hasAskedAgain) {
+      hasAskedAgain = true
       raft.transferLeadership(target)
     }
     return leaderId === target
   })
 }
 
-/** A new leader has not yet heard from its followers, so this waits briefly for a view that `isEnough`. */
-async function leaderViewAfterContact(
-  { service, timeoutMs }: Access,
-  isEnough: (view: LeaderView) => boolean,
-): Promise<LeaderView> {
-  const { clock } = service.internal
-  const untilMs = clock.monotonicMs() + Math.min(peerTimeoutMs(service, HEARD_WITHIN_MS), timeoutMs)
-  for (;;) {
-    const view = await service.leaderView(timeoutMs)
-    if (isEnough(view) || clock.monotonicMs() >= untilMs) return view
-    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
-  }
+/** The other voters that are meant to go on voting. */
+function candidatesIn(access: Access, { leaderId, voters, progress }: LeaderView): LogProgress[] {
+  return progress.filter(
+    ({ nodeId }) => nodeId !== leaderId && voters.includes(nodeId) && !isNonVoter(access, nodeId),
+  )
 }
 
-/** Whether the target, or any other voter if there is no target, has yet to answer the leader. */
-function awaitsSuccessor(view: LeaderView, target: number | null): boolean {
-  const { leaderId, voters } = view
-  const candidates = (target === null ? voters : [target]).filter(id => id !== leaderId)
-  return !candidates.some(id => isHeard(view, id)) && candidates.some(id => voters.includes(id))
+function isElectable(peer: LogProgress, { probeIndex = 0 }: QuorumEvidence): boolean {
+  return canStore(peer) && peer.match >= probeIndex
 }
 
-function requireElectable(access: Access, view: LeaderView, nodeId: number): void {
+/** Whether the target, or every candidate if there is no target, has yet to show that it can lead. */
+function awaitsSuccessor(
+  access: Access,
+  view: LeaderView & QuorumEvidence,
+  target: number | null,
+): boolean {
+  const candidates = candidatesIn(access, view).filter(
+    ({ nodeId }) => nodeId === (target ?? nodeId),
+  )
+  return candidates.length > 0 && !candidates.some(peer => isElectable(peer, view))
+}
+
+function requireElectable(access: Access, view: LeaderView & QuorumEvidence, nodeId: number): void {
   if (!membersOf(access).some(member => member.nodeId === nodeId))
     throw new ServiceRefused({ code: 'member-not-found', nodeId })
-  const isVoter = view.voters.includes(nodeId) && !isNonVoter(access, nodeId)
-  if (!isVoter || !isHeard(view, nodeId))
-    throw new ServiceRefused({ code: 'not-electable', nodeId, isVoter })
+  const peer = candidatesIn(access, view).find(candidate => candidate.nodeId === nodeId)
+  if (peer !== undefined && isElectable(peer, view)) return
+  const cause = peer === undefined ? 'no-voter' : peer.active ? 'behind' : 'silent'
+  throw new ServiceRefused({ code: 'not-electable', nodeId, cause })
 }
 
-function mostCaughtUp(access: Access, { leaderId, voters, progress }: LeaderView): number {
-  const best = progress
-    .filter(({ nodeId, active }) => nodeId !== leaderId && active && voters.includes(nodeId))
-    .filter(({ nodeId }) => !isNonVoter(access, nodeId))
-    .sort((left, right) => right.match - left.match)[0]
+function mostCaughtUp(access: Access, view: LeaderView & QuorumEvidence): number {
+  const [best] = candidatesIn(access, view)
+    .filter(peer => isElectable(peer, view))
+    .sort((left, right) => right.match - left.match)
   if (best !== undefined) return best.nodeId
   throw new ServiceRefused({ code: 'no-successor' })
 }
@@ -203,6 +212,6 @@ async function pollUntil(
   while (!isDone()) {
     if (clock.monotonicMs() - startedMs >= timeoutMs)
       throw new ServiceRefused({ code: 'member-change-pending', ...pending, timeoutMs })
-    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
+    await pause(clock)
   }
 }

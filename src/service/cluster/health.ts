@@ -5,12 +5,13 @@ import {
   CERTIFICATE_WARNING_MS,
   type CertificateEnd,
   certificateEndWords,
+  keepsUp,
   type MemberSecrets,
   roughDuration,
 } from '../../lib/index.js'
 import type { ClusterFacts, RaftStatusView } from '../ports.js'
 import { type Attention, attentionCodes } from './attention.js'
-import { memberChangeBlockedReason } from './blockers.js'
+import { memberChangeBlockedReason, progressOf } from './blockers.js'
 import {
   copyTrouble,
   foreignNodesOf,
@@ -63,9 +64,11 @@ export type Examination = {
 
 export type Health = {
   readonly reachable: ReadonlySet<number>
+  /** The reachable members that could store a new entry. Without a leader, nothing is known against any of them. */
+  readonly storing: ReadonlySet<number>
   readonly hasMajority: boolean
   readonly links: readonly Link[]
-  /** How many more voters may fail, whichever they are, so that a quorum of the rest can still reach each other. */
+  /** How many more voters may fail, whichever they are, so that a quorum of the rest can still commit a write. */
   readonly failuresTolerated: number
   /** The most serious first. */
   readonly attention: readonly Attention[]
@@ -92,6 +95,8 @@ export function healthOf(examination: Examination): Health {
       .filter(report => (leader === null ? report.answers : answersLeader(report, leader, links)))
       .map(({ nodeId }) => nodeId),
   )
+  const behindIds = (leader?.progress ?? []).filter(peer => !keepsUp(peer)).map(peer => peer.nodeId)
+  const storing = new Set([...reachable].filter(id => !behindIds.includes(id)))
   const { voters, votersOutgoing } = leader ?? raft.membership
   // A joint change needs a majority of the old voters, too.
   const groups = (votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters]).map(ids => ({
@@ -100,7 +105,13 @@ export function healthOf(examination: Examination): Health {
   }))
   const hasMajority = !isRemoved && groups.every(({ live, quorum }) => live.length >= quorum)
   // The present leader needs only its own links, but its successor will need those between the followers.
-  const spares = groups.map(({ live, quorum }) => connectedGroupSize(live, links) - quorum)
+  const spares = groups.map(
+    ({ live, quorum }) =>
+      connectedGroupSize(
+        live.filter(id => storing.has(id)),
+        links,
+      ) - quorum,
+  )
   const spare = Math.max(0, Math.min(...spares))
   const attention = isRemoved
     ? [ofCluster('removed', 'This node was removed from its cluster: ask a member.')]
@@ -132,7 +143,14 @@ export function healthOf(examination: Examination): Health {
       ]
   const rank = ({ code }: Attention) => attentionCodes.indexOf(code)
   attention.sort((left, right) => rank(left) - rank(right))
-  return { reachable, links, hasMajority, failuresTolerated: hasMajority ? spare : 0, attention }
+  return {
+    reachable,
+    storing,
+    links,
+    hasMajority,
+    failuresTolerated: hasMajority ? spare : 0,
+    attention,
+  }
 }
 
 function ofCluster(code: Attention['code'], message: string): Attention {
@@ -190,18 +208,35 @@ function replicationTrouble(
   if (leader === null) return []
   const tooOld = describeTooOld(examination, nodeId)
   if (tooOld !== null) return found('too-old', tooOld)
-  const progress = leader.progress.find(peer => peer.nodeId === nodeId)
-  const lag = leader.lastIndex - (progress?.match ?? leader.lastIndex)
-  if (isReachable && (lag > LAG_ENTRIES_MAX || progress?.state === 'snapshot'))
+  const progress = progressOf(leader, nodeId)
+  if (isReachable && progress?.isDiskStuck)
+    return found(
+      isNonVoter ? 'non-voter-stuck' : 'stuck',
+      'answers, but stores nothing, because its disk hangs. Repair the disk, or replace the node.',
+    )
+  const lag = isReachable && progress !== undefined ? describeLag(leader, progress) : null
+  if (lag !== null)
     return found(
       isNonVoter ? 'non-voter-lagging' : 'lagging',
-      `is ${lag} entries behind. If that lasts, check its disk and network.`,
+      `${lag}. If that lasts, check its disk and network.`,
     )
   const reason = member === undefined ? null : memberChangeBlockedReason(member, members, leader)
   if (reason === null) return []
   const nonVoterChange = isNonVoter ? 'finish joining' : 'give up its vote'
   const change = member?.leaving ? 'leave' : member?.nonVoting ? nonVoterChange : 'vote'
   return found('change-held', `cannot ${change} yet: ${reason}`)
+}
+
+/** null unless the member is far behind. A few entries can be enough, because one may have hundreds of kilobytes. */
+function describeLag(
+  { lastIndex }: LeaderView,
+  peer: LeaderView['progress'][number],
+): string | null {
+  const lag = lastIndex - peer.match
+  const behind = `is ${lag} ${lag === 1 ? 'entry' : 'entries'} behind`
+  if (!keepsUp(peer))
+    return `${behind}, and has kept the leader waiting for ${roughDuration(peer.waitMs ?? 0)}`
+  return lag > LAG_ENTRIES_MAX || peer.state === 'snapshot' ? behind : null
 }
 
 /** An option that a member's release lacks is no disagreement. */

@@ -9,7 +9,7 @@ import {
   type Joining,
   type Member,
 } from '../../ledger/index.js'
-import { hasCaughtUp, softwareVersion } from '../../lib/index.js'
+import { hasCaughtUp, keepsUp, softwareVersion } from '../../lib/index.js'
 import type { Access } from '../access.js'
 import type { Admission, Credentials } from '../ports.js'
 import { Refused, resultOf, ServiceRefused } from '../refusals.js'
@@ -190,7 +190,9 @@ async function placeOf(
 async function isUpToDate({ service, timeoutMs }: Access, nodeId: number): Promise<boolean> {
   const { progress, lastIndex } = await service.leaderView(timeoutMs)
   const peer = progress.find(each => each.nodeId === nodeId)
-  return peer !== undefined && hasCaughtUp({ ...peer, lag: lastIndex - peer.match })
+  return (
+    peer !== undefined && keepsUp(peer) && hasCaughtUp({ ...peer, lag: lastIndex - peer.match })
+  )
 }
 
 function membersOf({ nodeView }: Service): readonly Member[] {

@@ -9,6 +9,7 @@ import {
   TRANSFERS_MAX,
 } from '../../../src/effects/cluster/member-steps.js'
 import { type Member, unknownAddressOf } from '../../../src/ledger/index.js'
+import type { LogProgress } from '../../../src/lib/index.js'
 import { t } from '../../support/tap.js'
 
 const member = (nodeId: number, set: Partial<Member> = {}): Member => ({
@@ -41,7 +42,8 @@ const view = (set: Partial<MembersView> & { live?: number[] }): MembersView => (
   voters: [1, 2, 3],
   votersOutgoing: [],
   learners: [],
-  active: new Set(set.live ?? [1, 2, 3, 4]),
+  progress: (set.live ?? [1, 2, 3, 4]).map(nodeId => ({ nodeId, active: true, match: 10 })),
+  probeIndex: 10,
   ready: new Set([4]),
   connected: [connectedNode(1), connectedNode(2), connectedNode(3), connectedNode(4)],
   unconfirmed: new Set(),
@@ -104,9 +106,36 @@ t.test('a removed node leaves the Raft configuration first, then the address boo
   )
 })
 
+t.test('only voters that can store an entry count, and they must prove it first', async t => {
+  const withNode3 = (third: Partial<LogProgress>, second: Partial<LogProgress> = {}) =>
+    [{}, second, third, {}].map((set, at) => ({ nodeId: at + 1, active: true, match: 10, ...set }))
+  const removing2 = [member(1), member(2, { leaving: true }), member(3)]
+  const held = { type: 'hold', nodeId: 2, risk: { voters: [1, 3], live: [1], behind: [3] } }
+  const rows: readonly (readonly [Partial<LogProgress>, object])[] = [
+    [{ isDiskStuck: true }, held],
+    [{ match: 9, waitMs: 10_000 }, held],
+    [{ match: 9, waitMs: 9_000 }, { type: 'probe' }],
+    [{ waitMs: 9_000 }, change(['remove', 2])],
+  ]
+  for (const [third, step] of rows)
+    t.strictSame(nextMemberStep(view({ addressBook: removing2, progress: withNode3(third) })), step)
+
+  const behind = { match: 1, waitMs: 60_000 }
+  const removing3 = [member(1), member(2), member(3, { leaving: true })]
+  const stepWith = (third: Partial<LogProgress>) =>
+    nextMemberStep(view({ addressBook: removing3, progress: withNode3(third, behind) }))
+  t.strictSame(stepWith({ isDiskStuck: true }), change(['remove', 3]), 'a repair is not held')
+  t.strictSame(stepWith({ ...behind, active: false }), change(['remove', 3]))
+  t.match(stepWith({ active: false }), { type: 'hold' }, 'it may only have lost a packet')
+
+  const adding = { addressBook: [...founders, member(4)], learners: [4] }
+  t.equal(nextMemberStep(view({ ...adding, progress: withNode3(behind, behind) })), null)
+  t.strictSame(nextMemberStep(view({ ...adding, probeIndex: 11 })), { type: 'probe' })
+})
+
 t.test('a removal waits while it would leave no live majority, unless forced', async t => {
   const addressBook = [member(1), member(2), member(3, { leaving: true })]
-  const held = { type: 'hold', nodeId: 3, risk: { voters: [1, 2], live: [1] } }
+  const held = { type: 'hold', nodeId: 3, risk: { voters: [1, 2], live: [1], behind: [] } }
   t.strictSame(nextMemberStep(view({ addressBook, live: [1, 3] })), held)
   t.strictSame(
     nextMemberStep(view({ addressBook, live: [1, 2] })),

@@ -5,6 +5,7 @@ import { watchHealthierPeers } from '../../../src/node/health/healthier-peers.js
 import { onceReady } from '../../../src/node/health/once-ready.js'
 import { canServe, firstFailure, readinessChecks } from '../../../src/node/health/readiness.js'
 import { ReadinessReport } from '../../../src/node/health/readiness-report.js'
+import { setVoting } from '../../sim/world/membership.js'
 import {
   allocate,
   allocationOf,
@@ -160,4 +161,35 @@ t.test('if every disk is slow, all nodes stay ready until a disk hangs', async t
   await cluster.clock.run(5_100)
   t.same(failures(follower), ['a write to the log has waited 5 s for the disk'])
   await t.rejects(write(follower), { code: 'disk-stalled' })
+})
+
+t.test('a follower that is too far behind to answer reads is not ready', async t => {
+  const { cluster, leader, follower, failures } = await start()
+  // Thirty entries of 200 kB take 24 s at 2 Mbit/s. A learner's small window lets the leader's answers through.
+  await cluster.runUntilSettled(setVoting(leader, follower.nodeId, false))
+  cluster.network.slowDown(leader.nodeId, follower.nodeId, {
+    roundTripMs: 20,
+    bytesPerMs: 250,
+    lossRate: 0,
+  })
+  const large = allocate(1, 'host', 'x'.repeat(200_000))
+  for (let count = 0; count < 30; count++) await cluster.runUntilSettled(leader.submit(large))
+  await cluster.clock.run(8_000)
+  t.same(failures(follower), [])
+  await cluster.clock.run(4_000)
+  t.match(failures(follower), [/^1\d s behind the leader/])
+  await cluster.clock.run(20_000)
+  t.same(failures(follower), [])
+})
+
+t.test('the leader stays ready if all nodes are behind', async t => {
+  const { cluster, failures, leader } = await start()
+  for (const { driver } of cluster.nodes) {
+    const status = driver.status.bind(driver)
+    driver.status = () => ({ ...status(), applyWaitMs: 60_000 })
+  }
+  t.same(
+    cluster.nodes.filter(node => failures(node).length === 0).map(node => node.nodeId),
+    [leader.nodeId],
+  )
 })

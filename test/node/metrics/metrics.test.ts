@@ -38,6 +38,9 @@ const progressOf = (nodeId: number, overrides: Partial<PeerProgress> = {}): Peer
   nodeId,
   state: 'replicate',
   match: 90,
+  waitMs: 0,
+  writeMs: 0,
+  isDiskStuck: false,
   next: 101,
   learner: false,
   active: true,
@@ -64,7 +67,7 @@ async function scrape(registry: ReturnType<typeof createRegistry>): Promise<Map<
 t.test('a leader has series for each peer; those of a removed peer disappear', async t => {
   let progress: readonly PeerProgress[] = [
     progressOf(1, { match: 100 }),
-    progressOf(2, { inflightMessages: 3, inflightBytes: 4_096 }),
+    progressOf(2, { inflightMessages: 3, inflightBytes: 4_096, waitMs: 2_500 }),
     progressOf(3, { state: 'snapshot', active: false, match: 0 }),
   ]
   let traffic = [trafficOf(2, 8_000), trafficOf(3, null)]
@@ -84,6 +87,9 @@ t.test('a leader has series for each peer; those of a removed peer disappear', a
     'raft_peer_state{peer="3",state="replicate"}': 0,
     'raft_peer_state{peer="3",state="snapshot"}': 1,
     'raft_peer_active{peer="3"}': 0,
+    'raft_peer_log_wait_seconds{peer="2"}': 2.5,
+    'raft_peer_can_store{peer="2"}': 1,
+    'raft_peer_can_store{peer="3"}': 0,
     'raft_peer_inflight_messages{peer="2"}': 3,
     'raft_peer_inflight_bytes{peer="2"}': 4_096,
     'peer_frames_sent_total{peer="2"}': 7,

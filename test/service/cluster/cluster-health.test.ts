@@ -12,7 +12,7 @@ import type { Service } from '../../../src/service/index.js'
 import { t } from '../../support/tap.js'
 import { DAY_MS, type Day, facts, health, NOW_MS, software } from './examined-cluster.js'
 
-t.test('the failures that a cluster bears count only voters that answer', async t => {
+t.test('the failures that a cluster bears count only voters that can store a write', async t => {
   const rows: readonly (readonly [Day, boolean, number])[] = [
     [{ voters: [1] }, true, 0],
     [{ voters: [1, 2] }, true, 0],
@@ -20,6 +20,9 @@ t.test('the failures that a cluster bears count only voters that answer', async 
     [{}, true, 1],
     [{ learners: [4], dead: [4] }, true, 1],
     [{ dead: [3] }, true, 0],
+    [{ progress: { isDiskStuck: true } }, true, 0],
+    [{ progress: { match: 4999, waitMs: 10_000 } }, true, 0],
+    [{ progress: { match: 4999, waitMs: 6_000 } }, true, 1],
     [{ voters: [1, 2, 3, 4] }, true, 1],
     [{ voters: [1, 2, 3, 4, 5], dead: [5] }, true, 1],
     [{ leader: { votersOutgoing: [1] } }, true, 0],
@@ -311,4 +314,14 @@ t.test('a link that is down for its host name does not blame a firewall', async 
   }
   t.match(messageFor('unknown-name'), /check name resolution, .*ipam-3:5001: the reason/)
   t.match(messageFor('timeout'), /check the firewalls/)
+})
+
+t.test('a node that answers but does not keep up needs attention', async t => {
+  t.match(health({ progress: { isDiskStuck: true } }).attention, [
+    { code: 'stuck', nodeId: 2, message: /its disk hangs/ },
+  ])
+  t.match(health({ progress: { match: 4999, waitMs: 30_000 } }).attention, [
+    { code: 'lagging', nodeId: 2, message: /1 entry behind.* waiting for 30 s/ },
+  ])
+  t.same(health({ progress: { match: 4999, waitMs: 6_000 } }).attention, [])
 })

@@ -163,7 +163,12 @@ function describeTolerance(status: ClusterStatusAnswer): string {
   const { members, has_majority: hasMajority, failures_tolerated: spare = 0 } = status
   const voters = members.filter(({ role }) => role !== 'learner')
   const answering = voters.filter(({ reachable }) => reachable).length
-  const caveat = hasMajority && hasBrokenLink(status) ? ', but some links are down' : ''
+  const behindIds = voters.filter(isBehind).map(({ node_id: nodeId }) => nodeId)
+  const caveats = [
+    ...(behindIds.length > 0 ? [`${nodeList(behindIds)} cannot keep up`] : []),
+    ...(hasBrokenLink(status) ? ['some links are down'] : []),
+  ]
+  const caveat = hasMajority && caveats.length > 0 ? `, but ${caveats.join(' and ')}` : ''
   const count = `${answering} of ${voters.length} voters ${answering === 1 ? 'answers' : 'answer'}${caveat}`
   if (!hasMajority) return `${count}: no majority.`
   if (voters.length === 1) return 'One voter tolerates no failure; three tolerate one.'
@@ -239,9 +244,16 @@ function isSilent({ reachable, active }: MemberAnswer): boolean {
   return (reachable ?? active) === false
 }
 
+/** It answers, but could not store a write. */
+function isBehind(member: MemberAnswer): boolean {
+  return member.can_store === false && !isSilent(member)
+}
+
 function isUnhealthy(member: MemberAnswer): boolean {
   const { held, history_conflict: conflict, disk_slow: isDiskSlow } = member
-  return isSilent(member) || held != null || conflict != null || isDiskSlow === true
+  return (
+    isSilent(member) || isBehind(member) || held != null || conflict != null || isDiskSlow === true
+  )
 }
 
 /** null for a healthy member. `held` is the reason why the member's promotion or removal has to wait. */
@@ -251,6 +263,7 @@ function stateOf(member: MemberAnswer): string | null {
   const state = leaving ? 'leaving' : replaces !== null ? `replaces ${replaces}` : demotion
   if (state === null && conflict != null) return conflictLabels[conflict]
   if (state === null && isSilent(member)) return 'silent'
+  if (state === null && held == null && isBehind(member)) return 'not keeping up'
   if (state === null && held == null && member.disk_slow) return 'slow disk'
   return held == null ? state : `${state ?? 'joins'} (held: ${held})`
 }

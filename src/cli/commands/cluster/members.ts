@@ -276,8 +276,10 @@ function votingProgress(status: ClusterStatusAnswer, id: number, voting: boolean
   return `${change} is on hold: ${escapeControls(member.held)} (to cancel: ${cancel})`
 }
 
-function isUpToDate({ active, match_index: match, lag }: MemberAnswer): boolean {
-  return active !== null && match !== null && lag !== null && hasCaughtUp({ active, match, lag })
+function isUpToDate(member: MemberAnswer): boolean {
+  const { active, match_index: match, lag, can_store: canStore } = member
+  if (active === null || match === null || lag === null) return false
+  return canStore !== false && hasCaughtUp({ active, match, lag })
 }
 
 function isNonVoter(status: ClusterStatusAnswer | null, id: number): boolean {

@@ -45,6 +45,7 @@ function nodeInfoOf({ app, raft, leader, health, reports }: Cluster, report: Mem
     report,
     heardMs: nodeId === app.cluster.nodeId ? 0 : app.cluster.msSinceHeardFrom(nodeId),
     isReachable: health.reachable.has(nodeId),
+    canStore: leader === null ? null : health.storing.has(nodeId),
     connectionError: connectionErrorOf(nodeId, reports, leader?.leaderId),
     linkToLeader: health.links.find(({ from, to }) => from === nodeId && to === raft.leaderId),
     apiUrl: apiUrlOf(app, nodeId),
@@ -225,6 +226,21 @@ const Member = view<NodeInfo>('Member', {
         'False if it is set to be a non-voting node. Its `role` is `learner` once that has taken effect.',
     }),
     ({ member }) => member?.nonVoting !== true,
+  ],
+  log_wait_ms: [
+    Type.Integer({
+      nullable: true,
+      description: 'How long the oldest entry that it lacks has waited for it; null if unknown.',
+    }),
+    ({ progress }) => progress?.waitMs ?? null,
+  ],
+  can_store: [
+    Type.Boolean({
+      nullable: true,
+      description:
+        'Whether it could store a write now: it is reachable, its disk does not hang, and no entry has waited 10 seconds for it. Null when no leader answers.',
+    }),
+    ({ canStore }) => canStore,
   ],
 })
 

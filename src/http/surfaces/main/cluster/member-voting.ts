@@ -52,7 +52,7 @@ const demoteNode = defineRoute({
   permission: 'admin',
   guarded: true,
   query: forceQuery(
-    'Proceed even if no majority of voters would be reachable. At least one voter must remain.',
+    'Proceed even if no majority of the remaining voters could store a write. At least one voter must remain.',
   ),
   answers: { 204: { description: 'The node does not vote.' }, ...refusals },
   handle: (call, { query }) => setVoting(call, { voting: false, forced: query.force === true }),

@@ -37,7 +37,7 @@ const tag = 'Cluster'
 const force = Type.Optional(
   Type.Boolean({
     description:
-      'Proceed even if no majority of voters would be reachable. At least one voter must remain.',
+      'Proceed even if no majority of the remaining voters could store a write. At least one voter must remain.',
   }),
 )
 const notFound = { description: 'No such member.', schema: ErrorBody }
@@ -75,7 +75,7 @@ const removeNode = defineRoute({
   tag,
   summary: 'Remove a node',
   description:
-    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority is reachable without the node. Removing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
+    'Returns when done. A leader hands over first. The id is never reused. Removing a node that is replacing another cancels the replacement. Unless forced, removal waits (`held` in the status) until a majority can store writes without the node. Removing the last node with an upgrade hold gives the warning `last-upgrade-hold`.',
   permission: 'admin',
   guarded: true,
   query: Type.Object({ force }),
