@@ -1,11 +1,13 @@
-// Each seed runs eight simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
+// Each seed runs nine simulations. ClockSimulation tests leases under wrong clocks and suspended machines, Simulation
 // is the main one, with reliable disks, and RestoreSimulation restores disks from older backups. The fourth is the main one
 // with the commands of the walk. DhcpSimulation checks that no two DHCP clients hold one address.
 // RaftSimulation runs Raft and its driver without the ledger. LivenessSimulation checks progress under lasting faults.
 // AdminSimulation tests the split-brain protection against an administrator's mistakes.
+// MaintenanceSimulation changes members and transfers leadership while disks are slow or hang.
 import { AdminSimulation } from './admin/admin-simulation.js'
 import { DhcpSimulation } from './dhcp/dhcp-simulation.js'
 import { LivenessSimulation } from './liveness/liveness-simulation.js'
+import { MaintenanceSimulation } from './maintenance/maintenance-simulation.js'
 import { walkPlan } from './plan.js'
 import { RestoreSimulation } from './put-back/put-back-simulation.js'
 import { RaftSimulation } from './raft/raft-simulation.js'
@@ -17,6 +19,7 @@ const scenarios = {
   admin: (seed: number) => new AdminSimulation(seed),
   raft: (seed: number) => new RaftSimulation(seed),
   liveness: (seed: number) => new LivenessSimulation(seed),
+  maintenance: (seed: number) => new MaintenanceSimulation(seed),
   'wrong-clocks': (seed: number) => new ClockSimulation(seed),
   main: (seed: number) => new Simulation(seed),
   'put-back': (seed: number) => new RestoreSimulation(seed),

@@ -31,6 +31,27 @@ export const mutations: readonly Mutation[] = [
     ],
   },
   {
+    name: 'count-a-node-that-only-answers',
+    foundAt: 1,
+    foundIn: 'maintenance',
+    module: 'src/gateway/live-quorum',
+    edits: [{ find: 'canStore(peer) && peer.match >= probeIndex', replace: 'peer.active' }],
+  },
+  {
+    name: 'give-a-transfer-no-time-for-the-vote',
+    foundAt: 1,
+    foundIn: 'maintenance',
+    module: 'src/raft/core/transfer',
+    edits: [{ find: 'responseTicks + VOTE_WRITES * writeTicks', replace: '0' }],
+  },
+  {
+    name: 'leave-for-a-disk-that-is-no-better',
+    foundAt: 1,
+    foundIn: 'maintenance',
+    module: 'src/raft/core/transfer',
+    edits: [{ find: 'CLEARLY_BETTER_FACTOR = 3', replace: 'CLEARLY_BETTER_FACTOR = 0' }],
+  },
+  {
     name: 'count-a-learner',
     foundAt: 3,
     foundIn: 'raft',
@@ -234,7 +255,12 @@ export const mutations: readonly Mutation[] = [
     name: 'promote-a-learner-that-is-behind',
     foundAt: 2,
     module: 'src/effects/cluster/member-job',
-    edits: [{ find: 'active && match > 0 && lastIndex - match <= lagMax', replace: 'active' }],
+    edits: [
+      {
+        find: 'canStore(peer) && match > 0 && lastIndex - match <= lagMax',
+        replace: 'peer.active',
+      },
+    ],
   },
   {
     name: 'use-a-member-id-again',

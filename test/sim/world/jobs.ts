@@ -80,7 +80,10 @@ export function raftAddress(nodeId: number): string {
   return `node-${nodeId}:7000`
 }
 
-function asConnectedNode({ nodeId, alive }: SimulatedNode): readonly ConnectedNode[] {
+export function asConnectedNode({
+  nodeId,
+  alive,
+}: Pick<SimulatedNode, 'nodeId' | 'alive'>): readonly ConnectedNode[] {
   const addresses = { raftAddress: raftAddress(nodeId), apiAddress: `node-${nodeId}:8000` }
   // `named`: the addresses come from the `nodes` list in the node's configuration.
   return alive ? [{ nodeId, dataUuid: `data-${nodeId}`, ...addresses, named: true }] : []
