@@ -23,6 +23,7 @@ const page = await importWebModule<StatusModule>('cluster/status.ts')
 
 const UP = { role: 'follower', voting: true, reachable: true, can_store: true, replaces: null }
 const DOWN = { ...UP, reachable: false, can_store: false }
+const STUCK = { ...UP, can_store: false }
 const NON_VOTER = { ...UP, role: 'learner', voting: false }
 
 /** The members get the IDs 1, 2 and so on. */
@@ -45,7 +46,7 @@ t.test('a cluster whose voters all work tolerates the loss of a minority', async
   t.ok(page.canBecomeLeader(lastOf(statusOf([UP, UP]))))
 })
 
-for (const [name, failed] of Object.entries({ down: DOWN })) {
+for (const [name, failed] of Object.entries({ down: DOWN, stuck: STUCK })) {
   t.test(`a voter that is ${name} counts as one that has failed`, async t => {
     const three = statusOf([UP, UP, failed])
     t.equal(page.healthHeadline(three), `Node 3 is ${name}; no redundancy.`)

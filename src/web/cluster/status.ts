@@ -16,8 +16,8 @@ export const isJoining = (member: Member): boolean =>
 export const hasPendingChange = (member: Member): boolean =>
   isJoining(member) || isBeingDemoted(member) || member.leaving
 
-/** Whether the member would count towards a quorum now. */
-export const canStore = (member: Member): boolean => member.reachable
+/** Whether the member would count towards a quorum now. Without a leader, it is known only whether it answers. */
+export const canStore = (member: Member): boolean => member.can_store ?? member.reachable
 /** It answers, but its disk hangs or its log has stopped advancing. */
 export const isStuck = (member: Member): boolean => member.reachable && !canStore(member)
 export const canBecomeLeader = (member: Member): boolean =>

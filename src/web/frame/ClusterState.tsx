@@ -33,7 +33,7 @@ export function ClusterState(): ReactNode {
   const absent = status.data?.members.filter(({ reachable }) => !reachable) ?? []
   const isVoterAbsent = !absent.every(isNonVoter)
   const isDegraded = status.data?.attention.some(
-    ({ code }) => code === 'link-down' || code === 'slow-disk',
+    ({ code }) => code === 'link-down' || code === 'slow-disk' || code === 'stuck',
   )
   const isHealthy = isReachable && !isDegraded && !isVoterAbsent && data.leader_id !== null
   return (
