@@ -270,6 +270,10 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     return this.#changes.ofRevision(revision)
   }
 
+  recentChanges(action: Change['action'], searched: number): Change[] {
+    return this.#changes.recent(action, searched)
+  }
+
   addChange(change: Change): void {
     this.#changes.add(change)
   }

@@ -16,7 +16,8 @@ type Fates = { readonly [fate: string]: string }
 const tables: Fates = {
   parts:
     'vrfs networks outside_networks claims ranges reservations number_pools number_claims holders other_macs host_servers tags custom_fields zones dns_records',
-  history: 'changes change_blocks network_changes past_allocations past_numbers past_reservations',
+  history:
+    'changes change_blocks network_changes past_allocations past_numbers past_reservations site_changes',
   scans: 'sightings scans',
   access: 'users api_tokens signing_keys revocations login_failures teams grants zone_keys',
   'personal things':

@@ -241,6 +241,10 @@ export class MemoryRows extends MemoryReservationRows implements LedgerRows {
     return this.tables.changes.filter(change => change.revision === revision)
   }
 
+  recentChanges(action: Change['action'], searched: number): Change[] {
+    return this.tables.changes.slice(-searched).filter(change => change.action === action)
+  }
+
   saveOutcome(nodeId: number, start: number, sequence: number, outcome: Outcome): void {
     const session = this.tables.sessions.get(nodeId)
     if (session?.start !== start) throw new Error(`node ${nodeId} has no session ${start}`)

@@ -28,6 +28,7 @@ export const WRITES_BY_VERSION: ReadonlyMap<number, (site: Site) => Promise<NewW
   [17, recordsAndRules],
   [18, nameFields],
   [19, zoneLimit],
+  [20, restoredSite],
 ])
 
 /** Those of the first version that the older release lacks. None if it has the newest. */
@@ -126,6 +127,35 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
       send: site => importCapped(site, `${octets}.200`),
       mixed: WAITING,
       upgraded: { status: 201, exported: { ttl_capped: true } },
+    },
+  ]
+}
+
+async function restoredSite(site: Site): Promise<NewWrite[]> {
+  const network = { vrf: 'writers', cidr: `${WRITERS_PREFIX}60.0.0/20`, site: 'name-0' }
+  const { id: network_id } = await write(site, '/api/v1/networks', network)
+  let renames = 0
+  const send = async (asked: Site): Promise<object> => {
+    const [from, to] = [`name-${renames}`, `name-${++renames}`]
+    const { id } = await write(asked, '/api/v1/allocations', { network_id, tags: [`site=${from}`] })
+    await write(asked, `/api/v1/allocations/${id}/release`, {})
+    await write(asked, `/api/v1/sites/${from}/rename`, { name: to })
+    const request = { method: 'POST', body: {} }
+    const answer = await callAs(
+      asked.token,
+      asked.url,
+      `/api/v1/allocations/${id}/restore`,
+      request,
+    )
+    const { tags = [] } = answer.body as { tags?: string[] }
+    return { status: answer.status, hasCurrentName: tags.includes(`site=${to}`) }
+  }
+  return [
+    {
+      name: 'a restore after the rename of a site',
+      send,
+      mixed: { status: 200, hasCurrentName: false },
+      upgraded: { status: 200, hasCurrentName: true },
     },
   ]
 }

@@ -188,6 +188,8 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
   addChange(change: Change): void
   /** The retained changes of one log entry, in order. */
   changesOf(revision: number): Change[]
+  /** Those of the newest `searched` changes that have this action, in any order. */
+  recentChanges(action: Change['action'], searched: number): Change[]
 
   saveOutcome(nodeId: number, start: number, sequence: number, outcome: Outcome): void
   /** Replaces the node's older sessions and deletes outcomes below `awaitedFrom`. */

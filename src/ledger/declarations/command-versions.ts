@@ -1,7 +1,7 @@
 // The command versions. A node can apply a command only if its release supports that version.
 
 /** Incremented whenever an older release would not apply some command the same way as this one. */
-export const COMMAND_VERSION = 19
+export const COMMAND_VERSION = 20
 
 /** The version that introduced requests with a principal (an authenticated caller). */
 export const PRINCIPAL_VERSION = 4
@@ -176,3 +176,6 @@ export const PREVIEW_LIMIT_VERSION = 19
 
 /** From this version, a member can be a non-voter. An older leader would promote it like any other learner. */
 export const NON_VOTER_VERSION = 19
+
+/** From this version, a restored object gets its site's current name, and needs the grants that creating it needs. */
+export const RESTORE_VERSION = 20

@@ -3,6 +3,7 @@
 import { Grant, Team } from '../core/access/entities.js'
 import { ApiToken, LoginFailures, Revocation, SigningKey, User } from '../core/access/identity.js'
 import { CustomField, Settings, Tag } from '../core/catalogue/entities.js'
+import { SiteChange } from '../core/catalogue/site-changes.js'
 import { Range } from '../core/claims/range.js'
 import { Reservation } from '../core/claims/reservation.js'
 import { Network, NumberPool, OutsideNetwork, Vrf } from '../core/entities.js'
@@ -51,6 +52,7 @@ export const genericEntityKinds = {
   dnsRecords: DnsRecord,
   scans: Scan,
   zoneKeys: ZoneKey,
+  siteChanges: SiteChange,
 }
 
 /** The plain kinds, plus those whose storage interface has extra queries. */

@@ -65,6 +65,21 @@ export class ChangeRows {
       .map(({ line }) => parseChangeLine(line))
   }
 
+  /** Those of the newest `searched` changes that have this action. Only the lines that mention it are parsed. */
+  recent(action: Change['action'], searched: number): Change[] {
+    try {
+      return this.#lines
+        .before(this.#state.headPosition + 1, searched)
+        .filter(({ line }) => line.includes(action))
+        .map(({ line }) => parseChangeLine(line))
+        .filter(change => change.action === action)
+    } catch (error) {
+      // A node with a damaged history goes on serving, so the damage must not block its upgrade either.
+      if (error instanceof DamagedHistoryError) return []
+      throw error
+    }
+  }
+
   /** Hash of the last change at or before the revision, which covers all earlier ones; null if pruned or damaged. */
   hashAt(revision: number): Uint8Array | null {
     const { headPosition, headHash, anchorPosition, anchorHash } = this.#state

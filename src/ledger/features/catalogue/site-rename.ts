@@ -5,6 +5,7 @@ import type { Place } from '../../core/access/places.js'
 import type { Rights } from '../../core/access/rights.js'
 import type { GrantCheckContext, Touches } from '../../core/access/touch.js'
 import type { Tag } from '../../core/catalogue/entities.js'
+import { recordSiteChange } from '../../core/catalogue/site-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
@@ -109,6 +110,7 @@ function finish(context: CommandContext, command: Rename): Refused | null {
     if (!decision.ok) return decision
   }
   if (context.changesMade === 0) return invalid('name', title ?? to, 'there is nothing to rename')
+  recordSiteChange(context, from, to)
   const before = { site: old, name: definition?.details?.title ?? old }
   const after = { site: to, name: title ?? to }
   context.record('site.renamed', 'cluster', context.state.cluster?.clusterId ?? 0, before, after)

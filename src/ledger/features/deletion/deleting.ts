@@ -1,5 +1,6 @@
 // Deletes a site, or a network with its contents, in one log entry.
 import { assert, isFailure } from '../../../lib/index.js'
+import { recordSiteChange } from '../../core/catalogue/site-changes.js'
 import { endClaim } from '../../core/claims/allocation-changes.js'
 import { releasedDetails } from '../../core/claims/allocation-details.js'
 import { Range } from '../../core/claims/range.js'
@@ -29,6 +30,7 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
     endContents(context, planned)
     dropNetwork(context, planned.node)
   }
+  if (plan.site !== null) recordSiteChange(context, [plan.site.value], null)
   // This comes last, so that the settings of the deleted scopes and hosts cause no warning.
   for (const host of plan.networks.flatMap(({ allocations }) => allocations))
     warnOfReferencesLeft(context, host)
