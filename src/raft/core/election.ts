@@ -135,7 +135,19 @@ export function handleVote(node: NodeState, message: VoteMessage): void {
     node.vote = message.from
   } else if (node.role === 'pre-candidate' && node.votes === null && isAhead(node, message)) {
     yieldOnce(node, message.from)
+  } else if (node.leaderlessTerms > 0 && node.vote !== 0) {
+    waitOnce(node, message.from)
   }
+}
+
+/**
+ * After a failed election, a node that grants a pre-vote restarts its timer. The rival's vote request comes only after
+ * three fsyncs, and a campaign in that time would split the vote again. This too happens only once for each rival.
+ */
+function waitOnce(node: NodeState, rival: NodeId): void {
+  if (node.yieldedTo.has(rival)) return
+  node.yieldedTo.add(rival)
+  node.electionElapsed = 0
 }
 
 /**

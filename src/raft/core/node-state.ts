@@ -67,7 +67,7 @@ export class NodeState {
   /** The term in which this node last voted for the target of a leadership transfer. */
   transferTerm: Term = 0
 
-  /** The rivals for which this node has abandoned a pre-vote since it last knew a leader or entered a term. */
+  /** The rivals for which this node has abandoned or delayed a pre-vote since it last knew a leader or entered a term. */
   readonly yieldedTo = new Set<NodeId>()
 
   /** Leader: how many quorum checks in a row have failed. */
