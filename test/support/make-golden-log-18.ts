@@ -29,6 +29,7 @@ import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
 import { references } from './golden-chapters/references.js'
 import { regions } from './golden-chapters/regions.js'
+import { restoredSites } from './golden-chapters/restored-sites.js'
 import { rules } from './golden-chapters/rules.js'
 import { sharedKeys } from './golden-chapters/shared-keys.js'
 import { shortImports } from './golden-chapters/short-imports.js'
@@ -97,6 +98,7 @@ function record(): readonly ApplyEntry[] {
   settingsLeft(script)
   dualStackHosts(script)
   nonVoters(script)
+  restoredSites(script)
   return script.entries
 }
 

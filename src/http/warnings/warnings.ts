@@ -16,6 +16,7 @@ import { nameWarnings } from './name-warnings.js'
 import { planWarnings } from './plan-warnings.js'
 import { promiseWarnings } from './promise-warnings.js'
 import { reshapeWarnings } from './reshape-warnings.js'
+import { restoreWarnings } from './restore-warnings.js'
 import { scopeWarnings } from './scope-warnings.js'
 import type { Sentences } from './sentences.js'
 
@@ -32,6 +33,7 @@ const sentences: Sentences<Warning> = {
   ...nameWarnings,
   ...allocationWarnings,
   ...reshapeWarnings,
+  ...restoreWarnings,
 }
 
 export const warningsSchema = Type.Array(

@@ -4,6 +4,7 @@
 import type { MoveWarning } from '../features/allocations/moving.js'
 import type { UpdateWarning } from '../features/dns/updates/entities.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
+import type { RestoreWarning } from '../features/restoring/bring-back.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { KeptWarning } from './claims/kept-in-range.js'
 import type { HostWarning } from './dhcp/host-warnings.js'
@@ -46,6 +47,7 @@ export type Warning =
   | AllocationWarning
   | MoveWarning
   | ReshapeWarning
+  | RestoreWarning
 
 /** Of one command. Later ones are dropped. */
 export const WARNINGS_MAX = 20

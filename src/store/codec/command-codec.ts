@@ -113,7 +113,11 @@ export function encodeCommand(command: Command): unknown[] {
     case 'bulk':
       return [code, command.steps.map(encodeCommand)]
     case 'transaction':
-      return [code, command.steps.map(encodeStep)]
+      return [
+        code,
+        command.steps.map(encodeStep),
+        ...(command.undoes === undefined ? [] : [command.undoes]),
+      ]
     case 'prune':
       return [
         code,
@@ -182,7 +186,11 @@ function readCommand(type: Command['type'], fields: FieldReader): Command {
     case 'bulk':
       return { type, steps: readSteps(fields) }
     case 'transaction':
-      return { type, steps: fields.list(readStep) }
+      return {
+        type,
+        steps: fields.list(readStep),
+        ...(fields.hasMore() && { undoes: fields.count() }),
+      }
     case 'prune':
       return readPrune(fields)
     default:

@@ -199,3 +199,15 @@ t.test('an undo that cannot be done says why, and changes nothing', async t => {
     t.strictSame(await state(), before)
   }
 })
+
+t.test('an object that an undo creates again gets the current name of its site', async t => {
+  const { apply, undo, state } = await start(t)
+  const tags = ['site=bonn']
+  await apply(editNetwork({ tags }), { ...createRange, details: { tags } } as Command)
+  const revision = await apply({ type: 'range.delete', ...first })
+  const relabels = [{ kind: 'network', value: 'cologne', ids: [1] }] as const
+  await apply({ type: 'site.rename', from: ['bonn'], to: 'cologne', title: null, relabels })
+  t.equal((await undo(revision)).status, 200)
+  t.notMatch(JSON.stringify(await state()), /bonn/)
+  t.match(JSON.stringify(await state()), /10\.0\.0\.200/)
+})

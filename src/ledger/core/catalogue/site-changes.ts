@@ -83,7 +83,7 @@ export function traceSite(
     if (id < since.revision && timeMs <= (since.timeMs ?? timeMs)) continue
     if (!names.some(isMeant)) isAnotherSite ||= isMeant(newName)
     else if (newName === null) wasDeleted = true
-    else if (id !== since.revision) name = newName
+    else name = newName
   }
   return {
     name,

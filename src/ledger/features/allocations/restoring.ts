@@ -38,6 +38,7 @@ import { formatAddress } from '../../space/address/address-text.js'
 import { rangeContains } from '../../space/address/range.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress, relatedNetworksOf } from '../../space/networks/tree-queries.js'
+import { bringBack } from '../restoring/bring-back.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
 
 /** A line of history costs several times as much as a row. */
@@ -58,7 +59,9 @@ export function restoreAllocation(
   const stale = checkRevision(ifRevision, found.revision)
   if (stale !== null) return stale
   if (found.status === 'allocated') return answer({ type: 'allocation', allocation: found })
-  const ended = withClientsTime(context, found)
+  const since = { revision: found.revision, timeMs: found.releasedMs ?? context.timeMs }
+  const ended = bringBack(context, 'allocation', withClientsTime(context, found), since)
+  if (isFailure(ended)) return ended
   const expiry = restoredExpiry(context, ended, command.ttlMs)
   if (isFailure(expiry)) return expiry
   // With a new expiry, a DHCP lease returns as a static address.

@@ -1,6 +1,7 @@
 // Undoes the deletion of networks, all or nothing. Every object gets its id, details and timestamps back.
 import { isFailure } from '../../../lib/index.js'
 import type { GrantCheckContext, Touch } from '../../core/access/touch.js'
+import type { Moment } from '../../core/catalogue/site-changes.js'
 import { replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
 import { holdersOf } from '../../core/claims/holder.js'
@@ -17,6 +18,7 @@ import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { decidePublication } from '../../core/dns/published-names.js'
 import { type Allocation, Network, type NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
+import { RESTORE_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
 import { imageOf } from '../../declarations/record.js'
 import { networkRange, rangeSize } from '../../space/address/range.js'
@@ -24,9 +26,11 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 import { formatNumber } from '../../space/numbers/number-format.js'
 import { checkRestoredWire } from '../dhcp/scope-links.js'
 import { adopt } from '../networks/adoption.js'
+import { wishedWire } from '../networks/grants.js'
 import type { Vlan } from '../networks/vlan-links.js'
 import { numberTaken } from '../numbers/number-taken-refusal.js'
 import { checkNameFree } from '../pools/pools.js'
+import { bringBack, bringBackAll } from '../restoring/bring-back.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
 import { changedSince, type Deleted, readDeleted } from './deleted.js'
 import { planReturn } from './restore-checks.js'
@@ -43,21 +47,37 @@ export function undoDeletion(
     ...deleted.vlans.map(ofVlan),
   ])
   if (refused !== null) return refused
+  const restored = new Map<number, Network>()
   context.atomically(() => {
-    refused = restoreAll(context, deleted)
+    refused = restoreAll(context, deleted, restored)
     return refused === null
   })
-  const results = deleted.networks.map(({ network }) => ({ type: 'network', network }) as const)
-  return refused ?? answer({ type: 'transaction', results })
+  if (refused !== null) return refused
+  // The site exists again, so its name has not passed to another.
+  if (context.version >= RESTORE_VERSION) context.rows.siteChanges.delete(revision)
+  const results = deleted.networks.map(
+    ({ network }) => ({ type: 'network', network: restored.get(network.id) ?? network }) as const,
+  )
+  return answer({ type: 'transaction', results })
 }
 
 /** Inner networks come first, so that each network's free space is built once, around its children. */
-function restoreAll(context: CommandContext, deleted: Deleted): Refused | null {
-  const { networks, vlans, vlanPools } = deleted
+function restoreAll(
+  context: CommandContext,
+  deleted: Deleted,
+  restored: Map<number, Network>,
+): Refused | null {
+  const { networks, vlans, vlanPools, revision } = deleted
+  const restoreOne = (stored: Contents): Refused | null => {
+    const contents = bringBackContents(context, stored, { revision })
+    if (isFailure(contents)) return contents
+    restored.set(contents.network.id, contents.network)
+    return restoreNetwork(context, contents, deleted)
+  }
   return (
-    untilRefused(context, vlanPools, pool => restoreVlanPool(context, pool)) ??
-    untilRefused(context, vlans, vlan => restoreVlan(context, vlan)) ??
-    untilRefused(context, networks.toReversed(), one => restoreNetwork(context, one, deleted)) ??
+    untilRefused(context, vlanPools, pool => restoreVlanPool(context, pool, { revision })) ??
+    untilRefused(context, vlans, vlan => restoreVlan(context, vlan, { revision })) ??
+    untilRefused(context, networks.toReversed(), restoreOne) ??
     checkRestoredTree(context, deleted)
   )
 }
@@ -77,8 +97,26 @@ function untilRefused<Item>(
   return null
 }
 
-function restoreVlanPool(context: CommandContext, pool: NumberPool): Refused | null {
+/** Hosts and reservations follow one by one, because their audit log entries need both forms. */
+function bringBackContents(
+  context: CommandContext,
+  stored: Contents,
+  since: Moment,
+): Contents | Refused {
+  const network = bringBack(context, 'network', stored.network, since)
+  if (isFailure(network)) return network
+  const ranges = bringBackAll(context, 'range', stored.ranges, since)
+  return isFailure(ranges) ? ranges : { ...stored, network, ranges }
+}
+
+function restoreVlanPool(
+  context: CommandContext,
+  stored: NumberPool,
+  since: Moment,
+): Refused | null {
   const { rows, numbers, rights } = context
+  const pool = bringBack(context, 'number-pool', stored, since)
+  if (isFailure(pool)) return pool
   if (rights !== null)
     return refuse({ code: 'not-permitted', permission: 'update', userId: rights.userId })
   const namesake = numbers.poolNamed(pool.name)
@@ -92,7 +130,11 @@ function restoreVlanPool(context: CommandContext, pool: NumberPool): Refused | n
   return null
 }
 
-function restoreVlan(context: CommandContext, { claim, pool }: Vlan): Refused | null {
+function restoreVlan(
+  context: CommandContext,
+  { claim, pool }: Vlan,
+  since: Moment,
+): Refused | null {
   const { rows, numbers, revision } = context
   const holderPoolId = numbers.holder(pool, claim.value, context.version)
   const text = formatNumber(pool, claim.value)
@@ -103,7 +145,9 @@ function restoreVlan(context: CommandContext, { claim, pool }: Vlan): Refused | 
     if (other !== null)
       return refuse({ code: 'holder-taken', name, value: formatNumber(pool, other.value) })
   }
-  const live: NumberClaim = { ...claim, status: 'allocated', releasedMs: null, revision }
+  const back = bringBack(context, 'number', claim, since)
+  if (isFailure(back)) return back
+  const live: NumberClaim = { ...back, status: 'allocated', releasedMs: null, revision }
   rows.updateNumberClaim(live)
   numbers.claim(pool, claim.value)
   const images = [numberImage(claim, pool), numberImage(live, pool)] as const
@@ -136,7 +180,10 @@ function restoreNetwork(
   // The holds count against their creators' limits again, although their rows do not change.
   context.state.holdings.networkDeleted(network)
   for (const range of contents.ranges) saveRange(context, 'range.created', node, null, range)
-  for (const reservation of reservations) restoreReservation(context, reservation)
+  for (const reservation of reservations) {
+    const refused = restoreReservation(context, reservation, deleted)
+    if (refused !== null) return refused
+  }
   return untilRefused(context, allocations, one => restoreHost(context, node, one, deleted))
 }
 
@@ -151,15 +198,22 @@ function ofQuota({ rights: { userId } }: GrantCheckContext, contents: Contents):
 }
 
 /** A reservation whose expiry time has passed meanwhile is expired by the next `expire` command. */
-function restoreReservation(context: CommandContext, ended: Reservation): void {
+function restoreReservation(
+  context: CommandContext,
+  ended: Reservation,
+  { revision }: Deleted,
+): Refused | null {
+  const back = bringBack(context, 'reservation', ended, { revision })
+  if (isFailure(back)) return back
   replaceReservation(context, 'reservation.created', ended, {
-    ...ended,
+    ...back,
     status: 'active',
     endedMs: null,
     cancelReason: null,
     isHidden: false,
     revision: context.revision,
   })
+  return null
 }
 
 /** The network's free space must already have the addresses marked as taken. */
@@ -167,10 +221,12 @@ function restoreHost(
   context: CommandContext,
   node: NetworkNode,
   ended: Allocation,
-  { idsWithoutDetails }: Deleted,
+  { idsWithoutDetails, revision }: Deleted,
 ): Refused | null {
+  const back = bringBack(context, 'allocation', ended, { revision })
+  if (isFailure(back)) return back
   const live: Allocation = {
-    ...ended,
+    ...back,
     details: idsWithoutDetails.has(ended.id) ? null : restoredDetails(ended.details),
     status: 'allocated',
     releasedMs: null,
@@ -192,10 +248,19 @@ function checkRestoredTree(context: CommandContext, { networks }: Deleted): Refu
   const checkHolders = ({ children }: NetworkNode): Refused | null =>
     checkNoClash(children.map(({ network }) => network))
   const checkDhcp = (contents: Contents): Refused | null =>
-    checkManages(context, guarded => ofSharedLink(guarded, contents.network)) ??
+    checkManages(context, guarded => [
+      ...ofSharedLink(guarded, contents.network),
+      ...ofWishedLink(guarded, contents.network),
+    ]) ??
     checkRestoredWire(context, contents.network) ??
     untilRefused(context, contents.allocations, host =>
       checkArrivingHost(context, nodeOf(contents), host, host),
     )
   return untilRefused(context, parents, checkHolders) ?? untilRefused(context, networks, checkDhcp)
+}
+
+/** The places that a custom field names, for the DHCP scope that may one day take the network over. */
+function ofWishedLink(context: GrantCheckContext, network: Network): readonly Touch[] {
+  if (context.version < RESTORE_VERSION) return []
+  return wishedWire(context, { vrfId: network.vrfId, cidr: network }, network.subnet?.customFields)
 }

@@ -1,5 +1,6 @@
 // Undoes one import step, unless the entity was modified since.
 
+import { isFailure } from '../../../lib/index.js'
 import { checkRevision } from '../../core/checks.js'
 import { endHold, releaseClaim } from '../../core/claims/allocation-changes.js'
 import { endReservationAsCancelled } from '../../core/claims/reservation-life.js'
@@ -25,6 +26,7 @@ import { deleteVrf } from '../networks/vrfs.js'
 import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import { deleteRange } from '../ranges/ranges.js'
+import { bringBack } from '../restoring/bring-back.js'
 import { giveBack, revisionAsLeft, undoNetwork } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
 import { applyEdit } from './import-edits.js'
@@ -194,9 +196,11 @@ function revert(
     ifStill && Object.entries(ifStill).every(([name, value]) => current[name] === value)
   const network = back.type === 'subnet.update' && context.space.node(back.id)?.network
   const ifRevision = network ? revisionAsLeft(context, network, revision, uid) : revision
+  const step = bringBack(context, 'step', back, { revision })
+  if (isFailure(step)) return step
   context.isReverting = context.version >= IMPORT_EDIT_VERSION
   try {
-    return applyEdit(context, { ...back, ifRevision: isAsLeft ? null : ifRevision })
+    return applyEdit(context, { ...step, ifRevision: isAsLeft ? null : ifRevision })
   } finally {
     context.isReverting = false
   }

@@ -264,7 +264,7 @@ function vlanLink(
 }
 
 /** A take-over names these places with the rights of whoever runs it, so their author needs the same now. */
-function wishedWire(
+export function wishedWire(
   context: GrantCheckContext,
   site: VrfCidr,
   set: CustomFieldChanges | undefined,

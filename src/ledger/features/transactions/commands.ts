@@ -1,5 +1,6 @@
 import type { StepCommand } from '../../core/commands.js'
-import { type CommandDescription, packedByHand, plain } from '../../declarations/command.js'
+import { type CommandDescription, PLAIN, packedByHand, since } from '../../declarations/command.js'
+import { RESTORE_VERSION } from '../../declarations/command-versions.js'
 import type {
   CreateAllocationCommand,
   ReleaseAllocationCommand,
@@ -48,10 +49,15 @@ export type TransactionStep = ReferringStep | Exclude<StepCommand, Pick<Referrin
 export type TransactionCommand = {
   readonly type: 'transaction'
   readonly steps: readonly TransactionStep[]
+  /** The revision that the steps undo. Their values are then from that time, and were not chosen by the caller. */
+  readonly undoes?: number
 }
 
 export const transactionCommands: {
   readonly transaction: CommandDescription<Omit<TransactionCommand, 'type'>>
 } = {
-  transaction: packedByHand<TransactionCommand>(32, 3, 'steps', plain('steps')),
+  transaction: packedByHand<TransactionCommand>(32, 3, 'steps', {
+    steps: PLAIN,
+    undoes: since(RESTORE_VERSION, PLAIN),
+  }),
 }

@@ -8,17 +8,21 @@ import { answer, type Decision } from '../../core/decision.js'
 import { WHOLE_LISTS_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX, TRANSACTION_STEPS_MAX } from '../../declarations/limits.js'
 import { withDualStackPairs } from '../allocations/dual-stack.js'
+import { bringBack } from '../restoring/bring-back.js'
 import type { TransactionCommand } from './commands.js'
 import { resolveStep } from './step-references.js'
 
 const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX }
 
 export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {
+  const { undoes } = command
   const decided = decideSteps(
     context,
     command.steps,
     withDualStackPairs(context, command.steps, (step, results) => {
-      const resolved = resolveStep(step, results)
+      const current =
+        undoes === undefined ? step : bringBack(context, 'step', step, { revision: undoes })
+      const resolved = isFailure(current) ? current : resolveStep(current, results)
       return isFailure(resolved) ? resolved : decideStep(context, resolved.command)
     }),
     context.version >= WHOLE_LISTS_VERSION ? limits : bulkLimits,

@@ -10,6 +10,7 @@ import {
   NAT_UNDO_VERSION,
   PROMISE_VERSION,
   permissionOfStep,
+  RESTORE_VERSION,
   Reservation,
   type TransactionStep,
   TTL_RIGHTS_VERSION,
@@ -80,7 +81,7 @@ export async function undoRevision<Answer>(
   if (checksRole)
     for (const permission of new Set(steps.map(permissionOfStep))) await access.require(permission)
   try {
-    return await submit({ type: 'transaction', steps })
+    return await submit(transactionOf(store, steps, revision))
   } catch (error) {
     throw isChangedSince(error) ? new ServiceRefused({ code: 'changed-since', revision }) : error
   }
@@ -160,8 +161,18 @@ function stepsFor(
     throw new ServiceRefused({ code: 'not-undoable', why: SCANS_DECIDE })
   // Steps that free something run first, as the others may need it.
   const ordered = [...steps.filter(({ frees }) => frees), ...steps.filter(({ frees }) => !frees)]
-  const all = [...ordered.map(({ command }) => command), ...opposites]
-  return all.map(step => withoutLostVlan(view, step))
+  return [...ordered.map(({ command }) => command), ...opposites]
+}
+
+/** From `RESTORE_VERSION` on, the ledger adapts the steps to what has changed since that revision. */
+function transactionOf(
+  view: View,
+  steps: readonly TransactionStep[],
+  undoes: number,
+): Command<'transaction'> {
+  return (view.reads.cluster()?.commandVersion ?? 1) >= RESTORE_VERSION
+    ? { type: 'transaction', steps, undoes }
+    : { type: 'transaction', steps: steps.map(step => withoutLostVlan(view, step)) }
 }
 
 /** The ids of runs that took their ranges' place. Opening them again gives each range its id back. */
