@@ -22,6 +22,7 @@ import type {
   PoolFigures,
   Vrf,
 } from './core/entities.js'
+import { guardHosts } from './core/hosts/host-guard.js'
 import { storeIdempotentOutcome } from './core/idempotency.js'
 import type { Outcome } from './core/outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
@@ -394,5 +395,6 @@ export class Ledger {
 /** @throws UnknownCommandError */
 function runRule(context: CommandContext, { version, command }: Request): Decision {
   requireKnownCommand(version, command)
-  return commandTable[command.type].rule(context, command)
+  const run = (): Decision => commandTable[command.type].rule(context, command)
+  return guardHosts(context, run, refused => refused)
 }

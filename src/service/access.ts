@@ -155,10 +155,10 @@ export class Access {
     idempotency: IdempotencyKey | null,
     version = 1,
   ): Promise<Outcome> {
-    // Some writes by members could affect the Ansible inventory, and are checked before they are proposed.
+    // Some writes by members could affect the Ansible inventory. Unless the ledger checks them, that happens here.
     const writes = MemberWrites.ofCommand(this, command)
     let proposed = command
-    if (writes?.needsCheck(command)) {
+    if (writes !== null && !writes.isJudgedByLedger(command) && writes.needsCheck(command)) {
       await this.read()
       proposed = pinRestores(command, this.service.internal.store.reads)
       const isRetry = idempotency !== null && this.storedOutcome(idempotency) !== null
@@ -193,7 +193,7 @@ export class Access {
     return effects
   }
 
-  /** For previews: makes the checks that `submit` makes on a member's command. Call `read` first. @throws Refused */
+  /** For previews: predicts whether a member's command is refused to protect the inventory. Call `read` first. @throws Refused */
   async requireSafeForInventory(command: Command): Promise<void> {
     const writes = MemberWrites.ofCommand(this, command)
     const refusal = writes?.needsCheck(command) ? await writes.checkCommand(command) : null

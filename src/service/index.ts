@@ -92,13 +92,7 @@ export {
 } from './addresses/addresses.js'
 export { factNames } from './addresses/fact-names.js'
 export { gatewayHostOf, gatewayNameSteps, namingStep } from './addresses/gateway-names.js'
-export {
-  asNamesake,
-  fullNameOf,
-  HostNameRule,
-  isLease,
-  type Namesake,
-} from './addresses/hosts/host-names.js'
+export { hostNameRuleFor } from './addresses/hosts/host-name-rule.js'
 export { namesakeReadings } from './addresses/hosts/namesake-reading.js'
 export {
   areOneDevice,

@@ -79,7 +79,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   readonly #sessions: SessionRows
   readonly #idempotency: IdempotencyRows
   readonly #stateWriter: StateWriter
-  readonly #stepsSavepoint: Savepoint
+  /** Calls of `atomically` nest, so each makes its own savepoint. */
+  readonly #newSavepoint: () => Savepoint
 
   constructor(db: Database, commandScope: UndoScope = sqlSavepoint(db, 'command')) {
     super(db)
@@ -109,7 +110,8 @@ export class SqliteRows extends PlainTables implements LedgerRows {
     this.#stateWriter = new StateWriter(db)
     const buffers = { state: this.state, changes: this.#changes, zones: this.zones }
     this.commandSavepoint = new Savepoint(commandScope, buffers)
-    this.#stepsSavepoint = new Savepoint(sqlSavepoint(db, 'steps'), buffers)
+    const stepsScope = sqlSavepoint(db, 'steps')
+    this.#newSavepoint = () => new Savepoint(stepsScope, buffers)
   }
 
   /** Writes the buffered state into the open transaction. Call before each commit. */
@@ -339,10 +341,11 @@ export class SqliteRows extends PlainTables implements LedgerRows {
   /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including those buffered in memory. */
   atomically(run: () => boolean): void {
     const undoSessions = this.#sessions.mark()
-    this.#stepsSavepoint.begin()
-    if (run()) this.#stepsSavepoint.keep()
+    const savepoint = this.#newSavepoint()
+    savepoint.begin()
+    if (run()) savepoint.keep()
     else {
-      this.#stepsSavepoint.undo()
+      savepoint.undo()
       undoSessions()
     }
   }

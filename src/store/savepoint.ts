@@ -23,7 +23,7 @@ export function sqlSavepoint(db: Database, name: string): UndoScope {
   }
 }
 
-/** An instance is not reentrant, but savepoints with different names may be nested. */
+/** An instance is not reentrant, but several instances may be nested. */
 export class Savepoint {
   readonly #rows: UndoScope
   readonly #state: State

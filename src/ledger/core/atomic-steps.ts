@@ -25,6 +25,7 @@ export function decideSteps<Step>(
   let refused: Refused | null = null
   context.atomically(() => {
     for (const [step, command] of steps.entries()) {
+      if (context.hostChanges !== null) context.hostChanges.step = step
       const decision = decideOne(command, results)
       if (!decision.ok) refused = refuse({ code: 'step-refused', step, refusal: decision.refusal })
       else if (context.changesMade > rowsMax) {

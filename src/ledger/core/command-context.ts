@@ -29,6 +29,7 @@ import type { NameCache } from './dns/name-cache.js'
 import type { Allocation, Origin } from './entities.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
+import type { HostChanges } from './hosts/host-changes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
 import { indexRecord, indexZone, type ReferenceIndex } from './references/reference-index.js'
 import type { Taken } from './taken.js'
@@ -104,6 +105,8 @@ export class CommandContext {
    * Collects what the running step of an import displaces, so that an undo can restore it; null outside such a step.
    */
   taken: Taken[] | null = null
+  /** Collects what a team member's command or import step writes; null for other callers. */
+  hostChanges: HostChanges | null = null
 
   constructor(
     readonly rows: LedgerRows,
@@ -240,15 +243,35 @@ export class CommandContext {
       .sort((a, b) => a.id - b.id)
   }
 
-  /** Rolls back rows, memory and history if `run` returns false. */
+  /** Rolls back rows, memory and history if `run` returns false. `run` must keep to the row limit of a transaction. */
   atomically(run: () => boolean): void {
+    const wasAtomic = this.isAtomic
+    this.isAtomic = true
+    this.#attempt(run)
+    this.isAtomic = wasAtomic
+  }
+
+  /**
+   * Like `atomically`, for a check of what a rule has done. The rule behaves as it does without the check, and a
+   * rollback also takes back its warnings.
+   */
+  tentatively(run: () => boolean): void {
+    const warningCount = this.warnings?.length ?? 0
+    const endedClaims = [...this.endedClaims]
+    if (this.#attempt(run)) return
+    this.warnings = warningCount === 0 ? null : (this.warnings?.slice(0, warningCount) ?? null)
+    this.endedClaims = endedClaims
+    this.changesByRevision.delete(this.revision)
+    this.networkChanges.delete(this.revision)
+  }
+
+  /** @returns whether the writes were kept */
+  #attempt(run: () => boolean): boolean {
     const [changeCount, { cluster }] = [this.changeCount, this.state]
+    let committed = false
     this.rows.atomically(() => {
-      let committed = false
       this.state.undo.attempt(() => {
-        this.isAtomic = true
         committed = run()
-        this.isAtomic = false
         return committed
       })
       if (!committed) this.changeCount = changeCount
@@ -256,5 +279,6 @@ export class CommandContext {
       if (!committed && this.version >= CLUSTER_ROLLBACK_VERSION) this.state.cluster = cluster
       return committed
     })
+    return committed
   }
 }

@@ -224,7 +224,7 @@ export interface LedgerRows extends GenericEntityRows, CatalogueRows, Reservatio
 
   saveCluster(identity: ClusterIdentity): void
 
-  /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including id sequences. */
+  /** Runs in a savepoint. If `run` returns false, its writes are rolled back, including id sequences. Calls may nest. */
   atomically(run: () => boolean): void
 }
 

@@ -5,6 +5,9 @@ import type { CommandContext } from './command-context.js'
 /** For each purpose. More would stall the log. */
 export const READS_MAX = 65_536
 
+/** A line of history costs several times as much as a row. */
+export const HISTORY_READS_MAX = 16_384
+
 export type Purpose =
   | 'contents'
   | 'creators'

@@ -179,3 +179,6 @@ export const NON_VOTER_VERSION = 19
 
 /** From this version, a restored object gets its site's current name, and needs the grants that creating it needs. */
 export const RESTORE_VERSION = 20
+
+/** From this version, the ledger checks the host names and Ansible settings that a team member's command writes. */
+export const HOST_GUARD_VERSION = 20

@@ -1,6 +1,5 @@
 // Rolls back in-memory state when a bulk command or transaction is refused partway.
 // All state shares one list, since changes must be undone in reverse order.
-import { assert } from '../../lib/index.js'
 
 export class UndoList {
   /** null unless `attempt` is running. */
@@ -11,13 +10,16 @@ export class UndoList {
     this.steps?.push(undo)
   }
 
-  /** Undoes everything pushed during `run` if it returns false. */
+  /** Undoes everything pushed during `run` if it returns false. An outer attempt can still undo an inner one. */
   attempt(run: () => boolean): void {
-    assert(this.steps === null, 'attempts do not nest')
-    const steps: (() => void)[] = []
+    const outer = this.steps
+    const steps = outer ?? []
+    const start = steps.length
     this.steps = steps
     const committed = run()
+    // The undo functions use the ordinary setters, whose pushes must be ignored.
     this.steps = null
-    if (!committed) for (const undo of steps.reverse()) undo()
+    if (!committed) for (const undo of steps.splice(start).reverse()) undo()
+    this.steps = outer
   }
 }

@@ -2,6 +2,9 @@
 import {
   type Allocation,
   ANY_NETWORK,
+  asNamesake,
+  fullNameOf,
+  type HostNameRule,
   keysOf,
   type Network,
   PUBLISHERS_MAX,
@@ -10,7 +13,6 @@ import {
 } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
-import { asNamesake, fullNameOf, type HostNameRule } from './hosts/host-names.js'
 
 /** How many more rows may be read. The addresses of one request share it, as thousands may be called `gateway`. */
 export type NameBudget = { rows: number }

@@ -1,9 +1,16 @@
 // Gives the IPv6 address of a dual-stack host the MAC addresses that are recorded only on its IPv4 address.
 import type { Entry } from '../../export/index.js'
-import { type Allocation, keysOf, macsOf, PUBLISHERS_MAX } from '../../ledger/index.js'
+import {
+  type Allocation,
+  fullNameOf,
+  type HostNameRule,
+  isLease,
+  keysOf,
+  macsOf,
+  PUBLISHERS_MAX,
+} from '../../ledger/index.js'
 import { valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
-import { fullNameOf, type HostNameRule, isLease } from '../addresses/hosts/host-names.js'
 import { otherAddressAmong } from '../addresses/other-family.js'
 
 /** The ids of the addresses with one host name, by their full name. null if there are too many to form hosts. */

@@ -1,7 +1,6 @@
 // Which allocations an address list can contain.
 import type { EntryKind } from '../../export/index.js'
-import { type Allocation, isImportedScope, type Vrf } from '../../ledger/index.js'
-import { isLease } from '../addresses/hosts/host-names.js'
+import { type Allocation, isImportedScope, isLease, type Vrf } from '../../ledger/index.js'
 import type { ExportSelection } from './selection.js'
 
 /** An address list covers one VRF. */

@@ -1,5 +1,6 @@
 // What an export selects, and the comparisons of CIDRs that its readers share.
 import type { Entry, EntryKind } from '../../export/index.js'
+import type { HostNameRule } from '../../ledger/index.js'
 import {
   type Cidr,
   type Network,
@@ -9,7 +10,6 @@ import {
   type Zone,
 } from '../../ledger/index.js'
 import type { Occupant } from '../../store/index.js'
-import type { HostNameRule } from '../addresses/hosts/host-names.js'
 import type { TermGroups } from '../search/candidates.js'
 
 export type ExportFilter = {

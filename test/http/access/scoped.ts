@@ -10,8 +10,8 @@ export type Ask = (request: string, body?: unknown, headers?: object) => Promise
 export const inDefault = (cidr: string): Scope => ({ kind: 'cidr', id: 1, cidr })
 
 /** net-1 is 10.0.0.0/8, which holds net-2 (10.1.0.0/16) with net-3 (10.1.2.0/24), and net-4 (10.2.0.0/24). */
-export async function startScoped(t: Test, level: Level = 'allocate') {
-  const gateway = await StoreGateway.open()
+export async function startScoped(t: Test, level: Level = 'allocate', version?: number) {
+  const gateway = await StoreGateway.open(':memory:', version)
   const office = await startOffice(t, { auth: 'required' }, new Harness(gateway))
   t.teardown(() => gateway.store.close())
   const asking =

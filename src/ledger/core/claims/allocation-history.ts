@@ -22,6 +22,7 @@ export function recordAllocationChange(
   const images = [before === null ? null : allocationImage(before), allocationImage(after)] as const
   context.state.holdings.allocationChanged(before, after)
   context.nameCache?.allocationChanged(before, after)
+  context.hostChanges?.allocationChanged(before, after)
   advanceSerials(context, before, after)
   context.record(action, 'allocation', after.id, ...images, regionId)
 }

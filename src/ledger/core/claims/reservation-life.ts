@@ -69,6 +69,7 @@ export function reserve(
   }
   rows.insertReservation(reservation)
   context.state.holdings.reservationChanged(null, reservation)
+  context.hostChanges?.reservationChanged(null, reservation)
   const expiry = { kind: 'reservation', id: reservation.id } as const
   noteExpiryChange(context, expiry, { before: null, after: expiresMs })
   if (node !== null) context.space.reserve(node, networkRange(cidr))
@@ -139,6 +140,7 @@ export function replaceReservation(
 ): Reservation {
   context.rows.updateReservation(after)
   context.state.holdings.reservationChanged(before, after)
+  context.hostChanges?.reservationChanged(before, after)
   const expiry = { kind: 'reservation', id: after.id } as const
   noteExpiryChange(context, expiry, { before: pendingExpiry(before), after: pendingExpiry(after) })
   const images = [imageOf(Reservation, before), imageOf(Reservation, after)] as const

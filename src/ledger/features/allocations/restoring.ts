@@ -30,7 +30,12 @@ import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { withNameIfFree } from '../../core/dns/lease-names.js'
 import { decidePublication } from '../../core/dns/published-names.js'
 import type { Allocation } from '../../core/entities.js'
-import { oncePerCommand, readsSpent, spendReads } from '../../core/read-budget.js'
+import {
+  HISTORY_READS_MAX,
+  oncePerCommand,
+  readsSpent,
+  spendReads,
+} from '../../core/read-budget.js'
 import { warnOfRecordsTo } from '../../core/references/reference-warnings.js'
 import { PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { isoTime } from '../../declarations/iso-time.js'
@@ -40,9 +45,6 @@ import type { NetworkNode } from '../../space/networks/network-node.js'
 import { nodeAtAddress, relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import { bringBack } from '../restoring/bring-back.js'
 import { currentVrfId, type NetworkLookup } from './current-vrf.js'
-
-/** A line of history costs several times as much as a row. */
-const HISTORY_READS_MAX = 16_384
 
 /** Succeeds without a change if the allocation is already live. */
 export function restoreAllocation(

@@ -4,6 +4,7 @@ import { isFailure } from '../../../lib/index.js'
 import { sees } from '../../core/access/touch.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid } from '../../core/decision.js'
+import { guardHosts } from '../../core/hosts/host-guard.js'
 import type { Result } from '../../core/outcomes.js'
 import type { Taken } from '../../core/taken.js'
 import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../declarations/command-versions.js'
@@ -50,7 +51,11 @@ export function runImportStep(
 ): StepOutcome {
   const took: Taken[] = []
   context.taken = context.version >= GIVE_BACK_VERSION ? took : null
-  const outcome = runStep(context, step, uid)
+  const outcome = guardHosts(
+    context,
+    () => runStep(context, step, uid),
+    decision => ({ decision, undoRecord: null }),
+  )
   context.taken = null
   const { decision, undoRecord } = outcome
   if (undoRecord === null || took.length === 0) return outcome

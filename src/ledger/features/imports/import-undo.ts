@@ -7,6 +7,7 @@ import { endReservationAsCancelled } from '../../core/claims/reservation-life.js
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, refuse } from '../../core/decision.js'
+import { guardHosts } from '../../core/hosts/host-guard.js'
 import type { Refusal } from '../../core/outcomes.js'
 import {
   IMPORT_EDIT_VERSION,
@@ -53,6 +54,14 @@ export function undoImportStep(
   undoRecord: RowUndoRecord,
   uid: string,
 ): Refusal | null {
+  return guardHosts(
+    context,
+    () => undoStep(context, undoRecord, uid),
+    ({ refusal }) => refusal,
+  )
+}
+
+function undoStep(context: CommandContext, undoRecord: RowUndoRecord, uid: string): Refusal | null {
   const command = context.rights && commandLike(context, undoRecord)
   const decision =
     (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord, uid)

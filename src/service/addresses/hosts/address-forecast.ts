@@ -6,7 +6,9 @@ import {
   type Command,
   type CustomFields,
   currentVrfId,
+  type HostChange,
   isImportedLease,
+  isLease,
   type Network,
   type NetworkLookup,
   networkRange,
@@ -20,19 +22,13 @@ import { lookupOf } from '../../history/undo/reads.js'
 import type { View } from '../../view.js'
 import { networksWithin } from '../../visibility/visibility.js'
 import type { Step } from './command-steps.js'
-import { isLease } from './host-names.js'
 
 const PAGE_ROWS = 128
 
-export type AddressChange = {
-  /** The address as it is stored. It may be released or expired. */
-  readonly before: Allocation
-  /** Always live. Its `details` are null if a step may have lifted what kept its name out of the inventory. */
-  readonly after: Allocation
+/** The `details` of `after` are null if a step may have lifted what kept its name out of the inventory. */
+export type AddressChange = HostChange & {
   /** The custom fields that return with an address that is not live now. */
   readonly returningFields: CustomFields
-  /** False if the address is only restored, or only follows its network. */
-  readonly isRenamed: boolean
   /** The index of the last step that changed the address. */
   readonly step: number
 }

@@ -1,26 +1,25 @@
-// Refuses the writes with which a member could influence Ansible through its inventory: setting a custom field that is
-// an Ansible setting, or taking over another team's host. The checks run before a command is proposed, so they need no
-// command version and also apply under an upgrade hold.
+// Predicts whether the ledger's `guardHosts` would refuse a member's command, from the command types that it knows. Up
+// to command version 19 the ledger has no such check, so this prediction is what protects the inventory. From version
+// 20 it only answers ahead of the ledger: for previews, and for an import before its first step has run.
 import {
+  ansibleSettingsIn,
   type Command,
   type CustomFieldChanges,
   type CustomFields,
-  invalid,
+  checkSettingsDefined,
+  HOST_GUARD_VERSION,
+  HostNameRule,
   type Refusal,
   rolePermissions,
+  type SettingWrite,
+  TakeoverCheck,
 } from '../../../ledger/index.js'
 import type { Access } from '../../access.js'
+import { iterateChangesOf } from '../../history/undo/reads.js'
 import { visitInSlices } from '../../time-slicer.js'
 import type { View } from '../../view.js'
 import { AddressForecast, addressIdOf, mayChangeName } from './address-forecast.js'
 import { hasStoredSteps, type Step, stepsOf } from './command-steps.js'
-import { TakeoverCheck } from './takeover-check.js'
-
-const SETTING_PREFIX = 'ansible_'
-const CANNOT_SET =
-  'is an Ansible setting, which you can set only after an admin has defined this custom field for addresses'
-const CANNOT_RESTORE =
-  'is an Ansible setting that is not defined for addresses, so only an admin or manager can restore it'
 
 type RefusedStep = { readonly step: number; readonly refusal: Refusal }
 
@@ -49,11 +48,18 @@ export class MemberWrites {
     return new MemberWrites(access, author.id)
   }
 
+  /** Whether the ledger itself refuses the whole command, so that nothing needs to be predicted. */
+  isJudgedByLedger(command: Command): boolean {
+    const version = this.#view.reads.cluster()?.commandVersion ?? 1
+    return version >= HOST_GUARD_VERSION && !runsImport(command)
+  }
+
   /** False for most commands, which can then be proposed without a read. */
   needsCheck(command: Step): boolean {
     if (command.type === 'bulk' || command.type === 'transaction')
       return command.steps.some(step => this.needsCheck(step))
-    if (hasStoredSteps(command) || settingsIn(addressFieldsIn(command)).length > 0) return true
+    if (hasStoredSteps(command) || ansibleSettingsIn(addressFieldsIn(command)).length > 0)
+      return true
     return mayChangeName(command, this.#view.reads)
   }
 
@@ -84,8 +90,7 @@ export class MemberWrites {
   *#findingsOf(command: Command): Generator<null, Refusal | null> {
     const steps = stepsOf(command, this.#view, this.userId)
     // An import is not atomic, so any of its steps may be the last that takes effect.
-    const isImport = command.type === 'import.apply' || command.type === 'import.undo'
-    if (isImport) {
+    if (runsImport(command)) {
       for (const step of steps) {
         const refusal = step && this.checkStep(step)
         if (refusal !== null) return refusal
@@ -111,11 +116,14 @@ export class MemberWrites {
       yield* forecast.apply(step, index)
       index += 1
     }
-    const takeover = new TakeoverCheck(this.access, this.userId)
+    const takeover = new TakeoverCheck(new HostNameRule(() => this.#view.reads), this.userId, {
+      changesOf: revision => iterateChangesOf(this.#view, revision),
+      replaced: new Map(),
+    })
     for (const change of forecast.changes()) {
       yield null
       const refusal =
-        this.#checkFields(change.returningFields, CANNOT_RESTORE) ?? (yield* takeover.check(change))
+        this.#checkFields(change.returningFields, 'restore') ?? (yield* takeover.check(change))
       if (refusal === null) continue
       // The refusal would reveal the name or a field of an address that the member may not see.
       const { id } = change.before
@@ -145,20 +153,17 @@ export class MemberWrites {
   #checkSettings(step: Step): Refusal | null {
     if (step.type === 'reservation.restore') {
       const fields = this.#view.reads.reservation(step.id)?.details?.customFields
-      return this.#checkFields(fields, CANNOT_RESTORE)
+      return this.#checkFields(fields, 'restore')
     }
     // Forms and Terraform send unchanged values back.
-    const changed = settingsIn(addressFieldsIn(step)).filter(
+    const changed = ansibleSettingsIn(addressFieldsIn(step)).filter(
       ([name, value]) => this.#storedFieldsOf(step)?.[name] !== value,
     )
-    return this.#checkFields(Object.fromEntries(changed), CANNOT_SET)
+    return this.#checkFields(Object.fromEntries(changed), 'set')
   }
 
-  #checkFields(fields: CustomFieldChanges | undefined, reason: string): Refusal | null {
-    for (const [name, value] of settingsIn(fields))
-      if (this.#view.reads.catalogue().customFieldNamed('ip', name) === null)
-        return invalid(`custom_fields.${name}`, value, reason).refusal
-    return null
+  #checkFields(fields: CustomFieldChanges | undefined, write: SettingWrite): Refusal | null {
+    return checkSettingsDefined(this.#view.reads.catalogue(), ansibleSettingsIn(fields), write)
   }
 
   /** The values of an ended address do not count as stored, because setting them again would bring them back. */
@@ -174,13 +179,8 @@ export class MemberWrites {
   }
 }
 
-/** Removing a setting is always allowed. */
-function settingsIn(
-  fields: CustomFieldChanges | undefined,
-): [string, CustomFieldChanges[string]][] {
-  return Object.entries(fields ?? {}).filter(
-    ([name, value]) => name.startsWith(SETTING_PREFIX) && value !== null,
-  )
+function runsImport({ type }: Command): boolean {
+  return type === 'import.apply' || type === 'import.undo'
 }
 
 /** A reservation's fields count too, because the address that is allocated from it inherits them. */

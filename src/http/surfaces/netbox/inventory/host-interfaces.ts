@@ -1,7 +1,7 @@
 // Ansible's inventory options `dns_name`, `ansible_host_dns_name` and `interfaces` need each host's addresses to be
 // assigned to an interface. Interfaces are not stored, so the plugin is shown one per host, with the host's id.
 // Other clients must keep seeing the stored assignments, because they may edit or delete what such a list contains.
-import { asNamesake } from '../../../../service/index.js'
+import { asNamesake } from '../../../../ledger/index.js'
 import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import type { Route } from '../../../route.js'
 import { addressKind } from '../addresses/ip-addresses.js'

@@ -3,13 +3,8 @@
 
 import { createHash, randomUUID } from 'node:crypto'
 import type { Allocation } from '../../../../ledger/index.js'
-import {
-  asNamesake,
-  type Namesake,
-  namesakeReadings,
-  sortInSlices,
-  visitInSlices,
-} from '../../../../service/index.js'
+import { asNamesake, type Namesake } from '../../../../ledger/index.js'
+import { namesakeReadings, sortInSlices, visitInSlices } from '../../../../service/index.js'
 import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import { ApiError } from '../../../answer/api-error.js'
 import type { App } from '../../../app.js'

@@ -1,15 +1,15 @@
 // /api/virtualization/virtual-machines/: each named host once, read only. Ansible's inventory knows only devices and
 // virtual machines.
 import { Type } from '@sinclair/typebox'
-import { type Allocation, type CustomFields, DEFAULT_VRF_ID } from '../../../../ledger/index.js'
-import { statusOf } from '../../../../lib/index.js'
 import {
-  areOneDevice,
+  type Allocation,
+  type CustomFields,
+  DEFAULT_VRF_ID,
   fullNameOf,
   isLease,
-  type Reads,
-  withInheritedTags,
-} from '../../../../service/index.js'
+} from '../../../../ledger/index.js'
+import { statusOf } from '../../../../lib/index.js'
+import { areOneDevice, type Reads, withInheritedTags } from '../../../../service/index.js'
 import { claimCommonValues } from '../addresses/claims.js'
 import { nestedAddress } from '../addresses/ip-addresses.js'
 import { presentChoice, readOnlyField } from '../fields.js'

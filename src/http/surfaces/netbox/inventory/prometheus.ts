@@ -4,20 +4,17 @@
 import { Type } from '@sinclair/typebox'
 import {
   type Allocation,
+  asNamesake,
   dnsNameOf,
   formatAddress,
   fqdnOf,
-  keysOf,
-} from '../../../../ledger/index.js'
-import { valueAt } from '../../../../lib/index.js'
-import {
-  asNamesake,
   fullNameOf,
   isLease,
+  keysOf,
   type Namesake,
-  visitInSlices,
-  withInheritedTags,
-} from '../../../../service/index.js'
+} from '../../../../ledger/index.js'
+import { valueAt } from '../../../../lib/index.js'
+import { visitInSlices, withInheritedTags } from '../../../../service/index.js'
 import { hostNameRuleOf } from '../../../access/host-name-rule.js'
 import { ApiError } from '../../../answer/api-error.js'
 import { entryNamed } from '../../../commands/catalogue-entries.js'

@@ -1,21 +1,31 @@
 // The rule for which addresses may represent a host name. The Ansible inventory, the Prometheus list and dual-stack
 // hosts all use it, so that one team's address cannot replace, join or hide another team's host.
-import {
-  type Allocation,
-  DEFAULT_VRF_ID,
-  dnsNameOf,
-  fqdnOf,
-  isClientNamed,
-  isDhcpLease,
-  isImportedLease,
-  isUnpublished,
-  keysOf,
-  placeOfContent,
-  rolePermissions,
-  withBothRecords,
-} from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
-import type { Access } from '../../access.js'
+import type { NameRows } from '../../features/dns/entities.js'
+import type { ZoneView } from '../../features/dns/zone-table.js'
+import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
+import type { IdentityView } from '../access/identities.js'
+import { rolePermissions } from '../access/identity.js'
+import { placeOfContent } from '../access/places.js'
+import { isClientNamed, isDhcpLease, isImportedLease } from '../dhcp/leases.js'
+import { keysOf } from '../dns/name-rule.js'
+import { dnsNameOf } from '../dns/names.js'
+import { fqdnOf, isUnpublished, withBothRecords } from '../dns/published.js'
+import type { Allocation, Network } from '../entities.js'
+
+/** The part of the state that the rule reads. */
+export type HostReads = {
+  readonly names: Pick<NameRows, 'claimsNamed' | 'otherClaimsNamed'>
+  zones(): ZoneView
+  identities(): IdentityView
+  network(id: number): Network | null
+}
+
+type RuleTerms = {
+  /** Where anybody may write without signing in, roles and grants limit nobody. */
+  readonly isOpenToAll?: boolean
+  /** Whether the caller passes only the addresses of its own part of the plan. */
+  readonly isScoped?: () => boolean
+}
 
 /** What the rule needs to know about an address. It is small, because a list holds one for every host. */
 export type Namesake = Pick<Allocation, 'id' | 'vrfId' | 'networkId' | 'family' | 'first'> & {
@@ -30,14 +40,14 @@ export function isLease(claim: Allocation): boolean {
 }
 
 /** null unless somebody gave this single, live address a name that may be published. */
-export function fullNameOf(claim: Allocation, reads: Reads): string | null {
+export function fullNameOf(claim: Allocation, reads: HostReads): string | null {
   if (claim.hostname === null || claim.kind !== 'address' || claim.status !== 'allocated')
     return null
   if (isUnpublished(claim) || isClientNamed(claim) || isImportedLease(claim)) return null
   return fqdnOf(withBothRecords(claim), reads.zones()) ?? dnsNameOf(claim.hostname)
 }
 
-export function asNamesake(address: Allocation, reads: Reads): Namesake {
+export function asNamesake(address: Allocation, reads: HostReads): Namesake {
   const { id, vrfId, networkId, family, first, creatorId = null } = address
   const isPublished = fqdnOf(withBothRecords(address), reads.zones()) !== null
   return { id, vrfId, networkId, family, first, creatorId, isPublished }
@@ -48,11 +58,15 @@ export class HostNameRule {
   readonly #trustByUser = new Map<number, boolean>()
   #hasGrants: boolean | undefined
 
+  /** @param currentReads unscoped, because the rule depends on the rights of other users */
   constructor(
-    private readonly access: Access,
-    /** Where anybody may write without signing in, roles and grants limit nobody. */
-    private readonly isOpenToAll = false,
+    private readonly currentReads: () => HostReads,
+    private readonly terms: RuleTerms = {},
   ) {}
+
+  get reads(): HostReads {
+    return this.currentReads()
+  }
 
   /** Those of the addresses with this full name that may represent it, in the given order. */
   representatives<Address extends Namesake>(
@@ -86,8 +100,8 @@ export class HostNameRule {
    */
   isSafeToResolve(name: string, { isPublished, vrfId, creatorId }: Namesake): boolean {
     if (isPublished) return true
-    if (vrfId !== DEFAULT_VRF_ID || this.#reads.zones().longestFor(name) !== null) return false
-    this.#hasGrants ??= this.#reads.identities().grants().length > 0
+    if (vrfId !== DEFAULT_VRF_ID || this.reads.zones().longestFor(name) !== null) return false
+    this.#hasGrants ??= this.reads.identities().grants().length > 0
     return !this.#hasGrants && (creatorId === null || this.#isTrusted(creatorId))
   }
 
@@ -95,16 +109,11 @@ export class HostNameRule {
     if (userId === null || this.#isTrusted(userId)) return true
     const { vrfId, networkId, family, first, creatorId } = address
     const span = { family, first, last: first }
-    return this.#reads
+    return this.reads
       .identities()
       .rightsOf(userId, null)
-      .allowances('allocate', placeOfContent(this.#reads.network(networkId), vrfId, span))
+      .allowances('allocate', placeOfContent(this.reads.network(networkId), vrfId, span))
       .some(({ grant }) => !grant?.ownOnly || creatorId === userId)
-  }
-
-  /** Unscoped, because the rule depends on the rights of other users. */
-  get #reads(): Reads {
-    return this.access.service.internal.store.reads
   }
 
   #rankOf({ isPublished, creatorId }: Namesake): number {
@@ -113,10 +122,10 @@ export class HostNameRule {
   }
 
   #isTrusted(userId: number): boolean {
-    if (this.isOpenToAll) return true
+    if (this.terms.isOpenToAll) return true
     const known = this.#trustByUser.get(userId)
     if (known !== undefined) return known
-    const identities = this.#reads.identities()
+    const identities = this.reads.identities()
     const role = identities.user(userId)?.role ?? 'user'
     // In a cluster without grants, a creator who is now deleted or read-only was an admin or manager.
     const wasManager = role === 'user' && identities.grants().length === 0
@@ -127,10 +136,10 @@ export class HostNameRule {
 
   /** A narrowed token must not get an impostor just because the published host is outside its scope. */
   #hiddenPublishers(name: string, namesakes: readonly Namesake[]): Namesake[] {
-    const reads = this.#reads
+    const reads = this.reads
     const stray = namesakes.find(one => !one.isPublished)
     if (stray === undefined || reads.zones().longestFor(name) === null) return []
-    if (this.access.visibility === null) return []
+    if (!this.terms.isScoped?.()) return []
     return reads.names
       .otherClaimsNamed(keysOf(name), stray.id)
       .filter(other => other.vrfId === stray.vrfId && !isLease(other))

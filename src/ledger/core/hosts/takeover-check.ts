@@ -1,18 +1,12 @@
 // Decides whether a change of one address would take over the name of a host that a member may not edit.
 // `HostNameRule` goes by an address's age and creator, so only existing addresses need this check, and not new ones.
-import {
-  type Allocation,
-  type Change,
-  invalid,
-  keysOf,
-  type Refusal,
-} from '../../../ledger/index.js'
-import type { Reads } from '../../../store/index.js'
-import type { Access } from '../../access.js'
-import { iterateChangesOf } from '../../history/undo/reads.js'
-import type { View } from '../../view.js'
-import type { AddressChange } from './address-forecast.js'
-import { asNamesake, fullNameOf, HostNameRule, isLease, type Namesake } from './host-names.js'
+import { valueAt } from '../../../lib/index.js'
+import { invalid } from '../decision.js'
+import { keysOf } from '../dns/name-rule.js'
+import type { Allocation } from '../entities.js'
+import type { Change } from '../history/change.js'
+import type { Refusal } from '../outcomes.js'
+import { asNamesake, fullNameOf, type HostNameRule, isLease, type Namesake } from './host-names.js'
 
 /** How many addresses are read to check one name. */
 const NAMESAKE_ROWS_MAX = 500
@@ -21,35 +15,62 @@ const NAME_OF_OTHERS = 'is the name of a host that you may not edit'
 /** The part of an allocation's change that tells who ended it. */
 type Ending = { readonly userId: number | null } | { readonly earlierRevision: number }
 
+export type HostChange = {
+  /** The address before the command. It may be released or expired. */
+  readonly before: Allocation
+  /** Always live. It has another id if the host has moved. */
+  readonly after: Allocation
+  /** False if the address is only restored, or only follows its network. */
+  readonly isRenamed: boolean
+}
+
+/** The state before the command, as far as the current rows do not show it. */
+type Past = {
+  changesOf(revision: number): Iterable<Change>
+  /** The allocations that the command has already written, as they were before it; null for those that it created. */
+  readonly replaced: ReadonlyMap<number, Allocation | null>
+}
+
+type Namesakes = { readonly hosts: readonly Namesake[]; readonly isComplete: boolean }
+
+/** For one command, as it caches what it reads. */
 export class TakeoverCheck {
-  readonly #rule: HostNameRule
+  /** How many addresses the checks have read or compared so far. */
+  rowCount = 0
   /** By revision and then by allocation id, because one revision can end thousands of addresses. */
   readonly #endings = new Map<number, Map<number, Ending>>()
+  readonly #namesakesByName = new Map<string, Namesakes>()
+  readonly #replacedByName = new Map<string | null, Allocation[]>()
 
   constructor(
-    private readonly access: Access,
+    private readonly rule: HostNameRule,
     private readonly userId: number,
+    private readonly past: Past,
   ) {
-    this.#rule = new HostNameRule(access)
+    for (const address of past.replaced.values())
+      if (address !== null)
+        valueAt(this.#replacedByName, fullNameOf(address, rule.reads), []).push(address)
   }
 
   /** Yields where the caller may pause. */
-  *check({ before, after, isRenamed }: AddressChange): Generator<null, Refusal | null> {
-    const { reads } = this.#view
+  *check({ before, after, isRenamed }: HostChange): Generator<null, Refusal | null> {
+    const { reads } = this.rule
     const name = fullNameOf(after, reads)
     const changed = asNamesake(after, reads)
-    const wasHostHere = !isLease(before) && before.vrfId === after.vrfId
+    const wasHostHere = (isLease(after) || !isLease(before)) && before.vrfId === after.vrfId
     const hadName = wasHostHere && fullNameOf(before, reads) === name
     if (name === null || hadName || changed.isPublished) return null
 
-    const { others, isComplete } = readNamesakes(name, after, reads)
-    const representatives = this.#rule.representatives(name, [changed, ...others])
+    const { hosts, isComplete } = this.#namesakesOf(name)
+    const others = hosts.filter(({ id, vrfId }) => id !== after.id && vrfId === after.vrfId)
+    this.rowCount += others.length
+    const representatives = this.rule.representatives(name, [changed, ...others])
     if (!representatives.includes(changed)) return null
-    const formerPrimaries = primariesOf(this.#rule.representatives(name, others))
+    const formerPrimaries = primariesOf(this.rule.representatives(name, others))
     const primaries = primariesOf(representatives)
     const displaced = formerPrimaries.filter(one => !primaries.includes(one))
-    const affected = others.length === 0 ? [] : [this.#rule.ownerAmong(others), ...displaced]
-    if (!affected.every(one => this.#rule.mayEdit(this.userId, one))) {
+    const affected = others.length === 0 ? [] : [this.rule.ownerAmong(others), ...displaced]
+    if (!affected.every(one => this.rule.mayEdit(this.userId, one))) {
       // Many networks have a host with a name such as `gateway`. A member may bring back such a host that they removed,
       // provided that the inventory keeps its addresses for that name.
       const changesInventory = displaced.length > 0 || primaries.includes(changed)
@@ -61,9 +82,28 @@ export class TakeoverCheck {
     return isComplete ? null : invalid('hostname', name, reason).refusal
   }
 
-  /** Unscoped, because the host that needs protection is usually hidden from the member. */
-  get #view(): View {
-    return this.access.service.internal.store
+  /**
+   * The hosts that had the name before the command, in all VRFs. Addresses that get the name in the same command are
+   * left out, because each would otherwise pass as the owner that lets the other one in.
+   */
+  #namesakesOf(name: string): Namesakes {
+    const known = this.#namesakesByName.get(name)
+    if (known !== undefined) return known
+    const { reads } = this.rule
+    const rows = [...(this.#replacedByName.get(name) ?? [])]
+    for (const key of keysOf(name))
+      for (const other of reads.names.claimsNamed(key)) {
+        this.rowCount += 1
+        if (!this.past.replaced.has(other.id)) rows.push(other)
+        if (rows.length > NAMESAKE_ROWS_MAX) break
+      }
+    const hosts = rows
+      .slice(0, NAMESAKE_ROWS_MAX)
+      .filter(other => !isLease(other) && fullNameOf(other, reads) === name)
+      .map(other => asNamesake(other, reads))
+    const namesakes = { hosts, isComplete: rows.length <= NAMESAKE_ROWS_MAX }
+    this.#namesakesByName.set(name, namesakes)
+    return namesakes
   }
 
   /** Also true if the audit log no longer tells who ended the address. */
@@ -79,7 +119,7 @@ export class TakeoverCheck {
     const known = this.#endings.get(revision)
     if (known !== undefined) return known
     const endings = new Map<number, Ending>()
-    for (const change of iterateChangesOf(this.#view, revision)) {
+    for (const change of this.past.changesOf(revision)) {
       const ending = endingOf(change)
       if (ending !== null) endings.set(change.entityId, ending)
       yield null
@@ -101,20 +141,4 @@ function endingOf({ entity, before, origin, revision }: Change): Ending | null {
 function primariesOf(representatives: readonly Namesake[]): Namesake[] {
   const oldestFirst = representatives.toSorted((a, b) => a.id - b.id)
   return [4, 6].flatMap(family => oldestFirst.find(one => one.family === family) ?? [])
-}
-
-function readNamesakes(
-  name: string,
-  { id, vrfId }: Allocation,
-  reads: Reads,
-): { readonly others: readonly Namesake[]; readonly isComplete: boolean } {
-  const others: Namesake[] = []
-  let readCount = 0
-  for (const key of keysOf(name))
-    for (const other of reads.names.claimsNamed(key)) {
-      if (++readCount > NAMESAKE_ROWS_MAX) return { others, isComplete: false }
-      const isOtherHost = other.id !== id && other.vrfId === vrfId && !isLease(other)
-      if (isOtherHost && fullNameOf(other, reads) === name) others.push(asNamesake(other, reads))
-    }
-  return { others, isComplete: true }
 }
