@@ -47,7 +47,7 @@ import type { AddressRange, Cidr } from './space/address/range.js'
 import { type AddressUse, useOfAddress } from './space/networks/address-use.js'
 import { freeBlocksOf } from './space/networks/free-blocks.js'
 import { ALL_SHOWN, labelValueOf, withHeirs } from './space/networks/labels.js'
-import { labelTerm } from './space/networks/network-index.js'
+import { labelTerms } from './space/networks/network-index.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './space/networks/occupants.js'
 import { countHeld } from './space/networks/outside-networks.js'
 import type { LabelKey } from './space/networks/tag-forms.js'
@@ -129,14 +129,15 @@ export class PlanView extends NextFreeView {
   }
 
   /** Those of all VRFs that have or inherit the label, in no fixed order. */
-  networksLabelled({ key, value, matches }: WantedLabel): readonly Network[] {
+  networksLabelled(label: WantedLabel): readonly Network[] {
+    const { key, matches } = label
     const { space, vrfs } = this.state()
-    const term = labelTerm(key, value)
     const found = new Set<Network>()
     for (const { id } of vrfs.all())
       for (const family of [4, 6] as const)
-        for (const node of withHeirs(space.index.with(id, family, term), key))
-          if (matches(labelValueOf(node, key))) found.add(node.network)
+        for (const term of labelTerms(label))
+          for (const node of withHeirs(space.index.with(id, family, term), key))
+            if (matches(labelValueOf(node, key))) found.add(node.network)
     return [...found]
   }
 

@@ -177,7 +177,12 @@ export {
 } from './dns/zones.js'
 export { ADDRESS_LIST_ENTRIES_MAX, readAddressList } from './exports/address-list.js'
 export { scanExportEntries } from './exports/entries.js'
-export { labelHistoryOf, type NameHistory, tagHistoryOf } from './exports/former-tags.js'
+export {
+  type AskingList,
+  labelHistoryOf,
+  type NameHistory,
+  tagHistoryOf,
+} from './exports/former-tags.js'
 export { networksOverlapping } from './exports/narrowing.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
 export { startPosition, WHOLE_REVISION } from './history/changes/position.js'

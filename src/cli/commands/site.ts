@@ -17,6 +17,7 @@ import {
 import { table } from '../output/table.js'
 import { nonEmpty } from '../parse.js'
 import { deleteSiteCommand } from './networks/deletion.js'
+import { spellingLines } from './networks/deletion-text.js'
 
 const PATH = '/api/v1/sites'
 
@@ -99,7 +100,14 @@ function renameCommand(io: ProcessIo): Command {
         .catch(explainOldServer)
     const preview = async () => {
       const answer = await send({ dry_run: true })
-      return { answer, lines: [`This would rename ${renameText(answer)}.`, ...answer.notes] }
+      return {
+        answer,
+        lines: [
+          `This would rename ${renameText(answer)}.`,
+          ...spellingLines(answer),
+          ...answer.notes,
+        ],
+      }
     }
     if (!(await mayGoOn({ io, output }, options, preview))) return
     await show(output, await send({}), done =>

@@ -704,6 +704,7 @@ export type DeleteRangeStep = {
 export type DeletedContents = {
   readonly digest: string
   readonly site: string | null
+  readonly spellings: ReadonlyArray<string>
   readonly counts: {
     readonly networks: number
     readonly pools: number
@@ -3777,6 +3778,7 @@ export type SiteRenamed = {
     readonly slug: string
     readonly name: string
   }
+  readonly spellings: ReadonlyArray<string>
   readonly revision: number | null
   readonly changed: {
     readonly networks: number

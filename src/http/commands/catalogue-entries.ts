@@ -2,7 +2,7 @@
 // the catalogue gets an implicit entry, whose id is a hash of the tag. The catalogue holds the tags that were created
 // explicitly, with a colour and a description.
 
-import { type Details, TAGS_MAX, type Tag } from '../../ledger/index.js'
+import { type Details, type LabelKey, labelSlugOf, TAGS_MAX, type Tag } from '../../ledger/index.js'
 import { type EntryKey, entryKeyOf, slugOf } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 
@@ -15,6 +15,7 @@ export type CatalogueEntry = {
   /** The tag as stored on objects, such as `tenant=acme`. */
   readonly tag: string
   readonly name: string
+  /** As NetBox would make it. Different labels can share it, so /api/v1 shows the slug from `namesOfTag`. */
   readonly slug: string
   readonly description: string | null
   /** `#rrggbb` */
@@ -42,9 +43,26 @@ export function entryNamed(tag: string, { reads }: Context): CatalogueEntry {
   return catalogued === null ? implicitEntry(tag) : entryOf(catalogued)
 }
 
-/** Cheaper than `entryNamed`, which hashes the tag to get an id. */
+/** The name and slug of a tenant, site or role in /api/v1. */
 export function namesOfTag(tag: string, { reads }: Context): Pick<CatalogueEntry, 'name' | 'slug'> {
-  return namesOf(tag, reads.catalogue().tagNamed(tag)?.details?.title ?? null)
+  return namesOf(tag, reads.catalogue().tagNamed(tag)?.details?.title ?? null, labelSlugOf)
+}
+
+export function valueOfEntry({ tag }: CatalogueEntry): string {
+  return tag.slice(tag.indexOf('=') + 1)
+}
+
+/** Whether it is only a tag that repeats the name of a defined tenant, site or role, to which it belongs. */
+export function repeatsDefinedName(
+  entry: CatalogueEntry,
+  key: LabelKey,
+  { reads }: Context,
+): boolean {
+  const value = valueOfEntry(entry)
+  return (
+    reads.catalogue().definedLabels(key).find(value)?.name === value &&
+    reads.plan.wantedLabel(key, value).value !== value
+  )
 }
 
 export function entryWithId(id: number, key: EntryKey, context: Context): CatalogueEntry | null {
@@ -95,11 +113,15 @@ function implicitEntry(tag: string): CatalogueEntry {
   return { ...namesOf(tag, null), id: idFrom(tag), ...defaults, createdMs: 0, updatedMs: 0 }
 }
 
-function namesOf(tag: string, title: string | null): Pick<CatalogueEntry, 'tag' | 'name' | 'slug'> {
+function namesOf(
+  tag: string,
+  title: string | null,
+  slugify: (text: string) => string = slugOf,
+): Pick<CatalogueEntry, 'tag' | 'name' | 'slug'> {
   const key = entryKeyOf(tag) ?? null
   const value = key === null ? tag : tag.slice(key.length + 1)
   // An entry with a title had its slug chosen explicitly, so keep it unchanged.
-  const slug = title !== null && isSlug(value) ? value : slugOf(value)
+  const slug = title !== null && isSlug(value) ? value : slugify(value)
   return { tag, name: title ?? value, slug }
 }
 

@@ -6,6 +6,8 @@ export const noteTemplates = {
   'row-cannot-keep': 'Some addresses cannot be kept from automatic choice:',
   'row-too-many-mentions':
     'The file mentions more than {max} addresses that it does not allocate. The rest stay free.',
+  'row-former-site':
+    "The site '{name}' was renamed to '{current}'. Change the name in the file, or the import starts a separate site with the old name, and firewall lists for that name get only its addresses.",
   'row-networks-mentioned': 'Networks that are not made, as they stand only in a text: {names}.',
   'row-ranges-mentioned':
     'Ranges that the file mentions, but that the import does not protect: {names}. If one is in use, create a range for it.',

@@ -70,6 +70,7 @@ type Keeping = { readonly mentioned: readonly Mentioned[]; found: readonly KeptA
  * Yields rows in file order, with implicitly created objects inserted where first needed. To save memory, it remembers
  * only the row index of each address. Yields null during the early passes, so that other work can run.
  * @param notes gets the notes on the file as a whole, after the last row
+ * @param siteNames gets the sites that the file names
  * @param keeping its `found` then gets the mentioned addresses that could be handed out
  */
 export function* makePlan(
@@ -79,9 +80,10 @@ export function* makePlan(
   notes: Sentence[] = [],
   refusedNetworks = new RefusedNetworks(),
   keeping: Keeping = { mentioned: [], found: [] },
+  siteNames = new Set<string>(),
 ): Generator<PlannedRow | null> {
   const rows = yield* separateReservedClouds(fileRows, state, options.vrf)
-  const planner = new Planner(rows, state, options, refusedNetworks)
+  const planner = new Planner(rows, state, options, refusedNetworks, siteNames)
   const mentions = new Mentions(planner.addresses, keeping.mentioned)
   const vrfOf = ({ item }: ItemRow) => planner.vrfs.nameHere('vrf' in item ? item.vrf : null)
   const plannedEarly = new Map<number, readonly PlannedRow[]>()
@@ -165,12 +167,13 @@ class Planner {
     readonly state: PlanningState,
     readonly options: PlanOptions,
     refusedNetworks: RefusedNetworks,
+    siteNames: Set<string>,
   ) {
     const merger = new Merger(state, options.existing)
     this.#catalogue = new CataloguePlanner(merger)
     this.vrfs = new VrfPlanner(state, merger, options.vrf)
     this.#holders = new HolderPlanner()
-    this.#labels = new Labels(state, this.#catalogue)
+    this.#labels = new Labels(state, this.#catalogue, siteNames)
     this.#numbers = new NumberPlan(merger, this.#holders, this.#labels)
     this.#networks = new NetworkPlanner(state, refusedNetworks)
     const zones = new PlannedZones(state)

@@ -40,6 +40,8 @@ export type RehearsedPlan = {
   readonly parts: PlanParts
   readonly notes: readonly Sentence[]
   readonly kept: readonly KeptAddress[]
+  /** The sites that the file names, as it spells them. */
+  readonly siteNames: ReadonlySet<string>
 }
 export type Rehearsing<Result> = Generator<PlanNeed, Result, readonly Surprise[] | null>
 
@@ -55,11 +57,12 @@ const TRIES_MAX = 5
 export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> {
   const { rows, mentioned, options, version } = request
   const refused = new RefusedNetworks()
+  const siteNames = new Set<string>()
   for (let tries = 1; ; tries++) {
     const notes: Sentence[] = []
     const parts = new PlanParts(rows.roughCount, version)
     const keeping = { mentioned, found: [] as readonly KeptAddress[] }
-    const plan = makePlan(rows, request.state(), options, notes, refused, keeping)
+    const plan = makePlan(rows, request.state(), options, notes, refused, keeping, siteNames)
     const refusedAddresses: KeptAddress[] = []
     const checked = checkRows(request, request.amend?.(plan) ?? plan, refusedAddresses)
     for (const _ of parts.fill(checked)) yield null
@@ -68,7 +71,7 @@ export function* rehearsedPlan(request: PlanRequest): Rehearsing<RehearsedPlan> 
     if (isStale) continue
     const last = yield* planKept(request, parts, toKeep)
     for (const _ of parts.seal()) yield null
-    return { parts, notes: [...notes, ...last.notes], kept: last.kept }
+    return { parts, notes: [...notes, ...last.notes], kept: last.kept, siteNames }
   }
 }
 

@@ -182,3 +182,6 @@ export const RESTORE_VERSION = 20
 
 /** From this version, the ledger checks the host names and Ansible settings that a team member's command writes. */
 export const HOST_GUARD_VERSION = 20
+
+/** From this version, a label that is spelled like the name of a defined tenant, site or role belongs to it. */
+export const DEFINED_NAME_VERSION = 20

@@ -3,72 +3,99 @@
 // exist. A confined caller learns only of what they see or saw.
 import { labelForm, type WantedLabel } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
-import { type ChangeQuery, lostLabelKey, lostTagKey, type Reads } from '../../store/index.js'
+import { lostLabelKey, lostTagKey, type Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
-import { siteRenameAt } from '../sites/rename-history.js'
-
-export const ANY_CHANGE: ChangeQuery = {
-  userId: null,
-  actions: null,
-  entities: null,
-  address: null,
-  fromMs: null,
-  beforeMs: null,
-  skip: 0,
-  limit: 1,
-}
+import { ANY_CHANGE } from '../history/changes/search-changes.js'
+import {
+  type FormerName,
+  readSiteEvents,
+  renamesAwayFrom,
+  seesRenamedSite,
+} from '../sites/former-names.js'
+import type { ListSelection } from './list-entries.js'
+import { ListUses } from './list-uses.js'
 
 /** `known` includes a name that nothing has any more. */
 export type NameHistory = 'known' | 'unknown' | 'renamed'
+
+/** The list that asks for a name. If it asks for any of several tags, this is its part for the one in question. */
+export type AskingList = {
+  readonly selection: ListSelection
+  readonly hasEntries: () => Promise<boolean>
+}
 
 /** @param tag `key` also stands for `key=value` */
 export async function tagHistoryOf(
   access: Access,
   tag: string,
+  list: AskingList,
   signal: AbortSignal,
 ): Promise<NameHistory> {
   const { reads } = access.view
   const wanted = tag.normalize('NFC')
-  if (reads.tagUses().count(wanted) > 0) return 'known'
-  if (existsNow(reads, one => `${one.normalize('NFC')}=`.startsWith(`${wanted}=`))) return 'known'
-  return historyOfLoss(access, lostTagKey(wanted), tagValue([wanted], 'site'), signal)
+  const lost = lostTagKey(wanted)
+  const isKnown =
+    reads.tagUses().count(wanted) > 0 ||
+    existsNow(reads, one => `${one.normalize('NFC')}=`.startsWith(`${wanted}=`)) ||
+    (await wasLost(access, lost, signal))
+  if (!isKnown) return 'unknown'
+  const site = tagValue([wanted], 'site')
+  if (site === null || (await list.hasEntries())) return 'known'
+  const rename = await findRename(access, site, value => value.normalize('NFC') === site, signal)
+  if (rename === null) return 'known'
+  const uses = new ListUses(access, list.selection, signal)
+  return (await uses.hadEntry([lost], rename.revision)) ? 'known' : 'renamed'
 }
 
 export async function labelHistoryOf(
   access: Access,
   label: WantedLabel,
+  list: AskingList,
   signal: AbortSignal,
 ): Promise<NameHistory> {
-  const { reads } = access.view
-  const { key, value } = label
-  const isLabel = (tag: string) => label.matches(tagValue([tag], key))
-  if (reads.plan.networksLabelled(label).length > 0 || existsNow(reads, isLabel)) return 'known'
-  return historyOfLoss(
-    access,
-    lostLabelKey(key, labelForm(value)),
-    key === 'site' ? value : null,
-    signal,
-  )
+  if (!(await isKnownLabel(access, label, signal))) return 'unknown'
+  if (label.key !== 'site' || (await list.hasEntries())) return 'known'
+  const uses = new ListUses(access, list.selection, signal)
+  if (await uses.hasNetwork(label)) return 'known'
+  const rename = await findRename(access, label.value, label.matches, signal)
+  if (rename === null) return 'known'
+  return (await uses.hadLabels(rename.revision)) ? 'known' : 'renamed'
 }
 
-/** @param site null if the name is not that of a site */
-async function historyOfLoss(
+async function isKnownLabel(
   access: Access,
-  lost: string,
-  site: string | null,
+  label: WantedLabel,
   signal: AbortSignal,
-): Promise<NameHistory> {
-  const [seen] = (await access.view.searchIndex.changes({ ...ANY_CHANGE, lost }, signal)).rows
-  if (seen === undefined) return 'unknown'
-  if (site === null) return 'known'
-  if (siteRenameAt(access, seen.revision) !== null) return 'renamed'
-  // A rename also affects networks that inherit the site from a parent whose changes the caller cannot see.
-  const { store } = access.service.internal
-  const query = { ...ANY_CHANGE, lost: lostLabelKey('site', labelForm(site)) }
-  const [latest] = (await store.searchIndex.changes(query, signal)).rows
-  if (latest?.action !== 'site.renamed') return 'known'
-  const { plan } = access.view.reads
-  return plan.networksLabelled(plan.wantedLabel('site', site)).length > 0 ? 'known' : 'renamed'
+): Promise<boolean> {
+  const { reads } = access.view
+  const { key, forms, matches } = label
+  const isLabel = (tag: string) => matches(tagValue([tag], key))
+  if (reads.plan.networksLabelled(label).length > 0 || existsNow(reads, isLabel)) return true
+  for (const form of forms) if (await wasLost(access, lostLabelKey(key, form), signal)) return true
+  return false
+}
+
+/** The latest rename that took the name away from a site that the caller sees, or saw being renamed. */
+async function findRename(
+  access: Access,
+  name: string,
+  isName: (value: string) => boolean,
+  signal: AbortSignal,
+): Promise<FormerName | null> {
+  for (const rename of renamesAwayFrom(await readSiteEvents(access, signal), name, isName)) {
+    if (seesRenamedSite(access, rename)) return rename
+    const { revision, oldValue } = rename
+    const lost = lostLabelKey('site', labelForm(oldValue))
+    const query = { ...ANY_CHANGE, lost, olderThan: { revision: revision + 1, n: 0 } }
+    const [seen] = (await access.view.searchIndex.changes(query, signal)).rows
+    if (seen?.revision === revision) return rename
+  }
+  return null
+}
+
+async function wasLost(access: Access, lost: string, signal: AbortSignal): Promise<boolean> {
+  const { rows } = await access.view.searchIndex.changes({ ...ANY_CHANGE, lost }, signal)
+  return rows.length > 0
 }
 
 function existsNow(reads: Reads, isWanted: (tag: string) => boolean): boolean {

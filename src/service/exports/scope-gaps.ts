@@ -11,17 +11,13 @@ import {
   passesToNetworks,
 } from '../../ledger/index.js'
 import { isFailure, lazy, tagValue } from '../../lib/index.js'
-import type { ChangeQuery, ChangeRow } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { occupantPages } from '../addresses/addresses.js'
+import { ANY_CHANGE, searchChanges } from '../history/changes/search-changes.js'
 import { TimeSlicer } from '../time-slicer.js'
 import type { Visibility } from '../visibility/visibility.js'
-import { ANY_CHANGE } from './former-tags.js'
 import { type ListSelection, listedKindOf } from './list-entries.js'
 import { contains, overlaps } from './selection.js'
-
-const CHANGES_PER_READ = 500
-const CHANGES_MAX = 10_000
 
 /** `cidr` is one that the caller already knows: the requested network, a scope, or a network that they once saw. */
 export type ScopeGap = {
@@ -138,21 +134,12 @@ export class ScopeGapSearch {
 
   async #readFormerNetworks(): Promise<FormerNetwork[]> {
     const found: FormerNetwork[] = []
-    let query: ChangeQuery = {
-      ...ANY_CHANGE,
-      actions: ['network.updated', 'network.deleted'],
-      limit: CHANGES_PER_READ,
-    }
-    for (let count = 0; count < CHANGES_MAX; count += CHANGES_PER_READ) {
-      const { rows } = await this.access.view.searchIndex.changes(query, this.signal)
-      for (const { before, after, revision } of rows) {
-        // In the caller's history, an image outside the scope is null.
-        const cidr = after === null ? this.#cidrOf(before) : null
-        if (cidr !== null) found.push({ cidr, revision })
-      }
-      const last: ChangeRow | undefined = rows[CHANGES_PER_READ - 1]
-      if (last === undefined) break
-      query = { ...query, olderThan: { revision: last.revision, n: last.n } }
+    const query = { ...ANY_CHANGE, actions: ['network.updated', 'network.deleted'] } as const
+    const changes = searchChanges(this.access.view, query, this.signal)
+    for await (const { before, after, revision } of changes) {
+      // In the caller's history, an image outside the scope is null.
+      const cidr = after === null ? this.#cidrOf(before) : null
+      if (cidr !== null) found.push({ cidr, revision })
     }
     return found
   }

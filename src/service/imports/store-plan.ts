@@ -1,4 +1,5 @@
 // Plans an import and writes the plan to the replicated state. A large plan is split into parts, one command each.
+
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { GatewayError } from '../../gateway/index.js'
@@ -30,6 +31,7 @@ import type { Access } from '../access.js'
 import { Refused, replayedFrom, ServiceRefused } from '../refusals.js'
 import { visitInSlices } from '../time-slicer.js'
 import { requireDiskRoom } from './disk-space.js'
+import { formerSiteNotes } from './former-site-notes.js'
 import { PLAN_VERSION, planAndRehearse } from './rehearse.js'
 import { appendList, type StoredList } from './stored-list.js'
 import { appendDhcp, plannedLossCount, type StoredDhcp } from './stored-losses.js'
@@ -110,7 +112,8 @@ export async function planImport(
   const planned = await planAndRehearse(uploader.access, request)
   const { parts, whyNotRehearsed } = planned
   const warning = whyNotRehearsed === null ? [] : [[notRehearsedNotes[whyNotRehearsed]]]
-  const notes = [...warning, ...fileInfo.notes, ...planned.notes]
+  const formerSites = await formerSiteNotes(uploader.access, planned.siteNames)
+  const notes = [...warning, ...formerSites, ...fileInfo.notes, ...planned.notes]
   const dhcp = read && (await appendDhcp(uploader.access, { rows, read, parts, vrf: options.vrf }))
   const lossCount = dhcp ? plannedLossCount(dhcp) : 0
   if (lossCount > 0) notes.push([clause('row-left-behind', { n: lossCount })])

@@ -1,7 +1,7 @@
 // Narrows a filtered list of allocations with the search index. The index only proposes candidates: callers apply their
 // own filter to each, and scan the state when the index is unavailable, so that a result never depends on it.
 
-import { type Allocation, labelForm, type WantedLabel } from '../../ledger/index.js'
+import type { Allocation, WantedLabel } from '../../ledger/index.js'
 import {
   type CandidateQuery,
   type Candidates,
@@ -99,9 +99,9 @@ export function tagCountsIn(access: Access, networkId: number): ReadonlyMap<stri
 
 function indexTermOf(term: FilterTerm, reads: Reads): IndexTerm {
   if (term.type !== 'label') return term
-  const { key, value } = term.label
+  const { key, forms } = term.label
   const networkIds = reads.plan.networksLabelled(term.label).map(({ id }) => id)
-  return { type: 'label', label: { key, form: labelForm(value), lookalikes: [], networkIds } }
+  return { type: 'label', label: { key, forms, lookalikes: [], networkIds } }
 }
 
 function networkIdsIn(groups: CandidateQuery['groups']): string {

@@ -67,13 +67,23 @@ export async function listingWithLabels(
 }
 
 export function listedLabel(label: WantedLabel, reads: Reads): ListedLabel {
-  const { key, value, matches } = label
-  const form = labelForm(value)
-  const lookalikes = reads
+  const { key, forms } = label
+  const networkIds = reads.plan.networksLabelled(label).map(({ id }) => id)
+  return { key, forms, lookalikes: lookalikesOf(label, reads), networkIds }
+}
+
+/** Only another definition can take a spelling away from the label, so the tags in use are rarely searched. */
+function lookalikesOf({ key, forms, matches }: WantedLabel, reads: Reads): string[] {
+  const isLookalike = (value: string): boolean =>
+    forms.includes(labelForm(value)) && !matches(value)
+  const isContested = reads
     .catalogue()
     .tags()
-    .flatMap(({ name }) => tagValue([name], key) ?? [])
-    .filter(other => labelForm(other) === form && !matches(other))
-  const networkIds = reads.plan.networksLabelled(label).map(({ id }) => id)
-  return { key, form, lookalikes, networkIds }
+    .some(({ name, details }) => {
+      const value = tagValue([name], key)
+      if (value === null || matches(value)) return false
+      return [value, details?.title ?? value].some(text => forms.includes(labelForm(text)))
+    })
+  if (!isContested) return []
+  return [...reads.tagUses().names()].flatMap(tag => tagValue([tag], key) ?? []).filter(isLookalike)
 }

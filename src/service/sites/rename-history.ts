@@ -46,6 +46,6 @@ export async function planSiteRenameUndo(access: Access, event: Change): Promise
   return planned
 }
 
-function formerLabelOf({ before }: Change): string | null {
+export function formerLabelOf({ before }: Change): string | null {
   return Array.isArray(before?.tags) ? tagValue(before.tags, 'site') : null
 }

@@ -5,6 +5,7 @@ import type { Access } from '../access.js'
 import { retainedChangesOf } from '../history/undo/reads.js'
 import { ServiceRefused } from '../refusals.js'
 import type { PlannedRename } from './rename.js'
+import { formerLabelOf } from './rename-history.js'
 
 /** `value` is what follows `site=` in the tag. */
 type Names = { readonly value: string; readonly name: string }
@@ -12,6 +13,8 @@ type Names = { readonly value: string; readonly name: string }
 export type RenameSummary = {
   readonly from: Names
   readonly to: Names
+  /** The values of the old label, sorted. */
+  readonly spellings: readonly string[]
   /** The kind of each changed object. */
   readonly kinds: readonly string[]
   /** The pools that had no label before. */
@@ -21,6 +24,7 @@ export type RenameSummary = {
 export function summaryOfPlan({
   command,
   definition,
+  spellings,
   namesakePools,
 }: PlannedRename): RenameSummary {
   const { from, to, title, relabels } = command
@@ -29,6 +33,7 @@ export function summaryOfPlan({
   return {
     from: { value: old, name: definition?.details?.title ?? old },
     to: { value: to, name: title ?? to },
+    spellings: [...new Set(spellings)].sort(),
     kinds: definition === null ? kinds : [...kinds, 'tag'],
     poolNames: namesakePools.map(({ name }) => name),
   }
@@ -39,9 +44,14 @@ export function readRenameSummary({ service }: Access, revision: number): Rename
   const changes = retainedChangesOf(service.internal.store, revision)
   const event = changes.at(-1)
   if (event === undefined) throw new ServiceRefused({ code: 'change-not-found', revision })
+  const spellings = [
+    String(event.before?.site),
+    ...changes.flatMap(change => formerLabelOf(change) ?? []),
+  ]
   return {
     from: { value: String(event.before?.site), name: String(event.before?.name) },
     to: { value: String(event.after?.site), name: String(event.after?.name) },
+    spellings: [...new Set(spellings)].sort(),
     kinds: changes.slice(0, -1).map(({ entity }) => entity),
     poolNames: changes
       .filter(({ entity, before }) => entity === 'number-pool' && !tagValue(tagsIn(before), 'site'))

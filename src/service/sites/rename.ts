@@ -4,6 +4,7 @@ import {
   type CarrierKind,
   type Command,
   labelForm,
+  labelSlugOf,
   mayRelabel,
   type NumberPool,
   numberKinds,
@@ -13,7 +14,7 @@ import {
   type Tag,
   type WantedLabel,
 } from '../../ledger/index.js'
-import { slugOf, tagValue, valueAt } from '../../lib/index.js'
+import { tagValue, valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { Refused, ServiceRefused } from '../refusals.js'
@@ -36,6 +37,8 @@ export type FormerLabels = {
 export type PlannedRename = {
   readonly command: Command<'site.rename'>
   readonly definition: Tag | null
+  /** The values of the labels that the site's objects and its definition have. */
+  readonly spellings: readonly string[]
   /** The pools that keep the old name. */
   readonly namesakePools: readonly NumberPool[]
 }
@@ -55,7 +58,7 @@ export async function planSiteRename(
   const spellings = values.filter(site.matches)
   const definition = definitionAmong(reads, spellings)
   const title = definition?.details?.title ? name : null
-  const to = former?.value ?? (title === null ? name : slugOf(name))
+  const to = former?.value ?? (title === null ? name : labelSlugOf(name))
   const namesakePools = poolsNamedLike(reads, site, to).filter(
     ({ id }) => former?.byObject.has(carrierKey('number-pool', id)) ?? true,
   )
@@ -70,9 +73,13 @@ export async function planSiteRename(
   if (carriers.length > SITE_RENAME_OBJECTS_MAX)
     throw new ServiceRefused({ code: 'site-too-large', max: SITE_RENAME_OBJECTS_MAX })
   const main = tagValue([definition?.name ?? ''], 'site') ?? site.value
-  const from = [...new Set([main, ...spellings, ...carriers.flatMap(({ value }) => value ?? [])])]
+  const inUse = [...spellings, ...carriers.flatMap(({ value }) => value ?? [])]
+  // A released address may still have the site's name as its label, and a firewall may ask for that name.
+  const oldName = definition?.details?.title ?? main
+  const from = [...new Set([main, ...inUse, ...[oldName].filter(site.matches)])]
   const relabels = relabelsOf(carriers, to, former)
-  return { command: { type: 'site.rename', from, to, title, relabels }, definition, namesakePools }
+  const command = { type: 'site.rename', from, to, title, relabels } as const
+  return { command, definition, spellings: inUse, namesakePools }
 }
 
 /** The values of all site labels that are in use or defined. */
@@ -99,11 +106,13 @@ function definitionAmong(reads: Reads, spellings: readonly string[]): Tag | null
 
 /** These belong to the site only through their name or layer-2 domain, so they need the label to stay with it. */
 function poolsNamedLike({ plan }: Reads, site: WantedLabel, to: string): NumberPool[] {
-  if (site.matches(to)) return []
+  const isStillNamesake = (text: string | null): boolean =>
+    site.matches(to) && text !== null && labelForm(text) === labelForm(to)
   return plan
     .numberPools(numberKinds.names)
     .filter(({ details }) => tagValue(details?.tags ?? [], 'site') === null)
     .filter(({ name, administrator }) => site.matches(name) || site.matches(administrator))
+    .filter(({ name, administrator }) => ![name, administrator].some(isStillNamesake))
 }
 
 /** Stops once it has found one object too many. */

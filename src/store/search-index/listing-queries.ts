@@ -36,9 +36,9 @@ export type ListingFilter = {
 /** A row has the label by a tag of its own, or, if it has none of that key, by its network. */
 export type ListedLabel = {
   readonly key: LabelKey
-  /** The tag's value, as `labelForm` gives it. */
-  readonly form: string
-  /** Values of that form which mean something else. */
+  /** The values that the tag may have, as `labelForm` gives them. */
+  readonly forms: readonly string[]
+  /** Values of those forms which mean something else. */
   readonly lookalikes: readonly string[]
   readonly networkIds: readonly number[]
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
+import { spellingsText } from '../sites/sites'
 import { t } from '../ui/i18n'
 import { contentsText } from './contents-text'
 import { vlanText } from './form-values'
@@ -15,6 +16,7 @@ export function DeletedContents({
   readonly contents: Api.DeletedContents
 }): ReactNode {
   const lines = [
+    ['siteSpellings', spellingsText(contents)],
     // The preview has already named the networks.
     ['contentsWillGo', contentsText({ ...contents.counts, networks: 0 })],
     ['vlansWillGo', shortList(vlanTexts(contents.vlans))],

@@ -10,7 +10,7 @@ import { FormButtons, useSubmit } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { currentLocation, navigate } from '../ui/route'
-import { type SiteFormProps, sitePath } from './sites'
+import { type SiteFormProps, sitePath, spellingsText } from './sites'
 
 /** Shows a preview for the typed name, and renames the site when the form is submitted again. */
 export function RenameSite({ site, onClose }: SiteFormProps): ReactNode {
@@ -53,10 +53,12 @@ export function RenameSite({ site, onClose }: SiteFormProps): ReactNode {
 function RenameEffects({ effects }: { readonly effects: Api.SiteRenamed }): ReactNode {
   const { from, to, changed, kept_pool_names: pools } = effects
   const list = contentsText(changed)
+  const spellings = spellingsText(effects)
   return (
     <div className="effects" role="alert">
       <p>{t('siteWillBeRenamed', { from: from.name, to: to.name })}</p>
       {list && <p>{t('siteWillRelabel', { list })}</p>}
+      {spellings && <p>{t('siteSpellings', { list: spellings })}</p>}
       {pools.length > 0 && <p>{t('sitePoolsKeepNames', { list: shortList(pools) })}</p>}
       {from.slug !== to.slug && (
         <p className="soon-word">{t('siteOldNameInUse', { from: from.slug, to: to.slug })}</p>

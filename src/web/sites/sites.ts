@@ -18,3 +18,12 @@ function editsHostDetails({ action, before, after }: Change): boolean {
 export const sitePath = (site: string): string => `sites/${encodeURIComponent(site)}`
 
 export type SiteFormProps = { readonly site: Api.Site; readonly onClose: () => void }
+
+/** The list is never shortened, because each spelling may be a site that the user did not mean. An older node sends none. */
+export function spellingsText({
+  spellings = [],
+}: {
+  readonly spellings?: readonly string[]
+}): string {
+  return spellings.map(value => `“${value}”`).join(', ')
+}

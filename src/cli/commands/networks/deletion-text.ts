@@ -23,8 +23,19 @@ export function deletedContentsLines(contents: Api.DeletedContents): string[] {
     ...namesLine('delete ', 'VLAN pool', contents.vlan_pools),
     ...namesLine('keep   ', 'network', otherNetworks).map(line => `${line} (of another site)`),
     ...namesLine('keep   ', 'shared VLAN', vlanNames(contents.remaining_vlans)),
+    ...spellingLines(contents),
     'DNS zones and grants stay. The deletion can be undone until any of these addresses is reused.',
   ]
+}
+
+/** An older server sends no spellings. */
+export function spellingLines({
+  spellings = [],
+}: {
+  readonly spellings?: readonly string[]
+}): string[] {
+  const labels = spellings.map(value => JSON.stringify(value)).join(', ')
+  return labels === '' ? [] : [`The site's label is spelled ${labels}.`]
 }
 
 function countsLine(verb: string, countByNoun: Readonly<Record<string, number>>): string[] {

@@ -11,6 +11,7 @@ import {
   entryOf,
   entryWithId,
   isSlug,
+  repeatsDefinedName,
 } from '../../commands/catalogue-entries.js'
 import type { Context } from './context.js'
 import { changedDetails, storedFieldFilters, storedFieldValues, userDetails } from './details.js'
@@ -94,9 +95,12 @@ export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
       const { weight } = storedFieldValues(details, storedFields)
       return weight === undefined ? name : `${String(weight).padStart(WEIGHT_DIGITS, '0')} ${name}`
     },
-    all: (context, filters) => [
-      ...entriesOf(key, context, filters.get('name') ?? filters.get('slug')),
-    ],
+    all: (context, filters) => {
+      const entries = [...entriesOf(key, context, filters.get('name') ?? filters.get('slug'))]
+      // A client that looks up a name expects one result. Objects still link to the other entry by its id and slug.
+      const listsAll = key === null || key === 'rir' || filters.has('slug') || filters.has('id')
+      return listsAll ? entries : entries.filter(entry => !repeatsDefinedName(entry, key, context))
+    },
     common: ({ name, description, details, createdMs, updatedMs }) => ({
       display: name,
       description,

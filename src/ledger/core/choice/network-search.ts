@@ -9,7 +9,7 @@ import {
   passesToNetworks,
   withHeirs,
 } from '../../space/networks/labels.js'
-import { labelTerm, tagTerms, vlanTerm } from '../../space/networks/network-index.js'
+import { labelTerms, tagTerms, vlanTerm } from '../../space/networks/network-index.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import { composed, labelKeys } from '../../space/networks/tag-forms.js'
 import { nodesWithin } from '../../space/networks/tree-queries.js'
@@ -106,8 +106,8 @@ export class NetworkSearch {
     for (const sets of conditions.sort((a, b) => sizeOf(a) - sizeOf(b)))
       if (sets.every(set => set.size <= max)) fewest ??= unionOf(sets, max)
     const inherited = this.#labels.filter(label => this.#mayBeInherited(label))
-    for (const { key, value } of inherited) {
-      const heirs = this.#setsOf([labelTerm(key, value)]).map(owners => withHeirs(owners, key))
+    for (const label of inherited) {
+      const heirs = this.#setsOf(labelTerms(label)).map(owners => withHeirs(owners, label.key))
       fewest = unionOf(heirs, fewest?.length ?? max) ?? fewest
     }
     if (fewest !== null && parent === null) return fewest
@@ -138,9 +138,7 @@ export class NetworkSearch {
     const { parent } = this.place
     const owners = this.#labels
       .filter(label => this.#mayBeInherited(label))
-      .map(({ key, value }) =>
-        unionOf(this.#setsOf([labelTerm(key, value)]), NETWORKS_EXAMINED_MAX),
-      )
+      .map(label => unionOf(this.#setsOf(labelTerms(label)), NETWORKS_EXAMINED_MAX))
       .map(nodes => nodes?.map(node => node.network))
     let smallest = this.#wholeSpace()
     for (const cidrs of [parent && [parent], bounds, ...owners]) {
@@ -159,8 +157,7 @@ export class NetworkSearch {
     const { vlanId, status } = this.filter
     const conditions: (readonly string[])[] = []
     const own = this.#labels.filter(label => !this.#mayBeInherited(label))
-    if (own.length > 0)
-      conditions.push([own.map(({ key, value }) => labelTerm(key, value)).join('')])
+    if (own.length > 0) conditions.push(labelTerms(...own))
     if (this.#tags.size > 0) conditions.push([...this.#tags])
     if (vlanId !== null) conditions.push([vlanTerm(vlanId)])
     if (status !== null && status !== DEFAULT_STATUS)

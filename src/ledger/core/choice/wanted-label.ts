@@ -1,4 +1,5 @@
 // The tenant, site or role that a filter names by its slug or its name.
+import { DEFINED_NAME_VERSION } from '../../declarations/command-versions.js'
 import { type LabelKey, labelForm } from '../../space/networks/tag-forms.js'
 import type { CommandContext } from '../command-context.js'
 import { oncePerCommand } from '../read-budget.js'
@@ -7,12 +8,35 @@ export type WantedLabel = {
   readonly key: LabelKey
   /** What follows the `=` of its tag. */
   readonly value: string
+  /** The `labelForm` of every value that matches is among these. Indexes are keyed by it. */
+  readonly forms: readonly string[]
   /** Whether a tag with this value means the same tenant, site or role. */
   readonly matches: (value: string | null) => boolean
 }
 
-/** @param isInUse whether something has exactly this tag. A slug counts more than a name. */
+/** @param isInUse whether something has exactly this tag, which matters only before `DEFINED_NAME_VERSION` */
 export function wantedLabel(
+  context: CommandContext,
+  key: LabelKey,
+  text: string,
+  isInUse: (tag: string) => boolean,
+): WantedLabel {
+  if (context.version < DEFINED_NAME_VERSION) return preferTagInUse(context, key, text, isInUse)
+  const labels = context.catalogue.definedLabels(key)
+  const defined = labels.find(text)
+  const spellings = defined === null ? [text] : [defined.value, defined.name]
+  const forms = [...new Set(spellings.map(labelForm))]
+  const matches = (value: string | null): boolean =>
+    value !== null && forms.includes(labelForm(value)) && labels.find(value) === defined
+  return { key, value: defined?.value ?? text, forms, matches }
+}
+
+/** Equal for all values that mean the same tenant, site or role. */
+export function labelGroupOf(context: CommandContext, key: LabelKey, value: string): string {
+  return labelForm(wantedLabel(context, key, value, () => true).value)
+}
+
+function preferTagInUse(
   context: CommandContext,
   key: LabelKey,
   text: string,
@@ -29,7 +53,7 @@ export function wantedLabel(
     // Two entries that each have a name are two tenants or sites, however alike their slugs are.
     return labelForm(value) === form && !(isNamed(value) && isNamed(wanted))
   }
-  return { key, value: wanted, matches }
+  return { key, value: wanted, forms: [form], matches }
 }
 
 function valuesByTitle(context: CommandContext, key: LabelKey): ReadonlyMap<unknown, string> {

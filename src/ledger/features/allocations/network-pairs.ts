@@ -1,12 +1,11 @@
 // Chooses the two networks of a dual-stack host. Writes nothing.
 import { sees } from '../../core/access/touch.js'
 import type { Candidates } from '../../core/choice/first-with-room.js'
-import { wantedLabel } from '../../core/choice/wanted-label.js'
+import { labelGroupOf, wantedLabel } from '../../core/choice/wanted-label.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { trySpendReads } from '../../core/read-budget.js'
 import { labelValueOf } from '../../space/networks/labels.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { labelForm } from '../../space/networks/tag-forms.js'
 import { linkOf } from '../../space/networks/vlan-users.js'
 import { type LinkReads, shareSite, shareVlan } from '../networks/shared-link.js'
 import { vlanOf } from '../networks/vlan-links.js'
@@ -26,7 +25,7 @@ export function choosePair(
   second: Candidates,
 ): NetworkPair | null {
   const reads = linkReadsOf(context)
-  const partners = new PartnerIndex(second.nodes)
+  const partners = new PartnerIndex(context, second.nodes)
   const pairOf = (
     node: NetworkNode,
     keys: string[],
@@ -41,9 +40,9 @@ export function choosePair(
   }
   let atOneSite: NetworkPair | null = null
   for (const node of first.nodes) {
-    const onOneVlan = pairOf(node, vlanKeysOf(node), shareVlan)
+    const onOneVlan = pairOf(node, vlanKeysOf(context, node), shareVlan)
     if (onOneVlan !== null) return onOneVlan
-    atOneSite ??= pairOf(node, [siteKeyOf(node)], shareSite)
+    atOneSite ??= pairOf(node, [siteKeyOf(context, node)], shareSite)
   }
   return atOneSite
 }
@@ -64,15 +63,16 @@ export function linkReadsOf(context: CommandContext): LinkReads {
   }
 }
 
-function siteKeyOf(node: NetworkNode): string {
-  return `site ${labelForm(labelValueOf(node, 'site') ?? '')}`
+function siteKeyOf(context: CommandContext, node: NetworkNode): string {
+  const site = labelValueOf(node, 'site')
+  return `site ${site === null ? '' : labelGroupOf(context, 'site', site)}`
 }
 
 /** Two networks that share a VLAN have at least one of these keys in common. */
-function vlanKeysOf(node: NetworkNode): string[] {
+function vlanKeysOf(context: CommandContext, node: NetworkNode): string[] {
   const { subnet } = node.network
   if (subnet === null || subnet.vlanId === null) return []
-  const byNumber = `number ${subnet.vlanId} at ${siteKeyOf(node)}`
+  const byNumber = `number ${subnet.vlanId} at ${siteKeyOf(context, node)}`
   const claimId = linkOf(subnet)
   return claimId === null ? [byNumber] : [byNumber, `claim ${claimId}`]
 }
@@ -83,7 +83,10 @@ class PartnerIndex {
   readonly #groups = new Map<string, { readonly node: NetworkNode; readonly rank: number }[]>()
   #count = 0
 
-  constructor(nodes: Iterable<NetworkNode>) {
+  constructor(
+    private readonly context: CommandContext,
+    nodes: Iterable<NetworkNode>,
+  ) {
     this.#unread = nodes[Symbol.iterator]()
   }
 
@@ -106,7 +109,10 @@ class PartnerIndex {
     const next = this.#unread.next()
     if (next.done) return false
     const entry = { node: next.value, rank: this.#count++ }
-    for (const key of [siteKeyOf(entry.node), ...vlanKeysOf(entry.node)]) {
+    for (const key of [
+      siteKeyOf(this.context, entry.node),
+      ...vlanKeysOf(this.context, entry.node),
+    ]) {
       const group = this.#groups.get(key) ?? []
       group.push(entry)
       this.#groups.set(key, group)

@@ -1,5 +1,6 @@
 // A write-through cache of tags, custom fields and settings, because every write and list needs them.
 
+import { DefinedLabels } from '../../core/catalogue/defined-labels.js'
 import {
   type CustomField,
   defaultSettings,
@@ -8,6 +9,7 @@ import {
   type StoredCatalogue,
   type Tag,
 } from '../../core/catalogue/entities.js'
+import type { LabelKey } from '../../space/networks/tag-forms.js'
 import type { UndoList } from '../../space/undo-list.js'
 import { UndoableMap } from '../../space/undoable-map.js'
 import type { GenericEntityRows } from '../kinds.js'
@@ -19,6 +21,7 @@ export interface CatalogueView {
   tagNamed(name: string): Tag | null
   /** In id order. */
   tags(): readonly Tag[]
+  definedLabels(key: LabelKey): DefinedLabels
   customField(id: number): CustomField | null
   customFieldNamed(entityType: FieldEntity, fieldName: string): CustomField | null
   /** In id order. */
@@ -34,6 +37,9 @@ export class Catalogue implements CatalogueView {
   readonly #customFields: Map<number, CustomField>
   /** Every allocation asks for its size, which costs no call. */
   readonly customFieldsById: ReadonlyMap<number, CustomField>
+  /** Derived from the tags when it is first needed. */
+  readonly #definedLabels = new Map<LabelKey, DefinedLabels>()
+  readonly #undo: UndoList
   #settings: Settings | null = null
 
   constructor(
@@ -41,6 +47,7 @@ export class Catalogue implements CatalogueView {
     undo: UndoList,
   ) {
     this.#rows = rows
+    this.#undo = undo
     this.#tags = new UndoableMap(undo)
     this.#tagIds = new UndoableMap(undo)
     this.#customFields = new UndoableMap(undo)
@@ -66,6 +73,12 @@ export class Catalogue implements CatalogueView {
     return [...this.#tags.values()].sort((a, b) => a.id - b.id)
   }
 
+  definedLabels(key: LabelKey): DefinedLabels {
+    const labels = this.#definedLabels.get(key) ?? new DefinedLabels(key, this.tags())
+    this.#definedLabels.set(key, labels)
+    return labels
+  }
+
   get tagCount(): number {
     return this.#tags.size
   }
@@ -80,6 +93,7 @@ export class Catalogue implements CatalogueView {
   deleteTag({ id, name }: Tag): void {
     this.#tags.delete(id)
     this.#tagIds.delete(name)
+    this.#forgetDefinedLabels()
     this.#rows.tags.delete(id)
   }
 
@@ -129,5 +143,11 @@ export class Catalogue implements CatalogueView {
   #putTag(tag: Tag): void {
     this.#tags.set(tag.id, tag)
     this.#tagIds.set(tag.name, tag.id)
+    this.#forgetDefinedLabels()
+  }
+
+  #forgetDefinedLabels(): void {
+    this.#definedLabels.clear()
+    this.#undo.push(() => this.#definedLabels.clear())
   }
 }

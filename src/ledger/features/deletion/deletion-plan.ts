@@ -33,6 +33,8 @@ type CountedKind = ContentKind | 'networks' | 'pools' | 'scopes' | 'vlans' | 'vl
 export type DeletionPreview = {
   /** The slug; null if a network is deleted. */
   readonly site: string | null
+  /** The values of the site's label on what is deleted, sorted. Empty if a network is deleted. */
+  readonly spellings: readonly string[]
   /** For the command's `ifContents`. */
   readonly token: string
   /** In tree order. */
@@ -92,6 +94,7 @@ export function previewDeletion(
   const nested = plan.networks.flatMap(({ node }) => node.children)
   return {
     site: plan.site?.value ?? null,
+    spellings: spellingsOf(plan),
     token: tokenOf(plan),
     networks,
     counts: {
@@ -112,6 +115,22 @@ export function previewDeletion(
       vlans: vlans.shared,
     },
   }
+}
+
+function spellingsOf({ site, networks, vlans }: DeletionPlan): string[] {
+  if (site === null) return []
+  const labelled = [
+    ...networks.flatMap(({ network, allocations, ranges, reservations }) => [
+      network,
+      ...allocations,
+      ...ranges,
+      ...reservations.map(({ details }) => details),
+    ]),
+    ...vlans.own.map(({ claim }) => claim.details),
+    ...vlans.pools.map(({ details }) => details),
+  ]
+  const values = labelled.flatMap(object => tagValue(object?.tags ?? [], 'site') ?? [])
+  return [...new Set(values)].filter(site.matches).sort()
 }
 
 /** Counts one row for each history record of the deletion, and for each hold. The undo needs no more than that. */

@@ -9,7 +9,7 @@ import { type Refused, refuse } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { labelValueOf, withHeirs } from '../../space/networks/labels.js'
-import { labelTerm } from '../../space/networks/network-index.js'
+import { labelTerms } from '../../space/networks/network-index.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
 import type { DeletionCommand } from './commands.js'
 
@@ -42,12 +42,12 @@ export function inTreeOrder(
 
 function selectSite(context: CommandContext, name: string): Selection | Refused {
   const site = wantedLabel(context, 'site', name, tag => context.tagUses.count(tag) > 0)
-  const term = labelTerm('site', site.value)
   const nodes = new Set<NetworkNode>()
   for (const { id } of context.vrfs.all())
     for (const family of [4, 6] as const)
-      for (const node of withHeirs(context.space.index.with(id, family, term), 'site'))
-        if (site.matches(labelValueOf(node, 'site'))) nodes.add(node)
+      for (const term of labelTerms(site))
+        for (const node of withHeirs(context.space.index.with(id, family, term), 'site'))
+          if (site.matches(labelValueOf(node, 'site'))) nodes.add(node)
   const isSeen = [...nodes].some(node => ifSeen(context, node) !== null)
   return isSeen ? { what: name, site, nodes } : refuse({ code: 'site-not-found', name })
 }

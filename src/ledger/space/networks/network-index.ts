@@ -9,7 +9,17 @@ import { composed, type LabelKey, labelForm, labelKeys } from './tag-forms.js'
 /** A tag, and the part before its `=`, are their own terms. No tag begins with `=`, as the other terms do. */
 export const vlanTerm = (vlanId: number): string => `=${vlanId}`
 /** The term of several labels is theirs joined, in the order of `labelKeys`. */
-export const labelTerm = (key: LabelKey, value: string): string => `=${key}=${labelForm(value)}`
+const labelTerm = (key: LabelKey, form: string): string => `=${key}=${form}`
+
+type LabelForms = { readonly key: LabelKey; readonly forms: readonly string[] }
+
+/** A network that has all the labels has one of these terms. @param labels in the order of `labelKeys` */
+export function labelTerms(...labels: readonly LabelForms[]): string[] {
+  let terms = ['']
+  for (const { key, forms } of labels)
+    terms = terms.flatMap(others => forms.map(form => others + labelTerm(key, form)))
+  return terms
+}
 
 export class NetworkIndex {
   /** A term that only one network has gets no set, as every network may have a tag of its own. */
@@ -52,7 +62,7 @@ function termsOf({ tags, subnet }: Network): string[] {
   const terms: string[] = []
   for (const key of labelKeys) {
     const value = tagValue(tags, key)
-    const term = value === null ? null : labelTerm(key, value)
+    const term = value === null ? null : labelTerm(key, labelForm(value))
     if (term !== null) terms.push(term, ...terms.map(others => others + term))
   }
   for (const tag of tags) terms.push(...tagTerms(tag))

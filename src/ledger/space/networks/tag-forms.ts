@@ -16,10 +16,15 @@ export function composed(tag: string): string {
   return ASCII.test(tag) ? tag : tag.replace(SETTLED, run => run.normalize('NFC'))
 }
 
-/** Like `slugOf`: `Berlin Mitte` is `berlin-mitte`. */
+/** `Berlin Mitte` is `berlin-mitte`. Unlike `slugOf`, it keeps emoji and the vowel and tone marks of other scripts. */
 export function labelForm(text: string): string {
   if (PLAIN_SLUG.test(text)) return text
   return text
     .replace(SETTLED, run => foldCase(run).replace(/[^\p{L}\p{N}_]+/gu, '-'))
     .replace(/^-|-$/g, '')
+}
+
+/** The slug of a tenant, site or role. Labels that are told apart have different slugs. */
+export function labelSlugOf(text: string): string {
+  return labelForm(text) || '-'
 }

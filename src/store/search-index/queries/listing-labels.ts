@@ -10,18 +10,18 @@ import { endOf, type ListingExtent } from './listing-scope.js'
 type Summary = [rowCount: number, first: Uint8Array | null, last: Uint8Array | null]
 
 export function labelCheck(label: ListedLabel): Sql {
-  const { key, form, lookalikes } = label
+  const { key, lookalikes } = label
   const isNoLookalike = lookalikes.map(value =>
     sql('instr(tags, ?) = 0', `${tagStart(`${key}=${value}`)}\n`),
   )
-  const isOwn = joinSql([sql(`${key} = ?`, form), ...isNoLookalike], ' AND ', '1')
+  const isOwn = joinSql([hasForm(label), ...isNoLookalike], ' AND ', '1')
   const isInherited = joinSql([sql(`${key} IS NULL`), inNetworks(label)], ' AND ', '1')
   return joinSql([isOwn, isInherited], ' OR ', '0')
 }
 
 /** @param countMax rows with a label of their own are counted up to this */
 export function labelExtentOf(db: Database, label: ListedLabel, countMax: number): ListingExtent {
-  const { key, form } = label
+  const { key, forms } = label
   const networks = inNetworks(label)
   const summaryOf = ({ text, values }: Sql) => db.prepare(text).raw().get(values) as Summary
   const [inheritingCount, ...networkEnds] = summaryOf(
@@ -30,11 +30,11 @@ export function labelExtentOf(db: Database, label: ListedLabel, countMax: number
       ...networks.values,
     ),
   )
-  const owners = `FROM listing INDEXED BY listing_by_${key} WHERE ${key} = ?`
+  const owners = `FROM listing INDEXED BY listing_by_${key} WHERE ${hasForm(label).text}`
   const [ownCount, ...ownEnds] = summaryOf(
     sql(
       `SELECT (SELECT count(*) FROM (SELECT 1 ${owners} LIMIT ?)), (SELECT min(first) ${owners}), (SELECT max(first) ${owners})`,
-      ...[form, countMax, form, form],
+      ...[...forms, countMax, ...forms, ...forms],
     ),
   )
   const ends = [...networkEnds, ...ownEnds].filter(end => end !== null).sort(Buffer.compare)
@@ -46,9 +46,13 @@ export function labelExtentOf(db: Database, label: ListedLabel, countMax: number
     ids: sql(
       `SELECT id FROM listing INDEXED BY listing_by_network WHERE ${networks.text} UNION ALL SELECT id ${owners}`,
       ...networks.values,
-      form,
+      ...forms,
     ),
   }
+}
+
+function hasForm({ key, forms }: ListedLabel): Sql {
+  return sql(`${key} IN (${forms.map(() => '?').join()})`, ...forms)
 }
 
 function inNetworks({ networkIds }: ListedLabel): Sql {

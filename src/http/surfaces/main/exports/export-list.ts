@@ -7,6 +7,7 @@ import { blocksOf, type Cidr, formatCidr, type Span } from '../../../../ledger/i
 import { assert } from '../../../../lib/index.js'
 import {
   ADDRESS_LIST_ENTRIES_MAX,
+  type AskingList,
   labelHistoryOf,
   type NameHistory,
   readAddressList,
@@ -60,18 +61,13 @@ export async function sendList(
   if (neverListed !== undefined)
     throw invalidValueError('state', neverListed, `a list has only ${STATES.join(', ')}`)
   refuseEmptyFilters(call, query)
-  const select = () => {
-    const format = { kinds: KINDS, isSingleVrf: true } as const
-    const selection = selectionOf(call, { entries: DEFAULT_ENTRIES, ...query }, cidr, format)
-    assert(selection.vrf !== null, 'a list is of one VRF')
-    return { ...selection, vrf: selection.vrf }
-  }
+  const select = () => listSelectionOf(call, query, cidr)
   await withLongListSlot(call, async () => {
     const list = await withSignal(call, async signal => {
       const read = await readAddressList(call.access, select, signal)
       // This comes first, because a tag also looks unknown once all of its hosts are hidden.
       if ('cidr' in read) throw beyondScope(read.cidr, read.failure === 'outside-scope')
-      await requireKnownNames(call, query, signal)
+      await requireKnownNames(call, query, cidr, hasEntries(read), signal)
       return read
     })
     if ('failure' in list) throw list.failure === 'too-long' ? tooLong() : keepsChanging()
@@ -86,6 +82,17 @@ export async function sendList(
   return null
 }
 
+function listSelectionOf(call: Call, query: Query, cidr: Cidr | null): AskingList['selection'] {
+  const format = { kinds: KINDS, isSingleVrf: true } as const
+  const selection = selectionOf(call, { entries: DEFAULT_ENTRIES, ...query }, cidr, format)
+  assert(selection.vrf !== null, 'a list is of one VRF')
+  return { ...selection, vrf: selection.vrf }
+}
+
+function hasEntries(list: Awaited<ReturnType<typeof readAddressList>>): boolean {
+  return 'spans' in list ? list.spans.length > 0 : list.failure === 'too-long'
+}
+
 /** An unset variable in a script must not give a list of everything. */
 function refuseEmptyFilters(call: Call, query: Query): void {
   const [, parameters] = pathAndParameters(call)
@@ -97,17 +104,32 @@ function refuseEmptyFilters(call: Call, query: Query): void {
 }
 
 /** A typing error must not give an empty list. */
-async function requireKnownNames(call: Call, query: Query, signal: AbortSignal): Promise<void> {
+async function requireKnownNames(
+  call: Call,
+  query: Query,
+  cidr: Cidr | null,
+  isFilled: boolean,
+  signal: AbortSignal,
+): Promise<void> {
   const { access } = call
   const parts = splitCommaList(query.tags)
   const tags = requestedTags(query.tags)
+  const list = { selection: listSelectionOf(call, query, cidr), hasEntries: async () => isFilled }
+  const historyOf = (tag: string): Promise<NameHistory> => {
+    if (parts.length === 1) return tagHistoryOf(access, tag, list, signal)
+    // The entries of the other tags must not hide that this one has lost all of its own.
+    const select = () => listSelectionOf(call, { ...query, tags: tag }, cidr)
+    const hasOwnEntries = async () =>
+      isFilled && hasEntries(await readAddressList(access, select, signal))
+    return tagHistoryOf(access, tag, { selection: select(), hasEntries: hasOwnEntries }, signal)
+  }
   // After its parts comes the whole text, which may be one tag with a comma in it.
   const whole = tags[parts.length]
-  const isOneTag = whole !== undefined && (await tagHistoryOf(access, whole, signal)) !== 'unknown'
+  const isOneTag = whole !== undefined && (await historyOf(whole)) !== 'unknown'
   for (const tag of isOneTag ? [whole] : tags.slice(0, parts.length))
-    requireKnown(await tagHistoryOf(access, tag, signal), 'tag', tag)
+    requireKnown(await historyOf(tag), 'tag', tag)
   for (const label of wantedLabelsOf(query, call.view.reads))
-    requireKnown(await labelHistoryOf(access, label, signal), label.key, label.value)
+    requireKnown(await labelHistoryOf(access, label, list, signal), label.key, label.value)
 }
 
 async function textOf({ access }: Call, spans: readonly Span[]): Promise<string> {

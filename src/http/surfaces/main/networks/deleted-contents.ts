@@ -27,6 +27,13 @@ export const DeletedContents = view<DeletionPreview, Reads>('DeletedContents', {
     ({ token }) => token,
   ],
   site: [stringOrNull, ({ site }, reads) => site && namesOfTag(`site=${site}`, { reads }).slug],
+  spellings: [
+    Type.Array(Type.String(), {
+      description:
+        "Each spelling of the site's label that the deletion covers. Empty for a network.",
+    }),
+    ({ spellings }) => spellings,
+  ],
   counts: [
     Type.Object(
       {

@@ -1,18 +1,18 @@
 // A network's tenant, site, role and status on /api/v1: shown, set and listed.
 
 import { Type } from '@sinclair/typebox'
+import { labelSlugOf } from '../../../../ledger/index.js'
 import {
   becauseIt,
   DEFAULT_STATUS,
   networkStatuses,
-  slugOf,
   tagsAfter,
   tagValue,
 } from '../../../../lib/index.js'
 import type { Reads } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
-import { entriesOf, namesOfTag } from '../../../commands/catalogue-entries.js'
+import { entriesOf, namesOfTag, repeatsDefinedName } from '../../../commands/catalogue-entries.js'
 import { type LabelKey, type Labels, labelKeys } from '../../../commands/dropped-labels.js'
 import { defineRoute } from '../../../route.js'
 
@@ -60,10 +60,18 @@ export function tagsWithLabels(
 /** What follows the `=` of the tag: that of the known entry with this slug or name, or else the text. */
 export function storedValue(key: LabelKey, text: string, reads: Reads): string {
   if (key === 'status') return checkedStatus(text)
-  const entries = [...entriesOf(key, { reads }, [text])]
+  const { value } = reads.plan.wantedLabel(key, text)
+  if (reads.catalogue().tagNamed(`${key}=${value}`)?.details?.title) return value
+  const entries = Array.from(entriesOf(key, { reads }, [text]), ({ tag, slug }) => ({
+    ...namesOfTag(tag, { reads }),
+    tag,
+    netboxSlug: slug,
+  }))
+  const wantedSlug = labelSlugOf(text)
   const known =
     entries.find(({ slug }) => slug === text) ??
-    entries.find(({ name, slug }) => name === text || slug === slugOf(text))
+    entries.find(({ name, slug }) => name === text || slug === wantedSlug) ??
+    entries.find(({ netboxSlug }) => netboxSlug === text)
   return known?.tag.slice(key.length + 1) ?? text
 }
 
@@ -102,9 +110,11 @@ export const listLabels = defineRoute({
   handle: call => {
     const { reads } = call.view
     const known = (key: Exclude<LabelKey, 'status'>) =>
-      Array.from(entriesOf(key, { reads }), ({ slug, name }) => ({ slug, name })).sort((a, b) =>
-        a.slug < b.slug ? -1 : 1,
-      )
+      [...entriesOf(key, { reads })]
+        .filter(entry => !repeatsDefinedName(entry, key, { reads }))
+        .map(({ tag }) => namesOfTag(tag, { reads }))
+        .map(({ slug, name }) => ({ slug, name }))
+        .sort((a, b) => (a.slug < b.slug ? -1 : 1))
     const status = networkStatuses.map(slug => ({ slug, name: slug }))
     const labels = { tenant: known('tenant'), site: known('site'), role: known('role'), status }
     return { status: 200, body: JSON.stringify(labels) }

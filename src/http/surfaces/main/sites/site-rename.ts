@@ -1,7 +1,6 @@
 // POST /api/v1/sites/{name}/rename, and the undo of a rename.
 import { type Static, Type } from '@sinclair/typebox'
-import { type CarrierKind, labelForm, type Refusal } from '../../../../ledger/index.js'
-import { slugOf } from '../../../../lib/index.js'
+import { type CarrierKind, labelForm, labelSlugOf, type Refusal } from '../../../../ledger/index.js'
 import {
   type PlannedRename,
   planSiteRename,
@@ -36,6 +35,9 @@ const SiteRenamed = Type.Object(
     dry_run: Type.Boolean(),
     from: names,
     to: names,
+    spellings: Type.Array(Type.String(), {
+      description: 'Each spelling of the old label that the rename covers.',
+    }),
     revision: Type.Unsafe<number | null>(
       Type.Integer({ nullable: true, description: 'The revision to undo; null in a dry run.' }),
     ),
@@ -68,7 +70,7 @@ export const renameSite = defineRoute({
   tag: 'Sites',
   summary: 'Rename a site',
   description:
-    'Changes the label on every object that has it, atomically, and needs `manage` on all of them. A firewall list for the old name fails until that name is used again.',
+    'Changes the label on every object that has it, atomically, and needs `manage` on all of them. A firewall list for the old name fails until something that the list could contain has that name again.',
   permission: 'update',
   scoped: true,
   exampleId: 'berlin',
@@ -143,16 +145,20 @@ async function submitRename(
   throw new ServiceRefused({ code: 'site-changing' })
 }
 
-function render({ from, to, kinds, poolNames }: RenameSummary, revision: number | null): string {
+function render(
+  { from, to, spellings, kinds, poolNames }: RenameSummary,
+  revision: number | null,
+): string {
   const countOf = (kind: CarrierKind) => kinds.filter(one => one === kind).length
   const namesOf = ({ value, name }: RenameSummary['from']) => ({
-    slug: value !== name && isSlug(value) ? value : slugOf(value),
+    slug: value !== name && isSlug(value) ? value : labelSlugOf(value),
     name,
   })
   const renamed: Static<typeof SiteRenamed> = {
     dry_run: revision === null,
     from: namesOf(from),
     to: namesOf(to),
+    spellings: [...spellings],
     revision,
     changed: {
       networks: countOf('network'),

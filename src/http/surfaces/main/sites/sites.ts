@@ -12,7 +12,13 @@ import { ApiError, quoted } from '../../../answer/api-error.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import { sendCompressed } from '../../../answer/send-compressed.js'
 import type { Call } from '../../../call.js'
-import { type CatalogueEntry, entriesOf, entryNamed } from '../../../commands/catalogue-entries.js'
+import {
+  type CatalogueEntry,
+  entriesOf,
+  entryNamed,
+  namesOfTag,
+  valueOfEntry,
+} from '../../../commands/catalogue-entries.js'
 import { defineRoute, type Route } from '../../../route.js'
 import { ErrorBody } from '../schemas.js'
 import { type NamedSite, Site, SiteSummary } from './site-views.js'
@@ -70,7 +76,8 @@ export function requireSite(call: Call, text: string): NamedSite {
   if (reads.tagUses().count(tag) > 0) return siteOf(entryNamed(tag, { reads }), reads)
   const entries = visibleEntries(call)
   const entry =
-    entries.find(({ slug }) => slug === text) ?? entries.find(one => label.matches(valueIn(one)))
+    entries.find(one => label.matches(valueOfEntry(one))) ??
+    entries.find(({ slug }) => slug === text)
   if (entry !== undefined) return siteOf(entry, reads)
   throw new ApiError(404, 'site-not-found', `Site ${quoted(text)} not found.`, { name: text })
 }
@@ -82,15 +89,17 @@ async function readRows(call: Call): Promise<Row[]> {
   const rowsOf = (value: string): Row[] =>
     byForm.get(labelForm(value))?.filter(({ site }) => site.label.matches(value)) ?? []
   await visitInSlices(call.access, visibleEntries(call), entry => {
-    if (rowsOf(valueIn(entry)).length > 0) return
+    if (rowsOf(valueOfEntry(entry)).length > 0) return
     const row = { site: siteOf(entry, reads), totals: new SiteTotals() }
-    valueAt(byForm, labelForm(valueIn(entry)), []).push(row)
+    for (const form of row.site.label.forms) valueAt(byForm, form, []).push(row)
   })
   await visitInSlices(call.access, networksOf(reads, reads.vrfs()), ([, network]) => {
     const value = reads.plan.labelOf(network.id, 'site')
     if (value !== null) for (const { totals } of rowsOf(value)) totals.add(network, reads)
   })
-  return [...byForm.values()].flat().sort((a, b) => (a.site.slug < b.site.slug ? -1 : 1))
+  return [...new Set([...byForm.values()].flat())].sort((a, b) =>
+    a.site.slug < b.site.slug ? -1 : 1,
+  )
 }
 
 /** For a caller who is limited by grants, a site exists only if something visible belongs to it. */
@@ -101,13 +110,12 @@ function visibleEntries({ access, view: { reads } }: Call): CatalogueEntry[] {
   return entries.filter(({ tag }) => inUse.has(tag))
 }
 
-function valueIn({ tag }: CatalogueEntry): string {
-  return tag.slice('site='.length)
-}
-
-function siteOf(entry: CatalogueEntry, { plan }: Reads): NamedSite {
-  const { slug, name, description } = entry
-  return { slug, name, description, label: plan.wantedLabel('site', valueIn(entry)) }
+/** An entry that is only a spelling of a defined site gives that site. */
+function siteOf(entry: CatalogueEntry, reads: Reads): NamedSite {
+  const label = reads.plan.wantedLabel('site', valueOfEntry(entry))
+  const { tag, description } = entryNamed(`site=${label.value}`, { reads })
+  const { slug, name } = namesOfTag(tag, { reads })
+  return { slug, name, description, label }
 }
 
 export const siteRoutes: readonly Route[] = [listSites, readSite]

@@ -4,6 +4,7 @@
 import {
   type Allocation,
   type LabelKey,
+  labelForm,
   labelKeys,
   networkRange,
   type WantedLabel,
@@ -170,7 +171,7 @@ export async function requestedLabels(
 
 function labelOf(key: LabelKey, tag: string): WantedLabel {
   const value = tag.slice(key.length + 1)
-  return { key, value, matches: other => other === value }
+  return { key, value, forms: [labelForm(value)], matches: other => other === value }
 }
 
 /**
