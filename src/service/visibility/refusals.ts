@@ -1,5 +1,13 @@
 // Takes what a confined caller may not see out of refusals. The ledger words them the same for everybody.
-import { type ClaimHolder, formatCidr, type Refusal } from '../../ledger/index.js'
+import {
+  type Cidr,
+  type ClaimHolder,
+  formatCidr,
+  networkRange,
+  parseCidr,
+  type Refusal,
+} from '../../ledger/index.js'
+import { isFailure } from '../../lib/index.js'
 import type { Visibility } from './visibility.js'
 
 /** Stands for whatever is in the way and may not be named. No entity has the id 0. */
@@ -68,9 +76,50 @@ export function refusalSeenBy(visibility: Visibility, refusal: Refusal, isPast =
     }
     case 'vlan-in-use':
       return vlanUseSeenBy(visibility, refusal)
+    case 'holder-taken':
+    case 'holder-differs':
+      return hidesPlace(visibility, refusal.value)
+        ? { ...refusal, value: `something ${SOMEBODY}` }
+        : refusal
+    case 'mac-has-leases': {
+      const isHidden = refusal.leases.split(/,? /).some(ip => hidesPlace(visibility, ip))
+      return isHidden ? { ...refusal, leases: `an address ${SOMEBODY}` } : refusal
+    }
+    case 'hostname-taken': {
+      const isHidden = hides(whole.allocation(refusal.allocationId))
+      return isHidden ? { ...refusal, allocationId: SOMETHING.id } : refusal
+    }
+    case 'allocation-rests': {
+      const pool = whole.pool(refusal.pool)
+      const isHidden = pool === null ? isPast : !visibility.showsNetwork(pool)
+      return isHidden ? { ...refusal, pool: SOMEBODY } : refusal
+    }
     default:
       return refusal
   }
+}
+
+/**
+ * For a refusal that names a CIDR, an address or a run without its VRF. If the caller's grants in several VRFs leave
+ * that in doubt, it counts as hidden. Other texts, such as the number of a visible pool, are never hidden.
+ */
+function hidesPlace(visibility: Visibility, text: string): boolean {
+  return text.split('-').some(end => {
+    const bits = end.includes(':') ? 128 : 32
+    const cidr = parseCidr(end.includes('/') ? end : `${end}/${bits}`)
+    return !isFailure(cidr) && hidesCidr(visibility, cidr)
+  })
+}
+
+function hidesCidr(visibility: Visibility, cidr: Cidr): boolean {
+  const span = { family: cidr.family, ...networkRange(cidr) }
+  const vrfIds = visibility.vrfIds()
+  const hiding = vrfIds.filter(id => !visibility.showsSpan(id, span))
+  const hasNetworkThere = (vrfId: number): boolean => {
+    const { exact, containing } = visibility.whole.surroundings(vrfId, cidr, 0)
+    return exact !== null || containing.length > 0
+  }
+  return hiding.length === vrfIds.length || hiding.some(hasNetworkThere)
 }
 
 function vlanUseSeenBy(

@@ -101,6 +101,24 @@ t.test('a refusal names no hidden holder, pool or network', async t => {
   t.match(visible.text, /\(us\)/, 'a visible holder is named')
 })
 
+t.test('a clash of holders names the other subnet only if it is visible', async t => {
+  const { anna, admin, make, grant } = await startScoped(t, 'manage')
+  const held = { prefix_length: 24, holder: 'web' }
+  const { cidr } = await make('networks', { parent: 'net-1', ...held })
+  await make('networks', { parent: 'net-2', ...held })
+  await make('vrfs', { name: 'blue' })
+  grant({ kind: 'vrf', id: 2, cidr: null })
+  const preview = 'DELETE networks/net-2?dry_run=true'
+  for (const request of [preview, 'DELETE networks/net-2']) {
+    const { text } = await anna(request)
+    t.match(text, /holder web clashes with something outside your scope/)
+    t.notMatch(text, cidr)
+  }
+  t.match((await admin(preview)).text, cidr)
+  grant(inDefault(cidr), 'view')
+  t.match((await anna(preview)).text, cidr)
+})
+
 t.test('an answer is replayed only while its subject is visible', async t => {
   const { anna, gateway, grant } = await startScoped(t)
   grant(inDefault('10.2.0.0/24'))
