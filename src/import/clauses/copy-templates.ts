@@ -24,5 +24,6 @@ export const copyTemplates = {
   'row-copy-wires': 'The copies share no wire with these, which lie outside: {list}.',
   'row-copy-zones': 'These zones have the source, but no zone publishes the copy: {list}.',
   'row-network-stays': 'it belongs to a network that stays',
+  'row-reservations-stay': "the network's import reservations stay too",
   'row-subnet-stays': 'it contains a subnet that stays',
 } as const

@@ -15,7 +15,7 @@ export function changesNothing(
 }
 
 /** Deep equality for plain data, ignoring key order. */
-function deepEqual(a: unknown, b: unknown, ignoredKeys?: ReadonlySet<string>): boolean {
+export function deepEqual(a: unknown, b: unknown, ignoredKeys?: ReadonlySet<string>): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   if (Array.isArray(a) !== Array.isArray(b)) return false

@@ -13,6 +13,7 @@ export type Purpose =
   | 'creators'
   | 'macs'
   | 'history'
+  | 'images'
   | 'leases'
   | 'networks'
   | 'pairs'
@@ -57,6 +58,7 @@ function budgetOf(context: CommandContext): Budget {
       creators: 0,
       macs: 0,
       history: 0,
+      images: 0,
       leases: 0,
       networks: 0,
       pairs: 0,

@@ -185,3 +185,6 @@ export const HOST_GUARD_VERSION = 20
 
 /** From this version, a label that is spelled like the name of a defined tenant, site or role belongs to it. */
 export const DEFINED_NAME_VERSION = 20
+
+/** From this version, an import's undo leaves its reservations to hosts that stay, and ignores changes that were undone. */
+export const UNDO_RESERVATIONS_VERSION = 20

@@ -10,6 +10,7 @@ import {
   showList,
 } from '../../output/output.js'
 import { withRangesJoined } from '../addresses/reservation-ranges.js'
+import { stayingReservationsNote } from './import-kept.js'
 import { columns, ROWS_PATH, type Row, SHOWN_ROWS_MAX } from './import-rows.js'
 import type { Import } from './import-run.js'
 import { UPLOAD_TIMEOUT_MS } from './import-upload.js'
@@ -96,10 +97,18 @@ function undoNotes(stored: Import, shownCount: number, staying: readonly Row[] |
       `This would undo ${counted(undoneCount, 'row')}, and leave ${staying.length} in place.`,
     )
   }
-  if (stored.kept_addresses > 0) notes.push('Any remaining import reservations would be freed.')
+  if (stored.kept_addresses > 0) notes.push(reservationsNote(stored.id, staying))
   if (stored.state !== 'applied')
     notes.push(`The import is ${stored.state}, so some of these rows may not be in effect.`)
   return notes
+}
+
+function reservationsNote(id: string, staying: readonly Row[] | null): string {
+  if (staying === null)
+    return `Import reservations may stay with them. To free them: ipam import --free ${id}`
+  const note = stayingReservationsNote(id, staying)
+  if (note === null) return 'Any remaining import reservations would be freed.'
+  return `${note}\nAny other import reservations would be freed.`
 }
 
 /** Lists the addresses that the import still keeps. They outlive its record, so they are read from the reservations. */

@@ -1,7 +1,9 @@
 // The addresses that an import keeps from automatic choice: their list in the preview, and `ipam import --free`.
 import type { Answer, Api, Client } from '../../../client/index.js'
+import { counted } from '../../confirm.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { type Output, show } from '../../output/output.js'
+import type { Row } from './import-rows.js'
 
 const PATH = '/api/v1/imports/{id}/kept-addresses'
 const SHOWN_MAX = 100
@@ -42,6 +44,15 @@ export function keptText(shown: Import, kept: readonly Api.KeptAddress[]): strin
     `They are allocated only on explicit request. To free them after the import: ipam import --free ${shown.id}`,
     '\n',
   ].join('\n')
+}
+
+/** @param staying all rows that an undo leaves in place @returns null if no reservation stays with them */
+export function stayingReservationsNote(id: string, staying: readonly Row[]): string | null {
+  const count = staying.filter(({ reason_parts: parts }) =>
+    parts?.some(({ code }) => code === 'row-reservations-stay'),
+  ).length
+  if (count === 0) return null
+  return `The import reservations in ${counted(count, 'network')} stay. To free them: ipam import --free ${id}`
 }
 
 /** @throws CommandError if the caller may not free them all */

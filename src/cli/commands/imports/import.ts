@@ -10,7 +10,7 @@ import { chooseColumns } from '../../output/columns.js'
 import { formatCell, isHumanReadable, type Output } from '../../output/output.js'
 import { leftBehindText } from '../dhcp/left-behind.js'
 import { previewFree, previewUndo } from './import-dry-run.js'
-import { freeKept } from './import-kept.js'
+import { freeKept, stayingReservationsNote } from './import-kept.js'
 import { columns, ROWS_PATH, readLeftBehind, SHOWN_ROWS_MAX, showRows } from './import-rows.js'
 import { runToCompletion, showStatus, throwIfIncomplete } from './import-run.js'
 import { readSource, type UploadOptions, unlistedFilesText, upload } from './import-upload.js'
@@ -171,19 +171,22 @@ async function undoImport(
 
 /** A server of an earlier release does not know the filter. */
 async function stayingText(client: Client, id: string): Promise<string> {
-  const query = { stayed: true, limit: SHOWN_ROWS_MAX }
+  const query = { stayed: true }
   const rows = await client
     .call({ method: 'GET', path: ROWS_PATH, params: { id }, query })
     .catch(error => {
       if (error instanceof RefusedError && error.status === 400) return []
       throw error
     })
+  const note = stayingReservationsNote(id, rows)
   return rows
     .filter(({ reason_parts: parts }) => parts?.[0]?.code === 'row-stays')
+    .slice(0, SHOWN_ROWS_MAX)
     .map(
       row =>
         `${row.type} ${formatCell(row.value)}: ${formatCell(plainSentence(row.reason, row.reason_parts))}\n`,
     )
+    .concat(note === null ? [] : `${note}\n`)
     .join('')
 }
 

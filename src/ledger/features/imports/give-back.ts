@@ -24,6 +24,7 @@ import {
 import { prepareReshaping } from '../networks/reshape-networks.js'
 import { updateSubnet } from '../networks/subnets.js'
 import { deleteRange } from '../ranges/ranges.js'
+import { isChangedBack } from './changed-back.js'
 import { nodeOf } from './import-kept.js'
 import type { RowUndoRecord, UndoRecord } from './steps.js'
 
@@ -100,11 +101,24 @@ export function checkNetworkCanGo(
 ): Decision | null {
   const { network, liveClaims } = node
   const changed = checkRevision(revisionAsLeft(context, network, revision, uid), network.revision)
-  if (changed !== null) return changed
+  // The import's last change to a network with a DHCP scope was to add that scope.
+  const isAsScopeLeft = (one: RowUndoRecord): boolean =>
+    'made' in one &&
+    one.made === 'scope' &&
+    isNetworkChangedBack(context, network, one.revision, network.revision)
+  if (changed !== null && !dependents.some(isAsScopeLeft)) return changed
   const importedRevisions = new Map<number, number>()
   for (const one of dependents)
     if ('made' in one && one.made === 'range') importedRevisions.set(one.id, one.revision)
-  const ranges = rangesOf(node).filter(range => importedRevisions.get(range.id) !== range.revision)
+  const isAsImported = ({ id: entityId, revision: actual }: Range): boolean => {
+    const expected = importedRevisions.get(entityId)
+    if (expected === undefined) return false
+    return (
+      expected === actual ||
+      isChangedBack(context, { entity: 'range', entityId }, { expected, actual })
+    )
+  }
+  const ranges = rangesOf(node).filter(range => !isAsImported(range))
   const lastIds = took?.find(taken => taken.kind === 'contents')
   const canHandBack = lastIds && node.parent && hasOnlyOlder(context, node, lastIds, ranges)
   if (canHandBack) return null
@@ -175,7 +189,7 @@ function checkNoClaim(
 
 /**
  * The import and its undo change a network also through those inside it, as when one takes its gateway.
- * @returns its revision if nothing else has changed it since the step, and else the step's
+ * @returns its revision if nothing else has left it changed since the step, and else the step's
  */
 export function revisionAsLeft(
   context: CommandContext,
@@ -186,6 +200,7 @@ export function revisionAsLeft(
   if (context.version < GIVE_BACK_VERSION) return stepRevision
   let { revision } = network
   while (revision > stepRevision) {
+    if (isNetworkChangedBack(context, network, stepRevision, revision)) break
     const change = context.networkChangesOf(revision).find(one => one.entityId === network.id)
     const agent = change?.origin.userAgent?.replace(/^undo of /, '')
     const before = change?.before?.revision
@@ -193,4 +208,16 @@ export function revisionAsLeft(
     revision = before
   }
   return network.revision
+}
+
+function isNetworkChangedBack(
+  context: CommandContext,
+  { id: entityId }: Network,
+  expected: number,
+  actual: number,
+): boolean {
+  return (
+    expected < actual &&
+    isChangedBack(context, { entity: 'network', entityId }, { expected, actual })
+  )
 }

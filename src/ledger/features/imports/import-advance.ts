@@ -15,18 +15,26 @@ import {
   UNDO_DEPENDENTS_VERSION,
   WISH_VERSION,
 } from '../../declarations/command-versions.js'
+import { isChangedBack, subjectOf } from './changed-back.js'
 import { PART_STEPS_MAX } from './commands.js'
 import { type Import, type ImportPart, partId } from './entities.js'
 import { runImportStep } from './import-steps.js'
 import { undoImportStep } from './import-undo.js'
 import { parseSteps, parseUndoRecords, undoRecordsText } from './part-text.js'
 import type { ImportExceptions, ImportStep, RowUndoRecord, UndoRecord } from './steps.js'
-import { Deferrals, whyNetworkStays } from './undo-dependents.js'
+import {
+  Deferrals,
+  reservationRecords,
+  standsForReservations,
+  whyNetworkStays,
+} from './undo-dependents.js'
 
 /** A batch stops early after this many changes, since creating a network also moves its contents. */
 const BATCH_CHANGES = 500
 /** Or after reading so many records and hosts by name. Above the records of a zone, or a crowded name would allow one step. */
 const BATCH_READS = 12_000
+/** Or after reading so many changes from the history, to compare entities with their imported state. */
+const BATCH_IMAGES = 5_000
 /** These refusals mean that someone else has created the entity in the meantime. */
 const alreadyExists: ReadonlySet<Refusal['code']> = new Set([
   'tag-exists',
@@ -115,6 +123,7 @@ export function isDoneAlready(decision: Decision, undoRecord: UndoRecord | null)
 
 function hasRoom(context: CommandContext): boolean {
   if (context.changesMade >= BATCH_CHANGES) return false
+  if (readsSpent(context, 'images') >= BATCH_IMAGES) return false
   return context.version < BATCH_READS_VERSION || readsSpent(context, 'names') < BATCH_READS
 }
 
@@ -166,6 +175,17 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
   while (undoRecords.length > 0 && hasRoom(context)) {
     const undoRecord = undoRecords.pop() as RowUndoRecord
     if (keepsDependents && deferrals.defer(undoRecord)) continue
+    // Reservations are counted in `made` only while each has a record of its own.
+    if (deferrals.deferReservation(undoRecord)) {
+      made -= 1
+      continue
+    }
+    if (standsForReservations(undoRecord)) {
+      const records = reservationRecords(context, undoRecord, current.uid)
+      undoRecords.push(...records)
+      made += records.length
+      continue
+    }
     const { dependents = [], ...own } = undoRecord
     const whyStays = keepsDependents ? whyNetworkStays(context, undoRecord, current.uid) : null
     if (whyStays === null && dependents.length > 0) {
@@ -173,10 +193,15 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
       undoRecords.push(own, ...dependents)
       continue
     }
-    const why = whyStays ?? undoImportStep(context, own, current.uid)
-    if (why !== null) kept.push([own.row, why])
-    for (const { row } of dependents) kept.push([row, { code: 'network-stays' }])
-    made -= 1 + dependents.length
+    const why = whyStays ?? undoUnlessChanged(context, own, current.uid)
+    if (why !== null) {
+      const keepsReservations =
+        dependents.some(standsForReservations) || deferrals.keepReservationsBeside(own)
+      kept.push(keepsReservations ? [own.row, why, true] : [own.row, why])
+    }
+    const dependentRows = dependents.filter(one => !standsForReservations(one))
+    for (const { row } of dependentRows) kept.push([row, { code: 'network-stays' }])
+    made -= 1 + dependentRows.length
   }
   deferrals.save()
   context.rows.imports.parts.save({
@@ -193,4 +218,17 @@ function undo(context: CommandContext, current: Import, part: ImportPart): Impor
     made,
     kept: current.kept + kept.length - exceptions.kept.length,
   }
+}
+
+/** A change that was itself undone leaves a newer revision behind, but is no reason to keep the entity. */
+function undoUnlessChanged(
+  context: CommandContext,
+  record: RowUndoRecord,
+  uid: string,
+): Refusal | null {
+  const refusal = undoImportStep(context, record, uid)
+  if (refusal?.code !== 'revision-mismatch') return refusal
+  const subject = subjectOf(context, record)
+  if (subject === null || !isChangedBack(context, subject, refusal)) return refusal
+  return undoImportStep(context, { ...record, revision: refusal.actual }, uid)
 }

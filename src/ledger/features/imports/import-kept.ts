@@ -39,14 +39,18 @@ function isInDhcpRange(node: NetworkNode, address: bigint): boolean {
   )
 }
 
-/** It goes by the address: the undo of a later import may have brought the reservation back under another id. */
 export function freeMentioned(context: CommandContext, id: number): void {
+  const found = findMentioned(context, id)
+  if (found !== null) endReservationAsCancelled(context, found, null)
+}
+
+/** It goes by the address: the undo of a later import may have brought the reservation back under another id. */
+export function findMentioned(context: CommandContext, id: number): Reservation | null {
   const made = context.rows.reservation(id)
   const node = made && nodeOf(context, made)
-  if (made === null || node === null) return
+  if (made === null || node === null) return null
   const found = reservationAt(context, node, made.first)
-  if (found !== null && isKept(found) && found.holder === made.holder)
-    endReservationAsCancelled(context, found, null)
+  return found !== null && isKept(found) && found.holder === made.holder ? found : null
 }
 
 /** The network that has its address now. */

@@ -285,13 +285,16 @@ export type RowUndoRecord = UndoRecord & {
   readonly dependents?: readonly RowUndoRecord[]
   /** Set on each of the `dependents`, so that it is not deferred a second time. */
   readonly isDeferred?: true
+  /** Set on a deferred `kept` record, which then stands for all of the import's reservations in that network. */
+  readonly wholeNetworkId?: number
 }
 /** Why an undo left a row in place: it was refused, or the row's network or one of its subnets stays. */
 export type WhyKept =
   | Refusal
   | { readonly code: 'network-stays' }
   | { readonly code: 'subnet-stays' }
-export type KeptRow = readonly [row: number, why: WhyKept]
+/** `keepsReservations` marks one row in each network whose import reservations stay because of it. */
+export type KeptRow = readonly [row: number, why: WhyKept, keepsReservations?: true]
 /** Rows that did not go as planned. `type` is the step's type. */
 export type ImportExceptions = {
   readonly refused: readonly (readonly [row: number, type: StepType, refusal: Refusal])[]

@@ -1,17 +1,39 @@
 // Keeps the ranges, DHCP scope and parent of an imported network for as long as an undo cannot delete that network.
 // An undo runs backwards, so it reaches a range before it knows whether any host will remain in the network. The
 // range's undo record is therefore moved into that of its network, and both are decided together.
+// Import reservations wait in the same way. In a network that the import did not create, they wait for the end of the
+// undo, and stay if an imported host has stayed there.
 
+import { keeperOf, keptIn } from '../../core/claims/import-reservations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Network } from '../../core/entities.js'
+import { UNDO_RESERVATIONS_VERSION } from '../../declarations/command-versions.js'
 import { type Import, type ImportPart, partId } from './entities.js'
 import { checkNetworkCanGo } from './give-back.js'
 import { refuseUngrantedStep } from './grants.js'
+import { findMentioned, nodeOf } from './import-kept.js'
 import { parseUndoRecords, undoRecordsText } from './part-text.js'
 import type { RowUndoRecord, WhyKept } from './steps.js'
 
 type NetworkRecord = RowUndoRecord & { readonly made: 'network'; readonly id: number }
 type LoadedPart = { readonly part: ImportPart; readonly records: RowUndoRecord[] }
+type Owner = { readonly loaded: LoadedPart; readonly record: RowUndoRecord }
+
+export function standsForReservations({ wholeNetworkId }: RowUndoRecord): boolean {
+  return wholeNetworkId !== undefined
+}
+
+/** One record for each reservation that a deferred record stands for, so that batches and grant checks apply to each. */
+export function reservationRecords(
+  context: CommandContext,
+  { row, revision, wholeNetworkId = 0 }: RowUndoRecord,
+  uid: string,
+): RowUndoRecord[] {
+  const node = context.space.node(wholeNetworkId)
+  return (node === null ? [] : keptIn(context, node, node.range))
+    .filter(({ holder }) => holder === keeperOf(uid))
+    .map(({ id }) => ({ row, revision, made: 'kept', id, isDeferred: true }))
+}
 
 function madeNetwork(record: RowUndoRecord): record is NetworkRecord {
   return 'made' in record && record.made === 'network'
@@ -20,7 +42,9 @@ function madeNetwork(record: RowUndoRecord): record is NetworkRecord {
 /** Moves undo records to their networks during one batch. */
 export class Deferrals {
   readonly #partsByNetwork = new Map<number, LoadedPart>()
+  readonly #parts = new Map<number, LoadedPart | null>()
   readonly #changed = new Set<LoadedPart>()
+  #waiting: Set<number> | undefined
   #partsLoaded = 0
   #highestNetworkId = 0
 
@@ -34,22 +58,91 @@ export class Deferrals {
   /** @returns false unless the record is of a range or scope in a network that the same import created */
   defer(record: RowUndoRecord): boolean {
     const network = record.isDeferred ? undefined : this.#networkOf(record)
-    if (network === undefined || network.createdMs < this.current.createdMs) return false
-    const loaded = this.#partThatMade(network.id)
-    if (loaded === undefined) return false
-    const index = loaded.records.findIndex(one => madeNetwork(one) && one.id === network.id)
-    const owner = loaded.records[index]
+    const owner = network && this.#recordThatMade(network)
     if (owner === undefined) return false
-    const deferred = { ...record, isDeferred: true } as const
-    loaded.records[index] = { ...owner, dependents: [deferred, ...(owner.dependents ?? [])] }
-    if (loaded !== this.batch) this.#changed.add(loaded)
+    this.#addDependent(owner, { ...record, isDeferred: true })
+    return true
+  }
+
+  /**
+   * Replaces the records of a network's import reservations with a single one, so that no part grows with their number.
+   * @returns false unless the record is of an import reservation that still exists
+   */
+  deferReservation(record: RowUndoRecord): boolean {
+    const { context } = this
+    if (context.version < UNDO_RESERVATIONS_VERSION || record.isDeferred) return false
+    const reservation =
+      'made' in record && record.made === 'kept' && findMentioned(context, record.id)
+    const network = reservation ? nodeOf(context, reservation)?.network : undefined
+    if (network === undefined) return false
+    const deferred = { ...record, isDeferred: true, wholeNetworkId: network.id } as const
+    const owner = this.#recordThatMade(network)
+    if (owner !== undefined) {
+      if (!owner.record.dependents?.some(standsForReservations)) this.#addDependent(owner, deferred)
+      return true
+    }
+    const first = this.#part(0)
+    if (first === null) return false
+    if (!this.#waitingNetworkIds().has(network.id)) {
+      this.#waitingNetworkIds().add(network.id)
+      first.records.unshift(deferred)
+      this.#changed.add(first)
+    }
+    return true
+  }
+
+  /**
+   * Call this for a record that could not be undone.
+   * @returns whether it is of a host whose network had reservations waiting for the end of the undo, which now stay
+   */
+  keepReservationsBeside(record: RowUndoRecord): boolean {
+    const { version, rows } = this.context
+    if (version < UNDO_RESERVATIONS_VERSION) return false
+    const host =
+      'made' in record && record.made === 'allocation' ? rows.allocation(record.id) : null
+    if (host === null || !this.#waitingNetworkIds().delete(host.networkId)) return false
+    const first = this.#part(0) as LoadedPart
+    first.records.splice(
+      first.records.findIndex(one => one.wholeNetworkId === host.networkId),
+      1,
+    )
+    this.#changed.add(first)
     return true
   }
 
   save(): void {
     const { rows, version } = this.context
+    this.#changed.delete(this.batch)
     for (const { part, records } of this.#changed)
       rows.imports.parts.save({ ...part, done: undoRecordsText(records, version) })
+  }
+
+  /** The networks whose reservations wait at the start of the first part, which is undone last. */
+  #waitingNetworkIds(): Set<number> {
+    this.#waiting ??= new Set(this.#part(0)?.records.flatMap(one => one.wholeNetworkId ?? []))
+    return this.#waiting
+  }
+
+  #recordThatMade({ id, createdMs }: Network): Owner | undefined {
+    const loaded = createdMs < this.current.createdMs ? undefined : this.#partThatMade(id)
+    const record = loaded?.records.find(one => madeNetwork(one) && one.id === id)
+    return loaded && record && { loaded, record }
+  }
+
+  #addDependent({ loaded, record }: Owner, dependent: RowUndoRecord): void {
+    const dependents = [dependent, ...(record.dependents ?? [])]
+    loaded.records[loaded.records.indexOf(record)] = { ...record, dependents }
+    this.#changed.add(loaded)
+  }
+
+  #part(index: number): LoadedPart | null {
+    const id = partId(this.current.uid, index)
+    if (id === this.batch.part.id) return this.batch
+    if (!this.#parts.has(index)) {
+      const part = this.context.rows.imports.parts.byKey(id)
+      this.#parts.set(index, part && { part, records: parseUndoRecords(part.done) })
+    }
+    return this.#parts.get(index) ?? null
   }
 
   #networkOf(record: RowUndoRecord): Network | undefined {
@@ -62,12 +155,9 @@ export class Deferrals {
 
   /** Networks are created before addresses and with rising ids, so only the first parts have to be read. */
   #partThatMade(networkId: number): LoadedPart | undefined {
-    const { context, current, batch } = this
-    while (this.#highestNetworkId < networkId && this.#partsLoaded < current.part) {
-      const part = context.rows.imports.parts.byKey(partId(current.uid, this.#partsLoaded++))
-      if (part === null) continue
-      const isBatch = part.id === batch.part.id
-      const loaded = isBatch ? batch : { part, records: parseUndoRecords(part.done) }
+    while (this.#highestNetworkId < networkId && this.#partsLoaded < this.current.part) {
+      const loaded = this.#part(this.#partsLoaded++)
+      if (loaded === null) continue
       for (const { id } of loaded.records.filter(madeNetwork)) {
         this.#partsByNetwork.set(id, loaded)
         this.#highestNetworkId = id

@@ -172,10 +172,14 @@ export class ImportView {
       const why = reasonOf([clause('row-done-by-other')])
       this.#outcomes.set(row, { result: 'same', why, planned: plannedAs(type) })
     }
-    for (const [row, refusal] of kept)
+    for (const [row, refusal, keepsReservations] of kept)
       this.#outcomes.set(row, {
         result: 'add',
-        why: reasonOf([clause('row-stays'), whyNotUndone(this.access, refusal)]),
+        why: reasonOf([
+          clause('row-stays'),
+          whyNotUndone(this.access, refusal),
+          ...(keepsReservations ? [clause('row-reservations-stay')] : []),
+        ]),
         planned: null,
       })
   }
