@@ -280,6 +280,19 @@ export function testSavepoint(withRows: WithRows): void {
     t.equal(rows.nextId('allocation'), 2)
   })
 
+  withRows('savepoints nest', (t, { rows, changes }) => {
+    rows.atomically(() => {
+      writeSome(rows)
+      rows.atomically(() => writeSome(rows) < 0)
+      t.equal(rows.lastId('allocation'), 1, 'an inner rollback keeps the outer writes')
+      rows.atomically(() => writeSome(rows) > 0)
+      t.equal(changes().length, 2)
+      return false
+    })
+    t.equal(rows.allocation(1), null)
+    t.strictSame([rows.lastId('allocation'), changes().length], [0, 0])
+  })
+
   withRows(
     'a rolled-back savepoint leaves no trace, sequences included',
     (t, { rows, image, changes }) => {
