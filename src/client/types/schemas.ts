@@ -704,7 +704,6 @@ export type DeleteRangeStep = {
 export type DeletedContents = {
   readonly digest: string
   readonly site: string | null
-  readonly spellings: ReadonlyArray<string>
   readonly counts: {
     readonly networks: number
     readonly pools: number
@@ -720,6 +719,7 @@ export type DeletedContents = {
   readonly vlan_pools: ReadonlyArray<string>
   readonly remaining_networks: ReadonlyArray<PlannedNetwork>
   readonly remaining_vlans: ReadonlyArray<AffectedVlan>
+  readonly spellings: ReadonlyArray<string>
 }
 
 export type Deletion = {
@@ -3778,7 +3778,6 @@ export type SiteRenamed = {
     readonly slug: string
     readonly name: string
   }
-  readonly spellings: ReadonlyArray<string>
   readonly revision: number | null
   readonly changed: {
     readonly networks: number
@@ -3792,6 +3791,7 @@ export type SiteRenamed = {
   }
   readonly kept_pool_names: ReadonlyArray<string>
   readonly notes: ReadonlyArray<string>
+  readonly spellings: ReadonlyArray<string>
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 

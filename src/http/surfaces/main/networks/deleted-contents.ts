@@ -27,13 +27,6 @@ export const DeletedContents = view<DeletionPreview, Reads>('DeletedContents', {
     ({ token }) => token,
   ],
   site: [stringOrNull, ({ site }, reads) => site && namesOfTag(`site=${site}`, { reads }).slug],
-  spellings: [
-    Type.Array(Type.String(), {
-      description:
-        "Each spelling of the site's label that the deletion covers. Empty for a network.",
-    }),
-    ({ spellings }) => spellings,
-  ],
   counts: [
     Type.Object(
       {
@@ -69,5 +62,12 @@ export const DeletedContents = view<DeletionPreview, Reads>('DeletedContents', {
   remaining_vlans: [
     Type.Array(AffectedVlan.schema, { description: 'Shared VLANs, which stay.' }),
     ({ remaining }, reads) => visibleVlans(remaining.vlans, reads),
+  ],
+  spellings: [
+    Type.Array(Type.String(), {
+      description:
+        "Each spelling of the site's label that the deletion covers. Empty for a network.",
+    }),
+    ({ spellings }) => spellings,
   ],
 })

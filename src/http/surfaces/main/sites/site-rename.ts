@@ -35,9 +35,6 @@ const SiteRenamed = Type.Object(
     dry_run: Type.Boolean(),
     from: names,
     to: names,
-    spellings: Type.Array(Type.String(), {
-      description: 'Each spelling of the old label that the rename covers.',
-    }),
     revision: Type.Unsafe<number | null>(
       Type.Integer({ nullable: true, description: 'The revision to undo; null in a dry run.' }),
     ),
@@ -59,6 +56,9 @@ const SiteRenamed = Type.Object(
         'Number pools that are named after the site. They keep their names and get the new label.',
     }),
     notes: Type.Array(Type.String(), { description: 'What the rename does not update.' }),
+    spellings: Type.Array(Type.String(), {
+      description: 'Each spelling of the old label that the rename covers.',
+    }),
   },
   { title: 'SiteRenamed', ...noExtraFields },
 )
@@ -158,7 +158,6 @@ function render(
     dry_run: revision === null,
     from: namesOf(from),
     to: namesOf(to),
-    spellings: [...spellings],
     revision,
     changed: {
       networks: countOf('network'),
@@ -175,6 +174,7 @@ function render(
       `Update the firewall URLs and inventory groups that use the old name ${quoted(from.name)}. A firewall list for a name that a rename removed fails until the name is used again.`,
       ...poolNames.map(pool => `The pool ${quoted(pool)} keeps its name and stays with the site.`),
     ],
+    spellings: [...spellings],
   }
   return JSON.stringify(renamed)
 }
