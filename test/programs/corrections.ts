@@ -15,4 +15,11 @@ export const corrections: readonly Correction[] = [
     difference: /^body\.(count: 0 is|results: 0 items are) now /,
     reason: "NetBox's lists were empty when they were filtered by the id of the default VRF.",
   },
+  {
+    release: '1.5.0',
+    step: /^old on new node: ipam (backup \S+|cluster status) -o csv$/,
+    difference:
+      /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,
+    reason: 'Its CLI cannot test the restore of a backup with command version 20, and says so.',
+  },
 ]

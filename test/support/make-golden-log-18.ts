@@ -7,11 +7,13 @@ import { choices } from './golden-chapters/choices.js'
 import { clientsKept } from './golden-chapters/clients-kept.js'
 import { copies } from './golden-chapters/copies.js'
 import { crowdedImport } from './golden-chapters/crowded-import.js'
+import { definedNames } from './golden-chapters/defined-names.js'
 import { deletions } from './golden-chapters/deletions.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
 import { growth } from './golden-chapters/growth.js'
+import { guardedHosts } from './golden-chapters/guarded-hosts.js'
 import { hiddenParents } from './golden-chapters/hidden-parents.js'
 import { holders } from './golden-chapters/holders.js'
 import { hostServers } from './golden-chapters/host-servers.js'
@@ -40,6 +42,7 @@ import { transferable } from './golden-chapters/transferable.js'
 import { troubles } from './golden-chapters/troubles.js'
 import { ttlRights } from './golden-chapters/ttl-rights.js'
 import { undoDependents } from './golden-chapters/undo-dependents.js'
+import { undoReservations } from './golden-chapters/undo-reservations.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { wishes } from './golden-chapters/wishes.js'
 import { zones } from './golden-chapters/zones.js'
@@ -55,6 +58,7 @@ function record(): readonly ApplyEntry[] {
   const upgrade = { ...foundingCommand, members: [] }
   script.run(upgrade, { version: 19 })
   siteRenames(script)
+  definedNames(script, 19)
   script.run(upgrade, { version: 20 })
   // Chapters of earlier logs, run again under this version's rules.
   ranges(script)
@@ -99,6 +103,9 @@ function record(): readonly ApplyEntry[] {
   dualStackHosts(script)
   nonVoters(script)
   restoredSites(script)
+  guardedHosts(script)
+  definedNames(script, 20)
+  undoReservations(script)
   return script.entries
 }
 

@@ -132,11 +132,16 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
 }
 
 async function restoredSite(site: Site): Promise<NewWrite[]> {
-  const network = { vrf: 'writers', cidr: `${WRITERS_PREFIX}60.0.0/20`, site: 'name-0' }
+  const nameOf = (n: number): string => `${WRITERS_PREFIX}site-${n}`
+  const network = {
+    vrf: 'writers',
+    cidr: `${WRITERS_PREFIX}60.0.0/20`,
+    tags: [`site=${nameOf(0)}`],
+  }
   const { id: network_id } = await write(site, '/api/v1/networks', network)
   let renames = 0
   const send = async (asked: Site): Promise<object> => {
-    const [from, to] = [`name-${renames}`, `name-${++renames}`]
+    const [from, to] = [nameOf(renames), nameOf(++renames)]
     const { id } = await write(asked, '/api/v1/allocations', { network_id, tags: [`site=${from}`] })
     await write(asked, `/api/v1/allocations/${id}/release`, {})
     await write(asked, `/api/v1/sites/${from}/rename`, { name: to })

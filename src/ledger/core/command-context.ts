@@ -1,9 +1,11 @@
 // The context for applying one command: the state it can read and write, and the history it records.
 // A "claim" is an allocation, and a `Change` is one record in the history.
 
+import { assert } from '../../lib/index.js'
 import {
   ACCESS_VERSION,
   CLUSTER_ROLLBACK_VERSION,
+  HOST_GUARD_VERSION,
   PROMISE_VERSION,
 } from '../declarations/command-versions.js'
 import type { Image } from '../declarations/image.js'
@@ -246,6 +248,8 @@ export class CommandContext {
   /** Rolls back rows, memory and history if `run` returns false. `run` must keep to the row limit of a transaction. */
   atomically(run: () => boolean): void {
     const wasAtomic = this.isAtomic
+    // Earlier releases threw here, and their log entries must not begin to succeed.
+    assert(!wasAtomic || this.version >= HOST_GUARD_VERSION, 'attempts do not nest')
     this.isAtomic = true
     this.#attempt(run)
     this.isAtomic = wasAtomic
