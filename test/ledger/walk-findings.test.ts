@@ -6,7 +6,7 @@ import { client, lease, serve, withMac } from './dhcp-commands.js'
 import { Caller, cidrScope, grant, MIA, ROOT, worldOfMembers } from './granted.js'
 import { region, retire } from './regions-world.js'
 import { resize } from './reshaping.js'
-import { allocate, deleteNetwork, HOUR_MS, release, World } from './world.js'
+import { allocate, deleteNetwork, HOUR_MS, moveHost, release, restore, World } from './world.js'
 
 const anywhere = { vrf: 'default', outside: true }
 
@@ -72,4 +72,25 @@ t.test('a dry run names a token that gains only a part of the new space', async 
   t.has(world.ledger.plan.preview(growth, admin, world.timeMs), {
     impact: { access: { gain: { count: 2, first: [{ user: 'mia', token: null }, token] } } },
   })
+})
+
+t.test('only the undo of a move gives a team member the hidden NAT link of its host', async t => {
+  const world = worldOfMembers()
+  const inside = world.allocation(allocate(world.network('10.0.0.0/24').id))
+  const { id: networkId } = world.network('10.1.0.0/24')
+  world.result(grant(MIA, 'allocate', '10.1.0.0/24'))
+  const facts = { customFields: { nat_inside: inside.id } }
+  const old = world.allocation({ ...allocate(networkId), facts })
+  const moved = world.allocation(moveHost(old.id, { networkId }))
+  const mia = new Caller(world, MIA)
+  const undo: Command = { type: 'transaction', steps: [release(moved.id), restore(old.id)] }
+  const link = (id: number | null): Command => {
+    const set = { customFields: { nat_inside: id } }
+    return { type: 'allocation.update', id: moved.id, ifRevision: null, set }
+  }
+  t.match(mia.tries(restore(old.id)), /nat_inside.*may not see/)
+  world.result(link(null))
+  t.match(mia.tries(undo), /nat_inside.*may not see/)
+  world.result(link(inside.id))
+  t.equal(mia.tries(undo), 'ok')
 })

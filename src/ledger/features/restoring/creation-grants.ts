@@ -34,14 +34,28 @@ export function allocationTouches(context: GrantCheckContext, ended: Allocation)
   const sized: Touch[] = isHeldBlock
     ? [{ places: [placeOf(context, ended)], level: 'allocate', what: () => claimText(ended), size }]
     : []
-  // The undo of a move restores the host's NAT links wherever they lead, as the move took them along.
-  const touches = [...sized, ...(ended.details?.movedTo ? [] : hiddenNatLink(context, ended))]
+  const touches = [
+    ...sized,
+    ...(takesLinkBack(context, ended) ? [] : hiddenNatLink(context, ended)),
+  ]
   return touches.length === 0 || wasEndedByCaller(context, 'allocation', ended) ? [] : touches
 }
 
 export function reservationTouches(context: GrantCheckContext, ended: Reservation): Touches {
   const refusals = hiddenNatLink(context, ended)
   return refusals.length === 0 || wasEndedByCaller(context, 'reservation', ended) ? [] : refusals
+}
+
+/**
+ * The undo of a move restores the host's NAT link wherever it leads, as the move took it along. That undo has just
+ * released the newer address. Restoring the former address on its own would add a second link.
+ */
+function takesLinkBack({ rows, revision }: GrantCheckContext, { details }: Allocation): boolean {
+  const newer = details?.movedTo ? rows.allocation(details.movedTo.id) : null
+  const isJustReleased = newer?.status === 'released' && newer.revision === revision
+  return (
+    isJustReleased && newer.details?.customFields.nat_inside === details?.customFields.nat_inside
+  )
 }
 
 function hiddenNatLink(
