@@ -5,6 +5,7 @@ import {
   Ledger,
   type Outcome,
   PROMISE_VERSION,
+  RESTORE_VERSION,
   type Request,
   type Sequence,
   sequences,
@@ -44,6 +45,9 @@ import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
 import { ReferenceJudge } from './reference-judge.js'
 import { ScopeJudge } from './scope-judge.js'
+import { InventoryJudge } from './undo/inventory-judge.js'
+import { LimitJudge } from './undo/limit-judge.js'
+import { SiteNameJudge } from './undo/site-name-judge.js'
 
 /** A request with its place in the log. */
 export type Step = Wish & {
@@ -67,6 +71,9 @@ export class Episode {
   readonly devices: DeviceJudge
   readonly labels: LabelJudge
   readonly references: ReferenceJudge
+  readonly limits: LimitJudge
+  readonly inventory: InventoryJudge
+  readonly siteNames: SiteNameJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
   readonly #db: Database
@@ -84,6 +91,9 @@ export class Episode {
     this.names = new NameJudge(this.reads, this.judge)
     this.labels = new LabelJudge(db, this.reads)
     this.references = new ReferenceJudge(this.ledger, this.reads)
+    this.limits = new LimitJudge(this.reads)
+    this.inventory = new InventoryJudge(this.reads)
+    this.siteNames = new SiteNameJudge(this.reads)
     this.#holders = new HolderJudge(this.reads)
     this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
   }
@@ -119,6 +129,7 @@ export class Episode {
     const written = preview && differenceOf(this.#describe(), before)
     if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
     const judgeStep = this.judge.watch(step)
+    const judgeChanges = this.#watchChanges(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
     const judgeChoice = this.references.watch(step)
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
@@ -127,6 +138,7 @@ export class Episode {
     // The judges read the table itself.
     this.#rows.zones.flush()
     judgeStep()
+    judgeChanges()
     judgeDiscovered(outcome)
     judgeChoice(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
@@ -178,6 +190,21 @@ export class Episode {
   close(): void {
     this.labels.close()
     this.#db.close()
+  }
+
+  /** The rules that an undo must obey like an edit. Under earlier command versions, the ledger does not. */
+  #watchChanges({ command, version, revision }: Step): () => void {
+    const isJudged = version >= RESTORE_VERSION
+    const caller = isJudged ? this.judge.lastCaller : null
+    const judges = [
+      this.limits.watch(caller),
+      this.inventory.watch(caller),
+      this.siteNames.watch(command, isJudged),
+    ]
+    return () => {
+      const changes = this.#rows.changesOf(revision)
+      for (const judge of judges) judge(changes)
+    }
   }
 
   /** What a refusal must leave as it is. */

@@ -119,6 +119,20 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   'cannot-carry': ['network.move'],
   'a range rolled back': ['transaction'],
   'all_usable rolled back': ['transaction'],
+  'a member brought back an allocation': ['allocation.restore', 'transaction', 'deletion.undo'],
+  'a member brought back a network': ['deletion.undo'],
+  "a member's address got the name of another's host": [
+    'allocation.create',
+    'allocation.restore',
+    'deletion.undo',
+    'import.advance',
+    'transaction',
+  ],
+  'an object of a renamed site got a site again': [
+    'allocation.restore',
+    'deletion.undo',
+    'transaction',
+  ],
   'an admin lists an address by the site of an outer network': ['list'],
   'a member lists an address by the site of an outer network': ['list'],
 }

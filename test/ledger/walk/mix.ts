@@ -4,6 +4,7 @@
 import {
   type Command,
   isSweepDue,
+  RESTORE_VERSION,
   type Request,
   refuseCommand,
   reshapeCommands,
@@ -217,7 +218,9 @@ function undoOfRecentChange(draw: Draw, amongLast = UNDONE_CHANGES_MAX): Command
     .flatMap(planned => (typeof planned === 'string' || 'text' in planned ? [] : planned))
     .sort((a, b) => Number(b.frees) - Number(a.frees))
   if (steps.length + opposites.length === 0) draw.miss()
-  return { type: 'transaction', steps: [...steps.map(({ command }) => command), ...opposites] }
+  const all = [...steps.map(({ command }) => command), ...opposites]
+  const namesRevision = (draw.reads.cluster()?.commandVersion ?? 1) >= RESTORE_VERSION
+  return { type: 'transaction', steps: all, ...(namesRevision && revision && { undoes: revision }) }
 }
 
 function oppositesOf(draw: Draw, changes: readonly NetChange[]): ReturnType<typeof undoReshaping> {

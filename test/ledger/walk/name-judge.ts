@@ -176,7 +176,11 @@ function textOf(lines: readonly Omit<Line, 'zone'>[]): string {
     .join()
 }
 
-function linesOf(claim: Allocation, zones: readonly Zone[], aliases: readonly string[]): Line[] {
+export function linesOf(
+  claim: Allocation,
+  zones: readonly Zone[],
+  aliases: readonly string[],
+): Line[] {
   const { family, first, vrfId } = claim
   const host = (claim.hostname ?? '').replace(/\.$/, '')
   if (claim.details?.unpublished) return []
@@ -212,6 +216,6 @@ function linesOf(claim: Allocation, zones: readonly Zone[], aliases: readonly st
   return lines
 }
 
-function isValid(name: string): boolean {
+export function isValid(name: string): boolean {
   return name.length <= 253 && name.split('.').every(label => /^[A-Za-z0-9_-]{1,63}$/.test(label))
 }

@@ -5,10 +5,13 @@ import {
   type Allocation,
   type Change,
   formatAddress,
+  formatCidr,
   type Grant,
   type Image,
   type LedgerRows,
+  type Level,
   type Narrowing,
+  type Network,
   networkRange,
   parseAddress,
   parseCidr,
@@ -17,19 +20,24 @@ import {
 } from '../../../src/ledger/index.js'
 import type { Reads } from '../../../src/store/index.js'
 import type { Step } from './episode.js'
+import { fieldsOf } from './undo/effects.js'
 
-type Spot =
+export type Spot =
   | { readonly pool: number }
   | { readonly zone: number }
   | { readonly vrf: number; readonly text: string }
 export type Term = Pick<Grant, 'level' | 'ownOnly'> & { readonly scope: Scope | null }
+export type LimitedTerm = Term & Pick<Grant, 'addressesMax' | 'prefixLengthMin'>
 /** What the caller had before the step. */
-type Caller = {
+export type Caller = {
   readonly id: number
-  readonly terms: readonly Term[]
+  /** An admin or manager, who depends only on the narrowing of a token. */
+  readonly isManager: boolean
+  readonly terms: readonly LimitedTerm[]
   readonly narrowing: Narrowing | null
 }
 
+const UNLIMITED = { scope: null, ownOnly: false, addressesMax: null, prefixLengthMin: null }
 const LEVELS = ['view', 'allocate', 'manage']
 /** Of the caller's own account, or raised by the ledger itself. */
 const PERSONAL = /^(user|api-token|webhook|preferences|filter|notification|rule|share)$/
@@ -37,7 +45,8 @@ const PERSONAL = /^(user|api-token|webhook|preferences|filter|notification|rule|
 export class ScopeJudge {
   /** Whether the last step changed the plan by grants. */
   wasByGrants = false
-  #lastCaller: Caller | null = null
+  /** The caller of the last step; null if their role allows every change. */
+  lastCaller: Caller | null = null
   readonly #networks = new Map<number, Spot>()
   readonly #creators = new Map<string, number | undefined>()
   readonly #narrowingsOfImports = new Map<string, Narrowing | null>()
@@ -47,7 +56,7 @@ export class ScopeJudge {
   /** Call before the step. @returns what to call after it, which throws if the step went too far */
   watch(step: Step): () => void {
     const caller = this.#callerOf(step)
-    this.#lastCaller = caller
+    this.lastCaller = caller
     const { command, revision } = step
     return () => {
       this.wasByGrants = false
@@ -86,8 +95,8 @@ export class ScopeJudge {
 
   /** Whether the caller of the last step has nothing that lets them allocate at this address. */
   isOutOfReach({ vrfId: vrf, family, first }: Allocation): boolean {
-    if (this.#lastCaller === null) return false
-    const { terms, narrowing } = this.#lastCaller
+    if (this.lastCaller === null) return false
+    const { terms, narrowing } = this.lastCaller
     const ip = formatAddress(family, first)
     const isCovered = (scope: Scope | null) => covers(scope, { vrf, text: `${ip}-${ip}` })
     const isKept = !narrowing?.scopes.length || narrowing.scopes.some(isCovered)
@@ -96,8 +105,8 @@ export class ScopeJudge {
 
   /** Whether the caller of the last step has nothing that lets them manage the zone. */
   isUnmanaged(zone: number): boolean {
-    if (this.#lastCaller === null) return false
-    const { terms } = this.#lastCaller
+    if (this.lastCaller === null) return false
+    const { terms } = this.lastCaller
     return !terms.some(({ level, scope }) => level === 'manage' && covers(scope, { zone }))
   }
 
@@ -115,20 +124,23 @@ export class ScopeJudge {
     if (user === null) return null
     const isManager = user.role === 'admin' || user.role === 'manager'
     if (isManager && !narrowing) return null
-    const terms: Term[] = grantsOf(this.rows, user)
-    if (isManager) terms.push({ level: 'manage', ownOnly: false, scope: null })
-    return { id: user.id, terms, narrowing: narrowing ?? null }
+    const terms: LimitedTerm[] = grantsOf(this.rows, user)
+    if (isManager) terms.push({ level: 'manage', ...UNLIMITED })
+    if (user.role === 'user') terms.push({ level: 'view', ...UNLIMITED })
+    return { id: user.id, isManager, terms, narrowing: narrowing ?? null }
   }
 
-  #judge({ id, terms, narrowing }: Caller, change: Change): void {
+  #judge(caller: Caller, change: Change): void {
+    const { id, narrowing } = caller
     const { action, entity, entityId, before, after } = change
     // The event only summarizes the changes before it, each of which is judged.
     if (action === 'site.renamed') return
     // An owner may revoke a key even in a zone that they no longer manage.
     if (action === 'zone-key.deleted' && before?.user_id === id && narrowing === null) return
+    if (this.#followsHost(change)) return
     const hasNoCreator = /^(range|record|zone-key)$/.test(entity)
     const needsManage = entity === 'network' || entity === 'number-pool' || hasNoCreator
-    const level = LEVELS.indexOf(needsManage ? 'manage' : 'allocate')
+    const level = needsManage ? 'manage' : 'allocate'
     const creator =
       entity === 'reservation' ? after?.holder_id : this.#creators.get(`${entity} ${entityId}`)
     // A split's parts are their source's. What was discovered or kept is anybody's.
@@ -136,18 +148,25 @@ export class ScopeJudge {
     const isOwn = creator === id || hasNoCreator || isNobodys
     const spots = [before, after].flatMap(image => (image ? this.#spotOf(change, image) : []))
     for (const spot of [...spots, ...placesNewlyShared(change)]) {
-      const allows = (term: Term) =>
-        LEVELS.indexOf(term.level) >= level && covers(term.scope, spot) && (isOwn || !term.ownOnly)
-      const isKept =
-        narrowing === null ||
-        (LEVELS.indexOf(narrowing.level) >= level &&
-          (narrowing.scopes.length === 0 || narrowing.scopes.some(scope => covers(scope, spot))))
-      if (!isKept || !terms.some(allows))
+      if (!termsAt(caller, level, spot).some(({ ownOnly }) => isOwn || !ownOnly))
         throw new Error(
           `${action} went beyond the caller's grants\n  ${JSON.stringify({ spot, after })}`,
         )
     }
     this.wasByGrants = true
+  }
+
+  /** A move and its undo take the host's NAT links along, wherever their outside addresses lie. */
+  #followsHost({ entity, before, after, revision }: Change): boolean {
+    if (entity !== 'allocation' || before === null || after === null) return false
+    const [former, host] = [before, after].map(image =>
+      this.rows.allocation(Number(fieldsOf(image).nat_inside ?? 0)),
+    )
+    if (!former || !host || this.isOutOfReach(former) || this.isOutOfReach(host)) return false
+    const hasLeft = former.status !== 'allocated' || former.revision === revision
+    const custom_fields = { ...fieldsOf(before), nat_inside: host.id }
+    const relinked = { ...before, custom_fields, revision: after.revision }
+    return former.id !== host.id && hasLeft && isDeepStrictEqual(after, relinked)
   }
 
   #spotOf({ action, entity, entityId, revision }: Change, image: Image): Spot {
@@ -206,7 +225,27 @@ function spotOfNetwork(image: Image): Spot {
   return { vrf: Number(image.vrf_id), text: String(image.cidr) }
 }
 
-function covers(scope: Scope | null, spot: Spot): boolean {
+/** The terms that give the caller at least this level at the spot, unless their token excludes it. */
+export function termsAt({ terms, narrowing }: Caller, level: Level, spot: Spot): LimitedTerm[] {
+  const reaches = (other: Level): boolean => LEVELS.indexOf(other) >= LEVELS.indexOf(level)
+  const isKept =
+    narrowing === null ||
+    (reaches(narrowing.level) &&
+      (narrowing.scopes.length === 0 || narrowing.scopes.some(scope => covers(scope, spot))))
+  return isKept ? terms.filter(term => reaches(term.level) && covers(term.scope, spot)) : []
+}
+
+/** What a grant must cover for these addresses: their network, or else the addresses themselves. */
+export function spotOf(
+  { vrfId: vrf, family, first, last }: Pick<Allocation, 'vrfId' | 'family' | 'first' | 'last'>,
+  network: Network | null,
+): Spot {
+  if (network !== null && !network.isOutside)
+    return { vrf: network.vrfId, text: formatCidr(network) }
+  return { vrf, text: `${formatAddress(family, first)}-${formatAddress(family, last)}` }
+}
+
+export function covers(scope: Scope | null, spot: Spot): boolean {
   if (scope === null) return true
   if ('pool' in spot) return scope.kind === 'number-pool' && scope.id === spot.pool
   if ('zone' in spot) return scope.kind === 'zone' && scope.id === spot.zone

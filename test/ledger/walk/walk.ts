@@ -9,6 +9,7 @@ import {
   type Outcome,
   PROMISE_VERSION,
   REFERENCE_VERSION,
+  RESTORE_VERSION,
 } from '../../../src/ledger/index.js'
 import { accessTo } from '../../../src/ledger/registry.js'
 import { seededRandom } from '../../support/seeded-random.js'
@@ -24,6 +25,7 @@ import { meetingsOf } from './meetings.js'
 import { Mix, type Wish } from './mix.js'
 import { referenceStory } from './reference-stories.js'
 import { Tally } from './tally.js'
+import { nextUndoWish, undoOpening } from './undo/undo-mix.js'
 
 export type WalkOptions = {
   /** Of the first episode; the others follow it. */
@@ -51,6 +53,9 @@ const FILE_EVERY_EPISODES = 20
 /** One episode in so many ends with stories about referenced addresses. */
 const REFERENCES_EVERY_EPISODES = 2
 const REFERENCE_STORIES = 3
+/** One episode in so many is about undo and restore. */
+export const UNDO_EVERY_EPISODES = 7
+const UNDO_STEPS = 250
 
 export async function walk(options: WalkOptions): Promise<{ tally: Tally; failures: Failure[] }> {
   const { version, isOver, keepsGoing, print } = options
@@ -59,7 +64,9 @@ export async function walk(options: WalkOptions): Promise<{ tally: Tally; failur
   for (let { seed } = options; !isOver(tally) && (keepsGoing || failures.size === 0); seed++) {
     const hasStories = version >= REFERENCE_VERSION && seed % REFERENCES_EVERY_EPISODES === 0
     const end = (episode: Episode) => checkEnd(episode, seed % FILE_EVERY_EPISODES === 0)
-    const failure = await runEpisode(seed, version, tally, end, hasStories ? REFERENCE_STORIES : 0)
+    const isAboutUndo = version >= RESTORE_VERSION && seed % UNDO_EVERY_EPISODES === 3
+    const topics = { referenceStories: hasStories ? REFERENCE_STORIES : 0, isAboutUndo }
+    const failure = await runEpisode(seed, version, tally, end, topics)
     tally.episodes += 1
     if (failure === null || failures.has(kindOf(failure))) continue
     const smallest = await shrink(failure)
@@ -89,14 +96,15 @@ async function runEpisode(
   newest: number,
   tally: Tally,
   end: (episode: Episode, timeMs: number) => Promise<void>,
-  referenceStories = 0,
+  { referenceStories = 0, isAboutUndo = false } = {},
 ): Promise<Failure | null> {
   const random = seededRandom(seed)
   const episode = await Episode.open()
   const steps: Step[] = []
   const outcomes: Outcome[] = []
   let timeMs = START_MS
-  let awaitsUpgrade = newest >= PROMISE_VERSION && seed % UPGRADE_EVERY_EPISODES === 2
+  let awaitsUpgrade =
+    !isAboutUndo && newest >= PROMISE_VERSION && seed % UPGRADE_EVERY_EPISODES === 2
   const take = (wish: Wish): void => {
     const version = awaitsUpgrade ? PROMISE_VERSION - 1 : newest
     // Static devices are answered under any version, though not with a command.
@@ -115,6 +123,9 @@ async function runEpisode(
       ...episode.devices.events,
       ...episode.impact.events,
       ...episode.references.events,
+      ...episode.limits.events,
+      ...episode.inventory.events,
+      ...episode.siteNames.events,
     ]
     tally.meet(events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)
@@ -139,8 +150,22 @@ async function runEpisode(
       take(fromCluster(expire()))
     }
   }
+  const mixUndos = async (): Promise<void> => {
+    const newDraw = () => new Draw(random, episode.reads, timeMs, 0, false)
+    for (const command of undoOpening(newDraw)) take(fromCluster(command))
+    for (let left = UNDO_STEPS; left > 0; left--) {
+      timeMs += random() < 0.02 ? 25 * HOUR_MS : 1000
+      take(await nextUndoWish(newDraw()))
+      if (left % (4 * CHECK_EVERY_STEPS) === 0) episode.checkAddresses()
+    }
+  }
   try {
     take(fromCluster(GENESIS))
+    if (isAboutUndo) {
+      await mixUndos()
+      await end(episode, timeMs)
+      return null
+    }
     const setUp = new Draw(random, episode.reads, timeMs)
     const hasDevices = newest >= DHCP_VERSION && (awaitsUpgrade || setUp.chance(DEVICES_RATE))
     const mix = new Mix(setUp, commandTypes, hasDevices)

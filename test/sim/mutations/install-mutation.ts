@@ -1,7 +1,7 @@
 // Plants a bug in the modules that this process loads from now on.
 import modules, { type LoadFnOutput } from 'node:module'
 import { mutated } from './mutate.js'
-import { mutations } from './mutations.js'
+import { type Mutation, mutations } from './mutations.js'
 
 type Load = (url: string, context: object) => LoadFnOutput
 type Hooks = { load(url: string, context: object, next: Load): LoadFnOutput }
@@ -17,6 +17,10 @@ export function installMutation(name: string | null): void {
     const names = mutations.map(each => each.name).join(', ')
     throw new Error(`There is no mutation ${name}: there are ${names}.`)
   }
+  plantMutation(mutation)
+}
+
+export function plantMutation(mutation: Mutation): void {
   // Node 20 has only hooks that run in another thread, and asking those doubles the time to load the simulator.
   if (registerHooks === undefined) {
     modules.register('./mutate.js', import.meta.url, { data: mutation })

@@ -1,0 +1,23 @@
+// node --import tsx test/ledger/walk/undo/walk-with-bug.ts NAME
+// Runs the episodes about undo with a planted bug, until something fails.
+// The bug must be planted before the ledger is loaded.
+import { plantMutation } from '../../../sim/mutations/install-mutation.js'
+import { plantedBugs } from './planted-bugs.js'
+
+const EPISODES_MAX = 60
+
+const bug = plantedBugs.find(({ name }) => name === process.argv[2])
+if (bug === undefined) throw new Error(`There is no planted bug ${process.argv[2]}.`)
+plantMutation(bug)
+const { COMMAND_VERSION } = await import('../../../../src/ledger/index.js')
+const { UNDO_EVERY_EPISODES, walk } = await import('../walk.js')
+for (let index = 0; index < EPISODES_MAX; index++) {
+  const { failures } = await walk({
+    seed: bug.foundAt + index * UNDO_EVERY_EPISODES,
+    version: COMMAND_VERSION,
+    isOver: ({ episodes }) => episodes > 0,
+    keepsGoing: false,
+    print: line => console.log(line),
+  })
+  if (failures.length > 0) break
+}
