@@ -1,6 +1,6 @@
 // Bugs in the ledger's rules and memory that only showed where two features meet, each with its fewest commands.
 
-import { type Command, formatCidr } from '../../src/ledger/index.js'
+import { type Command, formatCidr, stepText } from '../../src/ledger/index.js'
 import { t } from '../support/tap.js'
 import { client, lease, serve, withMac } from './dhcp-commands.js'
 import { Caller, cidrScope, grant, MIA, ROOT, worldOfMembers } from './granted.js'
@@ -93,4 +93,26 @@ t.test('only the undo of a move gives a team member the hidden NAT link of its h
   t.match(mia.tries(undo), /nat_inside.*may not see/)
   world.result(link(inside.id))
   t.equal(mia.tries(undo), 'ok')
+})
+
+t.test("an import's undo follows a rename, also if the host was restored after it", async t => {
+  const world = new World()
+  const { id: networkId } = world.network('10.0.0.0/24')
+  const tagged = allocate(networkId, { count: 1 }, { tags: ['site=bonn'] })
+  const { id } = world.allocation(tagged)
+  const other = world.allocation(tagged)
+  const uid = '00000000-0000-4000-8000-000000000001'
+  const command = { type: 'allocation.update', id, ifRevision: null, set: { tags: [] } } as const
+  const steps = `[${stepText({ row: 0, command }, 1)}]`
+  const parts = { partCount: 1, stepCount: 1, rows: '', steps }
+  world.result({ type: 'import.create', uid, name: null, about: '{}', ...parts })
+  world.result({ type: 'import.apply', uid })
+  world.result({ type: 'import.advance', uid, part: 0, step: 0 })
+  world.result(release(id))
+  const relabels = [{ kind: 'allocation', value: 'cologne', ids: [other.id] }] as const
+  world.result({ type: 'site.rename', from: ['bonn'], to: 'cologne', title: null, relabels })
+  world.result(restore(id))
+  world.result({ type: 'import.undo', uid })
+  world.result({ type: 'import.advance', uid, part: 1, step: 0 })
+  t.same(world.rows.allocation(id)?.tags, ['site=cologne'])
 })

@@ -230,5 +230,5 @@ function undoUnlessChanged(
   if (refusal?.code !== 'revision-mismatch') return refusal
   const subject = subjectOf(context, record)
   if (subject === null || !isChangedBack(context, subject, refusal)) return refusal
-  return undoImportStep(context, { ...record, revision: refusal.actual }, uid)
+  return undoImportStep(context, { ...record, revision: refusal.actual }, uid, record.revision)
 }

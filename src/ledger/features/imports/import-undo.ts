@@ -48,23 +48,34 @@ const gone: ReadonlySet<Refusal['code']> = new Set([
   'vrf-not-found',
 ])
 
-/** @param uid the import's @returns why the step cannot be undone, or null on success */
+/**
+ * @param uid the import's
+ * @param importedAt the step's revision, which the record lacks if the entity was changed and changed back since
+ * @returns why the step cannot be undone, or null on success
+ */
 export function undoImportStep(
   context: CommandContext,
   undoRecord: RowUndoRecord,
   uid: string,
+  importedAt: number = undoRecord.revision,
 ): Refusal | null {
   return guardHosts(
     context,
-    () => undoStep(context, undoRecord, uid),
+    () => undoStep(context, undoRecord, uid, importedAt),
     ({ refusal }) => refusal,
   )
 }
 
-function undoStep(context: CommandContext, undoRecord: RowUndoRecord, uid: string): Refusal | null {
+function undoStep(
+  context: CommandContext,
+  undoRecord: RowUndoRecord,
+  uid: string,
+  importedAt: number,
+): Refusal | null {
   const command = context.rights && commandLike(context, undoRecord)
   const decision =
-    (command && refuseUngrantedStep(context, command)) ?? decideUndo(context, undoRecord, uid)
+    (command && refuseUngrantedStep(context, command)) ??
+    decideUndo(context, undoRecord, uid, importedAt)
   if (decision !== null && !decision.ok && !gone.has(decision.refusal.code)) return decision.refusal
   giveBack(context, undoRecord)
   return null
@@ -106,10 +117,11 @@ function decideUndo(
   context: CommandContext,
   undoRecord: RowUndoRecord,
   uid: string,
+  importedAt: number,
 ): Decision | null {
   const { rows, numbers } = context
   const { revision: ifRevision } = undoRecord
-  if ('back' in undoRecord) return revert(context, undoRecord, uid)
+  if ('back' in undoRecord) return revert(context, undoRecord, uid, importedAt)
   if ('deleted' in undoRecord) {
     const { id, createdMs, revision } = undoRecord.deleted
     const command = recordCreation(context, undoRecord.deleted)
@@ -195,6 +207,7 @@ function revert(
   context: CommandContext,
   { back, revision, ifStill }: Extract<RowUndoRecord, { back: unknown }>,
   uid: string,
+  importedAt: number,
 ): Decision | null {
   const current: { readonly [name: string]: unknown } | undefined = undoCommandFor(
     context,
@@ -205,7 +218,7 @@ function revert(
     ifStill && Object.entries(ifStill).every(([name, value]) => current[name] === value)
   const network = back.type === 'subnet.update' && context.space.node(back.id)?.network
   const ifRevision = network ? revisionAsLeft(context, network, revision, uid) : revision
-  const step = bringBack(context, 'step', back, { revision })
+  const step = bringBack(context, 'step', back, { revision: importedAt })
   if (isFailure(step)) return step
   context.isReverting = context.version >= IMPORT_EDIT_VERSION
   try {
