@@ -13,7 +13,6 @@ import {
 } from './core/claims/holder-index.js'
 import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Request } from './core/commands.js'
-import type { Decision } from './core/decision.js'
 import type {
   Network,
   NetworkStatistics,
@@ -22,7 +21,6 @@ import type {
   PoolFigures,
   Vrf,
 } from './core/entities.js'
-import { guardHosts } from './core/hosts/host-guard.js'
 import { storeIdempotentOutcome } from './core/idempotency.js'
 import type { Outcome } from './core/outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
@@ -40,7 +38,7 @@ import type { PruneScanRange } from './features/upkeep/commands.js'
 import { type PrunableClaimSearch, searchPast } from './features/upkeep/prune-ended.js'
 import { emptyState, loadState } from './ledger-memory.js'
 import { PlanView } from './plan-view.js'
-import { commandTable, refuseCommand, requireKnownCommand } from './registry.js'
+import { commandTable, refuseCommand, requireKnownCommand, runRule } from './registry.js'
 import type { Address } from './space/address/address-text.js'
 import type { AddressRange, Cidr } from './space/address/range.js'
 import { type AddressCounts, figuresOf } from './space/networks/network-figures.js'
@@ -390,11 +388,4 @@ export class Ledger {
       storeIdempotentOutcome(this.rows, request.idempotency, timeMs, outcome)
     return outcome
   }
-}
-
-/** @throws UnknownCommandError */
-function runRule(context: CommandContext, { version, command }: Request): Decision {
-  requireKnownCommand(version, command)
-  const run = (): Decision => commandTable[command.type].rule(context, command)
-  return guardHosts(context, run, refused => refused)
 }

@@ -4,8 +4,11 @@ import type { IdentityView } from './core/access/identities.js'
 import type { Permission, Principal } from './core/access/identity.js'
 import { mayWrite, NOT_SIGNED_IN } from './core/access/principal.js'
 import { refuseByToken, rightsOfPrincipal } from './core/access/token-limits.js'
-import type { Command } from './core/commands.js'
+import type { CommandContext } from './core/command-context.js'
+import type { Command, Request } from './core/commands.js'
+import type { Decision } from './core/decision.js'
 import type { CommandTable, Feature, KnownCommand } from './core/feature.js'
+import { guardHosts } from './core/hosts/host-guard.js'
 import { type CommandDescription, type Need, versionOfFields } from './declarations/command.js'
 import {
   ACCESS_VERSION,
@@ -99,6 +102,18 @@ export function requireKnownCommand(version: number, command: Command): void {
   }
   if (!Object.hasOwn(commandTable, command.type))
     throw new UnknownCommandError(`unknown command: ${JSON.stringify(command)}`)
+}
+
+/** @throws UnknownCommandError */
+export function runRule(context: CommandContext, { version, command }: Request): Decision {
+  requireKnownCommand(version, command)
+  const { rule } = commandTable[command.type]
+  if (context.rights === null) return rule(context, command)
+  return guardHosts(
+    context,
+    () => rule(context, command),
+    refused => refused,
+  )
 }
 
 /** The lowest version that can apply this command. */

@@ -131,36 +131,27 @@ async function nameFields(site: Site): Promise<NewWrite[]> {
   ]
 }
 
-async function restoredSite(site: Site): Promise<NewWrite[]> {
-  const nameOf = (n: number): string => `${WRITERS_PREFIX}site-${n}`
-  const network = {
-    vrf: 'writers',
-    cidr: `${WRITERS_PREFIX}60.0.0/20`,
-    tags: [`site=${nameOf(0)}`],
-  }
-  const { id: network_id } = await write(site, '/api/v1/networks', network)
-  let renames = 0
-  const send = async (asked: Site): Promise<object> => {
-    const [from, to] = [nameOf(renames), nameOf(++renames)]
-    const { id } = await write(asked, '/api/v1/allocations', { network_id, tags: [`site=${from}`] })
-    await write(asked, `/api/v1/allocations/${id}/release`, {})
-    await write(asked, `/api/v1/sites/${from}/rename`, { name: to })
+async function restoredSite(): Promise<NewWrite[]> {
+  const send = async (site: Site): Promise<object> => {
+    const tags = ['site=bonn-old']
+    const network = { vrf: 'writers', cidr: `${WRITERS_PREFIX}60.0.0/24`, tags }
+    const { id: network_id } = await write(site, '/api/v1/networks', network)
+    const { id } = await write(site, '/api/v1/allocations', { network_id, tags })
+    await write(site, `/api/v1/allocations/${id}/release`, {})
+    await write(site, '/api/v1/sites/bonn-old/rename', { name: 'bonn-new' })
     const request = { method: 'POST', body: {} }
-    const answer = await callAs(
-      asked.token,
-      asked.url,
-      `/api/v1/allocations/${id}/restore`,
-      request,
-    )
-    const { tags = [] } = answer.body as { tags?: string[] }
-    return { status: answer.status, hasCurrentName: tags.includes(`site=${to}`) }
+    const answer = await callAs(site.token, site.url, `/api/v1/allocations/${id}/restore`, request)
+    // The lists of sites are compared with those of the older release, so none may remain.
+    const deletion = `/api/v1/networks/${network_id}?with_contents=true`
+    await callAs(site.token, site.url, deletion, { method: 'DELETE' })
+    return answer
   }
   return [
     {
       name: 'a restore after the rename of a site',
       send,
-      mixed: { status: 200, hasCurrentName: false },
-      upgraded: { status: 200, hasCurrentName: true },
+      mixed: { status: 200, body: { tags: ['site=bonn-old'] } },
+      upgraded: { status: 200, body: { tags: ['site=bonn-new'] } },
     },
   ]
 }

@@ -1,5 +1,5 @@
 // Part of the script for the golden log: a member takes over no host and writes no Ansible setting (command version 20).
-import { HOST_GUARD_VERSION, type ImportCommand } from '../../../src/ledger/index.js'
+import type { ImportCommand } from '../../../src/ledger/index.js'
 import { grant } from '../../ledger/granted.js'
 import { host } from '../../ledger/import-samples.js'
 import { allocate, moveHost, network, release, restore } from '../../ledger/world.js'
@@ -10,7 +10,7 @@ const UID = '9a4ded000001'
 const customFields = { ansible_port: 2222 }
 
 export function guardedHosts(script: GoldenScript): void {
-  const hers = script.runAndGetId(network('198.19.230.0/24'), { version: HOST_GUARD_VERSION })
+  const hers = script.runAndGetId(network('198.19.230.0/24'))
   const theirs = script.runAndGetId(network('198.19.231.0/24'))
   const account = { type: 'service-account.create', username: 'guarded', role: 'member' } as const
   const userId = script.runAndGetId(account)
