@@ -14,8 +14,8 @@ import type { World } from './world.js'
 
 export const [ROOT, JOE, MIA, MAX] = [1, 4, 5, 6]
 
-export function worldOfMembers(): World {
-  const world = worldOfUsers()
+export function worldOfMembers(empty?: World): World {
+  const world = worldOfUsers(empty)
   for (const username of ['mia', 'max'])
     world.result({ type: 'service-account.create', username, role: 'member' })
   return world

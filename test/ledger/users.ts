@@ -1,8 +1,7 @@
 // A test ledger with four users: root (id 1) is an admin, ann (2) and ben (3) are managers, joe (4) is read-only.
 import { World } from './world.js'
 
-export function worldOfUsers(): World {
-  const world = new World()
+export function worldOfUsers(world = new World()): World {
   const password = { passwordHash: 'h' }
   world.result({ type: 'user.bootstrap', username: 'root', email: 'r@x.y', ...password })
   for (const [username, role] of [

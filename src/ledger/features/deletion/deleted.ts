@@ -21,6 +21,8 @@ import { inTreeOrder } from './selection.js'
 
 /** Allocations, reservations and VLANs are given as their rows are now, that is, ended. */
 export type Deleted = Pick<Change, 'revision' | 'timeMs'> & {
+  /** The user who deleted them, if there was one. */
+  readonly userId: number | undefined
   /** In tree order. */
   readonly networks: readonly Contents[]
   readonly vlans: readonly Vlan[]
@@ -75,7 +77,8 @@ export function readDeleted(context: CommandContext, revision: number): Deleted 
   const plain = withAction('allocation.released').filter(({ before }) => !('mac_address' in before))
   const idsWithoutDetails = new Set(plain.map(({ entityId }) => entityId))
   const timeMs = changes[0]?.timeMs ?? 0
-  return { revision, timeMs, networks, vlans, vlanPools, idsWithoutDetails }
+  const userId = changes[0]?.origin.userId
+  return { revision, timeMs, userId, networks, vlans, vlanPools, idsWithoutDetails }
 }
 
 export function changedSince(what: string): Refused {

@@ -163,7 +163,7 @@ function restoreNetwork(
   const { network, allocations, holds, reservations } = contents
   const { id, pool } = network
   const adoption =
-    checkManages(context, guarded => [ofQuota(guarded, contents)]) ??
+    checkManages(context, guarded => ofQuotas(guarded, contents, deleted)) ??
     (pool && checkNameFree(context, pool.name)) ??
     planReturn(context, contents, deleted)
   if (isFailure(adoption)) return adoption
@@ -187,14 +187,26 @@ function restoreNetwork(
   return untilRefused(context, allocations, one => restoreHost(context, node, one, deleted))
 }
 
-/** The caller's own addresses count against `addresses_max` again. Others get back only what they had. */
-function ofQuota({ rights: { userId } }: GrantCheckContext, contents: Contents): Touch {
+/**
+ * Restored addresses count against `addresses_max` again, for the user whose they are. A caller who takes back her own
+ * deletion is limited only by her own total, or she could not repair her mistake in a network that others use.
+ */
+function ofQuotas(context: GrantCheckContext, contents: Contents, deleted: Deleted): Touch[] {
   const { allocations, holds, reservations } = contents
-  const own = [
-    ...[...allocations, ...holds].filter(({ creatorId }) => creatorId === userId),
-    ...reservations.filter(({ holderId }) => holderId === userId).map(networkRange),
-  ]
-  return { ...ofContents(contents), adds: () => own.reduce((sum, one) => sum + rangeSize(one), 0n) }
+  const { userId } = context.rights
+  const countsOthers = context.version >= RESTORE_VERSION && deleted.userId !== userId
+  const totals = new Map<number | null, bigint>([[userId, 0n]])
+  const add = (holderId: number | null, size: bigint): void => {
+    if (holderId === userId || countsOthers)
+      totals.set(holderId, (totals.get(holderId) ?? 0n) + size)
+  }
+  for (const one of [...allocations, ...holds]) add(one.creatorId ?? null, rangeSize(one))
+  for (const one of reservations) add(one.holderId, rangeSize(networkRange(one)))
+  return [...totals].map(([holderId, total]) => ({
+    ...ofContents(contents),
+    holderId,
+    adds: () => total,
+  }))
 }
 
 /** A reservation whose expiry time has passed meanwhile is expired by the next `expire` command. */

@@ -167,6 +167,20 @@ t.test('a team member restores no network that she could not create', async t =>
   }
 })
 
+t.test("others' addresses count against a quota, unless the member deleted them", async t => {
+  for (const [version, answer] of [
+    [19, /^ok$/],
+    [20, /addresses_max/],
+  ] as const) {
+    const world = company(worldOfMembers(new World(true, version)))
+    world.result(grant(MIA, 'manage', '10.1.0.0/16', { addressesMax: 5 }))
+    const mia = new Caller(world, MIA)
+    t.equal(mia.tries(deleteWithContents(1)), 'ok')
+    t.equal(mia.tries(undoDeletion(world.revision)), 'ok')
+    t.match(mia.tries(deleted(world, deleteWithContents(1))), answer)
+  }
+})
+
 t.test('a team member restores a hidden NAT link only if she released the address', async t => {
   const world = company()
   world.result(grant(MIA, 'allocate', '10.3.0.0/24'))

@@ -24,6 +24,8 @@ import { type Effect, effectsOf, fieldsOf, ifInUse, sourcesOf } from './effects.
 /** An allocation, hold or reservation, which counts towards `addresses_max`. */
 type Counted = {
   readonly key: string
+  /** The key without the VRF. */
+  readonly name: string
   readonly userId: number | null
   readonly size: bigint
   readonly spot: Spot
@@ -128,9 +130,11 @@ export class LimitJudge {
   #checkQuota(caller: Caller, before: readonly Counted[]): void {
     const after = countedIn(this.reads)
     const known = new Set(before.map(({ key }) => key))
-    for (const { key, userId, place } of after) {
+    for (const { key, name, userId, place } of after) {
       const terms = termsAt(caller, 'allocate', place)
-      if (known.has(key) || terms.length === 0) continue
+      // The manual excepts what others get back when the caller undoes her own deletion.
+      const isGivenBack = userId !== caller.id && this.#enders.get(name) === caller.id
+      if (known.has(key) || terms.length === 0 || isGivenBack) continue
       const hasRoom = (term: LimitedTerm): boolean => {
         const { scope, addressesMax } = term
         // What another grant may have allowed in the same entry is not held against this one.
@@ -166,8 +170,10 @@ function countedOf(reads: Reads, claim: Allocation | Reservation): Counted {
   const isReservation = 'holderId' in claim
   const ends = isReservation ? { ...claim, ...networkRange(claim) } : claim
   const network = reads.network(claim.networkId ?? 0)
+  const name = `${isReservation ? 'reservation' : 'allocation'} ${claim.id}`
   return {
-    key: `${isReservation ? 'reservation' : 'allocation'} ${claim.id} in VRF ${claim.vrfId}`,
+    key: `${name} in VRF ${claim.vrfId}`,
+    name,
     userId: (isReservation ? claim.holderId : claim.creatorId) ?? null,
     size: ends.last - ends.first + 1n,
     spot: spotOf(ends, null),
