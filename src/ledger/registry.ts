@@ -7,6 +7,7 @@ import { refuseByToken, rightsOfPrincipal } from './core/access/token-limits.js'
 import type { CommandContext } from './core/command-context.js'
 import type { Command, Request } from './core/commands.js'
 import type { Decision } from './core/decision.js'
+import { warnOfDanglingCnames } from './core/dns/lost-names.js'
 import type { CommandTable, Feature, KnownCommand } from './core/feature.js'
 import { guardHosts } from './core/hosts/host-guard.js'
 import { type CommandDescription, type Need, versionOfFields } from './declarations/command.js'
@@ -107,13 +108,19 @@ export function requireKnownCommand(version: number, command: Command): void {
 /** @throws UnknownCommandError */
 export function runRule(context: CommandContext, { version, command }: Request): Decision {
   requireKnownCommand(version, command)
-  const { rule } = commandTable[command.type]
-  if (context.rights === null) return rule(context, command)
-  return guardHosts(
-    context,
-    () => rule(context, command),
-    refused => refused,
-  )
+  const { rule, needs } = commandTable[command.type]
+  const decision =
+    context.rights === null
+      ? rule(context, command)
+      : guardHosts(
+          context,
+          () => rule(context, command),
+          refused => refused,
+        )
+  // Nobody reads the warnings of the nodes' own commands, such as an expiry or a DHCP lease.
+  if (context.lostNames !== null && decision.ok && needs !== 'cluster')
+    warnOfDanglingCnames(context)
+  return decision
 }
 
 /** The lowest version that can apply this command. */

@@ -103,6 +103,8 @@ export class CommandContext {
   warnings: Warning[] | null = null
   /** Caches DNS name queries for later steps. It is null until the command finds a host name that many hosts share. */
   nameCache: NameCache | null = null
+  /** The DNS names that have lost a record, and whether one of those led to an address; null until the first. */
+  lostNames: Map<string, boolean> | null = null
   /**
    * Collects what the running step of an import displaces, so that an undo can restore it; null outside such a step.
    */

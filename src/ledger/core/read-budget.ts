@@ -9,6 +9,7 @@ export const READS_MAX = 65_536
 export const HISTORY_READS_MAX = 16_384
 
 export type Purpose =
+  | 'aliases'
   | 'contents'
   | 'creators'
   | 'macs'
@@ -54,6 +55,7 @@ function budgetOf(context: CommandContext): Budget {
   let budget = budgets.get(context)
   if (budget === undefined) {
     budget = {
+      aliases: 0,
       contents: 0,
       creators: 0,
       macs: 0,

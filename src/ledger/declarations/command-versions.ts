@@ -188,3 +188,6 @@ export const DEFINED_NAME_VERSION = 20
 
 /** From this version, an import's undo leaves its reservations to hosts that stay, and ignores changes that were undone. */
 export const UNDO_RESERVATIONS_VERSION = 20
+
+/** From this version, a command warns of the CNAME records whose target it removes from DNS. */
+export const CNAME_WARNING_VERSION = 20

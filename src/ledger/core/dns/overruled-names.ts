@@ -49,7 +49,7 @@ export function warnOfHostsBelow(context: CommandContext, record: DnsRecord): vo
     }
 }
 
-function firstRecordsOf({ rows, nameCache }: CommandContext, name: string): DnsRecord[] {
+export function firstRecordsOf({ rows, nameCache }: CommandContext, name: string): DnsRecord[] {
   const records: DnsRecord[] = []
   for (const record of (nameCache ?? rows.names).recordsNamed(keyOfName(name)))
     if (records.push(record) === NAMESAKES_MAX) break

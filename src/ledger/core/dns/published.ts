@@ -34,6 +34,7 @@ export type NameWarning =
   | { readonly code: 'name-not-published'; readonly name: string; readonly reason: NameObstacle }
   | AnswerWarning<'record-points-here'>
   | AnswerWarning<'record-left-behind'>
+  | { readonly code: 'cname-left-behind'; readonly name: string; readonly target: string }
   | AnswerWarning<'name-hidden-by-cname'>
   | AnswerWarning<'name-delegated'>
   /** `name` is the target of the record that overrides the host's PTR. */

@@ -7,6 +7,7 @@ import type { Zone } from '../../features/dns/entities.js'
 import { formatAddress } from '../../space/address/address-text.js'
 import type { CommandContext } from '../command-context.js'
 import type { Allocation } from '../entities.js'
+import { noteLostRecord } from './lost-names.js'
 import { dnsOnlyOf, dnsTtlOf } from './name-fields.js'
 import { warnIfOverruled } from './overruled-names.js'
 import { fqdnOf, isUnpublished, missingFrom, recordsOf } from './published.js'
@@ -54,7 +55,9 @@ export function advanceSerials(
   const addedRecords = missingFrom(oldRecords, newRecords)
   if (before === null || before.vrfId === after.vrfId)
     for (const record of addedRecords) warnIfOverruled(context, after, record)
-  for (const { zone, name } of [...missingFrom(newRecords, oldRecords), ...addedRecords]) {
+  const removedRecords = missingFrom(newRecords, oldRecords)
+  for (const record of removedRecords) noteLostRecord(context, record)
+  for (const { zone, name } of [...removedRecords, ...addedRecords]) {
     advanceSerial(context, zone)
     restartGlue(context, name)
   }

@@ -7,6 +7,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { warnOfHostsAt } from '../../core/dns/answer-warnings.js'
 import { displaceClientsAt } from '../../core/dns/lease-names.js'
+import { noteLostRecord } from '../../core/dns/lost-names.js'
 import { drawsTraffic } from '../../core/dns/name-rule.js'
 import { warnOfHostsBelow } from '../../core/dns/overruled-names.js'
 import { advanceSerial, restartGlue, restartSerials } from '../../core/dns/zone-serials.js'
@@ -70,6 +71,7 @@ export function deleteRecord(context: CommandContext, command: Command<'record.d
   if (isFailure(found)) return found
   const [zone, record] = found
   RecordSets.of(context).delete(record)
+  noteLostRecord(context, record)
   noteChange(context, zone, record)
   context.record('record.deleted', 'record', record.id, imageOf(DnsRecord, record), null)
   return done()
@@ -150,7 +152,10 @@ function store(
   const followers = changesTtl(set, record.ttl) ? set.all() : []
   save(context, old, record)
   for (const other of followers) save(context, other, withTtl(other, record.ttl))
-  if (old !== null) noteChange(context, zone, old)
+  if (old !== null) {
+    noteLostRecord(context, old)
+    noteChange(context, zone, old)
+  }
   noteChange(context, zone, record)
   if (drawsTraffic(record.type) && (old === null || !isSame(old, record))) {
     warnOfHostsAt(context, record)

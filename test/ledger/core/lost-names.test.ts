@@ -1,0 +1,103 @@
+// A command that removes a name from DNS is warned of the CNAME records that point to it.
+
+import type { Command, Outcome } from '../../../src/ledger/index.js'
+import { t } from '../../support/tap.js'
+import { deleteSite, deleteWithContents } from '../deletion-commands.js'
+import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
+import { move, vrf } from '../reshaping.js'
+import { allocate, expire, HOUR_MS, moveHost, network, release, renew, World } from '../world.js'
+import { deleteRecord, editRecord, record, rename, zone } from '../zone-commands.js'
+
+const host = (hostname: string, networkId = 1) => allocate(networkId, { count: 1 }, { hostname })
+const cname = (name: string, target: string) => record(name, 'CNAME', `${target}.corp.example`)
+const together = (...steps: Command[]) => ({ type: 'transaction', steps }) as Command
+
+/** Host 1 is erp-1, and record 1 points to it. Network 3 is outside the zone. */
+const PLAN = [
+  network('10.0.0.0/24', { tags: ['site=bonn'] }),
+  network('fd00::/64'),
+  network('192.168.0.0/24'),
+  vrf('lab'),
+  zone('corp.example', { networks: ['10.0.0.0/8', 'fd00::/64'] }),
+  host('erp-1'),
+  cname('erp', 'erp-1'),
+]
+const ERP = 'erp > erp-1'
+const shop = [record('shop-1', 'A', '192.0.2.1'), cname('shop', 'shop-1')]
+const inApps = [host('web.a.apps.corp.example'), cname('web', 'web.a.apps')]
+const wildcard = record('*.apps', 'A', '192.0.2.1')
+
+function said(outcome: Outcome): string {
+  if (!outcome.ok) return outcome.refusal.code
+  return (outcome.warnings ?? [])
+    .flatMap(one => (one.code === 'cname-left-behind' ? `${one.name} > ${one.target}` : []))
+    .join('; ')
+    .replaceAll('.corp.example', '')
+}
+
+const cases: Record<string, [commands: Command[], warnings: string]> = {
+  'a release': [[release(1)], ERP],
+  'a rename': [[rename(1, 'erp-2')], ERP],
+  'a rename to the full name': [[rename(1, 'ERP-1.corp.example')], ''],
+  'a move within the zone': [[moveHost(1, { ip: '10.0.0.99' })], ''],
+  'a move out of the zone': [[moveHost(1, { networkId: 3 })], ERP],
+  'a network that leaves the VRF': [[move(1, 'lab')], ERP],
+  'the deletion of a network': [[deleteWithContents(1)], ERP],
+  'the deletion of a site': [[deleteSite('bonn')], ERP],
+  'the other family stays': [[host('erp-1', 2), release(1)], ''],
+  'both families go': [[host('erp-1', 2), together(release(1), release(2))], ERP],
+  'a namesake outside the zone': [[host('erp-1', 3), release(1)], ERP],
+  'a later step takes the name': [[together(release(1), host('erp-1'))], ''],
+  'a later step deletes the CNAME': [[together(release(1), deleteRecord(1))], ''],
+  'an A record stays': [[record('erp-1', 'A', '192.0.2.1'), release(1)], ''],
+  'only a TXT record stays': [[record('erp-1', 'TXT', 'rack 4'), release(1)], ERP],
+  'only a TXT record goes': [[record('erp-1', 'TXT', 'rack 4'), deleteRecord(2)], ''],
+  'the last record goes': [
+    [record('key', 'TXT', 'x'), cname('dkim', 'key'), deleteRecord(2)],
+    'dkim > key',
+  ],
+  'a deleted record': [[...shop, deleteRecord(2)], 'shop > shop-1'],
+  'a renamed record': [[...shop, editRecord(2, { name: 'shop-2' })], 'shop > shop-1'],
+  'a record with a new address': [[...shop, editRecord(2, { data: '192.0.2.2' })], ''],
+  "the address of the zone's apex": [
+    [record('@', 'A', '192.0.2.1'), record('www', 'CNAME', 'corp.example.'), deleteRecord(2)],
+    'www > corp.example',
+  ],
+  'a chain': [[cname('sap', 'erp'), release(1)], `${ERP}; sap > erp`],
+  'a link of a chain': [[cname('sap', 'erp'), deleteRecord(1)], 'sap > erp'],
+  'a wildcard takes over': [[...inApps, wildcard, release(2)], ''],
+  'a sibling blocks the wildcard': [
+    [...inApps, wildcard, host('db.a.apps.corp.example'), release(2)],
+    'web > web.a.apps',
+  ],
+  'a delegated name': [[...inApps, record('apps', 'NS', 'ns.example.net.'), release(2)], ''],
+}
+
+function worldAfter(commands: readonly Command[], world = new World()): World {
+  for (const command of [...PLAN, ...commands]) world.result(command)
+  return world
+}
+
+t.test('the last command names the CNAME records that stop resolving', async t => {
+  for (const [name, [commands, warnings]] of Object.entries(cases))
+    for (const version of [19, 20]) {
+      const world = worldAfter(commands.slice(0, -1), new World(true, version))
+      const outcome = world.run(commands.at(-1) as Command)
+      t.equal(said(outcome), version === 20 ? warnings : '', `${name}, version ${version}`)
+    }
+})
+
+t.test('an expiry causes no warning', async t => {
+  const world = worldAfter([renew(1, HOUR_MS)])
+  world.timeMs += 2 * HOUR_MS
+  t.equal(said(world.run(expire())), '')
+  t.equal(world.rows.allocation(1)?.status, 'expired')
+})
+
+t.test('a member is told only of records that she may see', async t => {
+  const rights = [zone('shop.example'), grant(MIA, 'allocate', '10.0.0.0/24')]
+  const alias = record('www', 'CNAME', 'erp-1.corp.example', 'shop.example')
+  const mayView = grant(MIA, 'view', { kind: 'zone', id: 2, cidr: null })
+  const world = worldAfter([...rights, alias, mayView], worldOfMembers())
+  t.equal(said(new Caller(world, MIA).run(release(1))), 'www.shop.example > erp-1')
+})
