@@ -23,6 +23,8 @@ export class Call implements Client {
   endpoint: Endpoint | null = null
   /** Set when the client asked for a WebSocket. */
   upgrade: Upgrade | null = null
+  /** Whether the path had the prefix `/dry-run`. */
+  isDryRun = false
   /** The consistency a read asks for, from the query parameters `level`, `freshness` and `min_revision`. */
   consistency: Consistency = LINEARIZABLE
   /** Extra response headers, as a flat name/value list. */

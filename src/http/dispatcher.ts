@@ -5,6 +5,7 @@ import { sendFailure } from './answer/fail.js'
 import { send } from './answer/send.js'
 import type { App } from './app.js'
 import { Call, type RoutedRequest } from './call.js'
+import { DRY_RUN_PREFIX } from './dry-run.js'
 import type { RateLimitGate } from './limits/gate.js'
 import type { Handler } from './listener.js'
 import { requestIdOf } from './request/request-headers.js'
@@ -18,10 +19,12 @@ const CIDR_IN_PATH = /^(\/api\/v1\/networks\/[\da-f]*[.:][\da-f.:]*)\/(\d{1,3})(
 
 export function createDispatcher(app: App, surfaces: Surfaces): Handler {
   return (request, response, prepare) => {
+    const isDryRun = stripDryRunPrefix(request)
     const path = originForm(request)
     const mounted = surfaces.forPath(path)
     const requestId = requestIdOf(request.headers['x-request-id'])
     const call = new Call(app, request, response, mounted.surface, requestId)
+    call.isDryRun = isDryRun
     prepare?.(call)
     app.cors?.addHeadersTo(call)
     const { headersMax } = app.options
@@ -45,6 +48,14 @@ export function createDispatcher(app: App, surfaces: Surfaces): Handler {
       else void failAfterRateLimit(gate, call, failure)
     })
   }
+}
+
+/** @returns whether the path had the prefix */
+function stripDryRunPrefix(request: RoutedRequest): boolean {
+  const url = request.url?.startsWith('/') ? request.url : originForm(request)
+  if (!url.startsWith(`${DRY_RUN_PREFIX}/`)) return false
+  request.url = url.slice(DRY_RUN_PREFIX.length)
+  return true
 }
 
 /** Whether the path has its own OPTIONS route. CORS preflights always get the generic response. */

@@ -6,6 +6,7 @@ import { ApiError } from './answer/api-error.js'
 import { sendFailure } from './answer/fail.js'
 import { send } from './answer/send.js'
 import type { Call } from './call.js'
+import { answerUnderDryRunPrefix } from './dry-run.js'
 import type { RateLimitGate } from './limits/gate.js'
 import type { RouteMetrics } from './metrics.js'
 import { readJson } from './request/body.js'
@@ -91,7 +92,10 @@ export class Endpoint {
       const body = pendingBody === null ? undefined : await pendingBody
       const fieldLookup = this.#cidrs?.replaceInFields(call, query, body)
       if (fieldLookup) await fieldLookup
-      const answer = await answerOf(this.route, call, { query, body })
+      const answer = await (call.isDryRun ? answerUnderDryRunPrefix : answerOf)(this.route, call, {
+        query,
+        body,
+      })
       if (answer === null) return
       const { warnings } = call.access
       const addWarnings = call.surface.givesWarnings ? withWarnings : withFieldWarnings

@@ -128,6 +128,11 @@ type RouteMetadata = {
   readonly file?: true
   /** Replaces schema validation of the query and body. */
   readonly reader?: Reader
+  /**
+   * Can be sent under `/dry-run`. The handler then ends at its first accepted command, so it must have no other effect
+   * before that, and must add its own warnings before it submits.
+   */
+  readonly previewable?: true
   /** Accepts If-Match. */
   readonly conditional?: boolean
   /**

@@ -25,14 +25,15 @@ import { storeIdempotentOutcome } from './core/idempotency.js'
 import type { Outcome } from './core/outcomes.js'
 import type { ClusterIdentity, LedgerImage, LedgerRows } from './core/ports.js'
 import { runWithVersion } from './core/raise-version.js'
+import { rolledBack } from './core/rolled-back.js'
 import { Sessions } from './core/sessions.js'
 import { DERIVED_PERMISSION_VERSION } from './declarations/command-versions.js'
 import type { CatalogueView } from './features/catalogue/catalogue.js'
 import type { TagUsesView } from './features/catalogue/tag-uses.js'
 import type { ZoneView } from './features/dns/zone-table.js'
 import { PendingRows } from './features/failures/pending-rows.js'
-import { lowestFreeNumber } from './features/networks/vlan-links.js'
-import { nextBlock } from './features/previews.js'
+import { freeNumbersOf } from './features/numbers/free-numbers.js'
+import { needsOwnLedger, nextBlock } from './features/previews.js'
 import { RegionView } from './features/regions/region-view.js'
 import type { PruneScanRange } from './features/upkeep/commands.js'
 import { type PrunableClaimSearch, searchPast } from './features/upkeep/prune-ended.js'
@@ -94,6 +95,16 @@ export class Ledger {
       revision,
       () => this.checkPrincipal(request, stamp) ?? this.decide(request, stamp),
     )
+  }
+
+  /**
+   * The outcome that `execute` would give for a command that `isPreviewable` accepts. The rule really runs, and is then
+   * rolled back. After a throw, or if `needsOwnLedger` says so, the memory is left changed.
+   * @param stamp its time is the cluster time
+   */
+  rehearse(request: Request, stamp: LogEntryStamp): Outcome {
+    const run = (): Outcome => this.checkPrincipal(request, stamp) ?? this.decide(request, stamp)
+    return rolledBack(this.rows, needsOwnLedger(request.command) ? null : this.state, run)
   }
 
   /** Refuses a request with `internal-error`. Call it instead of `execute` if a bug makes `execute` throw. */
@@ -285,15 +296,7 @@ export class Ledger {
     const { numbers, space } = this.state
     const lookup = { rows: this.rows, numbers, space, version: this.version() }
     const pool = numbers.pool(poolId)
-    const free: number[] = []
-    if (pool === null) return free
-    for (let rangeStart = pool.rangeStart; free.length < limit && rangeStart <= pool.rangeEnd; ) {
-      const number = lowestFreeNumber(lookup, { ...pool, rangeStart })
-      if (number === null) break
-      free.push(number)
-      rangeStart = number + 1
-    }
-    return free
+    return pool === null ? [] : freeNumbersOf(lookup, pool, limit)
   }
 
   /** The block of that length that the pool's placement strategy would hand out next. */

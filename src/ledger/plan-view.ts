@@ -268,7 +268,7 @@ export class PlanView extends NextFreeView {
   }
 
   /**
-   * What the command would do now, or why it would be refused. Writes nothing.
+   * What the command would do to networks now. Writes nothing. `Ledger.rehearse` gives the command's warnings.
    * @param nowMs cluster time; without it, every promise to a DHCP client counts as over
    */
   preview(
@@ -279,8 +279,7 @@ export class PlanView extends NextFreeView {
     const context = this.#context(principal, 0, nowMs)
     const prepared = refuseUngranted(context, command) ?? prepareNetworkCommand(context, command)
     if (isFailure(prepared)) return { refusal: prepared.refusal }
-    const effects = { ...prepared.effects(), ...(prepared.impact && { impact: prepared.impact() }) }
-    return context.warnings === null ? effects : { ...effects, warnings: context.warnings }
+    return { ...prepared.effects(), ...(prepared.impact && { impact: prepared.impact() }) }
   }
 
   /** What the command would delete now, or why it would be refused. Writes nothing. */
@@ -292,8 +291,8 @@ export class PlanView extends NextFreeView {
     return previewDeletion(this.#context(principal, 0, nowMs), command)
   }
 
-  /** Whether `preview` would keep other requests waiting. */
-  isLongPreview(command: NetworkCommand, principal: Principal | null): boolean {
+  /** Whether a preview would keep other requests waiting. */
+  isLongPreview(command: Command, principal: Principal | null): boolean {
     return isLongPreview(this.#context(principal), command)
   }
 

@@ -2,15 +2,11 @@
 // arrival, and again against the current state at each read and when its command is applied.
 
 import type { Authenticated } from '../auth/index.js'
-import { GatewayError, type ReadContext } from '../gateway/index.js'
+import { GatewayError, type ReadContext, type SubmitContext } from '../gateway/index.js'
 import {
   type Command,
   DERIVED_PERMISSION_VERSION,
-  type DeletionCommand,
-  type DeletionPreview,
   type IdempotencyKey,
-  type NetworkCommand,
-  type NetworkEffects,
   type Origin,
   type Outcome,
   type Permission,
@@ -71,6 +67,8 @@ export class Access {
   isScoped = false
   /** The warnings from this request's commands and dry runs; null if there are none. */
   warnings: Warning[] | null = null
+  /** Takes the gateway's place during a dry run, so that no command reaches the log. */
+  rehearse: ((command: Command, context: SubmitContext) => Promise<Outcome>) | null = null
   /** Caches the filtered view until the caller's rights change or a snapshot replaces the store's `reads`. */
   #scope: { readonly visibility: Visibility; readonly view: View; readonly reads: Reads } | null =
     null
@@ -99,6 +97,11 @@ export class Access {
   /** Decides which entities the caller may see; null if the caller may see everything. */
   get visibility(): Visibility | null {
     return this.#currentScope()?.visibility ?? null
+  }
+
+  /** The caller as the ledger gets it with a command. */
+  get principal(): Principal | null {
+    return this.#principal(this.#permissionToSend())
   }
 
   /** The caller's name in the audit log. */
@@ -170,7 +173,7 @@ export class Access {
     const permission = this.#permissionToSend()
     const [origin, principal] = [this.#origin(), this.#principal(permission)]
     const context = { origin, principal, idempotency, timeoutMs, version }
-    const outcome = this.#record(await this.service.internal.gateway.submit(proposed, context))
+    const outcome = this.#record(await this.#propose(proposed, context))
     // If the cluster reached DERIVED_PERMISSION_VERSION while the command was in flight, `read` no longer stands for
     // `open`, so submit it again. The cluster passes that version only once, so this does not loop.
     const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'
@@ -179,34 +182,11 @@ export class Access {
     return this.#redactOutcome(outcome, replayedFrom(outcome) !== null)
   }
 
-  /** What the command would do. Call `read` first. @throws Refused as the command would be */
-  async preview(command: NetworkCommand): Promise<NetworkEffects> {
-    const principal = this.#principal(this.#permissionToSend())
-    const question = { command, principal, nowMs: this.service.nowMs() }
-    const gone = new AbortController()
-    const unsubscribe = this.client.onGone(reason => gone.abort(reason))
-    const { store } = this.service.internal
-    const effects = await store.preview(question, gone.signal).finally(unsubscribe)
-    if ('refusal' in effects) throw new Refused(this.refusalAsSeen(effects.refusal))
-    await this.requireSafeForInventory(command)
-    this.warn(effects.warnings)
-    return effects
-  }
-
-  /** For previews: predicts whether a member's command is refused to protect the inventory. Call `read` first. @throws Refused */
+  /** For an import's preview: predicts whether a member's command is refused to protect the inventory. Call `read` first. @throws Refused */
   async requireSafeForInventory(command: Command): Promise<void> {
     const writes = MemberWrites.ofCommand(this, command)
     const refusal = writes?.needsCheck(command) ? await writes.checkCommand(command) : null
     if (refusal !== null) throw new Refused(refusal)
-  }
-
-  /** What the command would delete. Call `read` first. @throws Refused as the command would be */
-  previewDeletion(command: DeletionCommand): DeletionPreview {
-    const principal = this.#principal(this.#permissionToSend())
-    const { plan } = this.service.internal.store.reads
-    const preview = plan.previewDeletion(command, principal, this.service.nowMs())
-    if ('refusal' in preview) throw new Refused(this.refusalAsSeen(preview.refusal))
-    return preview
   }
 
   /** Adds warnings to the response. They need no filtering, as a warning names only what its command touches. */
@@ -233,7 +213,7 @@ export class Access {
   ): Promise<Outcome> {
     const { timeoutMs } = this
     const context = { origin: this.#origin(actor), principal: null, idempotency, timeoutMs }
-    return this.#record(await this.service.internal.gateway.submit(command, context))
+    return this.#record(await this.#propose(command, context))
   }
 
   /**
@@ -242,12 +222,9 @@ export class Access {
    * authorized.
    */
   storedOutcome(key: IdempotencyKey): Outcome | null {
+    if (this.rehearse !== null) return null
     const { plan } = this.service.internal.store.reads
-    const outcome = plan.storedOutcome(
-      key,
-      this.#principal(this.#permissionToSend()),
-      this.revision,
-    )
+    const outcome = plan.storedOutcome(key, this.principal, this.revision)
     return outcome && this.#redactOutcome(outcome, true)
   }
 
@@ -300,6 +277,12 @@ export class Access {
     const visibility = outcome.ok ? null : this.visibility
     if (outcome.ok || visibility === null) return outcome
     return { ...outcome, refusal: refusalSeenBy(visibility, outcome.refusal, isReplay) }
+  }
+
+  #propose(command: Command, context: SubmitContext): Promise<Outcome> {
+    return (
+      this.rehearse?.(command, context) ?? this.service.internal.gateway.submit(command, context)
+    )
   }
 
   #record(outcome: Outcome): Outcome {

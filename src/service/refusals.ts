@@ -7,6 +7,7 @@ import type { SignInRefusal } from './access/sign-in.js'
 import type { GatewayNameRefusal } from './addresses/gateway-names.js'
 import type { MemberRefusal } from './cluster/checks.js'
 import type { JoinRefusal } from './cluster/joining.js'
+import type { DryRunRefusal } from './dry-run.js'
 import type { WatchRefusal } from './history/changes/watch-hub.js'
 import type { UndoRefusal } from './history/undo/undo.js'
 import type { ImportRefusal } from './imports/store-plan.js'
@@ -27,6 +28,7 @@ export class Refused extends Error {
 
 export type ServiceRefusal =
   | UndoRefusal
+  | DryRunRefusal
   | GatewayNameRefusal
   | ImportRefusal
   | JoinRefusal

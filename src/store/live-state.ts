@@ -1,17 +1,18 @@
 // An open state: its SQLite connection, its ledger (the rules and their in-memory data) and its background work.
 // Installing a snapshot opens a new one, and the store switches to it.
 import { setImmediate } from 'node:timers/promises'
-import { Ledger } from '../ledger/index.js'
+import { Ledger, needsOwnLedger } from '../ledger/index.js'
 import { type ApplyEntry, type SnapshotMark, type StateTime, systemClock } from '../raft/index.js'
 import { BackgroundTasks } from './background-tasks.js'
 import { applyEntries } from './batch.js'
 import { ConnectionGuard } from './connection-guard.js'
+import { type Preview, type PreviewQuestion, previewWith } from './dry-run/preview.js'
 import { loadLedger } from './ledger-image.js'
 import type { Database } from './open.js'
 import type { HashNow } from './pending-state-hash.js'
 import { SqliteReads } from './reads/sqlite-reads.js'
 import { SqliteRows } from './rows.js'
-import type { BatchResult } from './rule-failures.js'
+import { type BatchResult, isBugInRule } from './rule-failures.js'
 import { MemoryScans } from './scan/memory-scans.js'
 import type { Scans } from './scan/scans.js'
 import { MemoryPort } from './search-index/memory-port.js'
@@ -190,6 +191,44 @@ export class LiveState {
       this.guard.fail(error as Error)
       this.#transaction.rollback()
       throw error
+    }
+  }
+
+  /** Runs a command's rule and rolls it back. @throws what a bug in the rule causes, after which the state is usable */
+  preview(question: PreviewQuestion): Preview {
+    const { commandSavepoint } = this.#rows
+    // Only a state in memory gets here with such a command. One in a file uses a worker.
+    const ledger = needsOwnLedger(question.command) ? new Ledger(this.#rows) : this.#ledger
+    if (ledger !== this.#ledger) for (const _ of loadLedger(ledger, this.#db));
+    this.#transaction.open()
+    commandSavepoint.begin()
+    try {
+      const preview = previewWith(ledger, question, this.appliedIndex)
+      commandSavepoint.keep()
+      this.#transaction.countEntries(0)
+      return preview
+    } catch (error) {
+      this.#recoverFromPreview(error)
+      throw error
+    }
+  }
+
+  /** The reload is not done in slices, because Raft may apply an entry at the next turn of the event loop. */
+  #recoverFromPreview(cause: unknown): void {
+    try {
+      // An error of the disk may have rolled back the transaction, with the entries that it holds.
+      if (
+        String((cause as NodeJS.ErrnoException).code).startsWith('SQLITE_') &&
+        !isBugInRule(cause)
+      )
+        throw cause
+      this.#rows.commandSavepoint.undo()
+      this.#transaction.commit()
+      for (const _ of loadLedger(this.#ledger, this.#db));
+      this.reads.invalidateNetworkLists()
+    } catch (error) {
+      this.guard.fail(error as Error)
+      this.#transaction.rollback()
     }
   }
 

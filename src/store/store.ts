@@ -1,7 +1,7 @@
 // The Raft state machine on SQLite. The ledger (the business rules) applies committed entries, and each SQLite
 // transaction holds one or more whole batches plus the applied index. Reads and scans use the same rows. A snapshot
 // replaces everything atomically.
-import type { RehearsalTerms } from '../ledger/index.js'
+import { needsOwnLedger, type RehearsalTerms } from '../ledger/index.js'
 import { assert, pathExists, type Release, type StateSlice } from '../lib/index.js'
 import {
   type ApplyEntry,
@@ -17,7 +17,8 @@ import {
 } from '../raft/index.js'
 import { stateFailedError } from './connection-guard.js'
 import { searchIndexFile } from './directory-layout.js'
-import { FilePreviews, type Preview, type PreviewQuestion } from './dry-run/previews.js'
+import type { Preview, PreviewQuestion } from './dry-run/preview.js'
+import { FilePreviews } from './dry-run/previews.js'
 import {
   FileRehearsals,
   type Rehearsal,
@@ -52,7 +53,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   readonly #dependencies: StoreDependencies
   readonly #snapshots: FileSnapshots | MemorySnapshots
   readonly #rehearsals = new FileRehearsals((work, signal) => this.#whileReading(work, signal))
-  readonly #previews = new FilePreviews((work, signal) => this.#whileReading(work, signal))
+  readonly #previews: FilePreviews
   readonly #listeners = new Set<AppliedListener>()
   readonly #searchIndex: StoreSearchIndex
   /** The current state: its SQLite connection, its ledger and, unless it is in memory, its `background` worker. */
@@ -71,6 +72,8 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
     this.#options = options
     this.#dependencies = dependencies
     this.#live = live
+    const room = dependencies.room ?? systemDiskSpace
+    this.#previews = new FilePreviews((work, signal) => this.#whileReading(work, signal), room)
     this.#ruleFailures = new RuleFailures(dependencies)
     this.#searchIndex = new StoreSearchIndex(() =>
       this.#live.openSearchIndex(searchIndexFile(options.directory)),
@@ -82,7 +85,7 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
             clock: dependencies.clock ?? systemClock,
             whileReading: (work, signal) => this.#whileReading(work, signal),
             onStep: dependencies.onInstallStep ?? (() => {}),
-            room: dependencies.room ?? systemDiskSpace,
+            room,
           })
   }
 
@@ -250,11 +253,10 @@ export class Store implements StateMachine, StoreView, SnapshotStore {
   }
 
   async preview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview> {
-    const { plan } = this.reads
-    const { command, principal, nowMs } = question
-    return this.#options.directory !== IN_MEMORY && plan.isLongPreview(command, principal)
-      ? this.#previews.run(question, signal)
-      : plan.preview(command, principal, nowMs)
+    const { command, principal } = question
+    const needsCopy = this.reads.plan.isLongPreview(command, principal) || needsOwnLedger(command)
+    const isInWorker = needsCopy && this.#options.directory !== IN_MEMORY
+    return isInWorker ? this.#previews.run(question, signal) : this.#live.preview(question)
   }
 
   /** The disk space that running rehearsals (dry runs of imports) may still use. */

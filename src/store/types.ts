@@ -3,7 +3,7 @@
 import type { Outcome, RehearsalTerms } from '../ledger/index.js'
 import type { Release } from '../lib/index.js'
 import type { Clock, Log, Membership, SnapshotSource } from '../raft/index.js'
-import type { Preview, PreviewQuestion } from './dry-run/previews.js'
+import type { Preview, PreviewQuestion } from './dry-run/preview.js'
 import type { Rehearsal, RehearsalRoom } from './dry-run/rehearsals.js'
 import type { Reads } from './reads/reads.js'
 import type { Scans } from './scan/scans.js'
@@ -96,8 +96,9 @@ export interface StoreView {
    */
   rehearse(terms: RehearsalTerms, room: RehearsalRoom, signal: AbortSignal): Promise<Rehearsal>
   /**
-   * A dry run, as `reads.plan.preview` gives it. A long one is worked out in another thread.
-   * @throws ScanError, the signal's reason, or an I/O error; the state itself is unaffected
+   * Runs a command's rule and rolls it back. A long one runs in another thread, on a copy of the state. Not while
+   * `isLoading`.
+   * @throws NoRoomError, ScanError, the signal's reason, or an I/O error; the state itself is unaffected
    */
   preview(question: PreviewQuestion, signal: AbortSignal): Promise<Preview>
 }

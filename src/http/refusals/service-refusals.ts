@@ -130,6 +130,14 @@ const serviceErrors: ServiceErrors = {
       `The site has several tag definitions (${tags}). Delete all but one, then try again.`,
       { tags },
     ),
+  'no-dry-run': () =>
+    new ApiError(400, 'no-dry-run', 'This request has no dry run. Nothing was changed.'),
+  'no-room-for-dry-run': () =>
+    new ApiError(
+      507,
+      'no-room-for-dry-run',
+      'A dry run of this size needs a copy of the state, and this node has too little disk space for one. Nothing was changed.',
+    ),
   'site-changing': () =>
     new ApiError(409, 'site-changing', 'The site kept changing, so it was not renamed. Try again.'),
   'partly-pruned': ({ revision, oldestRevision }) =>

@@ -1,4 +1,4 @@
-// Says what a command would do, by running the part of its rule that writes nothing.
+// Says which commands have a preview, and what a command would do to networks.
 
 import { isFailure } from '../../lib/index.js'
 import { placeOfNetwork } from '../core/access/places.js'
@@ -8,6 +8,7 @@ import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
+import { isStepType } from '../registry.js'
 import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
@@ -23,9 +24,44 @@ import {
   prepareSplit,
 } from './networks/network-reshaping.js'
 import { checkBlockLength } from './pools/blocks.js'
+import type { TransactionStep } from './transactions/commands.js'
 
 export type NetworkCommand =
   Command<`network.${'create' | 'resize' | 'split' | 'merge' | 'move' | 'delete'}`>
+
+/**
+ * The commands that have a preview, besides the steps of transactions. After most of them the ledger's memory can be
+ * rolled back, which the random walk checks. The others are previewed with a ledger that is then discarded.
+ */
+const PREVIEWS: ReadonlyMap<Command['type'], 'rollback' | 'discard'> = new Map([
+  ['transaction', 'rollback'],
+  ['network.split', 'rollback'],
+  ['network.delete-with-contents', 'rollback'],
+  ['site.delete', 'rollback'],
+  ['site.rename', 'rollback'],
+  ['deletion.undo', 'rollback'],
+  ['reservation.cancel', 'rollback'],
+  ['sightings.forget', 'rollback'],
+  ['webhook.delete', 'rollback'],
+  ['pool.delete', 'discard'],
+  ['zone-key.delete', 'discard'],
+  ['zone-key.revoke', 'discard'],
+  ['team.delete', 'discard'],
+  ['user.delete', 'discard'],
+])
+
+export function isPreviewable({ type }: Pick<Command, 'type'>): boolean {
+  return isStepType(type) || PREVIEWS.has(type)
+}
+
+/** Whether a preview of the command leaves the ledger's memory changed. */
+export function needsOwnLedger({ type }: Pick<Command, 'type'>): boolean {
+  return PREVIEWS.get(type) === 'discard'
+}
+
+function isNetworkCommand(command: Command | TransactionStep): command is NetworkCommand {
+  return /^network\.(create|resize|split|merge|move|delete)$/.test(command.type)
+}
 
 export function prepareNetworkCommand(
   context: CommandContext,
@@ -50,9 +86,15 @@ export function prepareNetworkCommand(
 /** A preview takes up to 0.1 ms for each allocation that the command reaches. */
 const QUICK_CLAIMS_MAX = 1000
 
-/** From memory alone. */
-export function isLongPreview(context: CommandContext, command: NetworkCommand): boolean {
-  const node = command.type === 'network.create' ? null : context.space.node(command.id)
+/** From memory alone. Every other command is limited to as many rows as a transaction. */
+export function isLongPreview(
+  context: CommandContext,
+  command: Command | TransactionStep,
+): boolean {
+  if (command.type === 'transaction')
+    return command.steps.some(step => isLongPreview(context, step))
+  if (!isNetworkCommand(command) || command.type === 'network.create') return false
+  const node = context.space.node(command.id)
   if (node === null || !sees(context, placeOfNetwork(node.network))) return false
   const area = otherCidrsOf(context, command, node)
     .filter(({ family }) => family === node.network.family)

@@ -1,22 +1,22 @@
-// A worker that loads a ledger from the state file, and answers one dry run with it.
+// A worker that loads a ledger from a copy of the state, and answers one dry run with it.
 import { parentPort, workerData } from 'node:worker_threads'
 import { Ledger } from '../../ledger/index.js'
 import { readLedgerImage } from '../ledger-image.js'
 import { openDatabase } from '../open.js'
-import { SqliteRows } from '../rows.js'
+import { previewWith } from './preview.js'
 import type { PreviewJob } from './previews.js'
+import { copyOfState, HISTORY_CACHE_BYTES, RowsWithOriginalHistory } from './scratch-state.js'
 
-const CACHE_BYTES = 8 << 20
-
-const { statePath, question } = workerData as PreviewJob
-const db = openDatabase(statePath, { mode: 'read', cacheBytes: CACHE_BYTES })
+const { statePath, bytesMax, question } = workerData as PreviewJob
+const copy = copyOfState(statePath, bytesMax, { withPast: question.command.type === 'transaction' })
+const original = openDatabase(statePath, { mode: 'read', cacheBytes: HISTORY_CACHE_BYTES })
 try {
-  // One transaction, so that the ledger's memory and the rows are of one moment.
-  db.exec('BEGIN')
-  const ledger = new Ledger(new SqliteRows(db))
-  const loading = ledger.load(readLedgerImage(db))
+  const rows = new RowsWithOriginalHistory(copy, original)
+  const ledger = new Ledger(rows)
+  const loading = ledger.load(readLedgerImage(copy))
   while (!loading.next().done);
-  parentPort?.postMessage(ledger.plan.preview(question.command, question.principal, question.nowMs))
+  parentPort?.postMessage(previewWith(ledger, question, rows.state.appliedIndex))
 } finally {
-  db.close()
+  original.close()
+  copy.close()
 }

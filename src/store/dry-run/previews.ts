@@ -1,25 +1,34 @@
 // Long dry runs: each in a worker of its own, so that the node goes on answering, and all its memory comes back afterwards.
+import { dirname } from 'node:path'
 import type { Worker } from 'node:worker_threads'
-import type { NetworkCommand, NetworkEffects, Principal, Refusal } from '../../ledger/index.js'
 import { deferred, startWorker } from '../../lib/index.js'
+import { asNoRoomError, type DiskSpace, NoRoomError } from '../snapshot/no-room-error.js'
+import type { Preview, PreviewQuestion } from './preview.js'
 import type { WhileReading } from './rehearsals.js'
 
-export type PreviewQuestion = {
-  readonly command: NetworkCommand
-  readonly principal: Principal | null
-  /** Cluster time. */
-  readonly nowMs: number
+export type PreviewJob = {
+  readonly statePath: string
+  /** What the copy of the state may take of the disk. */
+  readonly bytesMax: number
+  readonly question: PreviewQuestion
 }
-export type Preview = NetworkEffects | { readonly refusal: Refusal }
-export type PreviewJob = { readonly statePath: string; readonly question: PreviewQuestion }
 
 export class FilePreviews {
   readonly #workers = new Set<Worker>()
 
-  constructor(private readonly whileReading: WhileReading) {}
+  constructor(
+    private readonly whileReading: WhileReading,
+    private readonly disk: DiskSpace,
+  ) {}
 
+  /** @throws NoRoomError, the signal's reason, or what a bug in a rule causes */
   run(question: PreviewQuestion, signal: AbortSignal): Promise<Preview> {
-    return this.whileReading(statePath => this.#inWorker({ statePath, question }, signal), signal)
+    return this.whileReading(async statePath => {
+      const freeBytes = (await this.disk.freeBytes(dirname(statePath))) - this.disk.spareBytes
+      if (freeBytes <= 0) throw new NoRoomError('There is no room for a copy of the state.')
+      // Half is left, because other previews may be making their copies too.
+      return this.#inWorker({ statePath, bytesMax: freeBytes / 2, question }, signal)
+    }, signal)
   }
 
   async close(): Promise<void> {
@@ -34,7 +43,7 @@ export class FilePreviews {
     const onAbort = () => reject(signal.reason)
     signal.addEventListener('abort', onAbort)
     worker.on('message', resolve)
-    worker.on('error', reject)
+    worker.on('error', error => reject(asNoRoomError(error) as Error))
     worker.on('exit', () => reject(new Error('The worker of a dry run has ended.')))
     try {
       return await promise

@@ -3,9 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../lib/index.js'
 import { openDatabase } from '../open.js'
 import type { RehearsalJob, RehearsalReport } from './rehearsals.js'
-import { copyOfState, ScratchState } from './scratch-state.js'
-
-const HISTORY_CACHE_BYTES = 1 << 20
+import { copyOfState, HISTORY_CACHE_BYTES, ScratchState } from './scratch-state.js'
 
 assert(parentPort !== null, 'the rehearsal worker is a worker thread')
 const port = parentPort
@@ -21,7 +19,10 @@ function report(work: () => RehearsalReport): void {
 }
 
 report(() => {
-  const db = copyOfState(statePath, bytesMax, terms.undoOf)
+  const db = copyOfState(statePath, bytesMax, {
+    withPast: terms.undoOf !== undefined,
+    importUid: terms.undoOf,
+  })
   if (terms.undoOf !== undefined) {
     // An undo reads the original's history, so it runs before the report, after which that file may be replaced.
     const original = openDatabase(statePath, { mode: 'read', cacheBytes: HISTORY_CACHE_BYTES })

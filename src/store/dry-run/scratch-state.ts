@@ -1,4 +1,4 @@
-// A throwaway copy of the state, on which the steps of an import are rehearsed.
+// A throwaway copy of the state, on which the steps of an import or a long command are rehearsed.
 import {
   type Change,
   ImportRehearsal,
@@ -6,6 +6,7 @@ import {
   type RehearsalTerms,
   type Surprise,
 } from '../../ledger/index.js'
+import { valueAt } from '../../lib/index.js'
 import { readLedgerImage } from '../ledger-image.js'
 import { connect, type Database } from '../open.js'
 import { SqliteRows } from '../rows.js'
@@ -14,6 +15,7 @@ import { SqliteRows } from '../rows.js'
 const CACHE_KIB = 8 << 10
 /** Each page of the original is read only once. */
 const ORIGINAL_CACHE_KIB = 512
+export const HISTORY_CACHE_BYTES = 1 << 20
 const PAGE_BYTES = 4096
 const PAST_TABLES = ['past_allocations', 'past_numbers', 'past_reservations']
 /** These stay empty: they can be most of the state, and no step of an import reads them. */
@@ -24,12 +26,20 @@ const NOT_COPIED: ReadonlySet<string> = new Set([
   ...['pending_deliveries', 'delivery_attempts'],
 ])
 
+/** What an undo needs in addition. */
+type Extras = {
+  /** The allocations and reservations that have ended, which it restores. */
+  readonly withPast: boolean
+  /** The import that it undoes. */
+  readonly importUid?: string | undefined
+}
+
 /**
  * Copies into a temporary database. SQLite removes that file's name as soon as it has opened it, so nothing is left
  * even if the process is killed. A copy that fits the cache never reaches the disk.
  * @param bytesMax the copy cannot grow beyond it, then or later @throws SQLITE_FULL, or another error of the disk
  */
-export function copyOfState(statePath: string, bytesMax: number, undoOf?: string): Database {
+export function copyOfState(statePath: string, bytesMax: number, extras: Extras): Database {
   const db = connect('')
   try {
     db.pragma(`cache_size = -${CACHE_KIB}`)
@@ -43,7 +53,7 @@ export function copyOfState(statePath: string, bytesMax: number, undoOf?: string
     // One transaction, so that all tables are of one moment.
     db.transaction(() => {
       copyTables(db)
-      if (undoOf !== undefined) copyForUndo(db, undoOf)
+      copyExtras(db, extras)
     })()
     db.exec('DETACH state')
     return db
@@ -66,17 +76,18 @@ function copyTables(db: Database): void {
       db.exec(`INSERT INTO main."${name}" SELECT * FROM state."${name}"`)
 }
 
-/** An undo also reads its import, and restores allocations and reservations that have ended. */
-function copyForUndo(db: Database, uid: string): void {
-  for (const name of PAST_TABLES) db.exec(`INSERT INTO main.${name} SELECT * FROM state.${name}`)
+function copyExtras(db: Database, { withPast, importUid: uid }: Extras): void {
+  if (withPast)
+    for (const name of PAST_TABLES) db.exec(`INSERT INTO main.${name} SELECT * FROM state.${name}`)
+  if (uid === undefined) return
   db.prepare('INSERT INTO main.imports SELECT * FROM state.imports WHERE uid = ?').run(uid)
   db.prepare('INSERT INTO main.import_parts SELECT * FROM state.import_parts WHERE id GLOB ?').run(
     `${uid}/*`,
   )
 }
 
-/** Reads the history from the original state. Of its own changes, an undo reads back only those of networks. */
-class RowsWithOriginalHistory extends SqliteRows {
+/** Reads the history from the original state, and keeps its own changes in memory. */
+export class RowsWithOriginalHistory extends SqliteRows {
   readonly #original: SqliteRows
   readonly #ownChanges = new Map<number, Change[]>()
 
@@ -86,15 +97,26 @@ class RowsWithOriginalHistory extends SqliteRows {
   }
 
   override addChange(change: Change): void {
-    const { revision, n, entity } = change
+    const own = valueAt(this.#ownChanges, change.revision, [])
     // A change that was rolled back leaves its number to the next one.
-    const earlier = this.#ownChanges.get(revision)?.filter(one => one.n < n) ?? []
-    this.#ownChanges.set(revision, entity === 'network' ? [...earlier, change] : earlier)
+    while ((own.at(-1)?.n ?? -1) >= change.n) own.pop()
+    if (this.keeps(change)) own.push(change)
   }
 
   override changesOf(revision: number): Change[] {
     if (revision <= this.state.appliedIndex) return this.#original.changesOf(revision)
-    return this.#ownChanges.get(revision) ?? []
+    return [...(this.#ownChanges.get(revision) ?? [])]
+  }
+
+  protected keeps(_change: Change): boolean {
+    return true
+  }
+}
+
+/** Of its own changes, which can be millions, the undo of an import reads back only those of networks. */
+class RowsOfUndo extends RowsWithOriginalHistory {
+  protected override keeps({ entity }: Change): boolean {
+    return entity === 'network'
   }
 }
 
@@ -111,7 +133,7 @@ export class ScratchState {
     this.#db = db
     // Never committed: commits would take a fifth of the time.
     db.exec('BEGIN')
-    const rows = original ? new RowsWithOriginalHistory(db, original) : new RowsWithoutHistory(db)
+    const rows = original ? new RowsOfUndo(db, original) : new RowsWithoutHistory(db)
     this.#rehearsal = ImportRehearsal.open(
       rows,
       readLedgerImage(db),

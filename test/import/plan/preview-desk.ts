@@ -143,7 +143,7 @@ function rehearseInThisThread({ gateway, directory }: TestNode): void {
   gateway.store.rehearse = async (terms, { bytesMax }) => {
     // This commits, as the store does before another connection reads.
     gateway.store.serialize()
-    const scratch = new ScratchState(copyOfState(statePath, bytesMax), terms)
+    const scratch = new ScratchState(copyOfState(statePath, bytesMax, { withPast: false }), terms)
     return { kept: [], run: async steps => scratch.run(steps), close: async () => scratch.close() }
   }
 }

@@ -2,7 +2,9 @@
 
 import { deepStrictEqual } from 'node:assert'
 import {
+  type Command,
   Ledger,
+  needsOwnLedger,
   type Outcome,
   PROMISE_VERSION,
   RESTORE_VERSION,
@@ -45,6 +47,7 @@ import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
 import { ReferenceJudge } from './reference-judge.js'
 import { ScopeJudge } from './scope-judge.js'
+import { checkRehearsal, rehearsalOf, Twin } from './twin.js'
 import { InventoryJudge } from './undo/inventory-judge.js'
 import { LimitJudge } from './undo/limit-judge.js'
 import { SiteNameJudge } from './undo/site-name-judge.js'
@@ -54,6 +57,8 @@ export type Step = Wish & {
   readonly version: number
   /** A later step of the episode has command version 13. */
   readonly awaitsUpgrade?: boolean
+  /** A command that is previewed before the step, and then never sent. */
+  readonly abandoned?: Command
   readonly revision: number
   readonly timeMs: number
   /** The last ids given out before it. With these, a step makes the same ids when earlier steps are left out. */
@@ -76,11 +81,13 @@ export class Episode {
   readonly siteNames: SiteNameJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
+  readonly #twin: Twin
   readonly #db: Database
   readonly #rows: SqliteRows
   readonly #countWrites: () => unknown
 
-  private constructor(db: Database) {
+  private constructor(db: Database, twinDb: Database) {
+    this.#twin = new Twin(twinDb)
     this.#db = db
     this.#countWrites = watchWrites(db)
     db.exec('BEGIN')
@@ -99,9 +106,8 @@ export class Episode {
   }
 
   static async open(): Promise<Episode> {
-    return new Episode(
-      await openState({ directory: IN_MEMORY, cachePagesBytes: 1 << 20 } as OpenStoreOptions),
-    )
+    const options = { directory: IN_MEMORY, cachePagesBytes: 1 << 20 } as OpenStoreOptions
+    return new Episode(await openState(options), await openState(options))
   }
 
   get lastIds(): Step['lastIds'] {
@@ -110,24 +116,30 @@ export class Episode {
 
   /** @throws if the rule does, or if the step shows a bug in another way */
   take(step: Step): Outcome {
-    const { revision, timeMs, lastIds, awaitsUpgrade: _, ...wish } = step
+    const { revision, timeMs, lastIds, awaitsUpgrade: _, abandoned, ...wish } = step
     if (wish.command.type === 'dhcp.promise' && wish.version < PROMISE_VERSION) {
       this.devices.answerUnlogged(wish.command, step)
       return { revision, originalRevision: revision, ok: true, result: { type: 'none' } }
     }
     if (wish.version >= PROMISE_VERSION && !hasPromises(this.reads)) this.devices.upgrade(timeMs)
-    const { state } = this.#rows
-    for (const name of sequences)
-      state.sequences[name] = Math.max(state.sequences[name], lastIds[name])
+    const states = [this.#rows.state, this.#twin.rows.state]
+    for (const state of states)
+      for (const name of sequences)
+        state.sequences[name] = Math.max(state.sequences[name], lastIds[name])
     const session = { nodeId: 1, start: 1 }
     const request: Request = { ...wish, session, sequence: revision, awaitedFrom: revision }
     const decoded = decodeRequest(encodeRequest(request))
     deepStrictEqual(decoded, request, `the codec changes the request ${wish.command.type}`)
 
+    if (needsOwnLedger(wish.command)) this.#rows.flush()
     const before = this.#describe()
     const preview = previewOf(this.ledger, decoded, timeMs)
-    const written = preview && differenceOf(this.#describe(), before)
-    if (written) throw new Error(`the preview of ${wish.command.type} changed: ${written}`)
+    const stored = { db: this.#db, rows: this.#rows }
+    if (abandoned !== undefined)
+      rehearsalOf(this.ledger, { ...decoded, command: abandoned }, { revision, timeMs }, stored)
+    const rehearsed = rehearsalOf(this.ledger, decoded, { revision, timeMs }, stored)
+    const written = (rehearsed ?? abandoned) && differenceOf(this.#describe(), before)
+    if (written) throw new Error(`a preview before ${wish.command.type} changed: ${written}`)
     const judgeStep = this.judge.watch(step)
     const judgeChanges = this.#watchChanges(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
@@ -135,6 +147,8 @@ export class Episode {
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
     const judgeImpact = this.impact.watch(step, impact)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
+    if (rehearsed !== null) checkRehearsal(rehearsed, outcome, wish.command.type)
+    this.#twin.follow(decoded, { revision, timeMs }, outcome)
     // The judges read the table itself.
     this.#rows.zones.flush()
     judgeStep()
@@ -143,13 +157,14 @@ export class Episode {
     judgeChoice(outcome)
     if (preview !== null) checkPreview(this.ledger, preview, outcome)
     if (wish.idempotency === null) checkNextFree(this.ledger, wish.command, outcome)
-    Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
+    for (const state of states)
+      Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
     this.devices.check(step, outcome)
     this.names.check(step, outcome)
     judgeImpact(outcome)
-    const stored = decodeOutcome(encodeOutcome(outcome))
-    deepStrictEqual(stored, outcome, `the codec changes the outcome of ${wish.command.type}`)
+    const recoded = decodeOutcome(encodeOutcome(outcome))
+    deepStrictEqual(recoded, outcome, `the codec changes the outcome of ${wish.command.type}`)
     if (outcome.ok) return outcome
 
     if (toJson(outcome.refusal).includes('"internal-error"'))
@@ -183,6 +198,7 @@ export class Episode {
   /** Commits, and returns the database as the bytes of a file. No step may follow. */
   finish(): Uint8Array {
     this.#rows.flush()
+    this.#twin.compare(this.ledger, this.#db)
     this.#db.exec('COMMIT')
     return this.#db.serialize()
   }
@@ -190,6 +206,7 @@ export class Episode {
   close(): void {
     this.labels.close()
     this.#db.close()
+    this.#twin.db.close()
   }
 
   /** The rules that an undo must obey like an edit. Under earlier command versions, the ledger does not. */

@@ -74,12 +74,16 @@ async function replay(steps: readonly Step[], checksEnd: boolean): Promise<Failu
 /** A line for each step after the first: seconds since that, the command, and what became of it. */
 export function failureLines({ error, steps, outcomes }: Failure): string[] {
   const startMs = steps[0]?.timeMs ?? 0
-  const lines = steps.map(({ timeMs, command, principal, idempotency, version }, index) => {
-    const caller = principal === null ? '' : ` as user ${principal.userId}`
-    const key = idempotency === null ? '' : ` with ${idempotency.scopeHash}`
-    const upgrade = version > (steps[index - 1]?.version ?? version) ? `(version ${version}) ` : ''
-    return `  ${(timeMs - startMs) / 1000} s ${upgrade}${toJson(command)}${caller}${key} -> ${outcomeText(outcomes[index])}`
-  })
+  const lines = steps.map(
+    ({ timeMs, command, principal, idempotency, version, abandoned }, index) => {
+      const caller = principal === null ? '' : ` as user ${principal.userId}`
+      const key = idempotency === null ? '' : ` with ${idempotency.scopeHash}`
+      const upgrade =
+        version > (steps[index - 1]?.version ?? version) ? `(version ${version}) ` : ''
+      const preview = abandoned ? `(after a preview of ${toJson(abandoned)}) ` : ''
+      return `  ${(timeMs - startMs) / 1000} s ${upgrade}${preview}${toJson(command)}${caller}${key} -> ${outcomeText(outcomes[index])}`
+    },
+  )
   return [...lines.slice(1), error.stack ?? error.message]
 }
 

@@ -25,6 +25,7 @@ import { meetingsOf } from './meetings.js'
 import { Mix, type Wish } from './mix.js'
 import { referenceStory } from './reference-stories.js'
 import { Tally } from './tally.js'
+import { abandonedPreview } from './twin.js'
 import { nextUndoWish, undoOpening } from './undo/undo-mix.js'
 
 export type WalkOptions = {
@@ -99,6 +100,8 @@ async function runEpisode(
   { referenceStories = 0, isAboutUndo = false } = {},
 ): Promise<Failure | null> {
   const random = seededRandom(seed)
+  // Previews have their own random numbers, so that the same seed gives the same commands without them.
+  const previewRandom = seededRandom(seed + 0x5eed)
   const episode = await Episode.open()
   const steps: Step[] = []
   const outcomes: Outcome[] = []
@@ -114,7 +117,8 @@ async function runEpisode(
     if (wish.command.type === 'clock.set' && wish.command.how === 'standstill')
       timeMs += wish.command.byMs
     const place = { revision: steps.length + 1, timeMs, lastIds: episode.lastIds }
-    const step = { ...wish, version, awaitsUpgrade, ...place }
+    const abandoned = abandonedPreview(new Draw(previewRandom, episode.reads, timeMs), version)
+    const step = { ...wish, version, awaitsUpgrade, ...place, ...(abandoned && { abandoned }) }
     steps.push(step)
     const outcome = episode.take(step)
     outcomes.push(outcome)

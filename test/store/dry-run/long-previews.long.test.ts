@@ -1,6 +1,7 @@
 // Reshaping a full network: it reads whole only the allocations that move, and its dry run leaves the main thread.
 
 import { type Command, Ledger, type NetworkCommand } from '../../../src/ledger/index.js'
+import type { PreviewQuestion } from '../../../src/store/dry-run/preview.js'
 import { openSqliteRows } from '../../ledger/open-sqlite-rows.js'
 import { allocate, network, World } from '../../ledger/world.js'
 import { zone } from '../../ledger/zone-commands.js'
@@ -79,6 +80,11 @@ t.test('only the allocations that move, or that a refusal names, are read whole'
   }
 })
 
+function questionOf(command: NetworkCommand): PreviewQuestion {
+  const origin = { actor: 'system', clientAddress: null, userAgent: null }
+  return { command, effectsOf: command, origin, principal: null, nowMs: START_MS }
+}
+
 t.test('a long dry run gives the same answer, without the ledger of the main thread', async t => {
   t.setTimeout(280_000)
   const store = await openStore(t, temporaryDirectory(t))
@@ -92,20 +98,23 @@ t.test('a long dry run gives the same answer, without the ledger of the main thr
     return preview(...question)
   }
   const ask = (command: NetworkCommand, signal = new AbortController().signal) =>
-    store.preview({ command, principal: null, nowMs: START_MS }, signal)
+    store.preview(questionOf(command), signal)
   for (const command of [SPLIT, MERGE, HAND_OVER])
     t.ok(plan.isLongPreview(command, null), command.type)
   const commands = [GROW, SHRINK, MOVE]
   const answers = await Promise.all(commands.map(command => ask(command)))
-  t.strictSame(
-    answers,
-    commands.map(command => preview(command, null, START_MS)),
-  )
-  t.match(answers[commands.indexOf(MOVE)], { impact: { names: { vanish: { count: HOSTS + 1 } } } })
+  t.match(answers[commands.indexOf(MOVE)]?.effects, {
+    impact: { names: { vanish: { count: HOSTS + 1 } } },
+  })
   t.equal(mainCount, 0)
 
-  t.match(await ask({ ...GROW, id: 4, cidr: '10.9.0.0/23' }), { changed: [{ prefixLength: 23 }] })
+  const short = await ask({ ...GROW, id: 4, cidr: '10.9.0.0/23' })
+  t.match(short.effects, { changed: [{ prefixLength: 23 }] })
   t.equal(mainCount, 1, 'a short one needs no worker')
+
+  plan.isLongPreview = () => false
+  t.strictSame(answers, await Promise.all(commands.map(command => ask(command))))
+  plan.isLongPreview = () => true
 
   const gone = new AbortController()
   const abandoned = ask(GROW, gone.signal)

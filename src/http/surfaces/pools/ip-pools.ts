@@ -137,6 +137,7 @@ const deleteIpPool = defineRoute({
   tag: IP_POOLS_DOCS_TAG,
   summary: 'Delete an IP pool and all its allocations',
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   answers: { 204: { description: 'It is deleted; networks inside its blocks stay.' } },

@@ -136,6 +136,7 @@ const deleteRtrdPool = defineRoute({
   tag: RTRD_POOLS_DOCS_TAG,
   summary: 'Delete an RT/RD pool and all its allocations',
   permission: 'update',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

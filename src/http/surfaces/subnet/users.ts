@@ -141,6 +141,7 @@ const deleteUser = defineRoute({
   tag,
   summary: 'Delete a user and their tokens',
   permission: 'admin',
+  previewable: true,
   conditional: true,
   answers: {
     200: {

@@ -4,7 +4,6 @@ import { isFailure } from '../../../lib/index.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Decision, Refused } from '../../core/decision.js'
 import type { Network } from '../../core/entities.js'
-import type { Warning } from '../../core/warnings.js'
 import { networkRange, rangeContains } from '../../space/address/range.js'
 import { relatedNetworksOf } from '../../space/networks/tree-queries.js'
 import type { Adoption } from './adoption.js'
@@ -25,8 +24,6 @@ export type NetworkEffects = {
   }
   /** Absent unless networks are reshaped. */
   readonly impact?: Impact
-  /** Absent if there are none. */
-  readonly warnings?: readonly Warning[]
 }
 
 /** A command that has passed all its checks. */

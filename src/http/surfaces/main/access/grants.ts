@@ -196,6 +196,7 @@ const deleteGrant = defineRoute({
   paths: [`${PATH}/:id`],
   id: 'deleteGrant',
   summary: 'Revoke a grant',
+  previewable: true,
   answers: { 204: { description: 'Revoked on all nodes.' } },
   handle: async call => {
     const id = requireId('Grant', call.param('id'))

@@ -122,6 +122,7 @@ const deleteTeam = defineRoute({
   paths: [`${PATH}/:id`],
   id: 'deleteTeam',
   summary: 'Delete a team and its grants',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

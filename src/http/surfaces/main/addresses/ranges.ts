@@ -28,6 +28,7 @@ const createRange = defineRoute({
   description:
     'Its free addresses are then handed out only to requests that name the range or the address. Allocations inside stay as they are.',
   permission: 'update',
+  previewable: true,
   scoped: true,
   body: NewRange,
   example: { network_id: 'net-1', first: '10.0.0.20', last: '10.0.0.49', name: 'printers' },
@@ -46,6 +47,7 @@ const openRun = defineRoute({
   description:
     'The allocation ends without a hold. A range with its ends and details takes its place: alloc-7 becomes range-7.',
   permission: 'allocate',
+  previewable: true,
   scoped: true,
   conditional: true,
   sends: ['Location'],
@@ -165,6 +167,7 @@ const updateRange = defineRoute({
   summary: 'Change a range',
   description: 'Allocations stay where they are, whatever its new ends.',
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   body: RangePatch,
@@ -184,6 +187,7 @@ const deleteRange = defineRoute({
   tag,
   summary: 'Delete a range',
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   answers: { 204: { description: 'It is deleted; its allocations stay.' } },

@@ -149,6 +149,7 @@ const cancelReservation = defineRoute({
   summary: 'Cancel a reservation',
   description: "Your own; admins can cancel anyone's.",
   permission: 'release',
+  previewable: true,
   scoped: true,
   exampleId: 'reservation-2',
   conditional: true,

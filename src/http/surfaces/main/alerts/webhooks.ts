@@ -188,6 +188,7 @@ const deleteWebhook = defineRoute({
   summary: 'Delete a webhook for changes',
   description: 'Changes that wait for it are dropped.',
   permission: 'update',
+  previewable: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
     const plan = () => ({ type: 'webhook.delete', id: requireWebhook(call).id }) as const

@@ -63,6 +63,7 @@ const setDhcpScope = defineRoute({
   description:
     "Omitted fields get their defaults, unless they say otherwise; with take_over, the scope's values, or else the imported ones.",
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   query: Type.Object({
@@ -87,6 +88,8 @@ const setDhcpScope = defineRoute({
     const namesRanges =
       scope.rangeIds.length > 0 || scope.rules?.some(rule => (rule.ranges?.length ?? 0) > 0)
     if (body.take_over && !namesRanges) await requireOldRanges(call, findRealNetwork(call))
+    if (narrowed !== null) warnOfWire(call, narrowed)
+    if (body.take_over && !query.listed) await warnOfLosses(call, findRealNetwork(call))
     const command = {
       type: 'dhcp.set',
       networkId,
@@ -97,8 +100,6 @@ const setDhcpScope = defineRoute({
     // Each slice takes over some more of the imported leases.
     for (let part = 1; result.type === 'slice'; part++)
       ({ result, headers } = await submit(call, command, body, part))
-    if (narrowed !== null) warnOfWire(call, narrowed)
-    if (body.take_over && !query.listed) await warnOfLosses(call, expectNetwork(result))
     return scopeAnswer(call, expectNetwork(result), headers)
   },
 })
@@ -112,6 +113,7 @@ const updateDhcpScope = defineRoute({
   description:
     'Omitted fields keep their values. A list is replaced as a whole, and so is boot, but for its file and http.',
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   body: DhcpChanges,
@@ -158,6 +160,7 @@ const deleteDhcpScope = defineRoute({
   tag,
   summary: 'Switch DHCP off for a network, and delete its settings',
   permission: 'update',
+  previewable: true,
   scoped: true,
   conditional: true,
   answers: { 204: { description: 'The settings are deleted; leases stay until they expire.' } },

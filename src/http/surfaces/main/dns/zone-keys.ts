@@ -166,6 +166,7 @@ const deleteZoneKey = defineRoute({
     ),
   }),
   permission: 'update',
+  previewable: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async (call, { query }) => {
     const isEverywhere = query.all_zones === true && (await canShareKeys(call))

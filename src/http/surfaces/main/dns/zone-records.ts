@@ -135,6 +135,7 @@ const deleteRecord = defineRoute({
   id: 'deleteRecord',
   summary: 'Delete a record',
   permission: 'update',
+  previewable: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {
     const [zone, id] = [call.param('name'), requireId('Record', call.param('id'))]

@@ -99,6 +99,7 @@ const deleteZone = defineRoute({
   tag,
   summary: 'Delete a zone that has no records or keys, and the grants on it',
   permission: 'update',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

@@ -21,6 +21,7 @@ const undo = defineRoute({
   description:
     "Undoes the revision's allocations, ranges, reservations, numbers and edits, or its resize, move, split or deletion of networks, all or nothing. 409 `changed-since` if any has changed since, `not-undoable` for other kinds of change. The token needs each step's permission: release, allocate or update.",
   permission: 'read',
+  previewable: true,
   scoped: true,
   body: Type.Object({}, { title: 'Undo', ...noExtraFields }),
   bodyOptional: true,

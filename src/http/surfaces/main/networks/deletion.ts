@@ -1,7 +1,7 @@
 // Deletes a site, or a network with its contents, in one change that can be undone.
 import { Type } from '@sinclair/typebox'
-import { commandVersionOf, type DeletionCommand } from '../../../../ledger/index.js'
-import { requireVersion } from '../../../../service/index.js'
+import type { DeletionCommand } from '../../../../ledger/index.js'
+import { contentsToDelete, dryRun } from '../../../../service/index.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { submitOrReplay } from '../../../commands/submit.js'
@@ -78,10 +78,9 @@ export async function answerDeletion(
 }
 
 async function answerPreview(call: Call, plan: () => DeletionCommand): Promise<Answer> {
-  const { reads } = await call.awaitLinearizableRead()
-  const command = plan()
-  requireVersion(reads, commandVersionOf(command))
-  const contents = call.access.previewDeletion(command)
+  await dryRun(call.access, () => submitOrReplay(call, plan, null))
+  const { reads } = call.view
+  const contents = contentsToDelete(call.access, plan())
   const adopted = { allocations: 0, reservations: 0, ranges: 0, networks: 0 }
   const effects = { created: [], changed: [], deleted: contents.networks, adopted, contents }
   return { status: 200, body: DryRun.toJson({ ...effects, isUndoable: true }, reads) }

@@ -1,22 +1,14 @@
 // `dry_run`: answers what a command would do to networks, and submits nothing.
 
 import { Type } from '@sinclair/typebox'
-import {
-  type Command,
-  commandVersionOf,
-  type DeletionPreview,
-  type NetworkCommand,
-  type NetworkEffects,
-  type TransactionStep,
-} from '../../../../ledger/index.js'
-import { canRestoreDeletions, type Reads, requireVersion } from '../../../../service/index.js'
+import type { DeletionPreview, NetworkCommand, NetworkEffects } from '../../../../ledger/index.js'
+import { canRestoreDeletions, dryRunOfNetworks, type Reads } from '../../../../service/index.js'
 import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import type { Answer } from '../../../route.js'
 import { warningsHeader } from '../../../warnings/warnings.js'
 import { dryRunField } from '../schemas.js'
-import { lostSiteWarnings } from '../sites/lost-site.js'
 import { DeletedContents } from './deleted-contents.js'
 import { impactFields } from './network-impact.js'
 import { PlannedNetwork } from './planned-network.js'
@@ -62,26 +54,20 @@ export const DryRun = view<Effects, Reads>('DryRun', {
 
 export const dryRunAnswerNote = { description: 'With dry_run.', schema: DryRun.schema }
 
-/** @param steps what would be submitted, if not the command alone @throws Refused, GatewayError as the command would */
+/** @param write submits the command as the real request does @throws Refused, GatewayError as `write` would */
 export async function answerDryRun(
   call: Call,
   command: NetworkCommand,
-  steps: readonly TransactionStep[] = [],
+  write: () => Promise<unknown>,
 ): Promise<Answer> {
-  const { reads } = await call.awaitLinearizableRead()
-  const submitted: Command = steps.length > 1 ? { type: 'transaction', steps } : command
-  requireVersion(reads, commandVersionOf(submitted))
-  const canRestore = canRestoreDeletions(call.view)
-  const effects = await call.access.preview(command)
-  const deleted = command.type === 'network.delete' ? effects.deleted : []
-  const warnings = deleted.flatMap(network => lostSiteWarnings(call.view.reads, network))
+  const effects = await dryRunOfNetworks(call.access, command, write)
   const isPlainDeletion = command.type === 'network.delete' && !command.toParent
-  const isUndoable =
-    canRestore && isPlainDeletion && effects.deleted.every(({ region }) => region === null)
-  // A snapshot may have replaced the state meanwhile.
+  const hasNoRegion = effects.deleted.every(({ region }) => region === null)
+  const isUndoable = canRestoreDeletions(call.view) && isPlainDeletion && hasNoRegion
   const body = DryRun.toJson({ ...effects, isUndoable }, call.view.reads)
+  if (command.type !== 'network.delete' || effects.impact) return { status: 200, body }
   // For an empty network, a `warnings` field would shift the CLI's `adopted_*` CSV columns, so the header is used.
-  if (!effects.impact) return { status: 200, body, headers: warningsHeader(warnings) }
-  call.access.warn(warnings)
-  return { status: 200, body }
+  const headers = warningsHeader(call.access.warnings ?? [])
+  call.access.warnings = null
+  return { status: 200, body, headers }
 }

@@ -167,8 +167,9 @@ async function submitReshape(
 ): Promise<Answer> {
   const { carry = [] } = body
   const command = { ...commandOf(await targetOf(call)), ...(carry.length > 0 && { carry }) }
-  if (query.dry_run || body.dry_run) return answerDryRun(call, command)
-  const { result, headers } = await submit(call, command, body)
+  const write = () => submit(call, command, body)
+  if (query.dry_run || body.dry_run) return answerDryRun(call, command, write)
+  const { result, headers } = await write()
   if (result.type === 'transaction') {
     const parts = result.results.map(part => networkJson(call, expectNetwork(part)))
     return { status: 200, body: `[${parts.join(',')}]`, headers }

@@ -50,7 +50,7 @@ export async function submitNewNetwork(
 }
 
 /** @throws ApiError 400, ServiceRefused, GatewayError */
-export async function newNetworkSteps(
+async function newNetworkSteps(
   call: Call,
   command: Command<'network.create'>,
   body: NewNetwork,

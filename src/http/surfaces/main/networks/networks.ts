@@ -21,6 +21,7 @@ import { listFreeBlocks } from '../addresses/free-space.js'
 import { findNetwork, findRealNetwork, networkJson, vrfsNamed } from '../addresses/lookups.js'
 import * as schemas from '../schemas.js'
 import { inheritedOf } from '../sites/inherited-labels.js'
+import { lostSiteWarnings } from '../sites/lost-site.js'
 import * as views from '../views.js'
 import { answerDeletion, contentsParameters, deletionOrDryRun } from './deletion.js'
 import { networkAddresses } from './network-addresses.js'
@@ -30,7 +31,7 @@ import { networkForecast } from './network-forecast.js'
 import { listLabels, tagsWithLabels } from './network-labels.js'
 import { listNetworks } from './network-list.js'
 import { networkTree } from './network-tree.js'
-import { newNetworkSteps, submitNetworkPatch, submitNewNetwork } from './network-writes.js'
+import { submitNetworkPatch, submitNewNetwork } from './network-writes.js'
 
 const tag = 'Networks'
 
@@ -79,7 +80,7 @@ const createNetwork = defineRoute({
     const tags = tagsWithLabels([], body, call.view.reads) ?? []
     const command = networkCommand<never>({ ...body, tags }, '')
     if (query.dry_run || body.dry_run)
-      return answerDryRun(call, command, await newNetworkSteps(call, command, body))
+      return answerDryRun(call, command, () => submitNewNetwork(call, command, body))
     const { network, headers, allocatedId, repeated } = await submitNewNetwork(call, command, body)
     headers.push('Location', `/api/v1/networks/${formatId.network(network.id)}`)
     if (repeated) return networkAnswer(call, network, 200, headers)
@@ -170,6 +171,8 @@ const deleteNetwork = defineRoute({
     const id = requireId('Network', call.param('id'))
     const target = { id, ifRevision: await ifMatchNetwork(call) }
     const { if_contents: ifContents = null } = query
+    const { reads } = await call.awaitLinearizableRead()
+    call.access.warn(lostSiteWarnings(reads, id))
     if (query.with_contents) {
       if (query.to_parent)
         throw invalidValueError('to_parent', 'true', 'cannot be combined with with_contents')
@@ -183,8 +186,9 @@ const deleteNetwork = defineRoute({
       throw invalidValueError('if_contents', ifContents, 'needs with_contents')
     const handOver = query.to_parent && { toParent: true }
     const command = { type: 'network.delete', ...target, ...handOver } as const
-    if (query.dry_run) return answerDryRun(call, command)
-    const { headers } = await submit(call, command, null)
+    const write = () => submit(call, command, null)
+    if (query.dry_run) return answerDryRun(call, command, write)
+    const { headers } = await write()
     return { status: 204, body: null, headers }
   },
 })

@@ -109,6 +109,7 @@ const deleteVrf = defineRoute({
   tag,
   summary: 'Delete a VRF that has no networks',
   permission: 'update',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

@@ -188,6 +188,7 @@ const deletePool = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Delete a number pool and all its allocations',
   permission: 'update',
+  previewable: true,
   conditional: true,
   answers: { 204: { description: 'Deleted.' } },
   handle: async call => {

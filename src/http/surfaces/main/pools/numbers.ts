@@ -78,6 +78,7 @@ const release = defineRoute({
   tag: NUMBER_POOLS_DOCS_TAG,
   summary: 'Release a number',
   permission: 'release',
+  previewable: true,
   scoped: true,
   conditional: true,
   body: schemas.NumberRelease,

@@ -180,6 +180,7 @@ const forget = defineRoute({
   tag,
   summary: "Forget a network's sightings and scans, and cancel the reservations that they made",
   permission: 'update',
+  previewable: true,
   scoped: true,
   answers: { 204: { description: 'The addresses of unknown devices are free again.' } },
   handle: async call => {

@@ -5,9 +5,10 @@ import type { Reads } from '../../../../service/index.js'
 
 const NAMED_MAX = 3
 
-export function lostSiteWarnings(reads: Reads, deleted: Network): Warning[] {
-  const site = tagValue(deleted.tags, 'site')
-  if (site === null) return []
+export function lostSiteWarnings(reads: Reads, networkId: number): Warning[] {
+  const deleted = reads.network(networkId)
+  const site = tagValue(deleted?.tags ?? [], 'site')
+  if (deleted === null || site === null) return []
   const { containing, inside } = reads.surroundings(
     deleted.vrfId,
     deleted,

@@ -2,6 +2,7 @@
 import { type Static, Type } from '@sinclair/typebox'
 import { type CarrierKind, labelForm, labelSlugOf, type Refusal } from '../../../../ledger/index.js'
 import {
+  dryRun,
   type PlannedRename,
   planSiteRename,
   planSiteRenameUndo,
@@ -89,7 +90,9 @@ export const renameSite = defineRoute({
     const plan = () => planRequest(call, body.name.trim().normalize('NFC'))
     if (query.dry_run) {
       await call.awaitLinearizableRead()
-      return { status: 200, body: render(summaryOfPlan(await plan()), null) }
+      const planned = await plan()
+      await dryRun(call.access, () => submitRename(call, async () => planned, body))
+      return { status: 200, body: render(summaryOfPlan(planned), null) }
     }
     const { revision, headers } = await submitRename(call, plan, body)
     return {

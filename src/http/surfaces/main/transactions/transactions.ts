@@ -29,6 +29,7 @@ const transact = defineRoute({
   description:
     'Each step takes the same body as its own endpoint. In place of a network, range, allocation, pool or block CIDR, {"step": n} refers to an earlier step\'s result. If a step is refused, the response has its status, and `step` identifies it. The token needs each step\'s permission: update (to create), allocate or release.',
   permission: 'read',
+  previewable: true,
   scoped: true,
   body: Transaction,
   example: {
@@ -48,9 +49,8 @@ const transact = defineRoute({
   handle: async (call, { body }) => {
     const steps = body.steps.map((step, index) => planStepWithIndex(step, index, call.app.nowMs()))
     await requireStepPermissions(call, steps)
-    const dropped = await readDroppedLabels(call, steps.flatMap(networkEditOf))
+    call.access.warn(await readDroppedLabels(call, steps.flatMap(networkEditOf)))
     const { result, headers } = await submitForHosts(call, { type: 'transaction', steps }, body)
-    call.access.warn(dropped)
     const { results } = expectResult(result, 'transaction')
     const rendered = results.map(stepResult => presentResult(call, stepResult))
     const isNothingNew = steps.every(

@@ -1,0 +1,21 @@
+// A write whose path has the prefix `/dry-run` is answered with its refusal or its warnings, and changes nothing.
+// It is a path and not a parameter, because a node that does not know the path cannot carry out the write by mistake.
+import { dryRun, ServiceRefused } from '../service/index.js'
+import type { Call } from './call.js'
+import { type Answer, answerOf, type Route } from './route.js'
+
+export const DRY_RUN_PREFIX = '/dry-run'
+
+/** The liveness probe answers under the prefix too, so that a client can find out whether the node knows it. */
+const PROBE_PATH = '/livez'
+
+/** @throws ServiceRefused no-dry-run, and what the route would throw */
+export async function answerUnderDryRunPrefix(
+  route: Route,
+  call: Call,
+  input: Parameters<Route['handle']>[1],
+): Promise<Answer> {
+  if (route.previewable) await dryRun(call.access, () => answerOf(route, call, input))
+  else if (!route.paths.includes(PROBE_PATH)) throw new ServiceRefused({ code: 'no-dry-run' })
+  return { status: 200, body: '{"dry_run":true}' }
+}

@@ -1,0 +1,24 @@
+// Runs a rule for a preview, and takes back everything that it wrote.
+import type { LedgerState } from './command-context.js'
+import type { LedgerRows } from './ports.js'
+
+/** @param memory null to roll back only the rows */
+export function rolledBack<Result>(
+  rows: LedgerRows,
+  memory: LedgerState | null,
+  run: () => Result,
+): Result {
+  let result!: Result
+  const attempt = (): false => {
+    result = run()
+    return false
+  }
+  rows.atomically(() => {
+    if (memory === null) return attempt()
+    const { cluster } = memory
+    memory.undo.attempt(attempt)
+    memory.cluster = cluster
+    return false
+  })
+  return result
+}

@@ -1,0 +1,87 @@
+// A second ledger that takes the same steps as the episode's, but runs no previews. A preview runs a command's rule and
+// rolls it back, so whatever the rollback misses makes the two differ.
+import { deepStrictEqual } from 'node:assert'
+import {
+  type Command,
+  commandVersionOf,
+  isPreviewable,
+  Ledger,
+  type LogEntryStamp,
+  needsOwnLedger,
+  type Outcome,
+  type Request,
+} from '../../../src/ledger/index.js'
+import type { Database } from '../../../src/store/open.js'
+import { SqliteRows } from '../../../src/store/rows.js'
+import { hashState } from '../../../src/store/scan/state-hash.js'
+import type { Draw } from './draw.js'
+import { commandTypes, drawCommand } from './generators.js'
+import { differenceOf, loadLedger, memoryLines } from './memory.js'
+
+const ABANDONED_RATE = 0.2
+const TYPES_ROLLED_BACK = commandTypes.filter(
+  type => isPreviewable({ type }) && !needsOwnLedger({ type }),
+)
+
+export class Twin {
+  readonly rows: SqliteRows
+  readonly #ledger: Ledger
+
+  constructor(readonly db: Database) {
+    db.exec('BEGIN')
+    this.rows = new SqliteRows(db)
+    this.#ledger = new Ledger(this.rows)
+  }
+
+  /** @throws if the twin's outcome is another */
+  follow(request: Request, stamp: LogEntryStamp, outcome: Outcome): void {
+    const own = this.#ledger.execute(request, stamp)
+    deepStrictEqual(outcome, own, `previews have changed the outcome of ${request.command.type}`)
+  }
+
+  /** @param db flushed @throws if the rows or the memory differ */
+  compare(ledger: Ledger, db: Database): void {
+    this.rows.flush()
+    deepStrictEqual(hashOf(db), hashOf(this.db), 'previews have changed the state hash')
+    const difference = differenceOf(memoryLines(ledger), memoryLines(this.#ledger))
+    if (difference !== null) throw new Error(`previews have changed the memory: ${difference}`)
+  }
+}
+
+/**
+ * Sometimes a command to preview without sending it. The real command would hide a leftover of its own preview, such as
+ * a cached value, by writing the same again.
+ */
+export function abandonedPreview(draw: Draw, version: number): Command | null {
+  if (draw.reads.cluster() === null || !draw.chance(ABANDONED_RATE)) return null
+  const command = drawCommand(draw, draw.oneOf(...TYPES_ROLLED_BACK))
+  return commandVersionOf(command) <= version ? command : null
+}
+
+/** Flush the rows first if `needsOwnLedger`. null if the command has no preview. Like a dry run, it ignores the idempotency key. */
+export function rehearsalOf(
+  ledger: Ledger,
+  request: Request,
+  stamp: LogEntryStamp,
+  { db, rows }: { readonly db: Database; readonly rows: SqliteRows },
+): Outcome | null {
+  if (!isPreviewable(request.command)) return null
+  const timeMs = stamp.timeMs + (ledger.cluster()?.time?.addedMs ?? 0)
+  const used = needsOwnLedger(request.command) ? loadLedger(db, rows) : ledger
+  return used.rehearse({ ...request, idempotency: null }, { ...stamp, timeMs })
+}
+
+/** @throws unless the preview had the command's refusal, or its result and warnings */
+export function checkRehearsal(rehearsed: Outcome, outcome: Outcome, type: string): void {
+  const isKeyReused = !outcome.ok && outcome.refusal.code === 'idempotency-key-reused'
+  if (isKeyReused || outcome.originalRevision !== outcome.revision) return
+  deepStrictEqual(rehearsed, outcome, `the preview of ${type} differs from the command`)
+}
+
+function hashOf(db: Database): unknown {
+  const hashing = hashState(db)
+  for (;;) {
+    const { done, value } = hashing.next()
+    if (done) return value
+  }
+}
