@@ -1,5 +1,6 @@
 // Commands that delete or reshape show what they would do, and ask on a terminal. Scripts are never asked.
 import type { Command } from 'commander'
+import { type Api, type ApiRequest, type Client, RefusedError } from '../client/index.js'
 import { escapeControls } from '../lib/index.js'
 import { isUnknownParameter } from './api.js'
 import type { ProcessIo } from './context.js'
@@ -22,26 +23,74 @@ export function withConfirmOptions(command: Command): Command {
     .option('--dry-run', 'show what would happen, and change nothing')
 }
 
-/** @returns false after a dry run @throws CommandError if the user says no */
+/** Has the server try the command's writes without keeping them. @throws what the writes would */
+export type Check = () => Promise<void>
+
+/**
+ * Shows the preview with the command's warnings, and asks.
+ * @param check null if `preview` is itself a dry run of the server
+ * @returns false after a dry run @throws CommandError if the user says no, or what the command would throw
+ */
 export async function mayGoOn(
   { io, output }: { readonly io: ProcessIo; readonly output: Output },
   { yes, dryRun }: ConfirmOptions,
   preview: () => Promise<Preview>,
+  check: Check | null,
 ): Promise<boolean> {
   if (!dryRun && (yes || !canAsk(io))) return true
-  const { answer, lines, isHarmless } = await preview().catch((error): Preview => {
-    if (dryRun || !isUnknownParameter(error, 'dry_run')) throw error
-    return { answer: {}, lines: ['This server is too old to show what would happen.'] }
+  const [{ answer, lines, isHarmless }, warnings] = await output.warnings.collect(async () => {
+    try {
+      await check?.()
+      return await preview()
+    } catch (error) {
+      const whyNot = dryRun ? null : whyNoPreview(error)
+      if (whyNot === null) throw error
+      return { answer: {}, lines: [whyNot] } as Preview
+    }
   })
   const text = lines.map(line => escapeControls(line)).join('\n')
+  const printWarnings = (): void => {
+    for (const { message } of warnings) output.warnings.print(message)
+  }
   if (dryRun) {
-    await show(output, { dry_run: true, ...answer }, () => `${text}\nNothing was changed.`)
+    const result = withWarnings({ dry_run: true, ...answer }, warnings, output)
+    await show(output, result, () => `${text}\nNothing was changed.`)
+    printWarnings()
     return false
   }
   if (isHarmless) return true
   io.stderr(`${text}\n`)
+  printWarnings()
   await askToGoOn(io)
   return true
+}
+
+/** A missing preview must not keep a person from making the change. @returns null for any other error */
+function whyNoPreview(error: unknown): string | null {
+  if (isUnknownParameter(error, 'dry_run'))
+    return 'This server is too old to show what would happen.'
+  const hasNoRoom = error instanceof RefusedError && error.reason === 'no-room-for-dry-run'
+  return hasNoRoom ? 'This node has too little disk space to show what would happen.' : null
+}
+
+/** A new column would shift those that scripts read from CSV, so that format has warnings only where it had them. */
+function withWarnings(
+  result: object,
+  warnings: readonly Api.Warning[],
+  { format }: Output,
+): object {
+  if (warnings.length === 0) return result
+  if (format !== 'csv') return { ...result, warnings }
+  const isNetworkChange = 'adopted' in result && !('contents' in result)
+  const { warnings: _, ...others } = result as { readonly warnings?: unknown }
+  return isNetworkChange ? result : others
+}
+
+/** Checks each request against the current state, as if it were the only one. */
+export function checkOf(client: Client, ...requests: readonly ApiRequest[]): Check {
+  return async () => {
+    for (const request of requests) await client.check(request)
+  }
 }
 
 /** @throws CommandError if the user says no */

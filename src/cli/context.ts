@@ -1,7 +1,6 @@
 // Builds the context of a client command from the shared options.
 import { type Command, Option } from 'commander'
 import type { Api, Client } from '../client/index.js'
-import { escapeControls } from '../lib/index.js'
 import { confinementNote } from './confinement.js'
 import { CommandClient } from './connection/command-client.js'
 import {
@@ -24,6 +23,7 @@ import {
   type Output,
 } from './output/output.js'
 import { paintFor } from './output/terminal.js'
+import { WarningPrinter } from './output/warnings.js'
 
 export type Environment = { readonly [name: string]: string | undefined }
 
@@ -131,8 +131,9 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   // A program would not see that the data is old.
   const takesOldData = format === 'table' && READING_COMMANDS.includes(command.name())
   const failover = !isNamed && servers.length > 1
-  const warn = warningPrinter(io)
-  const onWarning = ({ message }: Api.Warning): void => warn(message)
+  const warnings = new WarningPrinter(io.stderr)
+  const warn = (message: string): void => warnings.print(message)
+  const onWarning = (warning: Api.Warning): void => warnings.receive(warning)
   const client = new CommandClient(
     { servers, token, tokenFile, ca, caOptionName: '--ca', failover, onWarning },
     {
@@ -146,6 +147,7 @@ export function contextOf(command: Command, io: ProcessIo, profile?: Profile | n
   const output: Output = {
     format,
     write: stdout,
+    warnings,
     sort: flags.sort ?? null,
     choice: flags.columns === undefined ? null : columnChoiceOf(command, flags.columns, format),
     columns,
@@ -175,15 +177,6 @@ function otherMemberAdvice({ ca }: Connection): string {
 
 function oldDataWarning(server: string): string {
   return `warning: the cluster has no leader. This is what ${server} last knew, and may be out of date; see ipam cluster status\n`
-}
-
-/** Each is printed once, though a command may preview its change before it makes it. */
-function warningPrinter({ stderr }: ProcessIo): (message: string) => void {
-  const printed = new Set<string>()
-  return message => {
-    if (!printed.has(message)) stderr(`warning: ${escapeControls(message)}\n`)
-    printed.add(message)
-  }
 }
 
 function profileFor(flags: ClientFlags, { environment, stderr }: ProcessIo): Profile | null {

@@ -80,6 +80,7 @@ export type Stream = {
 /** Reading the body throws UnreachableError if it is cut short or times out. */
 type Response = Omit<HttpAnswer, 'body'> & Pick<Stream, 'body'>
 
+const DRY_RUN_PREFIX = '/dry-run'
 const PAGE_ROWS = 1000
 const TIMEOUT_MS = 30_000
 /** Enough for one lost packet. A machine that is switched off refuses nothing. */
@@ -124,6 +125,30 @@ export class Client {
     const { query, ...others } = request as ApiRequest
     const asked = { ...others, query: { ...query, dry_run: true } }
     return (await this.callWithHeaders<Api.DryRun>(asked)).answer
+  }
+
+  /**
+   * Asks whether a write would succeed, and changes nothing.
+   * @returns its warnings; null if the server cannot tell, because it is too old or the request has no dry run
+   * @throws RefusedError, as the real request would
+   */
+  async check(request: ApiRequest): Promise<readonly Api.Warning[] | null> {
+    try {
+      // The probe comes first, so that an older server is sent nothing but reads.
+      await this.callWithHeaders({ method: 'GET', path: `${DRY_RUN_PREFIX}/livez` })
+      const path = `${DRY_RUN_PREFIX}${request.path}`
+      const { answer } = await this.callWithHeaders<Pick<Api.DryRun, 'warnings'>>({
+        ...request,
+        path,
+      })
+      return answer.warnings ?? []
+    } catch (error) {
+      if (!(error instanceof RefusedError)) throw error
+      const isProbe = error.path === `${DRY_RUN_PREFIX}/livez`
+      const isUnknown = error.reason === 'no-such-path' || error.reason === 'no-dry-run'
+      if (isUnknown || (isProbe && error.status < 500)) return null
+      throw new RefusedError(error.status, error.message, request.path, error.body, error.reason)
+    }
   }
 
   /** Like `call`, but for any path, and also returns the status and the IPAM-Revision and Link headers. */

@@ -109,7 +109,7 @@ function renameCommand(io: ProcessIo): Command {
         ],
       }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
+    if (!(await mayGoOn({ io, output }, options, preview, null))) return
     await show(output, await send({}), done =>
       [`Renamed ${renameText(done)}.`, ...done.notes, `To undo: ipam undo ${done.revision}`]
         .map(formatCell)

@@ -1,7 +1,7 @@
 // ipam webhook: URLs to which changes are sent.
 import { Command, Option } from 'commander'
 import type { Api } from '../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../context.js'
 import { CommandError, exitCodes } from '../errors.js'
 import { named } from '../named-argument.js'
@@ -179,8 +179,9 @@ function deleteCommand(io: ProcessIo): Command {
       ]
       return { answer: { deleted: hook }, lines }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', ...target })
+    const request = { method: 'DELETE', ...target } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: id }, () => `Webhook ${id} deleted.`)
   })
 }

@@ -1,6 +1,7 @@
 // Output formatting: tables and text for humans; JSON, YAML and CSV for scripts.
 import { escapeControls } from '../../lib/index.js'
 import type { Paint } from './terminal.js'
+import type { WarningPrinter } from './warnings.js'
 
 export const FORMATS = ['table', 'wide', 'json', 'yaml', 'csv'] as const
 export type Format = (typeof FORMATS)[number]
@@ -33,6 +34,7 @@ export type ColumnChoice = {
 export type Output = {
   readonly format: Format
   readonly write: (text: string) => void
+  readonly warnings: WarningPrinter
   /** Fields to sort by, `-` for descending; null = the server's order. */
   readonly sort: string | null
   /** What --columns names; null = the usual ones. */

@@ -13,14 +13,19 @@ export function refusedStepMessage(error: unknown, names: readonly string[]): st
   return `${name} was refused, so nothing was done. ${ownMessage}`
 }
 
-/** All or nothing, in one revision. @param steps each with its name @throws CommandError, RefusedError */
+/**
+ * All or nothing, in one revision.
+ * @param steps each with its name @param mode `check` changes nothing @throws CommandError, RefusedError
+ */
 export async function applyNamedSteps(
   client: Client,
   steps: readonly (readonly [name: string, step: Api.Transaction['steps'][number]])[],
+  mode: 'call' | 'check' = 'call',
 ): Promise<void> {
   const body = { steps: steps.map(([, step]) => step) }
+  const request = { method: 'POST', path: '/api/v1/transactions', body } as const
   try {
-    await client.call({ method: 'POST', path: '/api/v1/transactions', body })
+    await (mode === 'call' ? client.call(request) : client.check(request))
   } catch (error) {
     const names = steps.map(([name]) => name)
     const message = refusedStepMessage(error, names)

@@ -1,7 +1,14 @@
 // ipam grant gives a user or a team a part of the plan, and ipam access says what follows for one user.
 import { Command, Option } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { type ConfirmOptions, canAsk, mayGoOn, saysYes, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  canAsk,
+  checkOf,
+  mayGoOn,
+  saysYes,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -112,8 +119,9 @@ function deleteCommand(io: ProcessIo): Command {
       const grant = await client.call({ method: 'GET', ...target })
       return { answer: { deleted: grant }, lines: [`This would delete ${grantText(grant)}.`] }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', ...target })
+    const request = { method: 'DELETE', ...target } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: id }, () => `Grant ${id} deleted.`)
   })
 }

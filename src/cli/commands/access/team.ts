@@ -1,7 +1,13 @@
 // ipam team: sets of users, and of groups at the identity provider, to which grants are given.
 import { Command } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  checkOf,
+  counted,
+  mayGoOn,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import { type Column, formatFields, show, showList } from '../../output/output.js'
@@ -96,8 +102,9 @@ function deleteCommand(io: ProcessIo): Command {
       const line = `This would delete team ${id} and ${counted(length, 'grant')}. It cannot be undone.`
       return { answer: { deleted: id }, lines: [line] }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path: ONE_PATH, params: { id } })
+    const request = { method: 'DELETE', path: ONE_PATH, params: { id } } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: id }, () => `Team ${id} deleted.`)
   })
 }

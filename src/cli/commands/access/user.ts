@@ -3,7 +3,7 @@
 import { Argument, Command, Option } from 'commander'
 import type { Api } from '../../../client/index.js'
 import { type Client, RefusedError } from '../../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { readNewPassword } from '../../connection/password.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
@@ -185,8 +185,9 @@ function deleteCommand(io: ProcessIo): Command {
       `This would delete the ${role} ${name}${email ? ` (${email})` : ''} and all their tokens. It cannot be undone.`,
     ]
     const preview = async () => ({ answer: { deleted: name }, lines })
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id } })
+    const request = { method: 'DELETE', path: `${PATH}/{id}`, params: { id } } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: name }, () => `User ${name} deleted.`)
   })
 }

@@ -1,7 +1,13 @@
 // ipam range: named parts of a network from which single addresses are handed out.
 import { Command } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  checkOf,
+  counted,
+  mayGoOn,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import {
@@ -113,13 +119,10 @@ function editCommand(io: ProcessIo): Command {
       const body = requireChange({ first, last, name: textOrNull(options.name), ...details })
       const old = await findRange(client, name, options)
       const [{ id }, edited] = [old, { ...old, first: first ?? old.first, last: last ?? old.last }]
-      if (!(await mayGoOn({ io, output }, options, () => previewRangeEdit(client, edited)))) return
-      const answer = await client.call({
-        method: 'PATCH',
-        path: `${PATH}/{id}`,
-        params: { id },
-        body,
-      })
+      const request = { method: 'PATCH', path: `${PATH}/{id}`, params: { id }, body } as const
+      const preview = () => previewRangeEdit(client, edited)
+      if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+      const answer = await client.call(request)
       await show(output, answer, range => `Range ${rangeText(range)} changed.`)
     },
   )
@@ -139,8 +142,9 @@ function openCommand(io: ProcessIo): Command {
       const lines = [`This would end the allocation ${what}; its addresses become a free range.`]
       return { answer: { opened: run }, lines }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    const answer = await client.call({ method: 'POST', path: `${path}/open`, params })
+    const request = { method: 'POST', path: `${path}/open`, params } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    const answer = await client.call(request)
     await show(output, answer, range => `Range ${rangeText(range)} opened as ${range.id}.`)
   })
 }
@@ -157,8 +161,9 @@ function deleteCommand(io: ProcessIo): Command {
       `What is allocated in it stays; the network could hand out its ${counted(range.free, 'free IP')} again.`,
     ]
     const preview = async () => ({ answer: { deleted: range }, lines })
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id: range.id } })
+    const request = { method: 'DELETE', path: `${PATH}/{id}`, params: { id: range.id } } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: range.id }, () => `Range ${rangeText(range)} deleted.`)
   })
 }

@@ -8,7 +8,13 @@ import {
   takeOneOrBoth,
   withBothOption,
 } from '../../both-families.js'
-import { type ConfirmOptions, mayGoOn, type Preview, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  checkOf,
+  mayGoOn,
+  type Preview,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { isHostName, readAllocation } from '../../host-names.js'
@@ -59,9 +65,10 @@ export function releaseCommand(io: ProcessIo): Command {
     const asking = { client, output, io }
     const skipsQuestions = revision !== undefined || options.yes || dryRun
     const choice = skipsQuestions ? { both: false, ...options } : options
-    if (names.length === 1 && !dryRun) return releaseOne(asking, name, choice)
+    if (names.length === 1) return releaseOne(asking, name, choice)
     const addresses = await findAddresses(asking, names, choice)
-    if (await mayGoOn(asking, options, async () => previewOf(addresses)))
+    const check = () => applyNamedSteps(client, stepsOf(addresses, options), 'check')
+    if (await mayGoOn(asking, options, async () => previewOf(addresses), check))
       await releaseTogether(asking, addresses, options)
   })
 }
@@ -83,16 +90,26 @@ async function releaseOne(asking: Asking, name: string, options: Options): Promi
   const taken = await takeOneOrBoth(asking, options, 'Release', () =>
     resolveAllocationId(client, name, options),
   )
-  if ('addresses' in taken) return releaseTogether(asking, taken.addresses, options)
+  if ('addresses' in taken && !options.dryRun)
+    return releaseTogether(asking, taken.addresses, options)
+  const preview = async () => previewOf(await findAddresses(asking, [name], options))
+  if ('addresses' in taken) {
+    const check = () => applyNamedSteps(client, stepsOf(taken.addresses, options), 'check')
+    await mayGoOn(asking, options, preview, check)
+    return
+  }
   const { id } = taken
-  const subject = await subjectOf(client, { name, id })
-  await client.call({
+  const request = {
     method: 'POST',
     path: '/api/v1/allocations/{id}/release',
     params: { id },
     ifMatch: revision?.toString(),
     ...(force && { body: { force } }),
-  })
+  } as const
+  // A single host is released without a question, so only a dry run has a preview.
+  if (options.dryRun && !(await mayGoOn(asking, options, preview, checkOf(client, request)))) return
+  const subject = await subjectOf(client, { name, id })
+  await client.call(request)
   await show(output, { released: id }, () => `${subject} released.`)
 }
 
@@ -135,15 +152,19 @@ function previewOf(addresses: readonly Api.Allocation[]): Preview {
 }
 
 /** Each step carries a revision, so a host that changed after the preview stops the whole release. */
+function stepsOf(
+  addresses: readonly Api.Allocation[],
+  { force }: Options,
+): Parameters<typeof applyNamedSteps>[1] {
+  return addresses.map(({ id, ip, revision }) => [ip, { release: { id, revision, force } }])
+}
+
 async function releaseTogether(
   { client, output }: Asking,
   addresses: readonly Api.Allocation[],
-  { force }: Options,
+  options: Options,
 ): Promise<void> {
-  await applyNamedSteps(
-    client,
-    addresses.map(({ id, ip, revision }) => [ip, { release: { id, revision, force } }]),
-  )
+  await applyNamedSteps(client, stepsOf(addresses, options))
   const answer = addresses.map(({ id }) => ({ released: id }))
   await show(output, answer, () => addresses.map(row => `${labelOf(row)} released.`).join('\n'))
 }

@@ -98,10 +98,40 @@ export async function withRanges(
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     for (const undo of undos) await undo()
-    if (error.reason === 'range-in-the-way')
-      error.message += ' To move its ends: ipam range edit RANGE --first … --last …'
-    throw error
+    throw withAdvice(error)
   }
+}
+
+/** Checks the requests with which `withRanges` would make and widen the ranges. */
+export async function checkRanges(
+  client: Client,
+  network: string,
+  wanted: readonly WantedRange[],
+): Promise<void> {
+  try {
+    for (const { old, ...ends } of wanted)
+      if (old === null)
+        await client.check({
+          method: 'POST',
+          path: '/api/v1/ranges',
+          body: { network_id: network, ...ends },
+        })
+      else if (!encloses(old, ends))
+        await client.check({
+          method: 'PATCH',
+          path: RANGE_PATH,
+          params: { id: old.id },
+          body: ends,
+        })
+  } catch (error) {
+    throw error instanceof RefusedError ? withAdvice(error) : error
+  }
+}
+
+function withAdvice(error: RefusedError): RefusedError {
+  if (error.reason === 'range-in-the-way')
+    error.message += ' To move its ends: ipam range edit RANGE --first … --last …'
+  return error
 }
 
 /** How many leases lie in the ranges before a change, and in none after it. */

@@ -3,13 +3,27 @@ import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
 import { isUnknownPath } from '../../api.js'
-import { type ConfirmOptions, canAsk, counted, mayGoOn, type Preview } from '../../confirm.js'
+import {
+  type Check,
+  type ConfirmOptions,
+  canAsk,
+  counted,
+  mayGoOn,
+  type Preview,
+} from '../../confirm.js'
 import { type Context, contextOf, type ProcessIo, withClientOptions } from '../../context.js'
 import { CommandError, exitCodes, UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { readNetwork, resolveNetworkId, type Scope } from '../../names.js'
 import { isHumanReadable, show } from '../../output/output.js'
-import { previewRanges, scopeOf, servedRanges, wantedRanges, withRanges } from './dhcp-ranges.js'
+import {
+  checkRanges,
+  previewRanges,
+  scopeOf,
+  servedRanges,
+  wantedRanges,
+  withRanges,
+} from './dhcp-ranges.js'
 import {
   changedSettings,
   importedParts,
@@ -74,7 +88,8 @@ async function setOne(run: Run, name: string): Promise<void> {
           return null
         })
     : null
-  if (!(await listAndAsk(run, takeOver, () => previewScope(client, id, options)))) return
+  const preview = () => previewScope(client, id, options)
+  if (!(await listAndAsk(run, takeOver, preview, () => checkScope(run, id, takeOver)))) return
   const scope = await setScope(run, id, takeOver)
   const text = await describe(client, scope)
   await show(output, scope, () => text)
@@ -96,7 +111,26 @@ async function setAll(run: Run): Promise<void> {
     lines: [cidrs.length === 0 ? nothing : line],
     isHarmless: true,
   }
-  if (!(await listAndAsk(run, takeOver, async () => preview))) return
+  let refusedCount = 0
+  const reportRefusal = (cidr: string, error: unknown): void => {
+    if (!(error instanceof RefusedError)) throw error
+    refusedCount++
+    const verb = options.dryRun ? 'would be' : 'was'
+    run.io.stderr(`${cidr} ${verb} refused: ${escapeControls(error.message)}\n`)
+  }
+  const failIfRefused = (): void => {
+    if (refusedCount === 0) return
+    throw new CommandError(
+      `refused: ${refusedCount} of ${counted(networks.length, 'network')}; correct that, and repeat the command`,
+      exitCodes.refused,
+    )
+  }
+  // Without a dry run there is usually no question, and each refusal is reported when its network's turn comes.
+  const check = async (): Promise<void> => {
+    for (const { id, cidr } of options.dryRun ? networks : [])
+      await checkScope(run, id, takeOver).catch(error => reportRefusal(cidr, error))
+  }
+  if (!(await listAndAsk(run, takeOver, async () => preview, check))) return failIfRefused()
   const scopes: Api.DhcpScope[] = []
   for (const { id, cidr } of networks)
     try {
@@ -104,16 +138,11 @@ async function setAll(run: Run): Promise<void> {
       scopes.push(scope)
       if (isHumanReadable(output)) output.write(`${scopeLine(scope)}\n`)
     } catch (error) {
-      if (!(error instanceof RefusedError)) throw error
-      run.io.stderr(`${cidr} was refused: ${escapeControls(error.message)}\n`)
+      reportRefusal(cidr, error)
     }
   const done = `${takeOver ? 'Took over' : 'Changed'} ${counted(scopes.length, 'network')}.`
   await show(output, scopes, () => (networks.length === 0 ? nothing : done))
-  if (scopes.length < networks.length)
-    throw new CommandError(
-      `refused: ${networks.length - scopes.length} of ${counted(networks.length, 'network')}; correct that, and repeat the command`,
-      exitCodes.refused,
-    )
+  failIfRefused()
 }
 
 function readSiteTakeOver(client: Client): Promise<Api.DhcpTakeOver> {
@@ -136,9 +165,10 @@ function listAndAsk(
   run: Run,
   takeOver: Api.DhcpTakeOver | null,
   preview: () => Promise<Preview>,
+  check: Check,
 ): Promise<boolean> {
   const { io, output, options } = run
-  if (takeOver === null) return mayGoOn(run, options, preview)
+  if (takeOver === null) return mayGoOn(run, options, preview, check)
   const { left_behind } = takeOver
   const graveCount = left_behind.filter(isGrave).length
   // The question must not stand alone if the output is redirected.
@@ -146,7 +176,7 @@ function listAndAsk(
   const write = isHumanReadable(output) && !isAsked ? output.write : io.stderr
   const shared_wires = wiresOf(takeOver, options)
   write(leftBehindText(left_behind) + takenWiresText(shared_wires))
-  return mayGoOn(run, options, async () => {
+  const previewWithLosses = async (): Promise<Preview> => {
     const shown = await preview()
     const answer =
       output.format === 'csv' ? shown.answer : { ...shown.answer, left_behind, shared_wires }
@@ -158,7 +188,8 @@ function listAndAsk(
         `Lost restrictions and missing routers, listed first above: ${graveCount}.`,
       ],
     }
-  })
+  }
+  return mayGoOn(run, options, previewWithLosses, check)
 }
 
 /** The flag replaces the imported places. An older server does not list them. */
@@ -166,41 +197,74 @@ function wiresOf(takeOver: Api.DhcpTakeOver | null, flags: Options): readonly Ap
   return flags.sharesWireWith === undefined ? (takeOver?.shared_wires ?? []) : []
 }
 
-/** @param listed what has been printed of the take-over */
-async function setScope(
+/** The network's scope, and the requests that change it. @param listed what has been printed of the take-over */
+async function readScope(
   { client, options: flags }: Run,
   id: string,
   listed: Api.DhcpTakeOver | null,
-): Promise<Api.DhcpScope> {
+) {
   const params = { id }
   const network = await readNetwork(client, id)
-  let scope = network.dhcp ? await client.call({ method: 'GET', path, params }) : null
+  const scope = network.dhcp ? await client.call({ method: 'GET', path, params }) : null
   const imported = flags.takeOver ? importedParts(network.custom_fields ?? {}) : null
   const query = listed ? { listed: true } : {}
-  const put = (more: Api.DhcpSettings) => {
-    const body = { ...changedSettings(scope ?? imported, flags), ...more }
-    return client.call({
+  const putOf = (current: Api.DhcpScope | null, more: Api.DhcpSettings) => {
+    const body = { ...changedSettings(current ?? imported, flags), ...more }
+    return {
       method: 'PUT',
       path,
       params,
       query,
       body,
-      ifMatch: (scope ?? network).revision,
-    })
+      ifMatch: (current ?? network).revision,
+    } as const
   }
   const shown = wiresOf(listed, flags).find(one => one.network_id === id && hasPlaces(one))
   // As it was listed, although the networks before it are served by now.
   const wire = scope === null && shown && { shares_wire_with: shown.shares_wire_with }
+  return { scope, putOf, takeOverPut: () => putOf(scope, { take_over: true, ...wire }) }
+}
+
+async function setScope(
+  run: Run,
+  id: string,
+  listed: Api.DhcpTakeOver | null,
+): Promise<Api.DhcpScope> {
+  const { client, options: flags } = run
+  const { scope: before, putOf, takeOverPut } = await readScope(run, id, listed)
   // First, as it opens the ranges that --range may name.
-  if (flags.takeOver) scope = await put({ take_over: true, ...wire })
-  if (flags.range === undefined) return flags.takeOver && scope !== null ? scope : put({})
-  const open = (await servedRanges(client, scope)).filter(
-    ({ id }) => !rangesOfRules(scope).includes(id),
-  )
+  const scope = flags.takeOver ? await client.call(takeOverPut()) : before
+  if (flags.range === undefined)
+    return flags.takeOver && scope !== null ? scope : client.call(putOf(scope, {}))
+  const wanted = await wantedRanges(client, id, flags.range, await openRanges(client, scope))
+  return withRanges(client, id, wanted, ids => client.call(putOf(scope, rangesField(ids, scope))))
+}
+
+/** Checks the requests of `setScope`, as far as they do not depend on what an earlier one creates. */
+async function checkScope(run: Run, id: string, listed: Api.DhcpTakeOver | null): Promise<void> {
+  const { client, options: flags } = run
+  const { scope, putOf, takeOverPut } = await readScope(run, id, listed)
+  if (flags.takeOver || flags.range === undefined) {
+    await client.check(flags.takeOver ? takeOverPut() : putOf(scope, {}))
+    return
+  }
+  const open = await openRanges(client, scope)
   const wanted = await wantedRanges(client, id, flags.range, open)
-  return withRanges(client, id, wanted, ranges =>
-    put({ ranges: [...new Set([...ranges, ...rangesOfRules(scope)])] }),
-  )
+  await checkRanges(client, id, wanted)
+  const existing = wanted.flatMap(({ old }) => old?.id ?? [])
+  // A new range may replace one that is served now. Leaving that out too would warn of leases that in fact stay.
+  const ids =
+    existing.length < wanted.length ? [...existing, ...open.map(range => range.id)] : existing
+  await client.check(putOf(scope, rangesField(ids, scope)))
+}
+
+/** The served ranges that no rule names. */
+async function openRanges(client: Client, scope: Api.DhcpScope | null): Promise<Api.Range[]> {
+  return (await servedRanges(client, scope)).filter(({ id }) => !rangesOfRules(scope).includes(id))
+}
+
+function rangesField(ids: readonly string[], scope: Api.DhcpScope | null): Api.DhcpSettings {
+  return { ranges: [...new Set([...ids, ...rangesOfRules(scope)])] }
 }
 
 function hasPlaces({ shares_wire_with, left_out }: Api.DhcpTakenWire): boolean {

@@ -2,7 +2,13 @@
 
 import { Command } from 'commander'
 import type { Api } from '../../../client/index.js'
-import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  checkOf,
+  counted,
+  mayGoOn,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -80,8 +86,9 @@ function disableCommand(io: ProcessIo): Command {
       const scope = await client.call({ method: 'GET', path, params })
       return { answer: { disabled: scope }, lines: [`This would switch DHCP ${effect(scope)}`] }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    const scope = await client.call({ method: 'PATCH', path, params, body: { enabled: false } })
+    const request = { method: 'PATCH', path, params, body: { enabled: false } } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    const scope = await client.call(request)
     await show(output, scope, () => [`DHCP is ${effect(scope)}`, ...notesOf(scope)].join('\n'))
   })
 }
@@ -121,8 +128,9 @@ function offCommand(io: ProcessIo): Command {
       `This would switch DHCP off for ${scope.cidr} and delete its settings; ${leases}.`,
     ]
     const preview = async () => ({ answer: { deleted: scope }, lines })
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path, params })
+    const request = { method: 'DELETE', path, params } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: params.id }, () => `DHCP is off for ${scope.cidr}; ${leases}.`)
   })
 }

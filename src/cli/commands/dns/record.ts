@@ -2,7 +2,7 @@
 
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -159,9 +159,10 @@ function deleteCommand(io: ProcessIo): Command {
       const record = await findRecord(client, zone, { name, type })
       const lines = [`This would delete ${recordText(record)}.`]
       const preview = async () => ({ answer: { deleted: record }, lines })
-      if (!(await mayGoOn({ io, output }, options, preview))) return
       const params = { name: zone, id: record.id }
-      await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params })
+      const request = { method: 'DELETE', path: `${PATH}/{id}`, params } as const
+      if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+      await client.call(request)
       await show(output, { deleted: record.id }, () => `${recordText(record)} deleted.`)
     },
   )

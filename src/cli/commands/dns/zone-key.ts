@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { isUnknownPath } from '../../api.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { CommandError, exitCodes, UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -167,9 +167,15 @@ function deleteCommand(io: ProcessIo): Command {
         ],
       }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
     const query = { all_zones: options.allZones }
-    await client.call({ method: 'DELETE', path: `${PATH}/{key}`, params: { name, key }, query })
+    const request = {
+      method: 'DELETE',
+      path: `${PATH}/{key}`,
+      params: { name, key },
+      query,
+    } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: key }, () => `Key ${key} deleted.`)
     if (others && !options.allZones)
       io.stderr(

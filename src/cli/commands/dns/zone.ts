@@ -1,7 +1,13 @@
 // ipam zone: the DNS zones that the nodes answer for.
 import { Command } from 'commander'
 import { type Api, RefusedError } from '../../../client/index.js'
-import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  checkOf,
+  counted,
+  mayGoOn,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -188,8 +194,9 @@ function deleteCommand(io: ProcessIo): Command {
       const lines = [`This would delete zone ${zone.name}, and its names would no longer resolve.`]
       return { answer: { deleted: zone }, lines }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', ...target })
+    const request = { method: 'DELETE', ...target } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: zone.id }, () => `Zone ${zone.name} deleted.`)
   })
 }

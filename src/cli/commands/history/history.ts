@@ -1,7 +1,7 @@
 // ipam history, undo: the latest changes, those of one address, the addresses of a MAC or name, and taking one back.
 import { Command } from 'commander'
 import type { Api, Client } from '../../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -124,9 +124,10 @@ export function undoCommand(io: ProcessIo): Command {
       const changes = latest.filter(row => row.revision === revision).reverse()
       return { answer: { changes }, lines: undoLines(revision, changes) }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
     const path = '/api/v1/changes/{revision}/undo'
-    const answer = await client.call({ method: 'POST', path, params: { revision } })
+    const request = { method: 'POST', path, params: { revision } } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    const answer = await client.call(request)
     await show(output, answer, () => `Revision ${revision} undone.`)
   })
 }

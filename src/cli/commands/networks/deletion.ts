@@ -60,11 +60,16 @@ export async function confirmAndDelete(
   }
   // The prompt may stay open for a long time. The digest makes the server refuse anything that it did not show.
   let digest: string | undefined
-  const isAgreed = await mayGoOn({ io, output }, options, async () => {
-    const dryRun = await send<Api.DryRun>({ dry_run: true })
-    digest = dryRun.contents?.digest
-    return { ...previewOf(dryRun, null), isHarmless: false }
-  })
+  const isAgreed = await mayGoOn(
+    { io, output },
+    options,
+    async () => {
+      const dryRun = await send<Api.DryRun>({ dry_run: true })
+      digest = dryRun.contents?.digest
+      return { ...previewOf(dryRun, null), isHarmless: false }
+    },
+    null,
+  )
   if (!isAgreed) return
   const { revision } = await send<Api.Deletion>({ if_contents: digest })
   await show(

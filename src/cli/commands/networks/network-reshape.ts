@@ -34,8 +34,11 @@ async function begin(command: Command, io: ProcessIo, name: string) {
   const id = await resolveNetworkId(client, name, options.vrf)
   /** Shows the dry run, and asks. */
   const isAgreed = (dryRun: () => Promise<Api.DryRun>) =>
-    mayGoOn({ io, output }, options, async () =>
-      previewOf(await dryRun().catch(explainRefusal), await readNetwork(client, id)),
+    mayGoOn(
+      { io, output },
+      options,
+      async () => previewOf(await dryRun().catch(explainRefusal), await readNetwork(client, id)),
+      null,
     )
   /** Settles what follows, and then asks. @returns the request that was agreed to; null after a dry run */
   const agreeOn = async <Request extends Reshaping>(plain: Request): Promise<Request | null> => {

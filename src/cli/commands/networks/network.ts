@@ -53,7 +53,7 @@ function addCommand(io: ProcessIo): Command {
     const body = { ...place, ...fields }
     const request = { method: 'POST', path: NETWORKS_PATH, body } as const
     const preview = async () => previewOf(await client.dryRun(request), null)
-    if (!(await mayGoOn({ io, output }, options, preview))) return
+    if (!(await mayGoOn({ io, output }, options, preview, null))) return
     const answer = await take<Api.Network>(client, request, io)
     await show(output, answer, network => `Network ${network.cidr} added as ${network.id}.`)
     const { adopted_allocations: adopted } = answer

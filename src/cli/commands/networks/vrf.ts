@@ -1,7 +1,13 @@
 // ipam vrf: separate address spaces.
 import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { type ConfirmOptions, counted, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import {
+  type ConfirmOptions,
+  checkOf,
+  counted,
+  mayGoOn,
+  withConfirmOptions,
+} from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
 import { type Column, show, showList } from '../../output/output.js'
@@ -84,8 +90,9 @@ function deleteCommand(io: ProcessIo): Command {
         lines: [`This would delete VRF ${vrf.name}. It cannot be undone.`],
       }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path: `${PATH}/{id}`, params: { id: vrf.id } })
+    const request = { method: 'DELETE', path: `${PATH}/{id}`, params: { id: vrf.id } } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { deleted: vrf.id }, () => `VRF ${vrf.name} deleted.`)
   })
 }

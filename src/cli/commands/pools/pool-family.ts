@@ -3,7 +3,7 @@
 
 import { type Argument, Command, Option } from 'commander'
 import type { Client } from '../../../client/index.js'
-import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, canAsk, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { type NameKind, named } from '../../named-argument.js'
 import { type Column, formatFields, show, showList } from '../../output/output.js'
@@ -138,8 +138,9 @@ function addDelete<Pool, Item>(
       ]
       return { answer: { deleted: name, released }, lines }
     }
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.callWithHeaders({ method: 'DELETE', path })
+    const request = { method: 'DELETE', path } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.callWithHeaders(request)
     await show(output, { deleted: name }, () => `Pool ${name} deleted.`)
   })
 }

@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
 import { escapeControls } from '../../../lib/index.js'
 import { isUnknownPath, nullIfUnsupported } from '../../api.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
 import { named } from '../../named-argument.js'
@@ -139,9 +139,18 @@ function deleteCommand(io: ProcessIo): Command {
       `This would delete ${titleOf(vlan)}.`,
       ...(networks ? [`These networks keep only its number: ${networksText(vlan)}.`] : []),
     ]
-    if (!(await mayGoOn({ io, output }, options, async () => ({ answer, lines })))) return
     const path = '/api/v1/number-pools/{name}/release'
-    await client.call({ method: 'POST', path, params: { name }, body: { value, revision } })
+    const request = { method: 'POST', path, params: { name }, body: { value, revision } } as const
+    if (
+      !(await mayGoOn(
+        { io, output },
+        options,
+        async () => ({ answer, lines }),
+        checkOf(client, request),
+      ))
+    )
+      return
+    await client.call(request)
     await show(output, answer, () => `${titleOf(vlan)} deleted.`)
   })
 }

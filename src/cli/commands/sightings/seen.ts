@@ -1,7 +1,7 @@
 // ipam seen: what scans have found in a network, and what to do about it.
 import { Command, Option } from 'commander'
 import { type Api, type Client, RefusedError } from '../../../client/index.js'
-import { type ConfirmOptions, mayGoOn, withConfirmOptions } from '../../confirm.js'
+import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { resolveAddress } from '../../host-names.js'
 import { readNetwork, resolveNetworkId, type Scope } from '../../names.js'
@@ -114,8 +114,9 @@ function forgetCommand(io: ProcessIo): Command {
     const { cidr } = await readNetwork(client, params.id)
     const lines = [`This would forget what was seen in ${cidr}, and free what that has reserved.`]
     const preview = async () => ({ answer: { network_id: params.id }, lines })
-    if (!(await mayGoOn({ io, output }, options, preview))) return
-    await client.call({ method: 'DELETE', path, params })
+    const request = { method: 'DELETE', path, params } as const
+    if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
+    await client.call(request)
     await show(output, { forgotten: params.id }, () => `Forgot what was seen in ${cidr}.`)
   })
 }
