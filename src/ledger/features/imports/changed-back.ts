@@ -100,11 +100,16 @@ function isSameState(one: Image, other: Image): boolean {
   return deepEqual(nonEmptyFields(one), nonEmptyFields(other), BOOKKEEPING)
 }
 
-/** An image omits optional details until the first edit, and has them as empty values from then on. */
+/**
+ * An image omits optional details until the first edit, and has them as empty values from then on. DHCP
+ * settings always count, because an omitted one has its default: a scope without `dhcp_enabled` is enabled.
+ */
 function nonEmptyFields(image: Image): Image {
   const isEmpty = (value: unknown): boolean =>
     value === null ||
     value === false ||
     (typeof value === 'object' && Object.keys(value).length === 0)
-  return Object.fromEntries(Object.entries(image).filter(([, value]) => !isEmpty(value)))
+  const counts = ([name, value]: [string, unknown]): boolean =>
+    name.startsWith('dhcp_') ? value !== undefined : !isEmpty(value)
+  return Object.fromEntries(Object.entries(image).filter(counts))
 }
