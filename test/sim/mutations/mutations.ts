@@ -135,7 +135,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'step-down-at-the-first-silence',
-    foundAt: 10,
+    foundAt: 20,
     foundIn: 'liveness',
     module: 'src/raft/core/leader',
     edits: [{ find: 'node.failedQuorumChecks < node.options.responseTimeouts', replace: 'false' }],
@@ -242,7 +242,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 15,
+    foundAt: 63,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
