@@ -73,3 +73,29 @@ t.test('lookups download less with the filters, and print the same without them'
     t.ok(current.bytes < older.bytes, line)
   }
 })
+
+t.test('a server without /dry-run gets only reads from a preview', async t => {
+  const { url } = await startHarness(t)
+  for (const line of [
+    'network add 10.0.0.0/24',
+    'allocate -n net-1 -H a',
+    'allocate -n net-1 -H b',
+  ])
+    await ipam(line.split(' '), { IPAM_SERVER: url })
+  const methods = new Set<string | undefined>()
+  const proxy = createServer(async (request, response) => {
+    methods.add(request.method)
+    const answer = request.url?.startsWith('/dry-run/')
+      ? Response.json({ reason: 'no-such-path' }, { status: 404 })
+      : await fetch(`${url}${request.url}`)
+    response.writeHead(answer.status, { connection: 'close' }).end(await answer.text())
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  t.teardown(() => proxy.close())
+  const environment = { IPAM_SERVER: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}` }
+  for (const hosts of [['a'], ['a', 'b']]) {
+    const result = await ipam(['release', ...hosts, '--dry-run'], environment)
+    t.match(result, { code: 0, out: /would release:\n {2}10\.0\.0\.1 \(a\)/, err: /^$/ })
+  }
+  t.same([...methods], ['GET'])
+})

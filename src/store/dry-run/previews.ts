@@ -13,8 +13,11 @@ export type PreviewJob = {
   readonly question: PreviewQuestion
 }
 
+const ENDED = 'The worker of a dry run has ended.'
+
 export class FilePreviews {
   readonly #workers = new Set<Worker>()
+  #isClosed = false
 
   constructor(
     private readonly whileReading: WhileReading,
@@ -32,11 +35,13 @@ export class FilePreviews {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true
     await Promise.all([...this.#workers].map(worker => worker.terminate()))
   }
 
   async #inWorker(job: PreviewJob, signal: AbortSignal): Promise<Preview> {
     signal.throwIfAborted()
+    if (this.#isClosed) throw new Error(ENDED)
     const worker = startWorker(new URL('./preview-worker.js', import.meta.url), job)
     this.#workers.add(worker)
     const { promise, resolve, reject } = deferred<Preview>()
@@ -44,7 +49,7 @@ export class FilePreviews {
     signal.addEventListener('abort', onAbort)
     worker.on('message', resolve)
     worker.on('error', error => reject(asNoRoomError(error) as Error))
-    worker.on('exit', () => reject(new Error('The worker of a dry run has ended.')))
+    worker.on('exit', () => reject(new Error(ENDED)))
     try {
       return await promise
     } finally {

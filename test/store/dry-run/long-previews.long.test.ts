@@ -125,3 +125,16 @@ t.test('a long dry run gives the same answer, without the ledger of the main thr
   await store.close()
   await interrupted
 })
+
+t.test('a rule that throws in a preview leaves the state as it was', async t => {
+  const store = await openStore(t, temporaryDirectory(t))
+  const entries = new EntryMaker()
+  store.apply([genesis, network('10.0.0.0/24')].map(command => entries.command(command)))
+  const step = { ...network('10.1.0.0/24') } as NetworkCommand
+  // The second step has no fields, so its rule throws after the first has written.
+  const command = { type: 'transaction', steps: [step, { type: 'network.create' }] } as Command
+  await t.rejects(store.preview({ ...questionOf(step), command }, new AbortController().signal))
+  t.equal(store.reads.network(2), null)
+  store.apply([entries.command(network('10.1.0.0/25'))])
+  t.match([store.reads.network(1), store.reads.network(2)], [{ id: 1 }, { prefixLength: 25 }])
+})
