@@ -20,6 +20,7 @@ import {
 import { adopt, adoptedAt } from './model-adoption.js'
 import { detailsAfter, noDetails } from './model-details.js'
 import { edited } from './model-edits.js'
+import { renewalWarnings } from './model-expiry.js'
 import { takenByReservation, textOf } from './model-holders.js'
 import { displaced, promised, promising, warningOf } from './model-promises.js'
 import { type Now, refuse } from './model-refused.js'
@@ -335,6 +336,7 @@ export class ModelClaims {
   renew(command: Of<'allocation.renew'>): Allocation {
     const found = this.findLive(command)
     const expiresMs = command.ttlMs === null ? null : this.now.timeMs + command.ttlMs
+    this.warnings.push(...renewalWarnings(found, expiresMs))
     return this.put(edited(this.now, found, { ...found, expiresMs }))
   }
 

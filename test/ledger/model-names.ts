@@ -10,6 +10,7 @@ import {
 import { note } from './model-cases.js'
 import type { ModelClaims } from './model-claims.js'
 import { edited } from './model-edits.js'
+import { renewalWarnings } from './model-expiry.js'
 import { textOf } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { refuse } from './model-refused.js'
@@ -48,6 +49,7 @@ export function askedAgain(
       found.find(isWanted) ?? refuse({ code: 'holder-differs', name, value: textOf(found[0]) })
     note(own.length > 0 ? 'a holder asked again' : 'a holder found further in')
     const expiresMs = held.details?.shared ? longer(held) : asked
+    claims.warnings.push(...renewalWarnings(held, expiresMs))
     return { ...save(held, asked === null ? {} : { expiresMs }), repeated: true }
   }
   if (!('ip' in place || 'address' in place)) return null

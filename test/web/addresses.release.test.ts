@@ -167,6 +167,34 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
     )
   })
 
+  await t.test('giving a permanent address an expiry warns, and an undo does not', async t => {
+    const ip = '10.87.1.70'
+    await world.post('api/v1/allocations', { network_id: neighbour.id, ip, hostname: 'db-1' })
+    const page = await world.openAs(t, 'admin', `networks/${neighbour.id}?a=${ip}`)
+    const buttons = page.getByRole('complementary', { name: ip }).locator('.buttons button')
+    const warnings = page.getByRole('region', { name: 'Warnings' })
+    const choose = async (button: string, lifetime: string): Promise<void> => {
+      await buttons.getByText(button).click()
+      await page.getByRole('menuitem', { name: lifetime }).click()
+    }
+    const undo = () => page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
+    t.equal(await buttons.first().textContent(), 'Edit')
+    await choose('Set expiry', '1 day')
+    await warnings.getByText(`${ip} was permanent, and will now be released`).waitFor()
+    await buttons.first().getByText('Renew').waitFor()
+    await page.getByText(`${ip} now expires`).waitFor()
+    await undo()
+    await warnings.waitFor({ state: 'detached' })
+
+    await choose('Set expiry', '1 day')
+    await warnings.getByRole('button').click()
+    await choose('Renew', 'No expiry')
+    await page.getByText(`${ip} renewed, with no expiry.`).waitFor()
+    await undo()
+    await buttons.getByText('Renew').waitFor()
+    await warnings.waitFor({ state: 'detached' })
+  })
+
   await t.test('a release is undone from the history, even during the hold period', async t => {
     const request = { network_id: neighbour.id, ip: '10.87.1.40', hostname: 'gone' }
     const { id: allocation } = await world.post('api/v1/allocations', request)
@@ -229,7 +257,7 @@ t.test('the address pages of the web console', { skip: noBrowser }, async t => {
       '?columns': page => page.getByRole('button', { name: 'Columns' }).click(),
       '?account': page => page.getByRole('button', { name: 'admin' }).click(),
       [`networks/${neighbour.id}?a=10.87.1.9`]: page =>
-        page.getByRole('button', { name: 'Renew' }).click(),
+        page.getByRole('button', { name: 'Set expiry' }).click(),
       [`networks/${neighbour.id}?a=10.87.1.10`]: async page => {
         await page.getByRole('complementary').getByRole('button', { name: 'Edit' }).click()
       },

@@ -134,7 +134,7 @@ t.test('the web console', { skip: noBrowser, timeout: 500_000 }, async t => {
     await fixture.post('api/users', reader)
     const page = await fixture.openAs(t, 'rita', `networks/${webId}?a=10.88.0.77`)
     await page.getByRole('complementary', { name: '10.88.0.77' }).waitFor()
-    for (const name of ['Release', 'Edit', 'Renew', 'Next free'])
+    for (const name of ['Release', 'Edit', 'Renew', 'Set expiry', 'Next free'])
       t.equal(await page.getByRole('button', { name }).count(), 0, name)
     await page.getByRole('link', { name: 'ipam' }).click()
     await page.getByRole('link', { name: '10.88.0.0/24' }).waitFor()

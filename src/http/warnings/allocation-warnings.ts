@@ -1,5 +1,6 @@
-// Sentences for the warnings about an allocation's network and fields.
+// Sentences for the warnings about an allocation's network, fields and expiry.
 import type { AllocationWarning } from '../../ledger/index.js'
+import { wholeSeconds } from '../answer/timestamps.js'
 import type { Sentences } from './sentences.js'
 
 const referrerKinds = {
@@ -11,6 +12,10 @@ const referrerKinds = {
 export const allocationWarnings: Sentences<AllocationWarning> = {
   'dual-stack-split': ({ cidr, other }) =>
     `${cidr} and ${other} do not share a VLAN, so the host's two addresses may be on different links. No matching pair of networks with free space was found on one VLAN.`,
+  'expiry-added': ({ ip, until }) =>
+    `${ip} was permanent, and will now be released at ${wholeSeconds(until)}. To keep it permanently, renew it with no expiry.`,
+  'expiry-brought-forward': ({ ip, until }) =>
+    `${ip} now expires sooner than before, at ${wholeSeconds(until)}. A renewal counts from now, not from the previous expiry.`,
   'network-has-subnets': ({ cidr }) =>
     `The address is directly in ${cidr}, outside its subnets, and has no VLAN or gateway. To allocate from the subnets instead, set the status of ${cidr} to container.`,
   'network-is-container': ({ cidr }) =>

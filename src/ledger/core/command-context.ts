@@ -80,6 +80,8 @@ export class CommandContext {
    * True while custom fields are being restored to former values, which may predate the fields' current definitions.
    */
   isReverting = false
+  /** True in a transaction that undoes an earlier revision. */
+  isUndo = false
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
   private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
   /** Cache of `networkChangesOf`, by revision. */

@@ -191,3 +191,6 @@ export const UNDO_RESERVATIONS_VERSION = 20
 
 /** From this version, a command warns of the CNAME records whose target it removes from DNS. */
 export const CNAME_WARNING_VERSION = 20
+
+/** From this version, a renewal warns if it gives a permanent address an expiry, or brings an expiry forward. */
+export const RENEWAL_WARNING_VERSION = 20

@@ -173,25 +173,31 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
   const lease = allocation.expires_at === null ? {} : { ttl_hours: 1 }
   const isMany = allocation.end_ip !== null
   const addresses = rangeOf(allocation)
+  const isPermanent = allocation.expires_at === null
+  // The key keeps the focus on the button when a new expiry changes its place.
+  const expiryMenu = !allocation.dhcp && (
+    <RenewMenu
+      key="expiry"
+      label={t(isPermanent ? 'setExpiry' : 'renew')}
+      isPrimary={!isPermanent}
+      onChoose={hours => renew(allocation, hours)}
+    />
+  )
   return (
     <div className="buttons">
-      {allocation.dhcp ? (
+      {allocation.dhcp && (
         <ActionButton variant="filled" work={() => makeStatic(allocation)}>
           {t('dhcpMakeStatic')}
         </ActionButton>
-      ) : (
-        <RenewMenu
-          label={t('renew')}
-          isPrimary={allocation.expires_at !== null}
-          onChoose={hours => renew(allocation, hours)}
-        />
       )}
+      {!isPermanent && expiryMenu}
       <Button variant="default" onClick={onEdit}>
         {t('edit')}
       </Button>
       {!isMany && allocation.allocated_cidr === null && !allocation.dhcp && (
         <MoveButton allocation={allocation} />
       )}
+      {isPermanent && expiryMenu}
       {allocation.shared && (
         <AskFirst
           label={t('addHolder')}

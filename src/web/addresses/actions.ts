@@ -3,6 +3,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Allocation, Api } from '../api/types'
+import { type Warning, withdrawWarnings } from '../api/warnings'
 import { previousValues } from '../parts/customValues'
 import { copy } from '../ui/copy'
 import { formatRelativeTime, t } from '../ui/i18n'
@@ -170,48 +171,54 @@ export async function renewSeveral(
   hours: number | null,
 ): Promise<void> {
   const steps = leases.map(({ id }) => ({ renew: { id, ttl_hours: hours } }))
-  const { allocations: renewed } = await applyBulk(networkId, steps)
+  const { allocations: renewed, warnings } = await applyBulk(networkId, steps)
   const expiresAt = renewed[0]?.expires_at
   const n = renewed.length
   showNotice(
     expiresAt
       ? t('severalRenewedUntil', { n, when: formatRelativeTime(expiresAt) })
       : t('severalRenewedNoExpiry', { n }),
-    async () => {
-      const undoSteps = leases.map(({ id, ends: previousExpiry }) => {
-        const ttl_hours = previousExpiry === null ? null : Math.max(1, hoursUntil(previousExpiry))
-        return { renew: { id, ttl_hours } }
-      })
-      await applyBulk(networkId, undoSteps)
-    },
+    () => undoRenewal(networkId, leases, warnings),
   )
 }
 
 /** @param hours counted from now; null = never expires */
 export async function renew(allocation: Allocation, hours: number | null): Promise<void> {
-  const { id, network_id, expires_at: previousExpiry } = allocation
-  const setLifetime = async (ttl_hours: number | null): Promise<Allocation> => {
-    const renewed = await call({
-      method: 'POST',
-      path: '/api/v1/allocations/{id}/renew',
-      params: { id },
-      body: { ttl_hours },
-    })
-    await refresh(network_id)
-    return renewed
-  }
-  const { expires_at: expiresAt } = await setLifetime(hours)
+  const { id, network_id, expires_at: ends } = allocation
+  const { expires_at: expiresAt, warnings } = await call({
+    method: 'POST',
+    path: '/api/v1/allocations/{id}/renew',
+    params: { id },
+    body: { ttl_hours: hours },
+  })
+  await refresh(network_id)
   const ip = rangeOf(allocation)
-  const canUndo = previousExpiry === null || hoursUntil(previousExpiry) > 0
+  const canUndo = ends === null || hoursUntil(ends) > 0
   showNotice(
     expiresAt
-      ? t('renewedUntil', { ip, when: formatRelativeTime(expiresAt) })
+      ? t(ends === null ? 'expirySet' : 'renewedUntil', { ip, when: formatRelativeTime(expiresAt) })
       : t('renewedNoExpiry', { ip }),
-    canUndo
-      ? async () =>
-          void (await setLifetime(previousExpiry === null ? null : hoursUntil(previousExpiry)))
-      : undefined,
+    canUndo ? () => undoRenewal(network_id, [{ id, ends }], warnings) : undefined,
   )
+}
+
+/**
+ * Restores the previous expiries. The node sees another renewal, so its warning of an earlier expiry is not shown.
+ * @param warnings those of the renewal that is undone
+ */
+export async function undoRenewal(
+  networkId: string,
+  leases: readonly Lease[],
+  warnings: readonly Warning[] = [],
+): Promise<void> {
+  const steps = leases.map(({ id, ends }) => {
+    const hours = ends === null ? null : hoursUntil(ends)
+    // A lease whose previous expiry has passed in the meantime gets one more hour.
+    return { renew: { id, ttl_hours: hours !== null && hours <= 0 ? 1 : hours } }
+  })
+  const undone = await call({ method: 'POST', path: '/api/v1/allocations/bulk', body: { steps } })
+  withdrawWarnings([...warnings, ...(undone.warnings ?? [])])
+  await refresh(networkId)
 }
 
 type Changes = Api.AllocationPatch | Api.ReservationPatch

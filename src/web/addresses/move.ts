@@ -2,7 +2,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Allocation } from '../api/types'
-import { openWarnings, type Warning } from '../api/warnings'
+import { type Warning, withdrawWarnings } from '../api/warnings'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
@@ -76,7 +76,7 @@ export async function undoRevision(
     params: { revision },
     body: {},
   })
-  openWarnings.set(openWarnings.get().filter(warning => !warnings.includes(warning)))
+  withdrawWarnings(warnings)
   await refreshAll()
 }
 

@@ -3,7 +3,7 @@ import { call } from '../api/call'
 import type { Change, CustomValues, FieldSnapshot, Permission } from '../api/types'
 import { isHostField } from '../dhcp/scope'
 import { type CustomChanges, previousValues } from '../parts/customValues'
-import { refresh, restore, undoAllocation } from './actions'
+import { refresh, restore, undoAllocation, undoRenewal } from './actions'
 import { hoursUntil } from './durations'
 import { undoRevision } from './move'
 
@@ -66,19 +66,9 @@ export function undoOf(change: Change): Undo | undefined {
       return { needs: 'update', run }
     }
     case 'ip_renewed': {
-      const previousExpiry = before?.expires_at
-      if (typeof previousExpiry === 'string' && hoursUntil(previousExpiry) <= 0) return undefined
-      const run = async (): Promise<void> => {
-        const ttl_hours = typeof previousExpiry === 'string' ? hoursUntil(previousExpiry) : null
-        await call({
-          method: 'POST',
-          path: '/api/v1/allocations/{id}/renew',
-          params: { id },
-          body: { ttl_hours },
-        })
-        await refresh(network_id)
-      }
-      return { needs: 'allocate', run }
+      const ends = typeof before?.expires_at === 'string' ? before.expires_at : null
+      if (ends !== null && hoursUntil(ends) <= 0) return undefined
+      return { needs: 'allocate', run: () => undoRenewal(network_id, [{ id, ends }]) }
     }
     default:
       return undefined

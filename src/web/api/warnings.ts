@@ -22,3 +22,9 @@ export function collectWarnings(response: Response, body: unknown): void {
   const bySentence = new Map([...given, ...openWarnings.get()].map(each => [each.message, each]))
   openWarnings.set([...bySentence.values()].slice(0, WARNINGS_MAX))
 }
+
+/** Closes warnings that no longer apply, for example because their change has been undone. */
+export function withdrawWarnings(warnings: readonly Warning[] = []): void {
+  const messages = new Set(warnings.map(({ message }) => message))
+  openWarnings.set(openWarnings.get().filter(({ message }) => !messages.has(message)))
+}

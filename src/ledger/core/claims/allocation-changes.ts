@@ -49,6 +49,7 @@ import {
 } from './allocation-details.js'
 import { recordAllocationChange } from './allocation-history.js'
 import { claimExpiryMs, noteExpiryChange } from './expiry-shift.js'
+import { warnOfEarlierExpiry } from './expiry-warnings.js'
 import { holdersOf, isShared } from './holder.js'
 import { checkMarking } from './marked-runs.js'
 import { checkMaySkipHold } from './skip-hold.js'
@@ -149,8 +150,10 @@ export function renewAllocation(
   if (isFailure(existing)) return existing
   const refused = checkTtl(ttlMs, context.timeMs) ?? checkMayBeStatic(context, existing)
   if (refused !== null) return refused
+  const renewed = withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs)
+  warnOfEarlierExpiry(context, existing, renewed)
   return saveIfChanged(context, 'allocation.renewed', existing, {
-    ...withExpiry(context, existing, ttlMs === null ? null : context.timeMs + ttlMs),
+    ...renewed,
     revision: context.revision,
   })
 }

@@ -40,6 +40,7 @@ import {
   reservationNamedBy,
 } from './choose-addresses.js'
 import { noteExpiryChange } from './expiry-shift.js'
+import { warnOfEarlierExpiry } from './expiry-warnings.js'
 import { HOLDERS_MAX, holdersOf, isShared } from './holder.js'
 import { checkHolder, fits, heldAllocation, sharedAllocation } from './holders.js'
 import { endKeptWithWarning } from './kept-in-range.js'
@@ -252,6 +253,7 @@ export function reuseHolderAllocation(
     requestedExpiryMs === null || renewed.expiresMs === existing.expiresMs
       ? existing
       : replaceAllocation(context, 'allocation.renewed', existing, { ...renewed, revision })
+  warnOfEarlierExpiry(context, existing, allocation)
   return answer({ type: 'allocation', allocation, repeated: true })
 }
 

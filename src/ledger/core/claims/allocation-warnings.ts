@@ -8,9 +8,11 @@ import type { CommandContext } from '../command-context.js'
 import type { Allocation, Network } from '../entities.js'
 import { oncePerCommand } from '../read-budget.js'
 import type { ReferencedAddressWarning } from '../references/chosen-warning.js'
+import type { ExpiryWarning } from './expiry-warnings.js'
 
 export type AllocationWarning =
   | ReferencedAddressWarning
+  | ExpiryWarning
   | { readonly code: 'network-is-container'; readonly cidr: string }
   | { readonly code: 'network-is-deprecated'; readonly cidr: string }
   | { readonly code: 'network-is-reserved'; readonly cidr: string }

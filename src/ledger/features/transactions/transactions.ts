@@ -16,6 +16,7 @@ const limits = { stepsMax: TRANSACTION_STEPS_MAX, rowsMax: TRANSACTION_ROWS_MAX 
 
 export function decideTransaction(context: CommandContext, command: TransactionCommand): Decision {
   const { undoes } = command
+  context.isUndo = undoes !== undefined
   const decided = decideSteps(
     context,
     command.steps,

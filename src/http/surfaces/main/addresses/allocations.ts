@@ -163,7 +163,8 @@ const renewAllocation = defineRoute({
   id: 'renewAllocation',
   tag,
   summary: 'Set a new time to live, counted from now',
-  description: 'A DHCP lease becomes a static address with that expiry.',
+  description:
+    'A DHCP lease becomes a static address with that expiry. The response warns if a permanent address gets an expiry, or if the expiry becomes earlier.',
   permission: 'allocate',
   previewable: true,
   scoped: true,
