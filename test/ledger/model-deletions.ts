@@ -29,6 +29,20 @@ export class ModelDeletions {
     const inner = this.claims.space.inTreeOrder(root.vrfId).filter(one => isInside(one, root))
     const others = inner.filter(one => this.siteOf(one) !== this.siteOf(root))
     const own = inner.filter(one => !others.some(other => one === other || isInside(one, other)))
+    const { space, warnings } = this.claims
+    const foreign = [root, ...own]
+      .flatMap(one => space.claims(one.id, rangeOf(one)))
+      .filter(isLive)
+      .flatMap(host => {
+        const tag = host.tags.find(one => one.startsWith('site='))
+        const isOwn = tag === undefined || tag.toLowerCase() === this.siteOf(root)
+        return isOwn ? [] : { site: tag.slice('site='.length), ip: textOf(host) }
+      })
+    for (const host of foreign) {
+      const ofSite = foreign.filter(({ site }) => site === host.site)
+      if (ofSite[0] === host)
+        warnings.push({ code: 'other-site-loses-hosts', ...host, count: ofSite.length })
+    }
     return this.remove([root, ...own])
   }
 

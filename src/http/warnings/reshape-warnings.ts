@@ -33,6 +33,8 @@ export const reshapeWarnings: Sentences<ReshapeWarning> = {
     `The DHCP scope of ${cidr} sets option 28, the broadcast address, which does not follow the new mask. Change or remove it.`,
   'inner-networks-lose-site': warning =>
     `The networks inside ${warning.cidr} stay, but ${listed(warning, 'network')} will lose the inherited site ${warning.site}.`,
+  'other-site-loses-hosts': ({ site, count, ip }) =>
+    `This also deletes ${countWithNoun(count, 'host')} labelled with the site ${site}${count === 1 ? ':' : ', such as'} ${ip}. Check whether that site still needs ${count === 1 ? 'it' : 'them'}.`,
   'gateway-goes-to-parent': ({ cidr, ip }) =>
     `${ip} becomes the gateway of ${cidr}, so that it is not handed out.`,
 }

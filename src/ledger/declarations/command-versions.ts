@@ -194,3 +194,6 @@ export const CNAME_WARNING_VERSION = 20
 
 /** From this version, a renewal warns if it gives a permanent address an expiry, or brings an expiry forward. */
 export const RENEWAL_WARNING_VERSION = 20
+
+/** From this version, deleting a network with its contents warns of the hosts that have another site's label. */
+export const OTHER_SITE_WARNING_VERSION = 20

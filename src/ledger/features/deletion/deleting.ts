@@ -14,7 +14,7 @@ import { endNumberClaim } from '../numbers/end-number-claim.js'
 import { deleteNumberPool } from '../numbers/number-pools.js'
 import type { DeletionCommand } from './commands.js'
 import { DELETED_WITH_NETWORK } from './contents.js'
-import { type PlannedNetwork, planDeletion } from './deletion-plan.js'
+import { type PlannedNetwork, planDeletion, warnOfHostLabels } from './deletion-plan.js'
 
 export function deleteWithContents(context: CommandContext, command: DeletionCommand): Decision {
   const plan = planDeletion(context, command)
@@ -30,7 +30,8 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
     endContents(context, planned)
     dropNetwork(context, planned.node)
   }
-  if (plan.site !== null) recordSiteChange(context, [plan.site.value], null)
+  if (plan.site === null) warnOfHostLabels(context, plan)
+  else recordSiteChange(context, [plan.site.value], null)
   // This comes last, so that the settings of the deleted scopes and hosts cause no warning.
   for (const host of plan.networks.flatMap(({ allocations }) => allocations))
     warnOfReferencesLeft(context, host)

@@ -1,5 +1,5 @@
 // Works out what deleting a site or a network with its contents would remove, or why it is refused. Writes nothing.
-import { isFailure, tagValue } from '../../../lib/index.js'
+import { isFailure, tagValue, valueAt } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
 import { checkNoClash } from '../../core/claims/holders.js'
 import { isKept } from '../../core/claims/import-reservations.js'
@@ -9,6 +9,7 @@ import { checkNoLeasesOrPromises } from '../../core/dhcp/dhcp-guards.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Network, NumberPool } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
+import { OTHER_SITE_WARNING_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
@@ -195,14 +196,29 @@ function checkNetworks(context: CommandContext, { networks, nodes }: DeletionPla
 }
 
 /** A host with another site's label may well be in use there, and it cannot outlive its network. */
-function checkHostLabels({ site, networks }: DeletionPlan): Refused | null {
-  if (site === null) return null
+function checkHostLabels(plan: DeletionPlan): Refused | null {
+  const [first] = plan.site === null ? [] : hostsOfOtherSites(plan)
+  return first === undefined ? null : refuse({ code: 'host-of-other-site', ...first })
+}
+
+/** The deletion of a network accepts the hosts for which that of a site is refused. It warns once for each label. */
+export function warnOfHostLabels(context: CommandContext, plan: DeletionPlan): void {
+  if (context.version < OTHER_SITE_WARNING_VERSION) return
+  const bySite = new Map<string, { readonly ip: string; count: number }>()
+  for (const { ip, site } of hostsOfOtherSites(plan))
+    valueAt(bySite, site, { ip, count: 0 }).count++
+  for (const [site, { ip, count }] of bySite)
+    context.warn({ code: 'other-site-loses-hosts', site, count, ip })
+}
+
+function* hostsOfOtherSites({
+  networks,
+  isSameSite,
+}: DeletionPlan): Generator<{ readonly ip: string; readonly site: string }> {
   for (const host of networks.flatMap(({ allocations }) => allocations)) {
-    const label = tagValue(host.tags, 'site')
-    if (label !== null && !site.matches(label))
-      return refuse({ code: 'host-of-other-site', ip: claimText(host), site: label })
+    const site = tagValue(host.tags, 'site')
+    if (site !== null && !isSameSite(site)) yield { ip: claimText(host), site }
   }
-  return null
 }
 
 /** Nested networks that stay get a new parent, whose children must all have different holders. */

@@ -18,6 +18,8 @@ export type Selection = {
   readonly what: string
   /** null if a network is deleted. */
   readonly site: WantedLabel | null
+  /** Whether a site label names the site that is deleted, or the site of the network that is deleted. */
+  readonly isSameSite: (label: string | null) => boolean
   /** In no fixed order. Some may be hidden from the caller. */
   readonly nodes: ReadonlySet<NetworkNode>
 }
@@ -49,7 +51,9 @@ function selectSite(context: CommandContext, name: string): Selection | Refused 
         for (const node of withHeirs(context.space.index.with(id, family, term), 'site'))
           if (site.matches(labelValueOf(node, 'site'))) nodes.add(node)
   const isSeen = [...nodes].some(node => ifSeen(context, node) !== null)
-  return isSeen ? { what: name, site, nodes } : refuse({ code: 'site-not-found', name })
+  return isSeen
+    ? { what: name, site, isSameSite: site.matches, nodes }
+    : refuse({ code: 'site-not-found', name })
 }
 
 /** A nested network of another site stays, with everything inside it. */
@@ -69,5 +73,5 @@ function selectSubtree(
   const nodes = new Set([root])
   for (const { children } of nodes)
     for (const child of children) if (isSameSite(labelValueOf(child, 'site'))) nodes.add(child)
-  return { what: formatCidr(root.network), site: null, nodes }
+  return { what: formatCidr(root.network), site: null, isSameSite, nodes }
 }

@@ -58,4 +58,11 @@ export type ReshapeWarning =
       readonly count: number
       readonly names: string
     }
+  /** `ip` is the first of the hosts. */
+  | {
+      readonly code: 'other-site-loses-hosts'
+      readonly site: string
+      readonly count: number
+      readonly ip: string
+    }
   | { readonly code: 'gateway-goes-to-parent'; readonly cidr: string; readonly ip: string }
