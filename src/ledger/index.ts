@@ -204,7 +204,7 @@ export * from './features/personal/outcomes.js'
 export * from './features/personal/rows.js'
 export * from './features/personal/rule-matching.js'
 export * from './features/pools/commands.js'
-export { isPreviewable, type NetworkCommand, needsOwnLedger } from './features/previews.js'
+export { type NetworkCommand, needsOwnLedger } from './features/previews.js'
 export * from './features/ranges/commands.js'
 export * from './features/ranges/outcomes.js'
 export * from './features/ranges/range-view.js'
@@ -240,6 +240,7 @@ export {
   accessTo,
   commandTable,
   commandVersionOf,
+  isPreviewable,
   isStepType,
   permissionOfStep,
   refuseCommand,

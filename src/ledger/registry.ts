@@ -35,6 +35,7 @@ import { networks } from './features/networks/feature.js'
 import { numbers } from './features/numbers/feature.js'
 import { personal } from './features/personal/feature.js'
 import { pools } from './features/pools/feature.js'
+import { PREVIEWS } from './features/previews.js'
 import { ranges } from './features/ranges/feature.js'
 import { regions } from './features/regions/feature.js'
 import { reservations } from './features/reservations/feature.js'
@@ -146,6 +147,10 @@ function versionOf(command: Command | TransactionStep): number {
 
 export function isStepType(type: Command['type']): type is TransactionStep['type'] {
   return commandTable[type].stepSince !== undefined
+}
+
+export function isPreviewable({ type }: Pick<Command, 'type'>): boolean {
+  return isStepType(type) || PREVIEWS.has(type)
 }
 
 /** The permission that a step needs. It depends only on the step's type, and is always one that a role can have. */

@@ -18,10 +18,12 @@ import { hiddenParents } from './golden-chapters/hidden-parents.js'
 import { holders } from './golden-chapters/holders.js'
 import { hostServers } from './golden-chapters/host-servers.js'
 import { hostSettings } from './golden-chapters/host-settings.js'
+import { hostsOfOtherSites } from './golden-chapters/hosts-of-other-sites.js'
 import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
 import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
+import { lostNames } from './golden-chapters/lost-names.js'
 import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
 import { nonVoters } from './golden-chapters/non-voters.js'
@@ -35,6 +37,7 @@ import { restoredSites } from './golden-chapters/restored-sites.js'
 import { rules } from './golden-chapters/rules.js'
 import { sharedKeys } from './golden-chapters/shared-keys.js'
 import { shortImports } from './golden-chapters/short-imports.js'
+import { shortenedLeases } from './golden-chapters/shortened-leases.js'
 import { sightings } from './golden-chapters/sightings.js'
 import { siteRenames } from './golden-chapters/site-renames.js'
 import { switchedOff } from './golden-chapters/switched-off.js'
@@ -106,6 +109,9 @@ function record(): readonly ApplyEntry[] {
   guardedHosts(script)
   definedNames(script, 20)
   undoReservations(script)
+  lostNames(script)
+  shortenedLeases(script)
+  hostsOfOtherSites(script)
   return script.entries
 }
 

@@ -8,7 +8,6 @@ import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
-import { isStepType } from '../registry.js'
 import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
@@ -33,7 +32,7 @@ export type NetworkCommand =
  * The commands that have a preview, besides the steps of transactions. After most of them the ledger's memory can be
  * rolled back, which the random walk checks. The others are previewed with a ledger that is then discarded.
  */
-const PREVIEWS: ReadonlyMap<Command['type'], 'rollback' | 'discard'> = new Map([
+export const PREVIEWS: ReadonlyMap<Command['type'], 'rollback' | 'discard'> = new Map([
   ['transaction', 'rollback'],
   ['network.split', 'rollback'],
   ['network.delete-with-contents', 'rollback'],
@@ -49,10 +48,6 @@ const PREVIEWS: ReadonlyMap<Command['type'], 'rollback' | 'discard'> = new Map([
   ['team.delete', 'discard'],
   ['user.delete', 'discard'],
 ])
-
-export function isPreviewable({ type }: Pick<Command, 'type'>): boolean {
-  return isStepType(type) || PREVIEWS.has(type)
-}
 
 /** Whether a preview of the command leaves the ledger's memory changed. */
 export function needsOwnLedger({ type }: Pick<Command, 'type'>): boolean {
