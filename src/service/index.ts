@@ -186,8 +186,15 @@ export {
 } from './exports/former-tags.js'
 export { networksOverlapping } from './exports/narrowing.js'
 export type { ExportFilter, ExportSelection } from './exports/selection.js'
+export {
+  type ActionChange,
+  inRevision,
+  readActions,
+  restoresNetwork,
+} from './history/changes/actions.js'
 export { startPosition, WHOLE_REVISION } from './history/changes/position.js'
 export { changeSeenBy, isForEveryone } from './history/changes/readers.js'
+export { ANY_CHANGE } from './history/changes/search-changes.js'
 export type { WatchEnd, WatchSink } from './history/changes/watcher.js'
 export { undoRevision } from './history/undo/undo.js'
 export { canRestoreDeletions, readUndoOffers } from './history/undo/undo-offers.js'

@@ -93,6 +93,7 @@ export type {
   OtherVrfQuery,
   RegionDay,
   RegionDayQuery,
+  SampledChange,
   SearchField,
   SearchIndex,
   SearchIndexResult,

@@ -149,4 +149,27 @@ t.test('history and pools in the web console', { skip: noBrowser }, async t => {
     await page.getByRole('link', { name: 'allocated address 10.90.0.8' }).waitFor()
     t.equal(await page.getByRole('link', { name: '10.90.0.7' }).count(), 0)
   })
+
+  await t.test("a site's deletion is one row, which opens to its parts", async t => {
+    const { id } = await fixture.post('api/v1/networks', {
+      cidr: '10.10.0.0/16',
+      tags: ['site=Berlin'],
+    })
+    const steps = Array.from({ length: 250 }, () => ({ allocate: { network_id: id } }))
+    await fixture.post('api/v1/transactions', { steps })
+    await fixture.delete('api/v1/sites/Berlin?with_contents=true')
+    const overview = await open(t, 'overview')
+    await overview.getByText('admin deleted site Berlin', { exact: true }).waitFor()
+    await overview.getByText('admin created network 10.10.0.0/16').waitFor()
+    const page = await open(t, 'history')
+    await page.getByRole('link', { name: 'allocated address 10.10.0.1 and 249 more' }).waitFor()
+    await page.getByRole('link', { name: 'deleted site Berlin', exact: true }).click()
+    const panel = page.getByRole('complementary', { name: 'Berlin' })
+    await panel.getByRole('button', { name: 'Show more' }).click()
+    await panel.getByText('and 151 more').waitFor()
+    t.equal(await panel.getByRole('listitem').count(), 100)
+    await panel.getByRole('button', { name: 'Undo' }).click()
+    await page.getByText('Site Berlin was restored.').waitFor()
+    await page.getByRole('link', { name: 'restored site Berlin', exact: true }).waitFor()
+  })
 })

@@ -93,7 +93,8 @@ t.test('what the console says', { skip: noBrowser }, async t => {
       ...shared,
       ...{ id, revision: id, action, old_values, new_values },
     }))
-    await page.route('**/v1/changes?*', route => route.fulfill({ json: { data } }))
+    const json = { data, pagination: { page: 1, pages: 1 } }
+    await page.route('**/v1/changes?*', route => route.fulfill({ json }))
     await visit('overview')
     for (const [sentence] of rows)
       await page.getByText(`admin ${sentence}`, { exact: true }).waitFor()

@@ -138,8 +138,9 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
     await confirm()
     await button('Delete').click()
     await heading('One site.').waitFor()
-    await undoInHistory(/deleted network 10.1.0.0/)
-    await page.locator('tbody tr', { hasText: 'restored network' }).first().waitFor()
+    await undoInHistory(/deleted site Köln/)
+    await page.getByText('Site Köln was restored.').waitFor()
+    await page.locator('tbody tr', { hasText: 'restored site Köln' }).first().waitFor()
     t.equal(await exported(), before)
   })
 

@@ -15,6 +15,9 @@ export type Paths = {
         readonly page?: number | undefined
         readonly size?: number | undefined
         readonly after_id?: number | undefined
+        readonly revision?: number | undefined
+        readonly before_revision?: number | undefined
+        readonly group_by?: 'revision' | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined
@@ -839,6 +842,8 @@ export type Paths = {
       query?: {
         readonly limit?: number | undefined
         readonly since?: string | undefined
+        readonly revision?: number | undefined
+        readonly group_by?: 'revision' | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined
@@ -880,6 +885,9 @@ export type Paths = {
         readonly page?: number | undefined
         readonly size?: number | undefined
         readonly after_id?: number | undefined
+        readonly revision?: number | undefined
+        readonly before_revision?: number | undefined
+        readonly group_by?: 'revision' | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
         readonly min_revision?: number | undefined

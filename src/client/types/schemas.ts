@@ -294,6 +294,8 @@ export type AuditEntry = {
   readonly user: string
   readonly revision: number
   readonly n: number
+  readonly change_count?: number | undefined
+  readonly site?: string | undefined
 }
 
 export type Block = {
@@ -3084,6 +3086,8 @@ export type OfficeAuditEntry = {
   readonly created_at: string
   readonly revision: number
   readonly can_undo: boolean
+  readonly omitted?: number | undefined
+  readonly site?: string | undefined
 }
 
 export type OfficeAuditLog = {

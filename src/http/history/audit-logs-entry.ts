@@ -2,10 +2,11 @@
 // new values. An `Image` is an entity's fields as the history stores them.
 import { Type } from '@sinclair/typebox'
 import type { Change, Image } from '../../ledger/index.js'
-import type { Reads } from '../../service/index.js'
+import type { ActionChange, Reads } from '../../service/index.js'
 import { stringOrNull } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
 import { timestampField, view } from '../answer/view.js'
+import { siteField } from './action-list.js'
 import { actionNames, officeEntityNames } from './actions.js'
 import { auditActionNames, auditEntityNames } from './audit-logs-names.js'
 import { changeId } from './change-id.js'
@@ -29,7 +30,10 @@ const valuesSchema = Type.Object(
 )
 
 /** Each field is [schema, function that gets its value from the change]. */
-export const AuditEntry = view<Change, (change: Change) => boolean>('OfficeAuditEntry', {
+export const AuditEntry = view<
+  Change & Pick<ActionChange, 'omitted' | 'site'>,
+  (change: Change) => boolean
+>('OfficeAuditEntry', {
   id: [Type.Integer(), changeId],
   user_id: [
     Type.Integer({ nullable: true, description: 'null: nobody had signed in.' }),
@@ -66,6 +70,16 @@ export const AuditEntry = view<Change, (change: Change) => boolean>('OfficeAudit
     }),
     (change, canUndo) => canUndo(change),
   ],
+  omitted: [
+    Type.Optional(
+      Type.Integer({
+        description:
+          'With `group_by`: how many more changes of this kind the revision has that are not listed.',
+      }),
+    ),
+    ({ omitted }) => omitted,
+  ],
+  site: [siteField, ({ site }) => site],
 })
 
 /** Reservations are identified by their UUID, everything else by its numeric id. */
@@ -89,7 +103,7 @@ function isTime(field: string, value: string): boolean {
 }
 
 /** The hidden network of the addresses outside every network is no subnet, so its id is left out. */
-export function withoutHiddenNetwork({ plan }: Reads, change: Change): Change {
+export function withoutHiddenNetwork<C extends Change>({ plan }: Reads, change: C): C {
   const shown = (image: Image | null) =>
     image && plan.isOutside(Number(image.network_id)) ? { ...image, network_id: null } : image
   return { ...change, before: shown(change.before), after: shown(change.after) }

@@ -1,15 +1,27 @@
 // Filters and reads a page of the audit log, for /api and /api/v1.
 import { type Static, Type } from '@sinclair/typebox'
-import { type ChangeAction, type Cidr, parseCidr } from '../../ledger/index.js'
+import {
+  CHANGES_PER_REVISION,
+  type ChangeAction,
+  type Cidr,
+  parseCidr,
+} from '../../ledger/index.js'
 import { becauseIt, isFailure } from '../../lib/index.js'
-import { type ChangeQuery, changeSeenBy, readUndoOffers } from '../../service/index.js'
+import {
+  type ChangeQuery,
+  changeSeenBy,
+  inRevision,
+  readActions,
+  readUndoOffers,
+} from '../../service/index.js'
 import { invalidValueError } from '../answer/api-error.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import type { Call } from '../call.js'
 import { withSignal } from '../call-signal.js'
 import { vrfHistoryFilter } from '../lists/address-changes.js'
-import { pageFields, pageQueryParams, readPage } from '../lists/numbered-pages.js'
+import { pageFields, pageQueryParams, readPage, SIZE_DEFAULT } from '../lists/numbered-pages.js'
 import { dateOrTimeSchema, parsePeriodEndMs, parsePeriodStartMs } from '../request/dates.js'
+import { groupByParameter, revisionParameter } from './action-list.js'
 import { AuditEntry, withoutHiddenNetwork } from './audit-logs-entry.js'
 import {
   actionsForAuditName,
@@ -58,12 +70,19 @@ export const auditLogFilters = Type.Object({
       description: 'Leaves the entries up to this id out of the page. The totals still count them.',
     }),
   ),
+  revision: revisionParameter('Only the changes of this revision.'),
+  before_revision: revisionParameter('Only the changes of earlier revisions.'),
+  group_by: groupByParameter(
+    'Lists whole revisions, each with at most five changes of a kind. `size` and the totals count revisions, and only up to the first of the next page. Get that page with `before_revision` instead of `page`. With `after_id`, they count back only to its revision.',
+  ),
 })
 
 export const AuditLog = Type.Object(
   { data: Type.Array(AuditEntry.schema), ...pageFields },
   { title: 'OfficeAuditLog', ...noExtraFields },
 )
+
+type ChangeFilter = Omit<ChangeQuery, 'skip' | 'limit'>
 
 /** A part of the log: only these actions, and these fields in place of each entry's own. */
 type Excerpt = { readonly actions: readonly ChangeAction[]; readonly fields: object }
@@ -79,13 +98,15 @@ export async function auditLogJson(
     excerpt?.actions.filter(action => asked.actions?.includes(action) ?? true) ?? asked.actions
   await call.awaitRead()
   const changeQuery = { ...asked, actions, ...vrfHistoryFilter(call, query.vrf) }
-  const { rows, ...paging } = await readPage(call, query, {
-    read: window =>
-      withSignal(call, signal =>
-        call.view.searchIndex.changes({ ...changeQuery, ...window }, signal),
-      ),
-    keyOf: changeId,
-  })
+  const { rows, ...paging } = query.group_by
+    ? await readRevisionPage(call, query, changeQuery)
+    : await readPage(call, query, {
+        read: window =>
+          withSignal(call, signal =>
+            call.view.searchIndex.changes({ ...changeQuery, ...window }, signal),
+          ),
+        keyOf: changeId,
+      })
   const newer = rows.filter(change => changeId(change) > (query.after_id ?? -1))
   const canUndo = await readUndoOffers(call.access, newer)
   // The role as it is now: the one in `caller` may be from before the node caught up.
@@ -100,8 +121,34 @@ export async function auditLogJson(
   return JSON.stringify({ data, ...paging }, bigintsAsNumbers)
 }
 
+/** Pages have no numbers here, because skipping revisions would mean reading all their changes. @throws ApiError 400 */
+async function readRevisionPage(
+  call: Call,
+  { page = 1, size = SIZE_DEFAULT, after_id: afterId = 0 }: Static<typeof auditLogFilters>,
+  filter: ChangeFilter,
+) {
+  if (page > 1)
+    throw invalidValueError('page', page, 'cannot be used with group_by; use before_revision')
+  const fromRevision = Math.max(
+    filter.fromRevision ?? 0,
+    Math.floor(afterId / CHANGES_PER_REVISION),
+  )
+  const { actions, hasMore } = await withSignal(call, signal =>
+    readActions(call.access, { ...filter, fromRevision, limit: size }, signal),
+  )
+  const more = Number(hasMore)
+  const total = actions.length + more
+  return {
+    rows: actions.flat(),
+    pagination: { page, size, total, pages: Math.min(total, 1 + more) },
+    ...((hasMore || afterId > 0) && { total_is_minimum: true }),
+  }
+}
+
 /** @throws ApiError 400 */
-function changeQueryOf(query: Static<typeof auditLogFilters>): Omit<ChangeQuery, 'skip' | 'limit'> {
+function changeQueryOf(query: Static<typeof auditLogFilters>): ChangeFilter {
+  const { revision, before_revision: before } = query
+  const isBeforeStricter = before !== undefined && before <= (revision ?? before)
   const { user_id = null, action, entity_type, network, start_date, end_date } = query
   return {
     userId: user_id,
@@ -114,6 +161,8 @@ function changeQueryOf(query: Static<typeof auditLogFilters>): Omit<ChangeQuery,
         ? null
         : resolveNames('entity_type', entity_type, entitiesForAuditName, auditEntityNames),
     address: null,
+    ...(revision !== undefined && inRevision(revision)),
+    ...(isBeforeStricter && { olderThan: { revision: before, n: 0 } }),
     ...(network === undefined ? {} : { within: requireCidr(network) }),
     fromMs: start_date === undefined ? null : parsePeriodStartMs('start_date', start_date),
     beforeMs: end_date === undefined ? null : parsePeriodEndMs('end_date', end_date),

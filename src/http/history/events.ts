@@ -9,6 +9,7 @@ import { stringOrNull } from '../answer/schema-parts.js'
 import { timestamp, wholeSeconds } from '../answer/timestamps.js'
 import { view } from '../answer/view.js'
 import { formatId, formatNumberId } from '../request/ids.js'
+import { type Headline, siteField } from './action-list.js'
 import { actionNames, allocatedRangeText, reservedRangeText } from './actions.js'
 import { dhcpDetails } from './dhcp-details.js'
 import { moveDetails } from './move-details.js'
@@ -25,14 +26,19 @@ const timeFields: ReadonlySet<string> = new Set([
   'ended_at',
 ])
 
-export const AuditEntry = view<Change, ReturnType<typeof subjectOf>>('AuditEntry', {
+type Audited = Change & Partial<Pick<Headline, 'changeCount' | 'site' | 'title'>>
+
+export const AuditEntry = view<Audited, ReturnType<typeof subjectOf>>('AuditEntry', {
   timestamp: [Type.String(), ({ timeMs }) => timestamp(timeMs)],
   action: [
     Type.String({ examples: ['network_created'] }),
     ({ action }) => actionNames[action].event,
   ],
   resource: [Type.String({ examples: ['net-123'] }), resourceOf],
-  details: [Type.String({ examples: ['Created network 192.168.1.0/24'] }), descriptionOf],
+  details: [
+    Type.String({ examples: ['Created network 192.168.1.0/24'] }),
+    change => change.title ?? descriptionOf(change),
+  ],
   subject: [
     Type.String({
       nullable: true,
@@ -48,6 +54,13 @@ export const AuditEntry = view<Change, ReturnType<typeof subjectOf>>('AuditEntry
   user: [Type.String(), ({ origin }) => origin.actor],
   revision: [Type.Integer(), ({ revision }) => revision],
   n: [Type.Integer(), ({ n }) => n],
+  change_count: [
+    Type.Optional(
+      Type.Integer({ description: 'With `group_by`: how many changes the revision has.' }),
+    ),
+    ({ changeCount }) => changeCount,
+  ],
+  site: [siteField, ({ site }) => site],
 })
 
 const image = Type.Object({}, { nullable: true, additionalProperties: true })
@@ -65,7 +78,7 @@ export const WatchEvent = view<Change>('WatchEvent', {
 })
 
 /** @returns the entry as JSON, or null if /api/v1 does not expose the action */
-export function auditEntry(change: Change): string | null {
+export function auditEntry(change: Audited): string | null {
   if (actionNames[change.action].event === undefined || !isForEveryone(change)) return null
   return JSON.stringify(AuditEntry.toObject(change, subjectOf(change)))
 }

@@ -5,7 +5,7 @@ import { noExtraFields } from '../answer/schema-parts.js'
 import type { Call } from '../call.js'
 import { type PagedList, pageCountOf } from './stable-pagination.js'
 
-const SIZE_DEFAULT = 50
+export const SIZE_DEFAULT = 50
 const SIZE_MAX = 1000
 /** Keeps row offsets within the safe integer range. */
 const PAGE_MAX = Math.floor(Number.MAX_SAFE_INTEGER / SIZE_MAX)

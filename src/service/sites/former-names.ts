@@ -18,7 +18,9 @@ export type FormerName = {
 
 /** The ledger's own record, oldest first. It outlives the history, but is empty before command version 20. */
 export function recordedSiteEvents({ service }: Access): readonly SiteEvent[] {
-  return service.internal.store.reads.rows.siteChanges.all()
+  return service.internal.store.reads.rows.siteChanges
+    .all()
+    .filter(({ undoneBy }) => undoneBy === null)
 }
 
 /**

@@ -3,12 +3,12 @@ import type { Reverse } from './reverse.js'
 
 export const siteChanges0018 = `
 CREATE TABLE site_changes (
-  id INTEGER PRIMARY KEY, time_ms INTEGER NOT NULL, names TEXT NOT NULL, new_name TEXT
+  id INTEGER PRIMARY KEY, time_ms INTEGER NOT NULL, names TEXT NOT NULL, new_name TEXT, undone_by INTEGER
 ) STRICT;
 `
 
 export const siteChanges0018Reverse: Reverse = {
   sql: 'DROP TABLE site_changes;',
-  losses: { 'former names of sites': 'site_changes' },
+  losses: { 'former names of sites': 'site_changes WHERE undone_by IS NULL' },
   isInPlace: true,
 }

@@ -4,7 +4,7 @@ import type { Allocation } from '../../ledger/index.js'
 import { removeDatabase } from '../directory-layout.js'
 import type { Database } from '../open.js'
 import { ChangeScope } from '../reads/change-scope.js'
-import type { ChangeRow, Occupant } from '../reads/reads.js'
+import type { Occupant } from '../reads/reads.js'
 import { SearchIndexFailedError } from './errors.js'
 import { HistoryReader } from './indexing/history-reader.js'
 import { IndexUpdater } from './indexing/index-updater.js'
@@ -31,6 +31,7 @@ import type {
   AddressQuery,
   ChangeQuery,
   HostQuery,
+  SampledChange,
   SearchIndexResult,
 } from './search-index-queries.js'
 
@@ -230,7 +231,7 @@ export class SearchIndexEngine {
     { changes }: Tables,
     query: ChangeQuery,
     checkDeadline: CancellationCheck,
-  ): SearchIndexResult<ChangeRow> {
+  ): SearchIndexResult<SampledChange> {
     // The anchor is the last change that was pruned from history.
     const { anchorPosition, changeCount } = this.#chain.ends()
     const bounded = { ...query, limit: Math.min(query.limit, PAGE_MAX) }
@@ -239,13 +240,17 @@ export class SearchIndexEngine {
       const change = this.#chain.at(position)
       return change && query.scope ? this.#changeScope.seenIn(query.scope, change) : change
     }
-    const { ids, ...found } = changes.find(
+    const { ids, omitted, ...found } = changes.find(
       bounded,
       retained,
       checkDeadline,
       at => read(at) !== null,
     )
-    const rows = ids.map(read)
+    const rows = ids.map(position => {
+      const change = read(position)
+      const count = omitted?.get(position)
+      return change === null || count === undefined ? change : { ...change, omitted: count }
+    })
     return { ...found, rows: rows.filter(row => row !== null) }
   }
 }

@@ -97,11 +97,21 @@ export type ChangeQuery = {
   readonly vrfId?: number
   /** Continues after the last change of a page, which costs less than `skip`. */
   readonly olderThan?: Pick<ChangeRow, 'revision' | 'n'>
+  /** Leaves out the changes of earlier revisions. */
+  readonly fromRevision?: number
+  /**
+   * Returns whole revisions, each as a sample of its matches that has every action. `limit` and `total` then count
+   * revisions, and `skip` is ignored. The total is inexact if more revisions follow.
+   */
+  readonly byRevision?: boolean
   readonly fromMs: number | null
   readonly beforeMs: number | null
   readonly skip: number
   readonly limit: number
 }
+
+/** `omitted` counts the changes of the same revision and action that a sample leaves out after this one. */
+export type SampledChange = ChangeRow & { readonly omitted?: number }
 
 /** Claims that began and ended in a network on one UTC day, each counted once, whatever its size. */
 export type DayCount = {
@@ -209,7 +219,7 @@ export interface SearchIndex {
   addresses(query: AddressQuery, signal: AbortSignal): Promise<SearchIndexResult<Occupant>>
   /** The first matching allocations, holds and reservations outside the default VRF, sorted by address. */
   searchOtherVrfs(query: OtherVrfQuery, signal: AbortSignal): Promise<readonly Occupant[]>
-  changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<ChangeRow>>
+  changes(query: ChangeQuery, signal: AbortSignal): Promise<SearchIndexResult<SampledChange>>
   /** Those that last, then the latest to end. */
   periods(query: PeriodQuery, signal: AbortSignal): Promise<readonly HostPeriod[]>
   /** The VRFs in which `changes` may find something for the address. */

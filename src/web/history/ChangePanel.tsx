@@ -4,12 +4,14 @@ import { queryClient } from '../api/client'
 import { useChangeable, useMay } from '../api/rights'
 import { Confirm } from '../parts/Confirm'
 import { Panel } from '../parts/Page'
+import { ShowMore } from '../parts/ShowMore'
 import { exactTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { showNotice } from '../ui/Notice'
 import { useFocusBack } from '../ui/useFocusBack'
 import { Differences } from './Differences'
 import {
+  countOf,
   deletesNetwork,
   type Entry,
   type EntryGroup,
@@ -19,20 +21,34 @@ import {
   pathOf,
   renamesSite,
 } from './entry'
+import { readWholeGroup, useParts } from './parts'
 import { Said } from './Said'
 import { sentenceOf } from './sentence'
-import { canUndoGroup, isUndoneAsWhole, networksLostByUndo, subjectIdOf, undoGroup } from './undo'
+import {
+  canUndoGroup,
+  isUndoneAsWhole,
+  needsAllEntries,
+  networksLostByUndo,
+  subjectIdOf,
+  undoGroup,
+} from './undo'
+import type { AuditSource } from './useChanges'
 import type { LookUp } from './useNames'
 
-const SHOWN_MAX = 50
-
-type Props = { readonly group: EntryGroup; readonly lookUp: LookUp; readonly onClose: () => void }
+type Props = {
+  readonly source: AuditSource
+  readonly group: EntryGroup
+  readonly lookUp: LookUp
+  readonly onClose: () => void
+}
 
 /** Shows everything that one request changed, field by field. */
-export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
+export function ChangePanel({ source, group, lookUp, onClose }: Props): ReactNode {
   const { first, entries } = group
   const sentence = sentenceOf(group, lookUp)
   const title = sentence.name || nameOf(first) || kindOf(first)
+  const { parts, loadMore } = useParts(source, group)
+  const hiddenCount = countOf(entries) - parts.length
   const subjects = entries.map(subjectIdOf)
   const changeable = useChangeable(subjects)
   const managesAnything = useMay('manage')
@@ -46,8 +62,9 @@ export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
     setBusy(true)
     setErrorMessage('')
     try {
-      await undoGroup(group)
-      showNotice(t('reverted', { name: title }))
+      await undoGroup(needsAllEntries(group) ? await readWholeGroup(source, group) : group)
+      const restoresSite = first.site !== undefined && deletesNetwork(first)
+      showNotice(t(restoresSite ? 'siteRestored' : 'reverted', { name: title }))
     } catch (error) {
       setErrorMessage((error as Error).message)
     } finally {
@@ -55,7 +72,10 @@ export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
       await queryClient.invalidateQueries()
     }
   }
-  const lost = networksLostByUndo(group).map(nameOf)
+  const lostEntries = networksLostByUndo(group)
+  const unnamedCount = countOf(lostEntries) - lostEntries.length
+  const lost = lostEntries.map(nameOf)
+  if (unnamedCount > 0) lost.push(`${lost.pop()} ${t('andMore', { n: unnamedCount })}`)
   const undoLabel =
     sentence.moreCount > 0 && !isUndoneAsWhole(first)
       ? t('undoAllN', { n: sentence.moreCount + 1 })
@@ -63,7 +83,8 @@ export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
   return (
     <Panel title={title} isMono={fontClassOf(title) !== ''} onClose={onClose}>
       <p className="panel-name">
-        {first.user_name} {sentence.verb}
+        {first.user_name} {sentence.verb}{' '}
+        {first.site !== undefined && `${sentence.kind} ${first.site}`}
       </p>
       <dl>
         <dt>{t('when')}</dt>
@@ -96,16 +117,15 @@ export function ChangePanel({ group, lookUp, onClose }: Props): ReactNode {
         </p>
       )}
       <ul className="deeds">
-        {entries.slice(0, SHOWN_MAX).map(entry => (
+        {parts.map(entry => (
           <li key={entry.id}>
             <Title entry={entry} lookUp={lookUp} />
             <Differences entry={entry} />
           </li>
         ))}
       </ul>
-      {entries.length > SHOWN_MAX && (
-        <p className="quiet">{t('andMore', { n: entries.length - SHOWN_MAX })}</p>
-      )}
+      {hiddenCount > 0 && <p className="quiet">{t('andMore', { n: hiddenCount })}</p>}
+      {loadMore && <ShowMore onClick={loadMore} />}
     </Panel>
   )
 }

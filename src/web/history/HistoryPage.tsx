@@ -13,7 +13,7 @@ import { Loading } from '../ui/Loading'
 import { navigate, useLocation } from '../ui/route'
 import { ChangePanel } from './ChangePanel'
 import { Differences } from './Differences'
-import type { EntryGroup } from './entry'
+import { countOf, type EntryGroup } from './entry'
 import { auditQueryOf, Filters } from './Filters'
 import { Said } from './Said'
 import { sentenceOf } from './sentence'
@@ -36,7 +36,7 @@ function AuditLog(): ReactNode {
   const isAtEnd = useIsInView(endMarker)
   const [isHovered, setHovered] = useState(false)
   // New entries are withheld while the user hovers or has scrolled down, so the rows do not shift.
-  const { groups, withheldCount, showWithheld, loadMore, hasMore, endsInBulk } = useChanges(
+  const { source, groups, withheldCount, showWithheld, loadMore, hasMore, endsInBulk } = useChanges(
     auditQueryOf(query),
     isHovered || !isAtTop,
   )
@@ -67,6 +67,7 @@ function AuditLog(): ReactNode {
         selected && (
           <ChangePanel
             key={selected.revision}
+            source={source}
             group={selected}
             lookUp={lookUp}
             onClose={() => navigate(urlOf())}
@@ -140,7 +141,12 @@ function columnsFor(
     {
       title: t('beforeAndAfter'),
       cellClass: 'differences',
-      cell: ({ first }) => <Differences entry={first} fieldsMax={2} />,
+      cell: ({ first, entries }) =>
+        first.site === undefined ? (
+          <Differences entry={first} fieldsMax={2} />
+        ) : (
+          <span className="quiet">{t('nChanges', { n: countOf(entries) })}</span>
+        ),
     },
   ]
 }

@@ -53,7 +53,7 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   return groups.map(group => ({
     ...group,
     first:
-      group.entries.find(renamesSite) ??
+      group.entries.find(entry => renamesSite(entry) || entry.site) ??
       group.entries.find(isReshaping) ??
       // Nested networks are deleted first, so the last one is an outermost one.
       group.entries.findLast(deletesNetwork) ??
@@ -67,9 +67,18 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
   }))
 }
 
+/** The number of changes that the entries stand for. The node lists only a sample of a large request. */
+export const countOf = (entries: readonly Entry[]): number =>
+  entries.reduce((sum, { omitted = 0 }) => sum + 1 + omitted, 0)
+
+export const revisionsOf = (entries: readonly Entry[]): number[] => [
+  ...new Set(entries.map(({ revision }) => revision)),
+]
+
 /** Whether the entry's request is never grouped with another. */
 const standsAlone = (entry: Entry): boolean =>
   entry.action === 'MOVE' ||
+  entry.site !== undefined ||
   [isReshaping, renamesSite, deletesNetwork, changesScope, resumesDhcp].some(applies =>
     applies(entry),
   )

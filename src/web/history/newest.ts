@@ -7,40 +7,40 @@ import type { Query } from '../api/request'
 import { knownSession } from '../api/session'
 import type { Api } from '../api/types'
 import { liveQueryKey } from '../parts/useData'
+import { revisionsOf } from './entry'
 
 type Page = Api.OfficeAuditLog
 
 const newestKey = liveQueryKey('newest')
 refreshWhen(newestKey, () => 'now')
 
+/** @param query its `size` counts revisions, except on a node of the previous release, which counts entries */
 export function newestOptions(
   path: '/api/audit-logs' | '/api/v1/changes',
-  query: Query<'GET', '/api/v1/changes'>,
+  query: Query<'GET', '/api/v1/changes'> & { readonly size: number },
 ) {
   const queryKey = [...newestKey, path, query, knownSession()?.grants]
   const queryFn = async ({ signal }: { readonly signal: AbortSignal }): Promise<Page> => {
-    const read = async (afterId?: number): Promise<Page> =>
-      (
-        await readPart(
-          { path, query: { ...query, after_id: afterId } },
-          { signal },
-          Object.keys(query),
-        )
-      ).rows
+    const read = (afterId?: number) =>
+      readPart(
+        { path, query: { ...query, group_by: 'revision', after_id: afterId } },
+        { signal },
+        Object.keys(query),
+      )
     const known = queryClient.getQueryData<Page>(queryKey)
     const newestId = known?.data[0]?.id
-    const page = await read(newestId)
-    if (!known || newestId === undefined) return page
-    const isWholePage =
-      page.data.length === query.size || page.data.some(({ id }) => id <= newestId)
-    if (isWholePage) return page
-    // If the totals do not add up, history was pruned.
-    if (
-      !page.total_is_minimum &&
-      known.pagination.total + page.data.length !== page.pagination.total
-    )
-      return read()
-    return { ...page, data: [...page.data, ...known.data].slice(0, query.size) }
+    const { rows: page, isWhole } = await read(newestId)
+    if (!known || newestId === undefined || isWhole || hasOlder(page)) return page
+    // The total includes the newest known revision, unless the history no longer has it.
+    if (page.pagination.total !== revisionsOf(page.data).length + 1) return (await read()).rows
+    const entries = [...page.data, ...known.data]
+    const firstDropped = revisionsOf(entries)[query.size] ?? -1
+    const pages = firstDropped === -1 ? known.pagination.pages : 2
+    const data = entries.filter(({ revision }) => revision > firstDropped)
+    return { data, pagination: { ...known.pagination, pages } }
   }
   return queryOptions({ queryKey, queryFn })
 }
+
+/** Whether the history goes on after the page. */
+export const hasOlder = ({ pagination }: Page): boolean => pagination.pages > pagination.page

@@ -6,6 +6,7 @@ import {
   actionLabelOf,
   aliasOf,
   asText,
+  countOf,
   type Entry,
   type EntryGroup,
   isOwnSignIn,
@@ -55,6 +56,10 @@ export function sentenceOf(group: EntryGroup, lookUp: LookUp): Sentence {
 function ownWordsOf(group: EntryGroup, lookUp: LookUp): Partial<Words> {
   const { first } = group
   const values = first.new_values ?? first.old_values ?? {}
+  if (first.site !== undefined) {
+    const verb = t(first.action === 'DELETE' ? 'didDelete' : 'didRestore')
+    return { verb, kind: t('kindSite'), name: first.site, alias: '' }
+  }
   const renumbering = renumberingOf(first, group.entries)
   if (renumbering) {
     const name = asText(values.hostname)
@@ -112,21 +117,22 @@ function networkWordsOf({ first, entries }: EntryGroup): Partial<Words> {
 
 function reshapingWordsOf({ first, entries }: EntryGroup, lookUp: LookUp): Partial<Words> {
   const { old_values: before, new_values: after } = first
-  const networks = (action: Entry['action']): string[] =>
-    entries.filter(each => each.entity_type === 'subnet' && each.action === action).map(nameOf)
+  const networks = (action: Entry['action']): Entry[] =>
+    entries.filter(each => each.entity_type === 'subnet' && each.action === action)
   const [merged, parts, cidr] = [networks('DELETE'), networks('CREATE'), asText(after?.network)]
   if (merged.length + parts.length > 0)
     return {
-      name: listed([nameOf(first), ...merged]),
-      rest: t('saidInto', { name: listed([cidr, ...parts]) }),
+      name: listed(nameOf(first), merged),
+      rest: t('saidInto', { name: listed(cidr, parts) }),
     }
   if (before?.vrf_id === after?.vrf_id) return { rest: t('saidResizedTo', { name: cidr }) }
   const vrf = asText(lookUp('vrf', after?.vrf_id)?.name)
   return { rest: vrf && t('saidTo', { name: `${t('vrf')} ${vrf}` }) }
 }
 
-function listed(names: readonly string[]): string {
-  const [shown, n] = [names.slice(0, NAMES_MAX).join(', '), names.length - NAMES_MAX]
+function listed(name: string, others: readonly Entry[]): string {
+  const shown = [name, ...others.map(nameOf)].slice(0, NAMES_MAX).join(', ')
+  const n = 1 + countOf(others) - NAMES_MAX
   return n > 0 ? `${shown} ${t('andMore', { n })}` : shown
 }
 
@@ -154,7 +160,7 @@ function grantWordsOf({ action }: Entry, values: Values, lookUp: LookUp): Partia
 function comesWith(first: Entry, entry: Entry): boolean {
   if (first.entity_type === 'zone')
     return first.action === 'CREATE' && !isReverseZone(first) && isReverseZone(entry)
-  if (renamesSite(first)) return true
+  if (renamesSite(first) || first.site !== undefined) return true
   if (isReshaping(first)) return !isReshaping(entry)
   if (first.entity_type === 'cluster') return first.action === 'CREATE'
   if (first.entity_type !== 'subnet') return false
@@ -166,8 +172,12 @@ function comesWith(first: Entry, entry: Entry): boolean {
 function moreCountOf({ first, entries }: EntryGroup): number {
   const counted = entries.filter(entry => entry === first || !comesWith(first, entry))
   // The two halves of a renumbering count once.
-  return (
-    new Set(counted.map(entry => JSON.stringify(renumberingOf(entry, entries) ?? entry.id))).size -
-    1
-  )
+  const listedCount = new Set(
+    counted.map(entry => JSON.stringify(renumberingOf(entry, entries) ?? entry.id)),
+  ).size
+  const omittedCount = counted.reduce((sum, entry) => {
+    const isHalf = renumberingOf(entry, entries) !== null
+    return comesWith(first, entry) ? sum : sum + (entry.omitted ?? 0) / (isHalf ? 2 : 1)
+  }, 0)
+  return listedCount + Math.ceil(omittedCount) - 1
 }

@@ -112,6 +112,10 @@ export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
     ? []
     : entries.filter(({ entity_type: type, action }) => type === 'subnet' && action === 'CREATE')
 
+/** Whether the group's sample leaves out entries for which the console must send the inverse request. */
+export const needsAllEntries = ({ first, entries }: EntryGroup): boolean =>
+  !isUndoneAsWhole(first) && entries.some(entry => entry.omitted !== undefined && !entry.can_undo)
+
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
 export async function undoGroup({ first, entries }: EntryGroup): Promise<void> {
   if (isUndoneAsWhole(first)) return undoRevision(first.revision)

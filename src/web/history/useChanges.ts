@@ -3,25 +3,33 @@
 
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { call } from '../api/call'
+import { call, Refusal } from '../api/call'
 import type { Query } from '../api/request'
 import { useHasPermission } from '../api/session'
 import type { Api } from '../api/types'
-import { type EntryGroup, groupEntries } from './entry'
-import { newestOptions } from './newest'
+import { type EntryGroup, groupEntries, revisionsOf } from './entry'
+import { hasOlder, newestOptions } from './newest'
 
 export type AuditQuery = Query<'GET', '/api/v1/changes'>
+export type AuditSource = {
+  readonly path: '/api/audit-logs' | '/api/v1/changes'
+  readonly filter: AuditQuery
+}
 type Page = Api.OfficeAuditLog
+/** `page` is for a node of the previous release, which lists entries instead of revisions. */
+type Place = { readonly page: number; readonly beforeRevision?: number | undefined }
 
+/** In revisions. */
 const OLDER_PAGE_SIZE = 100
 const NEWEST_PAGE_SIZE = 50
 /** A page that adds fewer rows than this consists of bulk changes. */
 const ROWS_PER_PAGE_MIN = 10
 
 export type Changes = {
+  readonly source: AuditSource
   /** undefined while loading. */
   readonly groups: readonly EntryGroup[] | undefined
-  /** Number of new entries withheld from `groups` while the user is reading. */
+  /** Number of new revisions withheld from `groups` while the user is reading. */
   readonly withheldCount: number
   readonly showWithheld: () => void
   /** Loads older entries; undefined if there are none or they are already loading. */
@@ -31,18 +39,37 @@ export type Changes = {
   readonly endsInBulk: boolean
 }
 
+async function readOlder(
+  { path, filter }: AuditSource,
+  { page, beforeRevision }: Place,
+  signal: AbortSignal,
+): Promise<Page> {
+  const read = (paging: AuditQuery): Promise<Page> =>
+    call(
+      { method: 'GET', path, query: { ...filter, ...paging, size: OLDER_PAGE_SIZE } },
+      { signal },
+    )
+  try {
+    return await read({ group_by: 'revision', before_revision: beforeRevision })
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.status !== 400) throw error
+    return read({ page })
+  }
+}
+
 /** @param isReading whether the user is reading, in which case new entries are withheld */
 export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
   // Only managers and admins may read the whole log, with sign-ins, settings and where requests came from.
   const path = useHasPermission('update') ? '/api/audit-logs' : '/api/v1/changes'
-  const fetchPage = (page: number, size: number, signal: AbortSignal): Promise<Page> =>
-    call({ method: 'GET', path, query: { ...filter, page, size } }, { signal })
+  const source: AuditSource = { path, filter }
   const older = useInfiniteQuery({
     queryKey: ['audit', path, filter],
-    queryFn: ({ pageParam, signal }) => fetchPage(pageParam, OLDER_PAGE_SIZE, signal),
-    initialPageParam: 1,
+    queryFn: ({ pageParam, signal }) => readOlder(source, pageParam, signal),
+    initialPageParam: { page: 1 } as Place,
     getNextPageParam: (last, pages) =>
-      pages.length < last.pagination.pages ? pages.length + 1 : undefined,
+      hasOlder(last)
+        ? { page: pages.length + 1, beforeRevision: last.data.at(-1)?.revision }
+        : undefined,
     placeholderData: keepPreviousData,
   })
   // The change feed invalidates this query on every change.
@@ -59,17 +86,22 @@ export function useChanges(filter: AuditQuery, isReading: boolean): Changes {
   }, [isReading, latestId])
   const { refetch } = older
   // If the whole newest page is new, entries may be missing between it and the loaded ones.
-  const hasGap = fresh.length === NEWEST_PAGE_SIZE
+  const hasGap =
+    newest.data !== undefined &&
+    hasOlder(newest.data) &&
+    fresh.length === newest.data.data.length &&
+    loaded !== undefined
   useEffect(() => {
     if (hasGap) void refetch()
   }, [hasGap, refetch])
   const shown = fresh.filter(({ id }) => id <= shownUpToId)
   const lastPage = older.data?.pages.slice(1).at(-1)
   return {
+    source,
     hasMore: older.hasNextPage,
     endsInBulk: lastPage !== undefined && groupEntries(lastPage.data).length < ROWS_PER_PAGE_MIN,
     groups: loaded && groupEntries([...shown, ...loaded]),
-    withheldCount: fresh.length - shown.length,
+    withheldCount: revisionsOf(fresh).length - revisionsOf(shown).length,
     showWithheld: () => setShownUpToId(latestId),
     loadMore:
       older.hasNextPage && !older.isFetchingNextPage ? () => void older.fetchNextPage() : undefined,

@@ -1,24 +1,25 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { type Entry, type EntryGroup, groupEntries, pathOf } from '../history/entry'
-import { newestOptions } from '../history/newest'
+import { hasOlder, newestOptions } from '../history/newest'
 import { Said } from '../history/Said'
 import { type Sentence, sentenceOf } from '../history/sentence'
 import { type LookUp, useNames } from '../history/useNames'
 import { exactTime, formatTimeOrDay, isToday, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 
-const CHANGES_MAX = 200
+const REVISIONS_MAX = 200
 const LINES_MAX = 20
 
 /** Today's changes, or the most recent ones if there were none today. */
 export function RecentChanges(): ReactNode {
-  const changes = useLatest()
+  const page = useQuery(newestOptions('/api/v1/changes', { size: REVISIONS_MAX })).data
+  const changes = page?.data ?? []
   const today = changes.filter(({ created_at: time }) => isToday(time))
   const shown = today.length > 0 ? today : changes
   const groups = groupEntries(shown)
   const lines = linesOf(groups, useNames(groups))
-  const isCut = shown.length >= CHANGES_MAX
+  const isCut = page !== undefined && hasOlder(page) && shown.length === changes.length
   if (lines.length === 0) return null
   return (
     <section>
@@ -51,21 +52,6 @@ export function RecentChanges(): ReactNode {
       )}
     </section>
   )
-}
-
-function useLatest(): readonly Entry[] {
-  const path = '/api/v1/changes'
-  const entries = useQuery(newestOptions(path, { size: CHANGES_MAX })).data?.data ?? []
-  const oldest = entries[CHANGES_MAX - 1]
-  // The addresses that a merge or split moved have pushed its networks off the page.
-  const endsInMove = oldest?.action === 'MOVE'
-  const ofNetworks = newestOptions(path, { size: CHANGES_MAX, entity_type: 'subnet' })
-  const networks = useQuery({ ...ofNetworks, enabled: endsInMove }).data?.data ?? []
-  if (!endsInMove) return entries
-  const causes = networks.filter(
-    ({ id, revision }) => revision === oldest.revision && id < oldest.id,
-  )
-  return [...entries, ...causes]
 }
 
 type Line = { readonly entry: Entry; sentence: Sentence }

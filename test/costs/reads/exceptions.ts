@@ -20,8 +20,9 @@ const bounded: readonly Exception[] = [
       'The total counts at most 10,000 matches, and choosing an index counts at most 5,000 rows per value.',
     allows: 'rows',
     requests: {
-      '/api/v1/changes': '* -network',
-      '/api/audit-logs': 'user_id action entity_type start_date end_date',
+      '/api/v1/audit': 'group_by',
+      '/api/v1/changes': '* -network -revision',
+      '/api/audit-logs': 'user_id action entity_type start_date end_date before_revision',
       '/api/ips': 'status=allocated',
       '/api/ips/search': 'status=allocated',
     },

@@ -171,6 +171,10 @@ export async function prepareSamples(server: CompanyServer): Promise<Samples> {
     ...same('id', 'fields omit ordering'),
     ...same(100, 'vid vlan_vid vlan_id contains_vid /api/v1/vlans?value'),
     ...same(group.id, 'group_id vlan_group_id'),
+    ...same(
+      (await first(`/api/v1/addresses/${host.ip}/history`)).revision,
+      'revision before_revision',
+    ),
     vrf: 'default',
     at: '2025-11-12T10:00:00Z',
     ...same(site.id, 'site_id scope_id available_at_site'),

@@ -247,6 +247,7 @@ const reads: readonly string[] = [
   'allocations?sort=expires_at&limit=2',
   '/api/ipam/ip-addresses/?status=dhcp',
   'audit?limit=3',
+  ...each(['audit', 'changes'], '$?group_by=revision'),
   'export?pool=red-links',
   'networks/net-{parent}',
   'number-pools/blue-vlans/allocations',

@@ -8,8 +8,8 @@ import { startOffice } from '../subnet/office.js'
 
 export const OWN = '10.1.2.0/24'
 
-export async function startWorld(t: Test) {
-  const gateway = await StoreGateway.open()
+export async function startWorld(t: Test, commandVersion?: number) {
+  const gateway = await StoreGateway.open(':memory:', commandVersion)
   t.teardown(() => gateway.store.close())
   const office = await startOffice(t, { auth: 'required' }, new Harness(gateway))
   await office.addUser('anna', 'member')

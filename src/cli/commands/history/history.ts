@@ -1,6 +1,9 @@
-// ipam history, undo: the latest changes, those of one address, the addresses of a MAC or name, and taking one back.
+// ipam history, undo: the latest actions, the changes of one action or address, the addresses of a MAC or name, and
+// taking an action back.
 import { Command } from 'commander'
-import type { Api, Client } from '../../../client/index.js'
+import { type Api, type Client, RefusedError } from '../../../client/index.js'
+import { escapeControls } from '../../../lib/index.js'
+import { nullIfUnsupported } from '../../api.js'
 import { type ConfirmOptions, checkOf, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { UsageError } from '../../errors.js'
@@ -13,11 +16,18 @@ import { changesOf } from './watch.js'
 const LIMIT = 20
 /** The most that the server gives. */
 const LIMIT_MAX = 1000
+/** More than one revision can have. */
+const REVISION_CHANGES_MAX = 5000
 const PREVIEW_LINES_MAX = 16
 
 type Row = Api.AuditEntry | Api.WatchEvent
 
 const timeOf = (row: Row) => ('time' in row ? row.time : row.timestamp)
+
+const isSummary = (row: Row): boolean => 'change_count' in row && row.change_count !== 1
+
+const summaryOf = ({ details, change_count: count = 1 }: Api.AuditEntry): string =>
+  count > 1 ? `${details} (${count} changes)` : details
 
 const columns: readonly Column<Row>[] = [
   { title: 'REVISION', value: row => row.revision },
@@ -27,7 +37,7 @@ const columns: readonly Column<Row>[] = [
   { title: 'RESOURCE', value: row => row.resource, wide: true },
   {
     title: 'CHANGE',
-    value: row => `${row.details}${'time' in row ? changesOf(row) : ''}`,
+    value: row => ('time' in row ? `${row.details}${changesOf(row)}` : summaryOf(row)),
     text: true,
   },
 ]
@@ -47,7 +57,12 @@ const periodColumns: readonly Column<Api.HostPeriod>[] = [
 const LIKE_ADDRESS = /^\d{1,3}\.[\d.]*(\/\d+)?$|^(\d+\.){3}\w*$|:.*:/
 const LIKE_MAC = /^\w{1,2}(:\w{1,2}){2,6}$/
 
-type Options = { readonly vrf?: string; readonly since?: Date; readonly limit: number }
+type Options = {
+  readonly vrf?: string
+  readonly since?: Date
+  readonly revision?: number
+  readonly limit: number
+}
 
 export function historyCommand(io: ProcessIo): Command {
   const command = withListOptions(new Command('history'))
@@ -64,25 +79,87 @@ export function historyCommand(io: ProcessIo): Command {
       "start time, such as '2026-12-01 15:00' (local unless you add a time zone)",
       time,
     )
+    .option('--revision <n>', 'list all changes of this revision', wholeNumber)
     .option('--limit <n>', `maximum number of entries, up to ${LIMIT_MAX}`, wholeNumber, LIMIT)
   return command.action(async (ip: string | undefined, options: Options) => {
     const { client, output } = contextOf(command, io)
+    const { revision } = options
+    const listsAll = revision !== undefined && command.getOptionValueSource('limit') === 'default'
+    const limit = listsAll ? REVISION_CHANGES_MAX : options.limit
+    if (ip === undefined && options.vrf !== undefined)
+      throw new UsageError('--vrf needs an address')
     const list = async <T extends object>(
       rows: readonly T[],
       columns: readonly Column<T>[],
       emptyText: string,
     ) => {
       await showList(output, { answer: rows, rows, columns, emptyText })
-      if (rows.length === options.limit && isHumanReadable(output))
+      if (rows.length === limit && isHumanReadable(output))
         io.stderr(`These are the latest ${rows.length}; --limit shows more.\n`)
+    }
+    if (revision !== undefined) {
+      if (ip !== undefined) throw new UsageError('--revision takes no address, MAC or host name')
+      const query = { limit, since: options.since?.toISOString() }
+      const changes = await readRevision(client, revision, query)
+      return list(changes, columns, `No changes of revision ${revision} found.`)
     }
     if (ip !== undefined && (LIKE_MAC.test(ip) || !LIKE_ADDRESS.test(ip))) {
       const emptyText = `No address found for ${ip}. A MAC or name must be given whole.`
       return list(await readPeriods(client, ip, options), periodColumns, emptyText)
     }
     const where = ip === undefined ? '' : ` of ${ip} in VRF ${options.vrf ?? 'default'}`
-    await list(await readChanges(client, ip, options), columns, `No changes${where} found.`)
+    const listsActions = ip === undefined && isHumanReadable(output)
+    const query = { limit, since: options.since?.toISOString(), group_by: 'revision' } as const
+    const actions = listsActions ? await searchAudit(client, query) : null
+    const rows = actions ?? (await readChanges(client, ip, options))
+    await list(rows, columns, `No changes${where} found.`)
+    const summary = rows.find(isSummary)
+    if (summary !== undefined)
+      io.stderr(`To list the changes of a revision: ipam history --revision ${summary.revision}\n`)
   })
+}
+
+type AuditQuery = {
+  readonly limit?: number | undefined
+  readonly since?: string | undefined
+  readonly revision?: number
+  readonly group_by?: 'revision'
+}
+
+/** @returns null if the node is too old for the query, or its search index is not ready; its plain list still works */
+async function searchAudit(
+  client: Client,
+  query: AuditQuery,
+): Promise<readonly Api.AuditEntry[] | null> {
+  try {
+    return await client.call({ method: 'GET', path: '/api/v1/audit', query })
+  } catch (error) {
+    return error instanceof RefusedError && error.status >= 500 ? null : nullIfUnsupported(error)
+  }
+}
+
+async function readRevision(
+  client: Client,
+  revision: number,
+  { limit, since }: AuditQuery,
+): Promise<readonly Api.AuditEntry[]> {
+  const found = await searchAudit(client, { revision, limit, since })
+  return (
+    found ??
+    (await findAmongLatest(client, revision, { limit: REVISION_CHANGES_MAX, since })).slice(
+      0,
+      limit,
+    )
+  )
+}
+
+async function findAmongLatest(
+  client: Client,
+  revision: number,
+  query: AuditQuery,
+): Promise<readonly Api.AuditEntry[]> {
+  const latest = await client.call({ method: 'GET', path: '/api/v1/audit', query })
+  return latest.filter(row => row.revision === revision)
 }
 
 async function readPeriods(
@@ -101,7 +178,6 @@ async function readChanges(
   { vrf, since, limit }: Options,
 ): Promise<readonly Row[]> {
   if (ip === undefined) {
-    if (vrf !== undefined) throw new UsageError('--vrf needs an address')
     const query = { limit, since: since?.toISOString() }
     return client.call({ method: 'GET', path: '/api/v1/audit', query })
   }
@@ -119,28 +195,40 @@ export function undoCommand(io: ProcessIo): Command {
   )
   return command.action(async (revision: number, options: ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
+    const query = { revision, group_by: 'revision' } as const
+    const [action] = (isHumanReadable(output) && (await searchAudit(client, query))) || []
     const preview = async () => {
-      const latest = await readChanges(client, undefined, { limit: LIMIT_MAX })
-      const changes = latest.filter(row => row.revision === revision).reverse()
-      return { answer: { changes }, lines: undoLines(revision, changes) }
+      const newestFirst =
+        action === undefined
+          ? await findAmongLatest(client, revision, { limit: LIMIT_MAX })
+          : await readRevision(client, revision, { limit: REVISION_CHANGES_MAX })
+      const changes = newestFirst.toReversed()
+      return { answer: { changes }, lines: undoLines(revision, changes, action) }
     }
     const path = '/api/v1/changes/{revision}/undo'
     const request = { method: 'POST', path, params: { revision } } as const
     if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
     const answer = await client.call(request)
-    await show(output, answer, () => `Revision ${revision} undone.`)
+    const site =
+      action?.site === undefined ? '' : ` Site ${escapeControls(action.site)} is restored.`
+    await show(output, answer, () => `Revision ${revision} undone.${site}`)
   })
 }
 
-function undoLines(revision: number, changes: readonly Row[]): string[] {
+function undoLines(
+  revision: number,
+  changes: readonly Row[],
+  action: Api.AuditEntry | undefined,
+): string[] {
   const [first] = changes
   if (first === undefined)
     return [
       `Revision ${revision} is not among the latest ${LIMIT_MAX} changes, so it cannot be shown.`,
     ]
   const more = changes.length - PREVIEW_LINES_MAX
+  const title = action !== undefined && isSummary(action) ? ` ${summaryOf(action)}` : ''
   return [
-    `This would undo, if it can be undone, what ${first.user} did at ${localTime(timeOf(first))}:`,
+    `This would undo, if it can be undone, what ${first.user} did at ${localTime(timeOf(first))}:${title}`,
     ...changes.slice(0, PREVIEW_LINES_MAX).map(({ details }) => `  ${details}`),
     ...(more > 0 ? [`  and ${more} more`] : []),
   ]

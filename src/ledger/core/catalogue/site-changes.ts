@@ -19,6 +19,8 @@ export const SiteChange = record({
   names: texts,
   /** null if the site was deleted. */
   newName: maybe(text),
+  /** The revision that undid the deletion. The row is then kept only so that the history can name both. */
+  undoneBy: maybe(count),
 })
 export type SiteChange = RecordOf<typeof SiteChange>
 
@@ -41,9 +43,15 @@ export function recordSiteChange(
   newName: string | null,
 ): void {
   if (version < RESTORE_VERSION || names.every(name => name === newName)) return
-  rows.siteChanges.save({ id: revision, timeMs, names, newName })
+  rows.siteChanges.save({ id: revision, timeMs, names, newName, undoneBy: null })
   for (const { id } of rows.siteChanges.all().slice(0, -SITE_CHANGES_MAX))
     rows.siteChanges.delete(id)
+}
+
+/** The site exists again, so its name has not passed to another. */
+export function recordUndoneDeletion({ rows, revision }: CommandContext, id: number): void {
+  const deletion = rows.siteChanges.byKey(id)
+  if (deletion !== null) rows.siteChanges.save({ ...deletion, undoneBy: revision })
 }
 
 /** Called when the cluster reaches `RESTORE_VERSION`. Until then, only the history has recorded renames. */
@@ -55,7 +63,7 @@ export function recordEarlierRenames({ rows }: CommandContext): void {
     const names = [String(before?.site)]
     const newName = String(after?.site)
     const isNew = names[0] !== newName && rows.siteChanges.byKey(id) === null
-    if (isNew) rows.siteChanges.save({ id, timeMs, names, newName })
+    if (isNew) rows.siteChanges.save({ id, timeMs, names, newName, undoneBy: null })
   }
 }
 
@@ -79,7 +87,8 @@ export function traceSite(
     (other !== null &&
       labelForm(other) === labelForm(name) &&
       !catalogue.tagNamed(`site=${name}`)?.details?.title)
-  for (const { id, timeMs, names, newName } of changes) {
+  for (const { id, timeMs, names, newName, undoneBy } of changes) {
+    if (undoneBy !== null) continue
     if (id < since.revision && timeMs <= (since.timeMs ?? timeMs)) continue
     if (!names.some(isMeant)) isAnotherSite ||= isMeant(newName)
     else if (newName === null) wasDeleted = true

@@ -1,7 +1,7 @@
 // Undoes the deletion of networks, all or nothing. Every object gets its id, details and timestamps back.
 import { isFailure } from '../../../lib/index.js'
 import type { GrantCheckContext, Touch } from '../../core/access/touch.js'
-import type { Moment } from '../../core/catalogue/site-changes.js'
+import { type Moment, recordUndoneDeletion } from '../../core/catalogue/site-changes.js'
 import { replaceAllocation } from '../../core/claims/allocation-changes.js'
 import { restoredDetails, withNaming } from '../../core/claims/allocation-details.js'
 import { holdersOf } from '../../core/claims/holder.js'
@@ -53,8 +53,7 @@ export function undoDeletion(
     return refused === null
   })
   if (refused !== null) return refused
-  // The site exists again, so its name has not passed to another.
-  if (context.version >= RESTORE_VERSION) context.rows.siteChanges.delete(revision)
+  if (context.version >= RESTORE_VERSION) recordUndoneDeletion(context, revision)
   const results = deleted.networks.map(
     ({ network }) => ({ type: 'network', network: restored.get(network.id) ?? network }) as const,
   )

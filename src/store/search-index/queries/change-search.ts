@@ -10,11 +10,16 @@ import type { ChangeQuery, VrfsQuery } from '../search-index-queries.js'
 import { type Sql, sql } from './conditions.js'
 import { prepareSizeClassLookup } from './enclosing-ranges.js'
 import { type CancellationCheck, type CandidateQuery, type FoundIds, findIds } from './found-ids.js'
+import { type RevisionSamples, sampleRevisions } from './revision-samples.js'
 
 /** Maximum rows counted to estimate selectivity. */
 const ESTIMATE_MAX = 5000
 /** If a scope has more places than this, scanning history fills a page sooner than sorting them. */
 const SCOPE_PLACES_MAX = 200_000
+/** Bound a page of revisions. A match costs about ten times as much in a scope, because its change must be read. */
+const SAMPLED_MATCHES_MAX = 200_000
+const SAMPLED_MATCHES_IN_SCOPE_MAX = 60_000
+const SAMPLES_MAX = 5000
 const NO_RESULTS: FoundIds = { ids: [], total: 0, totalIsExact: true }
 
 /** `check` tests one row. `arms` are SELECTs of positions, to be combined by UNION ALL; each match occurs once. */
@@ -61,7 +66,7 @@ export class ChangeSearch {
     retained: { readonly after: number; readonly count: number },
     tick: CancellationCheck,
     isShown: (position: number) => boolean,
-  ): FoundIds {
+  ): FoundIds & Partial<RevisionSamples> {
     this.#isShown = isShown
     const ranges = this.#ranges(query, retained.after)
     const [newest, oldest] = [ranges[0], ranges.at(-1)]
@@ -71,13 +76,16 @@ export class ChangeSearch {
     const all = { from: oldest.from, before: newest.before }
     const driver = this.#mostSelective(conditions, all)
     const { skip, limit, fromMs, beforeMs, scope } = query
-    const isUnfiltered =
-      conditions.length === 0 && fromMs === null && beforeMs === null && !scope && !query.olderThan
+    const isWholeRange =
+      fromMs === null && beforeMs === null && !query.olderThan && !query.fromRevision
+    const isUnfiltered = conditions.length === 0 && isWholeRange && !scope
     const page = { skip, limit, total: isUnfiltered ? retained.count : null, rowsMax: null }
     const others = conditions.filter(other => other !== driver).map(({ check }) => check)
     if (scope !== undefined) others.push(sql('is_shown(a.position)'))
     const streams = ranges.map(range => this.#stream(driver, others, range))
-    return findIds(streams, page, tick) ?? NO_RESULTS
+    if (!query.byRevision) return findIds(streams, page, tick) ?? NO_RESULTS
+    const matches = scope ? SAMPLED_MATCHES_IN_SCOPE_MAX : SAMPLED_MATCHES_MAX
+    return sampleRevisions(streams, { revisions: limit, matches, kept: SAMPLES_MAX }, tick)
   }
 
   /** The VRFs that have changes of the address. @param tick as for `find` */
@@ -103,12 +111,14 @@ export class ChangeSearch {
   }
 
   /** Position ranges for the time window, newest first. Time is monotonic only between two `clock.set` changes. */
-  #ranges({ fromMs, beforeMs, olderThan }: ChangeQuery, retainedAfter: number): Range[] {
+  #ranges(query: ChangeQuery, prunedUpTo: number): Range[] {
+    const { fromMs, beforeMs, olderThan, fromRevision = 0 } = query
+    const after = Math.max(prunedUpTo, packChangePosition({ revision: fromRevision, n: -1 }))
     const end = olderThan === undefined ? Number.MAX_SAFE_INTEGER : packChangePosition(olderThan)
-    const whole = { from: retainedAfter + 1, before: end }
+    const whole = { from: after + 1, before: end }
     if (fromMs === null && beforeMs === null) return [whole]
     const ends = [
-      ...this.#clockSetPositions.all(retainedAfter).map(position => Math.min(position + 1, end)),
+      ...this.#clockSetPositions.all(after).map(position => Math.min(position + 1, end)),
       whole.before,
     ]
     const ranges = ends.map((before, index) => {
@@ -256,7 +266,7 @@ export class ChangeSearch {
     const check = ['1', ...checks.map(({ text }) => `(${text})`)].join(' AND ')
     // No DISTINCT is needed: `places` lists a change once per address and at most once per nested range. Rows that fail
     // a check yield 0.
-    const text = `SELECT CASE WHEN ${check} THEN a.position ELSE 0 END
+    const text = `SELECT CASE WHEN ${check} THEN a.position ELSE 0 END, a.action
       FROM (${merged}) c CROSS JOIN audit a ON a.position = c.position`
     const values = arms.flatMap(arm => [...arm.values, from, before])
     return {

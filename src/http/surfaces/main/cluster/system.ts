@@ -1,11 +1,23 @@
 // /api/v1/health and /api/v1/audit.
 
 import { Type } from '@sinclair/typebox'
-import type { ChangePosition } from '../../../../service/index.js'
+import {
+  ANY_CHANGE,
+  type ChangePosition,
+  type ChangeQuery,
+  inRevision,
+  readActions,
+} from '../../../../service/index.js'
 import { goDuration } from '../../../answer/timestamps.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import { withSignal } from '../../../call-signal.js'
+import {
+  groupByParameter,
+  headlineOf,
+  revisionParameter,
+  shownActions,
+} from '../../../history/action-list.js'
 import { AuditEntry, auditEntry } from '../../../history/events.js'
 import { dateOrTimeSchema, parsePeriodStartMs } from '../../../request/dates.js'
 import { defineRoute, type Route, type Starting } from '../../../route.js'
@@ -78,16 +90,46 @@ const audit = defineRoute({
       Type.Integer({ minimum: 1, maximum: AUDIT_LIMIT_MAX, default: AUDIT_LIMIT }),
     ),
     since: Type.Optional(dateOrTimeSchema),
+    revision: revisionParameter('Only the changes of this revision.'),
+    group_by: groupByParameter('Lists one entry for each revision, which describes all of it.'),
   }),
   answers: { 200: { description: 'Newest first.', schema: Type.Array(AuditEntry.schema) } },
   handle: async (call, { query }) => {
-    const { limit = AUDIT_LIMIT, since } = query
+    const { limit = AUDIT_LIMIT, since, revision } = query
     // `since` may be a date or a time; a date means its first millisecond.
     const sinceMs = since === undefined ? 0 : parsePeriodStartMs('since', since)
-    const entries = await latestEntries(call, limit, sinceMs)
+    const search: ChangeQuery = {
+      ...ANY_CHANGE,
+      actions: shownActions,
+      fromMs: since === undefined ? null : sinceMs,
+      ...(revision !== undefined && inRevision(revision)),
+      limit,
+    }
+    let entries: string[]
+    if (query.group_by) entries = await latestActions(call, search)
+    else if (revision !== undefined) entries = await matchingEntries(call, search)
+    else entries = await latestEntries(call, limit, sinceMs)
     return { status: 200, body: `[${entries.join(',')}]` }
   },
 })
+
+async function latestActions(call: Call, search: ChangeQuery): Promise<string[]> {
+  const entries: string[] = []
+  for (let query = search; ; ) {
+    const page = await withSignal(call, signal => readActions(call.access, query, signal))
+    const headlines = page.actions.map(headlineOf)
+    entries.push(...headlines.flatMap(headline => auditEntry(headline) ?? []))
+    const last = headlines.at(-1)
+    const limit = query.limit - headlines.length
+    if (last === undefined || !page.hasMore || limit === 0) return entries
+    query = { ...query, limit, olderThan: { revision: last.revision, n: 0 } }
+  }
+}
+
+async function matchingEntries(call: Call, query: ChangeQuery): Promise<string[]> {
+  const { rows } = await withSignal(call, signal => call.view.searchIndex.changes(query, signal))
+  return rows.flatMap(row => auditEntry(row) ?? [])
+}
 
 async function latestEntries(call: Call, limit: number, sinceMs: number): Promise<string[]> {
   if (call.access.rights?.visible) return latestInScope(call, limit, sinceMs)

@@ -1,13 +1,8 @@
 // GET /api/v1/changes: the changes that /api/v1/watch shows, with the filters and entries of /api/audit-logs, which
 // readers may not use.
-import type { ChangeAction } from '../../../../ledger/index.js'
-import { actionNames } from '../../../history/actions.js'
+import { shownActions } from '../../../history/action-list.js'
 import { AuditLog, auditLogFilters, auditLogJson } from '../../../history/audit-logs.js'
 import { defineRoute } from '../../../route.js'
-
-const shownActions = (Object.keys(actionNames) as ChangeAction[]).filter(
-  action => actionNames[action].event !== undefined,
-)
 
 export const listChanges = defineRoute({
   method: 'GET',
