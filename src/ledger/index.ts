@@ -140,7 +140,12 @@ export {
 } from './features/cluster/invitations.js'
 export { knownAddressOf, unknownAddressOf } from './features/cluster/unknown-address.js'
 export { joinsAsVoter, shouldVote } from './features/cluster/voting.js'
-export type { DeletionCommand } from './features/deletion/commands.js'
+export type {
+  DeletionCommand,
+  DeletionWarning,
+  EnabledScopes,
+  LeaseList,
+} from './features/deletion/commands.js'
 export { DELETED_WITH_NETWORK } from './features/deletion/contents.js'
 export { isRestorableDeletion } from './features/deletion/deleted.js'
 export type { DeletionPreview } from './features/deletion/deletion-plan.js'

@@ -31,6 +31,7 @@ import type { Outcome, Refusal } from './core/outcomes.js'
 import { TIME_MS_MAX } from './declarations/iso-time.js'
 import type { DeletionCommand } from './features/deletion/commands.js'
 import { type DeletionPreview, previewDeletion } from './features/deletion/deletion-plan.js'
+import { countStaticClients } from './features/dhcp/static-clients.js'
 import { type TakenOver, takenOver } from './features/dhcp/take-over-preview.js'
 import type { Zone } from './features/dns/entities.js'
 import { firstThingIn } from './features/imports/import-copy.js'
@@ -259,7 +260,14 @@ export class PlanView extends NextFreeView {
     return this.rows.dhcp.leaseCount(networkId)
   }
 
-  /** Of those, how many lie in none of the scope's ranges. */
+  /** How many static addresses the clients of the network's scope may still use. */
+  staticClientCount(networkId: number, nowMs: number): number {
+    const { cluster, space } = this.state()
+    const node = space.node(networkId)
+    return node === null ? 0 : countStaticClients(this.rows.dhcp, node, { cluster, nowMs })
+  }
+
+  /** Of the network's leases, how many lie in none of the scope's ranges. */
   leasesOutsideRanges(networkId: number): number {
     const state = this.state()
     const node = state.space.node(networkId)

@@ -1,9 +1,16 @@
 // Deleting networks with their contents, and undoing that. Part of the slow reference model that the ledger is compared
-// with. It has no rules for VLANs, DHCP or grants, and the only obstacle to its undo is an allocation.
-import { type Command, formatCidr, type Network, type Result } from '../../src/ledger/index.js'
+// with. It has no rules for VLANs, grants or the names of leases, and the only obstacle to its undo is an allocation.
+import {
+  type Command,
+  dhcpOf,
+  formatCidr,
+  type Network,
+  type Result,
+} from '../../src/ledger/index.js'
 import type { ModelClaims } from './model-claims.js'
 import { noDetails } from './model-details.js'
 import { textOf } from './model-holders.js'
+import { promised, promising } from './model-promises.js'
 import { refuse } from './model-refused.js'
 import { contains, isInside, isLive, type ModelSpace, rangeOf } from './model-space.js'
 
@@ -17,14 +24,16 @@ export class ModelDeletions {
 
   constructor(private readonly claims: ModelClaims) {}
 
-  deleteSite({ name }: Command<'site.delete'>): Result {
+  deleteSite({ name, force }: Command<'site.delete'>): Result {
     const { space } = this.claims
     const all = space.vrfs.flatMap((_, index) => space.inTreeOrder(index + 1))
     const networks = all.filter(network => this.siteOf(network) === `site=${name}`)
-    return networks.length === 0 ? refuse({ code: 'site-not-found', name }) : this.remove(networks)
+    return networks.length === 0
+      ? refuse({ code: 'site-not-found', name })
+      : this.remove(networks, force)
   }
 
-  deleteNetwork({ id }: Command<'network.delete-with-contents'>): Result {
+  deleteNetwork({ id, force }: Command<'network.delete-with-contents'>): Result {
     const root = this.claims.findNetwork(id)
     const inner = this.claims.space.inTreeOrder(root.vrfId).filter(one => isInside(one, root))
     const others = inner.filter(one => this.siteOf(one) !== this.siteOf(root))
@@ -43,7 +52,7 @@ export class ModelDeletions {
       if (ofSite[0] === host)
         warnings.push({ code: 'other-site-loses-hosts', ...host, count: ofSite.length })
     }
-    return this.remove([root, ...own])
+    return this.remove([root, ...own], force)
   }
 
   undo(command: Command<'deletion.undo'>): Result {
@@ -69,17 +78,39 @@ export class ModelDeletions {
     return { type: 'transaction', results: networks.map(network => ({ type: 'network', network })) }
   }
 
-  private remove(networks: Network[]): Result {
+  private remove(networks: Network[], force = false): Result {
     const { claims } = this
     const { space, now } = claims
     const { revision, timeMs } = now
-    for (const network of networks) this.checkRestorable(network, networks)
+    const enabled = networks.filter(one => dhcpOf(one) !== null && dhcpOf(one)?.enabled !== false)
+    const scopes = { count: enabled.length, first: enabled.map(formatCidr) }
+    if (force && scopes.count > 0) refuse({ code: 'scope-enabled', scopes })
+    const used = networks.flatMap(network => this.usedByClients(network))
+    const first = used.map(({ lease }) => lease)
+    const until =
+      first
+        .map(lease => lease.until)
+        .sort()
+        .at(-1) ?? ''
+    const leases = { count: used.length, first, until }
+    for (const network of networks) {
+      this.checkRestorable(network, networks)
+      const own = used.filter(one => one.network === network)
+      const named = (own.find(({ isDynamic }) => isDynamic) ?? own[0])?.lease
+      const cidr = formatCidr(network)
+      if (named && !force)
+        refuse({ code: 'lease-in-the-way', cidr, ip: named.ip, until: named.until, leases, scopes })
+    }
+    const addresses = first.map(({ ip }) => ip).join(', ')
+    if (used.length > 0)
+      claims.warnings.unshift({ code: 'leases-ended', count: used.length, addresses, until })
     const allocations = networks.flatMap(one => space.claims(one.id, rangeOf(one))).filter(isLive)
     const reservations = networks.flatMap(({ id }) => space.reserved(id))
     const ranges = networks.flatMap(one => space.rangesIn(one))
     this.removed.set(revision, { networks, allocations, reservations, ranges })
     for (const one of allocations) {
-      const details = { ...(one.details ?? noDetails(null)), releaseReason: REASON }
+      const kept = one.details?.dhcp ? promising(now, one, promised(now, one)) : one
+      const details = { ...(kept.details ?? noDetails(null)), releaseReason: REASON }
       claims.put({ ...one, details, status: 'released', releasedMs: timeMs, revision })
     }
     const cancelled = { status: 'cancelled', cancelReason: REASON, endedMs: timeMs } as const
@@ -87,6 +118,23 @@ export class ModelDeletions {
     space.ranges = space.ranges.filter(one => !ranges.includes(one))
     space.networks = space.networks.filter(one => !networks.includes(one))
     return { type: 'none' }
+  }
+
+  /** The tests have fewer clients and scopes than a refusal names. */
+  private usedByClients(network: Network) {
+    const { space, now } = this.claims
+    const all = space
+      .claims(network.id, rangeOf(network))
+      .toSorted((a, b) => Number(a.first - b.first))
+    return all.flatMap(claim => {
+      const { details, hostname, heldUntilMs, expiresMs } = claim
+      const isDynamic = details?.dhcp === true
+      const ofLease = isDynamic ? { mac: details.mac, untilMs: heldUntilMs ?? expiresMs } : null
+      const told = promised(now, claim)[0] ?? ofLease
+      if (told === null) return []
+      const until = new Date(Number(told.untilMs)).toISOString()
+      return { network, isDynamic, lease: { ip: textOf(claim), mac: told.mac, hostname, until } }
+    })
   }
 
   private checkRestorable(network: Network, deleted: readonly Network[]): void {

@@ -1,7 +1,7 @@
 // Fixed sequences of commands on which the ledger is compared with its slow reference model.
 import type { Command } from '../../src/ledger/index.js'
-import { deleteSite, deleteWithContents, undoDeletion } from './deletion-commands.js'
-import { setScope } from './dhcp-scopes.js'
+import { deleteSite, deleteWithContents, forced, undoDeletion } from './deletion-commands.js'
+import { lease, setScope } from './dhcp-scopes.js'
 import { dualStack } from './dual-stack-commands.js'
 import { directedKept } from './model-kept-requests.js'
 import { cancel, reserve, updateSubnet } from './office.js'
@@ -155,9 +155,32 @@ const directedDeletions: readonly Command[] = [
   block('links', 30),
 ]
 
+/** A site has a lease, a released lease and a static client. The first command has revision 2. */
+const directedForcedDeletions: readonly Command[] = [
+  network('10.0.0.0/28', { tags: ['site=a'] }),
+  range(1, '10.0.0.4', '10.0.0.6'),
+  setScope(1, [1]),
+  { ...allocate(1), facts: { mac: '02:00:00:00:00:07' } },
+  { type: 'dhcp.promise', id: 2, key: '01', mac: '02:00:00:00:00:07', seconds: 7200 },
+  lease(1, '10.0.0.4', 1),
+  lease(1, '10.0.0.5', 2),
+  release(4),
+  deleteSite('a'),
+  forced(deleteSite('a')),
+  setScope(1, [1], { enabled: false }),
+  deleteWithContents(1),
+  forced(deleteSite('a')),
+  undoDeletion(14),
+  deleteSite('a'),
+  forced(deleteWithContents(1)),
+  undoDeletion(17),
+  allocate(1, { rangeId: 1 }),
+]
+
 export const directed: readonly (readonly Command[])[] = [
   directedRegions,
   directedDeletions,
+  directedForcedDeletions,
   directedShapes,
   directedRangeAndVlan,
   directedReferences,

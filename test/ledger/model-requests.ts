@@ -18,7 +18,7 @@ import {
   type Range,
   type Reservation,
 } from '../../src/ledger/index.js'
-import { deleteWithContents } from './deletion-commands.js'
+import { deleteWithContents, forced } from './deletion-commands.js'
 import { choiceCommands } from './model-choice-requests.js'
 import { aimedKeeping, keepings } from './model-kept-requests.js'
 import { aimedAtOffice, atHolder, subnetCommands } from './model-office-requests.js'
@@ -218,7 +218,12 @@ const commandsAboutShapes: fc.Arbitrary<Command> = fc.oneof(
   { weight: 16, arbitrary: reshapeCommands },
   { weight: 2, arbitrary: networks },
   { weight: 1, arbitrary: networks.map(command => ({ ...command, vrf: 'red' })) },
-  { weight: 1, arbitrary: networkIds.map(deleteWithContents) },
+  {
+    weight: 1,
+    arbitrary: fc
+      .tuple(networkIds.map(deleteWithContents), fc.boolean())
+      .map(([one, isForced]) => (isForced ? forced(one) : one)),
+  },
   { weight: 1, arbitrary: networkIds.map(id => deleteNetwork(id)) },
   { weight: 2, arbitrary: networkIds.map(id => ({ ...deleteNetwork(id), toParent: true })) },
   { weight: 1, arbitrary: holds },

@@ -238,6 +238,7 @@ export const refusalSamples: {
     mac: '52:54:00:00:00:01',
     leases: '10.0.0.101, 10.0.0.102',
   },
+  'scope-enabled': { code: 'scope-enabled', scopes: { count: 1, first: ['10.0.0.0/24'] } },
   'lease-in-the-way': {
     code: 'lease-in-the-way',
     cidr: '10.0.0.0/24',

@@ -76,7 +76,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
       served not_served_reason not_served_code served_by probing unprobed_offers
       unsure_until fill leases_outside_ranges effects_off enabled router send_hostname
       always_send rules shares_wire_with wire fill_rule fill_free`,
-    added: 'omitted',
+    added: 'omitted static_client_count',
   },
   DnsRecord: {
     always: 'id zone name type data created_at strings ttl revision',

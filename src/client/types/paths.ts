@@ -2034,6 +2034,7 @@ export type Paths = {
         readonly to_parent?: boolean | undefined
         readonly with_contents?: boolean | undefined
         readonly if_contents?: string | undefined
+        readonly force?: boolean | undefined
         readonly vrf?: string | undefined
       }
       answer: Api.Deletion | Api.DryRun | undefined
@@ -2124,6 +2125,7 @@ export type Paths = {
         id: string | number
       }
       query?: {
+        readonly count_static?: boolean | undefined
         readonly vrf?: string | undefined
         readonly level?: 'linearizable' | 'weak' | 'none' | undefined
         readonly freshness?: string | undefined
@@ -2731,6 +2733,7 @@ export type Paths = {
         readonly dry_run?: boolean | undefined
         readonly with_contents?: boolean | undefined
         readonly if_contents?: string | undefined
+        readonly force?: boolean | undefined
       }
       answer: Api.Deletion | Api.DryRun
     }

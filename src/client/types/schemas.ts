@@ -1131,6 +1131,7 @@ export type DhcpScope = {
   readonly fill_rule: string | null
   readonly fill_free: number
   readonly omitted?: number | undefined
+  readonly static_client_count?: number | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 

@@ -1,5 +1,38 @@
 // Status and messages for each refusal (rejected command) about deleting a site or network, and about undoing that.
+import type { EnabledScopes, LeaseList } from '../../ledger/index.js'
+import type { ErrorFields } from '../answer/api-error.js'
+import { wholeSeconds } from '../answer/timestamps.js'
 import type { Refusals } from './refusal-table.js'
+
+/** Lists the leases that prevent a deletion, and the steps that are still to do. */
+export function leasesMessage({ count, first, until }: LeaseList, scopes: EnabledScopes): string {
+  const named = first.map(({ ip, hostname, mac }) => `${ip} (${hostname || mac})`)
+  const addresses = count === 1 ? '1 address' : `${count} addresses`
+  const wait = scopes.count === 0 ? 'Wait' : `Disable ${scopesText(scopes)}. Then wait`
+  return `DHCP clients may use ${addresses} until ${wholeSeconds(until)}: ${sampleText(named, count)}. ${wait} until the leases have expired, or force the deletion if the devices are gone.`
+}
+
+export function leasesFields({ count, first }: LeaseList, scopes: EnabledScopes): ErrorFields {
+  const leases = first.map(({ ip, mac, hostname, until }) => ({
+    ip,
+    mac_address: mac,
+    hostname,
+    until: wholeSeconds(until),
+  }))
+  return { lease_count: count, leases, ...scopesFields(scopes) }
+}
+
+function scopesFields({ count, first }: EnabledScopes): ErrorFields {
+  return { enabled_scope_count: count, enabled_scopes: first }
+}
+
+function scopesText({ count, first }: EnabledScopes): string {
+  return `the DHCP ${count === 1 ? 'scope' : 'scopes'} of ${sampleText(first, count)}`
+}
+
+function sampleText(first: readonly string[], count: number): string {
+  return first.join(', ') + (count > first.length ? ` and ${count - first.length} more` : '')
+}
 
 export const deletionRefusals = {
   'site-not-found': {
@@ -20,6 +53,13 @@ export const deletionRefusals = {
       `${ip} lies in this site's networks, but is labelled with the site ${site}; move it, release it or remove its label first.`,
     chinese: '该站点的网段中有属于其他站点的主机',
     fields: ({ site }) => ({ site }),
+  },
+  'scope-enabled': {
+    status: 409,
+    english: ({ scopes }) =>
+      `A deletion cannot be forced while devices can still get leases. Disable ${scopesText(scopes)} first.`,
+    chinese: 'DHCP作用域仍处于启用状态，无法强制删除',
+    fields: ({ scopes }) => scopesFields(scopes),
   },
   'deletion-too-large': {
     status: 409,

@@ -1,4 +1,5 @@
 // Status and messages for each refusal (rejected command) about DHCP.
+import { leasesFields, leasesMessage } from './deletion-refusals.js'
 import type { Refusals } from './refusal-table.js'
 
 const scopeObstacles = {
@@ -41,8 +42,11 @@ export const dhcpRefusals = {
   },
   'lease-in-the-way': {
     status: 409,
-    english: ({ cidr, ip, until }) =>
-      `A DHCP client may use ${ip} until ${until}; wait until the leases of ${cidr} have run out.`,
+    english: ({ cidr, ip, until, leases, scopes }) =>
+      leases && scopes
+        ? leasesMessage(leases, scopes)
+        : `A DHCP client may use ${ip} until ${until}; wait until the leases of ${cidr} have run out.`,
     chinese: '该网段仍有未到期的DHCP租约',
+    fields: ({ leases, scopes }) => (leases && scopes ? leasesFields(leases, scopes) : {}),
   },
 } satisfies Refusals

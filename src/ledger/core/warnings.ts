@@ -2,6 +2,7 @@
 // and stored for retries; src/http/warnings has the sentences.
 
 import type { MoveWarning } from '../features/allocations/moving.js'
+import type { DeletionWarning } from '../features/deletion/commands.js'
 import type { UpdateWarning } from '../features/dns/updates/entities.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
 import type { RestoreWarning } from '../features/restoring/bring-back.js'
@@ -41,6 +42,7 @@ export type Warning =
   | HostWarning
   | KeptWarning
   | PromiseWarning
+  | DeletionWarning
   | ScopeWarning
   | NameWarning
   | UpdateWarning

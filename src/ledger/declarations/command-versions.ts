@@ -197,3 +197,6 @@ export const RENEWAL_WARNING_VERSION = 20
 
 /** From this version, deleting a network with its contents warns of the hosts that have another site's label. */
 export const OTHER_SITE_WARNING_VERSION = 20
+
+/** From this version, `force` deletes networks that have DHCP leases, and the refusal without it lists the leases. */
+export const FORCED_DELETION_VERSION = 20

@@ -117,6 +117,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     imported: ifShown(visibility, plan.imported.bind(plan), []),
     hasClients: ifShown(visibility, plan.hasClients.bind(plan), false),
     dhcpLeaseCount: ifShown(visibility, plan.dhcpLeaseCount.bind(plan), 0),
+    staticClientCount: ifShown(visibility, plan.staticClientCount.bind(plan), 0),
     servingNetwork: id => shown([plan.servingNetwork(id) ?? []].flat())[0] ?? null,
     scopes: () => shown(plan.scopes()),
     wireOf: ifShown(visibility, (id: number) => wireAsSeen(plan.wireOf(id)), null),

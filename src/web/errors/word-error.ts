@@ -48,6 +48,7 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
     network: fields.network ?? (fields.place && `VRF ${fields.vrf}`),
     holder: holderText(fields.holder, texts, locale),
     contents: contentsText(fields, texts, locale),
+    scopes: scopesText(fields),
     why: whyText(fields.why as Why | undefined, texts) ?? sentence.replace(/\.$/, ''),
   }
   const isFull = code === 'no-space' && fields.free === '0'
@@ -96,6 +97,15 @@ function contentsText(fields: Fields, texts: ErrorTexts, locale: string): string
     fields[kind] ? (fill(texts[`contents.${kind}`], { n: fields[kind] }) ?? []) : [],
   )
   return new Intl.ListFormat(locale).format(parts) || undefined
+}
+
+/** The enabled DHCP scopes that a refusal names; undefined if there are none. */
+function scopesText({
+  enabled_scopes: named,
+  enabled_scope_count: count,
+}: Fields): string | undefined {
+  if (!Array.isArray(named) || named.length === 0) return undefined
+  return [...named, ...(Number(count) > named.length ? ['…'] : [])].join(', ')
 }
 
 /** A rare reason stays English rather than getting lost. */

@@ -5,6 +5,7 @@ import { t } from '../ui/i18n'
 import { navigate } from '../ui/route'
 import { type DeletionMode, deleteAsPreviewed, deletionOf } from './actions'
 import { Effects } from './Effects'
+import { LeasesInTheWay } from './LeasesInTheWay'
 import { shortList } from './short-list'
 import type { Network } from './tree/tree'
 import { useBranch } from './tree/tree-query'
@@ -19,7 +20,8 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
   // The CIDR of the network that can take the contents. It outlasts the refusal that named it.
   const [parent, setParent] = useState<string>()
   const [mode, setMode] = useState<DeletionMode>()
-  const request = deletionOf(network, mode)
+  const [isForced, setForced] = useState(false)
+  const request = deletionOf(network, mode, isForced)
   const { effects, confirms, show, forget, hasChanged } = useDryRun()
   const inner = useBranch(id)?.children.map(child => child.network.cidr) ?? []
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
@@ -32,14 +34,17 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
   useEffect(() => {
     forget()
     void run(() => show(request))
-  }, [mode])
+  }, [mode, isForced])
   const offered = refusal?.fields.parent
   if (typeof offered === 'string' && offered !== parent) setParent(offered)
   const mayHaveContents = network.isUsed || inner.length > 0 || Boolean(refusal ?? mode)
   const choice = (own: DeletionMode) => ({
     checked: mode === own,
     disabled: isBusy,
-    onChange: () => setMode(mode === own ? undefined : own),
+    onChange: () => {
+      setMode(mode === own ? undefined : own)
+      setForced(false)
+    },
   })
   return (
     <form className="new-network" onSubmit={submit}>
@@ -54,6 +59,7 @@ export function DeleteForm({ network, onClose }: Props): ReactNode {
       )}
       {parent && <Checkbox label={t('giveToParent', { cidr: parent })} {...choice('to_parent')} />}
       {mayHaveContents && <Checkbox label={t('deleteWithContents')} {...choice('with_contents')} />}
+      <LeasesInTheWay refusal={refusal} isForced={isForced} isBusy={isBusy} onChange={setForced} />
       <TextInput
         label={t('typeToDelete', { cidr })}
         value={typed}

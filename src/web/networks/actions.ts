@@ -58,11 +58,12 @@ export type DeletionMode = 'to_parent' | 'with_contents'
 export const deletionOf = (
   { id }: Network,
   mode: DeletionMode | undefined,
+  isForced: boolean,
 ): Request<'DELETE', '/api/v1/networks/{id}'> => ({
   method: 'DELETE',
   path: '/api/v1/networks/{id}',
   params: { id },
-  query: mode ? { [mode]: true } : {},
+  query: mode ? { [mode]: true, force: isForced || undefined } : {},
 })
 
 /** Deletes a network or a site, and offers an undo. The node refuses if the contents differ from those in `effects`. */

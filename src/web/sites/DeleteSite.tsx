@@ -4,6 +4,7 @@ import type { Request } from '../api/request'
 import { deleteAsPreviewed } from '../networks/actions'
 import { contentsText } from '../networks/contents-text'
 import { Effects } from '../networks/Effects'
+import { LeasesInTheWay } from '../networks/LeasesInTheWay'
 import { useDryRun } from '../networks/useDryRun'
 import { FormButtons, useSubmit } from '../ui/Form'
 import { t } from '../ui/i18n'
@@ -14,13 +15,14 @@ import type { SiteFormProps } from './sites'
 export function DeleteSite({ site: { slug, name }, onClose }: SiteFormProps): ReactNode {
   const [typed, setTyped] = useState('')
   const [withContents, setWithContents] = useState(false)
-  const { effects, confirms, show, hasChanged } = useDryRun()
+  const [isForced, setForced] = useState(false)
+  const { effects, confirms, show, forget, hasChanged } = useDryRun()
   // Without `with_contents`, a site that is in use would get a refusal instead of a preview.
   const request: Request<'DELETE', '/api/v1/sites/{name}'> = {
     method: 'DELETE',
     path: '/api/v1/sites/{name}',
     params: { name: slug },
-    query: { with_contents: true },
+    query: { with_contents: true, force: isForced || undefined },
   }
   const { refusal, isBusy, submit, run } = useSubmit(async () => {
     const confirmed = await confirms(request)
@@ -28,8 +30,11 @@ export function DeleteSite({ site: { slug, name }, onClose }: SiteFormProps): Re
     await deleteAsPreviewed(request, confirmed, t('itemDeleted', { name }))
     navigate('sites')
   })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the form opens
-  useEffect(() => void run(() => show(request)), [])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: when the form opens, and when the choice changes
+  useEffect(() => {
+    forget()
+    void run(() => show(request))
+  }, [isForced])
   const { allocations = 0, reservations = 0 } = effects?.contents?.counts ?? {}
   const inUse = contentsText({ allocations, reservations })
   const isConfirmed = [name, slug].includes(typed.trim()) && (withContents || inUse === '')
@@ -41,6 +46,7 @@ export function DeleteSite({ site: { slug, name }, onClose }: SiteFormProps): Re
           {refusal.message}
         </p>
       )}
+      <LeasesInTheWay refusal={refusal} isForced={isForced} isBusy={isBusy} onChange={setForced} />
       {inUse && (
         <Checkbox
           label={t('deleteInUse', { list: inUse })}

@@ -1,5 +1,6 @@
 // What clients and alerts notice of a scope that is switched off.
 
+import { deleteWithContents, forced, undoDeletion } from '../../ledger/deletion-commands.js'
 import { createSubnet } from '../../store/sample-commands.js'
 import { t } from '../../support/tap.js'
 import { openDesk } from '../desk.js'
@@ -54,4 +55,30 @@ t.test('its alerts are resolved, and no new one is raised', async t => {
   t.strictSame(alerts().sort(), ['scope-full', 'scope-unserved'])
   desk.setScope({ rangeIds, enabled: false })
   t.strictSame(alerts(), [])
+})
+
+t.test('a device that outlives a forced deletion is safe again after the undo', async t => {
+  const desk = await openDesk(t)
+  await desk.take(IP)
+  desk.setScope({ enabled: false })
+  const { revision } = desk.gateway.apply(forced(deleteWithContents(1)))
+  t.equal(await desk.ask(renewal), null)
+  desk.apply(undoDeletion(revision))
+  desk.setScope({ enabled: true })
+  t.has(await desk.take(IP, 2), { type: 'nak' })
+  t.has(await desk.ask(renewal), { type: 'ack', yiaddr: IP })
+})
+
+t.test('in a new scope, such a device keeps its address only if that is still free', async t => {
+  const desk = await openDesk(t)
+  const other = { type: 'request', ciaddr: '10.1.0.101', client: 2 } as const
+  await desk.take(IP)
+  await desk.take(other.ciaddr, 2)
+  desk.setScope({ enabled: false })
+  desk.apply(forced(deleteWithContents(1)))
+  desk.apply(createSubnet('10.1.0.0/24'))
+  desk.setScope({ rangeIds: [desk.addRange(2, IP, '10.1.0.199')] }, 2)
+  await desk.take(other.ciaddr, 3)
+  t.has(await desk.ask(renewal), { type: 'ack', yiaddr: IP })
+  t.has(await desk.ask(other), { type: 'nak' })
 })

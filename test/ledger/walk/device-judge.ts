@@ -48,6 +48,8 @@ export class DeviceJudge {
   /** What the last step did to addresses that devices use. */
   events: string[] = []
   #acks: Ack[] = []
+  /** By the revision of a forced deletion, the answers that count again if it is undone. */
+  readonly #suspended = new Map<number, Ack[]>()
   /** By allocation. An earlier answer may outlast it, if the lease time was lowered. */
   readonly #lastAcks = new Map<number, Ack>()
 
@@ -106,6 +108,7 @@ export class DeviceJudge {
     if (!outcome.ok || outcome.originalRevision !== step.revision) return
     const { command, timeMs } = step
     this.#countStandstill(step)
+    this.#followDeletion(step)
     this.#acks = this.#acks.filter(({ untilMs }) => untilMs > timeMs)
     this.#hear(command, outcome.result, timeMs)
     this.#acks = this.#acks.filter(ack => {
@@ -117,9 +120,27 @@ export class DeviceJudge {
     })
   }
 
+  /** The devices of a forced deletion count as gone, but only until it is undone. */
+  #followDeletion({ command, revision, timeMs }: Step): void {
+    if (command.type === 'deletion.undo') {
+      const back = this.#suspended.get(command.revision) ?? []
+      this.#suspended.delete(command.revision)
+      if (back.some(({ untilMs }) => untilMs > timeMs)) this.events.push('a device was not gone')
+      this.#acks.push(...back)
+    }
+    const isDeletion =
+      command.type === 'site.delete' || command.type === 'network.delete-with-contents'
+    if (!isDeletion || !command.force) return
+    const gone = this.#acks.filter(({ claim }) => this.reads.network(claim.networkId) === null)
+    if (gone.length > 0) this.events.push('a device is gone')
+    this.#suspended.set(revision, gone)
+    this.#acks = this.#acks.filter(ack => !gone.includes(ack))
+  }
+
   #countStandstill({ command, version }: Step): void {
+    const acks = [...this.#acks, ...[...this.#suspended.values()].flat()]
     if (command.type === 'clock.settle' && command.isConfirmed && !command.keep)
-      for (const ack of this.#acks) {
+      for (const ack of acks) {
         ack.untilMs -= ack.standstillMs
         ack.standstillMs = 0
       }
@@ -127,7 +148,7 @@ export class DeviceJudge {
     // While downtime from before the upgrade waits, the old rules go on.
     const isOld = !command.isBrief && this.ledger.cluster()?.time?.keptMs === undefined
     if (version < OUTAGE_VERSION || isOld) return
-    for (const ack of this.#acks) {
+    for (const ack of acks) {
       ack.untilMs += command.byMs
       ack.standstillMs += command.byMs
     }
@@ -197,7 +218,10 @@ export class DeviceJudge {
   }
 
   #forget({ first }: Allocation, event: string, isOver: (ack: Ack) => boolean): void {
-    const left = this.#acks.filter(ack => ack.address !== first || !isOver(ack))
+    const stays = (ack: Ack): boolean => ack.address !== first || !isOver(ack)
+    for (const [revision, acks] of this.#suspended)
+      this.#suspended.set(revision, acks.filter(stays))
+    const left = this.#acks.filter(stays)
     if (left.length < this.#acks.length) this.events.push(event)
     this.#acks = left
   }

@@ -6,6 +6,7 @@ import {
   commandVersionOf,
   DELETION_VERSION,
   DHCP_VERSION,
+  FORCED_DELETION_VERSION,
   type Outcome,
   PROMISE_VERSION,
   REFERENCE_VERSION,
@@ -15,7 +16,7 @@ import { accessTo } from '../../../src/ledger/registry.js'
 import { seededRandom } from '../../support/seeded-random.js'
 import { expire, GENESIS, HOUR_MS, release, START_MS } from '../world.js'
 import { administration, confinedCaller } from './confined.js'
-import { deleteAndUndo } from './deletion-stories.js'
+import { deleteAndUndo, forceAndUndo } from './deletion-stories.js'
 import { Draw } from './draw.js'
 import { checkEnd } from './end-checks.js'
 import { Episode, type Step } from './episode.js'
@@ -195,6 +196,16 @@ async function runEpisode(
       tally.meet(episode.labels.events.map(event => `list: ${event}`))
     }
     if (awaitsUpgrade) upgrade()
+    const apply = (command: Command): Outcome | undefined => {
+      take(fromCluster(command))
+      return outcomes.at(-1)
+    }
+    if (newest >= FORCED_DELETION_VERSION)
+      forceAndUndo(
+        () => newDraw(false),
+        apply,
+        episode.devices.uses.map(({ id }) => id),
+      )
     if (hasDevices) outwaitDevices()
     for (const type of seed % ROUND_EVERY_EPISODES === 0 ? commandTypes : []) {
       for (const isCareless of [false, true]) {
@@ -207,10 +218,7 @@ async function runEpisode(
       episode.checkAddresses()
     }
     if (newest >= DELETION_VERSION) {
-      deleteAndUndo(newDraw(false), command => {
-        take(fromCluster(command))
-        return outcomes.at(-1)
-      })
+      deleteAndUndo(newDraw(false), apply)
       episode.checkAddresses()
     }
     await end(episode, timeMs)

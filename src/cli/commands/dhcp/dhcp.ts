@@ -9,7 +9,13 @@ import {
   mayGoOn,
   withConfirmOptions,
 } from '../../confirm.js'
-import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
+import {
+  type Context,
+  contextOf,
+  type ProcessIo,
+  withClientOptions,
+  withListOptions,
+} from '../../context.js'
 import { CommandError, exitCodes } from '../../errors.js'
 import { named } from '../../named-argument.js'
 import { readNetwork, resolveAllocationId, resolveNetworkId, type Scope } from '../../names.js'
@@ -80,17 +86,38 @@ function disableCommand(io: ProcessIo): Command {
   return command.action(async (name: string, options: Scope & ConfirmOptions) => {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, options.vrf) }
-    const effect = ({ cidr, lease_count: count }: Api.DhcpScope) =>
-      `off for ${cidr}; ${counted(count, 'lease')} will run out.`
+    const effect = async (scope: Api.DhcpScope): Promise<string> =>
+      `off for ${scope.cidr}; ${await endingLeasesText(client, scope)}.`
     const preview = async () => {
       const scope = await client.call({ method: 'GET', path, params })
-      return { answer: { disabled: scope }, lines: [`This would switch DHCP ${effect(scope)}`] }
+      return {
+        answer: { disabled: scope },
+        lines: [`This would switch DHCP ${await effect(scope)}`],
+      }
     }
     const request = { method: 'PATCH', path, params, body: { enabled: false } } as const
     if (!(await mayGoOn({ io, output }, options, preview, checkOf(client, request)))) return
     const scope = await client.call(request)
-    await show(output, scope, () => [`DHCP is ${effect(scope)}`, ...notesOf(scope)].join('\n'))
+    const lines = [`DHCP is ${await effect(scope)}`, ...notesOf(scope)]
+    await show(output, scope, () => lines.join('\n'))
   })
+}
+
+/**
+ * A client of a static address has a lease too, but `lease_count` omits it. An older server cannot count those, and a
+ * failure to count them must not hide that the scope was disabled.
+ */
+async function endingLeasesText(client: Context['client'], scope: Api.DhcpScope): Promise<string> {
+  const params = { id: scope.network_id }
+  const counts = await client
+    .call({ method: 'GET', path, params, query: { count_static: true } })
+    .catch(() => null)
+  const statics = counts?.static_client_count
+  const leases = counted(scope.lease_count + (statics ?? 0), 'lease')
+  if (statics === undefined) return `${leases} will run out, not counting static clients`
+  return statics === 0
+    ? `${leases} will run out`
+    : `${leases} will run out, counting ${counted(statics, 'static client')}`
 }
 
 function enableCommand(io: ProcessIo): Command {
@@ -123,7 +150,7 @@ function offCommand(io: ProcessIo): Command {
     const { client, output } = contextOf(command, io)
     const params = { id: await resolveNetworkId(client, name, options.vrf) }
     const scope = await client.call({ method: 'GET', path, params })
-    const leases = `${counted(scope.lease_count, 'lease')} will run out`
+    const leases = await endingLeasesText(client, scope)
     const lines = [
       `This would switch DHCP off for ${scope.cidr} and delete its settings; ${leases}.`,
     ]

@@ -19,14 +19,23 @@ type Target = {
   readonly request: ApiRequest
 }
 
+/** The fields of the refusals `lease-in-the-way` and `scope-enabled`. */
+type LeaseFields = {
+  readonly reason: string
+  readonly cidr?: string
+  readonly enabled_scopes?: readonly string[]
+}
+
 const CONTENTS_ADVICE = 'To delete it together with its contents, add --with-contents.'
+
+export const FORCE_HELP =
+  'state that the DHCP clients are gone, and end their leases; DHCP must be disabled first'
 
 /** By the reason of the refusal. The API's messages do not know the CLI's commands and flags. */
 const ADVICE: ReadonlyMap<string, string> = new Map([
   ['site-in-use', CONTENTS_ADVICE],
   ['network-in-use', CONTENTS_ADVICE],
   ['dhcp-is-on', CONTENTS_ADVICE],
-  ['lease-in-the-way', 'To stop clients from renewing, run "ipam dhcp disable NETWORK".'],
   ['deletion-too-large', 'To delete one part, run "ipam network delete NETWORK --with-contents".'],
   ['site-not-found', 'To see all sites, run "ipam site list".'],
 ])
@@ -36,8 +45,10 @@ export function deleteSiteCommand(io: ProcessIo): Command {
     .description("delete a site's networks and VLANs, in one change that can be undone")
     .addArgument(named('<site>', 'sites', 'name or slug of the site').argParser(nonEmpty))
     .option('--with-contents', "also release the site's allocations and reservations")
-  return command.action(async (name: string, options: ConfirmOptions & { withContents?: true }) => {
-    const query = { with_contents: options.withContents }
+    .option('--force', FORCE_HELP)
+  type Options = ConfirmOptions & { readonly withContents?: true; readonly force?: true }
+  return command.action(async (name: string, options: Options) => {
+    const query = { with_contents: options.withContents, force: options.force }
     await confirmAndDelete(io, contextOf(command, io), options, {
       title: `Site ${name}`,
       deleted: name,
@@ -55,7 +66,7 @@ export async function confirmAndDelete(
   const send = async <Answer>(query: ApiRequest['query']): Promise<Answer> => {
     const { answer } = await client
       .callWithHeaders<Answer>({ ...request, query: { ...request.query, ...query } })
-      .catch(error => explainDeletionRefusal(error, output))
+      .catch(error => explainDeletionRefusal(error, output, leaseAdvice))
     return answer
   }
   // The prompt may stay open for a long time. The digest makes the server refuse anything that it did not show.
@@ -79,14 +90,33 @@ export async function confirmAndDelete(
   )
 }
 
-export function explainDeletionRefusal(error: unknown, output: Output): never {
+/** @param adviseOnLeases the default is for a deletion without contents, which gets this far only without a scope */
+export function explainDeletionRefusal(
+  error: unknown,
+  output: Output,
+  adviseOnLeases: (body: LeaseFields) => string = () =>
+    'If the devices are gone, add --with-contents --force.',
+): never {
   if (isUnknownPath(error)) throw tooOld('ipam site delete')
   if (isUnknownParameter(error, 'with_contents')) throw tooOld('--with-contents')
+  if (isUnknownParameter(error, 'force')) throw tooOld('--force')
   if (!(error instanceof RefusedError) || !isHumanReadable(output)) throw error
   const { status, message, path, body, reason } = error
-  const advice = ADVICE.get(reason ?? '')
+  const isAboutLeases = reason === 'lease-in-the-way' || reason === 'scope-enabled'
+  const advice = isAboutLeases ? adviseOnLeases(Object(body)) : ADVICE.get(reason ?? '')
   if (advice === undefined) throw error
   throw new RefusedError(status, `${message} ${advice}`, path, body, reason)
+}
+
+/** A cluster that cannot force a deletion does not say which scopes are enabled either. */
+function leaseAdvice({ reason, cidr, enabled_scopes: scopes }: LeaseFields): string {
+  if (scopes === undefined)
+    return `If DHCP is still enabled there, stop the renewals with "ipam dhcp disable ${cidr}".`
+  const commands = scopes.map(scope => `"ipam dhcp disable ${scope}"`).join(', ')
+  return [
+    ...(scopes.length > 0 ? [`To disable DHCP, run ${commands}.`] : []),
+    ...(reason === 'lease-in-the-way' ? ['To force the deletion, add --force.'] : []),
+  ].join(' ')
 }
 
 function tooOld(feature: string): CommandError {

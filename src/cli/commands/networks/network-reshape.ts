@@ -4,11 +4,11 @@ import type { Api, ApiRequest, Client } from '../../../client/index.js'
 import { isUnknownParameter } from '../../api.js'
 import { type ConfirmOptions, canAsk, mayGoOn, withConfirmOptions } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions } from '../../context.js'
-import { CommandError, exitCodes } from '../../errors.js'
+import { CommandError, exitCodes, UsageError } from '../../errors.js'
 import { readNetwork, resolveNetworkId } from '../../names.js'
 import { show } from '../../output/output.js'
 import { wholeNumber } from '../../parse.js'
-import { confirmAndDelete, explainDeletionRefusal } from './deletion.js'
+import { confirmAndDelete, explainDeletionRefusal, FORCE_HELP } from './deletion.js'
 import { withNetworkArgument } from './network-argument.js'
 import { askWhatFollows, withCarryOption } from './network-carry.js'
 import type { CarryKind } from './network-impact.js'
@@ -186,8 +186,15 @@ function deleteCommand(io: ProcessIo): Command {
         'also delete its subnets, allocations, reservations, ranges and DHCP scopes; can be undone',
       ).conflicts('toParent'),
     )
-  type DeleteOptions = Options & { readonly toParent?: true; readonly withContents?: true }
+    .option('--force', `with --with-contents: ${FORCE_HELP}`)
+  type DeleteOptions = Options & {
+    readonly toParent?: true
+    readonly withContents?: true
+    readonly force?: true
+  }
   return command.action(async (name: string, options: DeleteOptions) => {
+    if (options.force && !options.withContents)
+      throw new UsageError('--force needs --with-contents')
     const { client, output, params, isAgreed } = await begin(command, io, name)
     const query = options.toParent ? { to_parent: true } : {}
     const request = { method: 'DELETE', path: '/api/v1/networks/{id}', params, query } as const
@@ -195,7 +202,7 @@ function deleteCommand(io: ProcessIo): Command {
       return confirmAndDelete(io, { client, output }, options, {
         title: `Network ${name}`,
         deleted: params.id,
-        request: { ...request, query: { with_contents: true } },
+        request: { ...request, query: { with_contents: true, force: options.force } },
       })
     const advise = (error: unknown): never => explainDeletionRefusal(error, output)
     if (!(await isAgreed(() => client.dryRun(request).catch(advise)))) return

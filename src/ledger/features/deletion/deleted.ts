@@ -85,7 +85,10 @@ export function changedSince(what: string): Refused {
   return refuse({ code: 'changed-since-deletion', what })
 }
 
-function isRemoval({ action, entityId, before }: Change, networkIds: ReadonlySet<number>): boolean {
+function isRemoval(
+  { action, entityId, before, after }: Change,
+  networkIds: ReadonlySet<number>,
+): boolean {
   switch (action) {
     case 'network.updated':
     case 'pool.deleted':
@@ -93,8 +96,10 @@ function isRemoval({ action, entityId, before }: Change, networkIds: ReadonlySet
       return networkIds.has(entityId) && before?.region_name === undefined
     case 'allocation.released':
     case 'reservation.cancelled':
-    case 'range.deleted':
-      return networkIds.has(Number(before?.network_id)) && before?.dhcp === undefined
+    case 'range.deleted': {
+      const canReturn = before?.dhcp === undefined || after?.release_reason === DELETED_WITH_NETWORK
+      return networkIds.has(Number(before?.network_id)) && canReturn
+    }
     case 'number-pool.deleted':
       return before?.kind === 'vlan'
     default:

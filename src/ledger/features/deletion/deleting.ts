@@ -15,10 +15,12 @@ import { deleteNumberPool } from '../numbers/number-pools.js'
 import type { DeletionCommand } from './commands.js'
 import { DELETED_WITH_NETWORK } from './contents.js'
 import { type PlannedNetwork, planDeletion, warnOfHostLabels } from './deletion-plan.js'
+import { warnOfEndedLeases, withEndAsPromise } from './leases.js'
 
 export function deleteWithContents(context: CommandContext, command: DeletionCommand): Decision {
   const plan = planDeletion(context, command)
   if (isFailure(plan)) return plan
+  if (command.force) warnOfEndedLeases(context, plan.networks)
   for (const { claim, pool } of plan.vlans.own) endNumberClaim(context, claim, pool, context.timeMs)
   for (const { name } of plan.vlans.pools) {
     const step = { type: 'number-pool.delete', name, ifRevision: null } as const
@@ -41,7 +43,7 @@ export function deleteWithContents(context: CommandContext, command: DeletionCom
 /** The rows of holds stay as they are until the holds end, so an undo finds them again. */
 function endContents(context: CommandContext, planned: PlannedNetwork): void {
   for (const before of planned.allocations) {
-    const details = releasedDetails(before.details, DELETED_WITH_NETWORK)
+    const details = releasedDetails(withEndAsPromise(context, before).details, DELETED_WITH_NETWORK)
     endClaim(context, before, { ...before, details, status: 'released', heldUntilMs: null })
   }
   for (const reservation of planned.reservations)

@@ -5,7 +5,6 @@ import { checkNoClash } from '../../core/claims/holders.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
-import { checkNoLeasesOrPromises } from '../../core/dhcp/dhcp-guards.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import type { Network, NumberPool } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
@@ -17,6 +16,7 @@ import { enclosingBlockStateOf, fieldsMissingFromImage } from '../networks/netwo
 import type { Vlan } from '../networks/vlan-links.js'
 import type { DeletionCommand } from './commands.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
+import { checkNoClientsIn, checkScopesDisabled } from './leases.js'
 import { inTreeOrder, type Selection, selectNetworks } from './selection.js'
 import { NO_VLANS, type SiteVlans, vlansOfSite } from './site-vlans.js'
 
@@ -77,7 +77,8 @@ export function planDeletion(
   const refused =
     checkGrants(context, plan) ??
     (needsEmpty ? checkUnused(plan) : null) ??
-    checkNetworks(context, plan) ??
+    (command.force ? checkScopesDisabled(networks) : null) ??
+    checkNetworks(context, plan, command) ??
     checkHostLabels(plan) ??
     checkRemainingHolders(plan) ??
     (isStale ? refuse({ code: 'deletion-changed', what }) : null)
@@ -180,16 +181,23 @@ function checkUnused(plan: DeletionPlan): Refused | null {
   return refuse({ code: 'site-in-use', name: plan.what, allocations, reservations })
 }
 
-function checkNetworks(context: CommandContext, { networks, nodes }: DeletionPlan): Refused | null {
-  for (const { node, network } of networks) {
+function checkNetworks(
+  context: CommandContext,
+  { networks, nodes }: DeletionPlan,
+  { force }: DeletionCommand,
+): Refused | null {
+  for (const planned of networks) {
+    const { node, network } = planned
     const cidr = formatCidr(network)
     if (network.region !== null)
       return invalid('network', cidr, 'is a region, which an undo cannot restore; retire it first')
     const parentStays = node.parent !== null && !nodes.has(node.parent)
     if (parentStays && enclosingBlockStateOf(context, node) === 'held')
       return invalid('network', cidr, 'lies in a block on hold, where an undo cannot restore it')
+    // Force does not cover leases that a restore lost, because an undo could not protect them again.
     const refused =
-      checkNoLeasesOrPromises(context, node) ?? checkNoLostLease(context, node, node.range)
+      (force ? null : checkNoClientsIn(context, planned, networks)) ??
+      checkNoLostLease(context, node, node.range)
     if (refused !== null) return refused
   }
   return null

@@ -13,6 +13,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, type Refused, refuse } from '../../core/decision.js'
 import { checkArrivingHost } from '../../core/dhcp/host-guards.js'
+import { isDhcpLease } from '../../core/dhcp/leases.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
 import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { decidePublication } from '../../core/dns/published-names.js'
@@ -33,6 +34,7 @@ import { checkNameFree } from '../pools/pools.js'
 import { bringBack, bringBackAll } from '../restoring/bring-back.js'
 import { type Contents, checkManages, ofContents, ofSharedLink, ofVlan } from './contents.js'
 import { changedSince, type Deleted, readDeleted } from './deleted.js'
+import { resumedLease } from './leases.js'
 import { planReturn } from './restore-checks.js'
 
 /** Answers like a transaction, with one result for each network. */
@@ -77,7 +79,8 @@ function restoreAll(
     untilRefused(context, vlanPools, pool => restoreVlanPool(context, pool, { revision })) ??
     untilRefused(context, vlans, vlan => restoreVlan(context, vlan, { revision })) ??
     untilRefused(context, networks.toReversed(), restoreOne) ??
-    checkRestoredTree(context, deleted)
+    checkRestoredTree(context, deleted) ??
+    untilRefused(context, networks, contents => restoreLeases(context, contents, deleted))
   )
 }
 
@@ -183,7 +186,29 @@ function restoreNetwork(
     const refused = restoreReservation(context, reservation, deleted)
     if (refused !== null) return refused
   }
-  return untilRefused(context, allocations, one => restoreHost(context, node, one, deleted))
+  return untilRefused(context, staticsOf(contents), one => restoreHost(context, node, one, deleted))
+}
+
+/**
+ * Leases return last. Their names then yield to those of the other hosts, and a static address is not refused because
+ * of leases with its MAC that were deleted together with it.
+ */
+function restoreLeases(
+  context: CommandContext,
+  { network, allocations }: Contents,
+  deleted: Deleted,
+): Refused | null {
+  const node = context.space.node(network.id) as NetworkNode
+  return untilRefused(
+    context,
+    allocations.filter(isDhcpLease),
+    lease =>
+      checkArrivingHost(context, node, lease, lease) ?? restoreHost(context, node, lease, deleted),
+  )
+}
+
+function staticsOf({ allocations }: Contents): readonly Allocation[] {
+  return allocations.filter(one => !isDhcpLease(one))
 }
 
 /**
@@ -236,7 +261,7 @@ function restoreHost(
 ): Refused | null {
   const back = bringBack(context, 'allocation', ended, { revision })
   if (isFailure(back)) return back
-  const live: Allocation = {
+  const revived: Allocation = {
     ...back,
     details: idsWithoutDetails.has(ended.id) ? null : restoredDetails(ended.details),
     status: 'allocated',
@@ -244,6 +269,7 @@ function restoreHost(
     heldUntilMs: null,
     revision: context.revision,
   }
+  const live = isDhcpLease(revived) ? resumedLease(context, revived) : revived
   const publication = checkNoLostLease(context, node, live) ?? decidePublication(context, live)
   if (isFailure(publication)) return publication
   const restored = withNaming(live, publication)
@@ -264,7 +290,7 @@ function checkRestoredTree(context: CommandContext, { networks }: Deleted): Refu
       ...ofWishedLink(guarded, contents.network),
     ]) ??
     checkRestoredWire(context, contents.network) ??
-    untilRefused(context, contents.allocations, host =>
+    untilRefused(context, staticsOf(contents), host =>
       checkArrivingHost(context, nodeOf(contents), host, host),
     )
   return untilRefused(context, parents, checkHolders) ?? untilRefused(context, networks, checkDhcp)

@@ -13,6 +13,7 @@ import {
   texts,
 } from '../../declarations/field.js'
 import { part } from '../../declarations/record.js'
+import type { EnabledScopes, LeaseList } from '../deletion/commands.js'
 import type { ScopeObstacle } from '../networks/outcomes.js'
 import type { NamedRange } from '../ranges/outcomes.js'
 
@@ -102,4 +103,7 @@ export type DhcpRefusal =
       readonly cidr: string
       readonly ip: string
       readonly until: string
+      /** These two are present if the command can be forced, and cover all networks that it would delete. */
+      readonly leases?: LeaseList
+      readonly scopes?: EnabledScopes
     }

@@ -28,6 +28,7 @@ type Context = {
   readonly use: ScopeUse
   readonly tightest: ReturnType<typeof tightestUse>
   readonly omitted?: number
+  readonly staticClients?: number | undefined
 }
 
 const oneOf = (words: readonly string[], description: string) =>
@@ -142,6 +143,12 @@ export const DhcpScope = view<Scope, Context>('DhcpScope', {
       figure('In a list with per_state: how many further scopes in this state are left out.'),
     ),
     (_, { omitted }) => omitted || undefined,
+  ],
+  static_client_count: [
+    Type.Optional(
+      figure('With count_static: the static addresses that its clients may still use.'),
+    ),
+    (_, { staticClients }) => staticClients,
   ],
 })
 

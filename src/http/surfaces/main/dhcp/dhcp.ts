@@ -147,9 +147,20 @@ const readDhcpScope = defineRoute({
   permission: 'read',
   scoped: true,
   reads: true,
+  query: Type.Object({
+    count_static: Type.Optional(
+      Type.Boolean({
+        description: 'Adds `static_client_count`, which is slow to compute for a large network.',
+      }),
+    ),
+  }),
   answers: { 200: theScope },
-  handle: call => {
-    return scopeAnswer(call, findRealNetwork(call), [])
+  handle: (call, { query }) => {
+    const network = findRealNetwork(call)
+    const staticClients = query.count_static
+      ? call.view.reads.plan.staticClientCount(network.id, call.access.service.nowMs())
+      : undefined
+    return scopeAnswer(call, network, [], staticClients)
   },
 })
 
@@ -234,10 +245,16 @@ function requireScope(network: Network): Scope {
 }
 
 /** @throws ApiError 404 */
-function scopeAnswer(call: Call, network: Network, headers: string[]): Answer {
+function scopeAnswer(
+  call: Call,
+  network: Network,
+  headers: string[],
+  staticClients?: number,
+): Answer {
   const scope = requireScope(network)
   headers.push('ETag', `"${network.revision}"`)
-  return { status: 200, body: DhcpScope.toJson(scope, scopeContext(call, network)), headers }
+  const context = { ...scopeContext(call, network), staticClients }
+  return { status: 200, body: DhcpScope.toJson(scope, context), headers }
 }
 
 export const dhcpRoutes: readonly Route[] = [

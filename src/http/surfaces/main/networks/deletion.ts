@@ -24,6 +24,12 @@ export const contentsParameters = {
         "A dry run's `contents.digest`. The response is 409 `deletion-changed` if the contents have changed since.",
     }),
   ),
+  force: Type.Optional(
+    Type.Boolean({
+      description:
+        'States that the DHCP clients are gone, so that their leases do not prevent the deletion. Every DHCP scope of the deleted networks must be disabled.',
+    }),
+  ),
 }
 
 const Deletion = Type.Object(
@@ -60,6 +66,7 @@ export const deleteSite = defineRoute({
       name: requireSite(call, call.param('name')).label.value,
       withContents: query.with_contents ?? false,
       ifContents: query.if_contents ?? null,
+      ...(query.force && { force: true }),
     })),
 })
 

@@ -180,8 +180,10 @@ const deleteNetwork = defineRoute({
         type: 'network.delete-with-contents',
         ...target,
         ifContents,
+        ...(query.force && { force: true }),
       }))
     }
+    if (query.force) throw invalidValueError('force', 'true', 'needs with_contents')
     if (ifContents !== null)
       throw invalidValueError('if_contents', ifContents, 'needs with_contents')
     const handOver = query.to_parent && { toParent: true }
