@@ -69,6 +69,7 @@ const release = defineRoute({
   summary: 'Release a block',
   description: 'Exactly that block; 409 while it contains networks.',
   permission: 'release',
+  previewable: true,
   scoped: true,
   conditional: true,
   body: schemas.BlockRelease,

@@ -131,6 +131,7 @@ const deleteCustomField = defineRoute({
   summary: 'Delete the definition of a custom field',
   description: 'Existing values are kept.',
   permission: 'update',
+  previewable: true,
   conditional: true,
   answers: { 200: { description: 'Deleted.', schema: Message } },
   handle: async call => {

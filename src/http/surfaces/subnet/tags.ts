@@ -111,6 +111,7 @@ const deleteTag = defineRoute({
   summary: 'Delete a tag from the catalogue',
   description: 'Things that have the tag keep it.',
   permission: 'update',
+  previewable: true,
   conditional: true,
   answers: { 200: { description: 'Deleted.', schema: Message } },
   handle: async (call: Call) => {

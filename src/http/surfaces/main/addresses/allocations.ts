@@ -190,6 +190,7 @@ const moveAllocation = defineRoute({
   description:
     'Its name, details, holders and expiry go to a new allocation, and the old one is released, all or nothing.',
   permission: 'allocate',
+  previewable: true,
   scoped: true,
   conditional: true,
   body: schemas.HostMove,
@@ -325,6 +326,7 @@ const bulk = defineRoute({
   tag,
   summary: 'Allocate, renew, change, move, reserve and release in bulk, all or nothing',
   permission: 'allocate',
+  previewable: true,
   scoped: true,
   body: schemas.Bulk,
   example: {

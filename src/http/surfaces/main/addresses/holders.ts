@@ -116,6 +116,7 @@ const releaseHolder = defineRoute({
   summary: 'Let go of what a holder has',
   description: 'The last holder releases its address or number, or deletes its network.',
   permission: 'release',
+  previewable: true,
   scoped: true,
   body: Type.Object(
     { name: holderName, ...place, ip: Type.Optional(addressText) },

@@ -72,9 +72,8 @@ export async function submitForHosts(
   const steps = 'steps' in command ? command.steps : [command]
   // Afterwards, the two addresses may no longer be one host.
   const warnings = otherFamilyWarnings(call, steps as readonly TransactionStep[])
-  const submitted = await submit(call, command, body)
-  call.access.warn(warnings)
-  return submitted
+  // A dry run leaves `submit` by throwing, and needs these warnings too, after those of the ledger.
+  return submit(call, command, body).finally(() => call.access.warn(warnings))
 }
 
 function otherFamilyWarnings(call: Call, steps: readonly TransactionStep[]): Warning[] {
