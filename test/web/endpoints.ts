@@ -5,6 +5,8 @@ type Paths = { readonly [path: string]: { readonly [method: string]: unknown } }
 
 /** The console's own files, which are not part of the API. */
 const CONSOLE_FILES = /^\/ui\//
+/** The document lists a preview under the path of its write. */
+const DRY_RUN_PREFIX = /^\/dry-run(?=\/)/
 
 export class CalledEndpoints {
   readonly #requested = new Set<string>()
@@ -14,7 +16,7 @@ export class CalledEndpoints {
     context.on('request', request => {
       const { pathname, protocol } = new URL(request.url())
       if (protocol.startsWith('http') && !CONSOLE_FILES.test(pathname))
-        this.#requested.add(`${request.method()} ${pathname}`)
+        this.#requested.add(`${request.method()} ${pathname.replace(DRY_RUN_PREFIX, '')}`)
     })
   }
 

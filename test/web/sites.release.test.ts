@@ -129,8 +129,9 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
 
     await askToRelease()
     await form.getByLabel('Also release its other address').uncheck()
+    await form.getByText('also has the address 2001:db8:1:10::1').waitFor()
     await form.getByRole('button', { name: 'Release' }).click()
-    await page.locator('.warnings').getByText('also has the address 2001:db8:1:10::1').waitFor()
+    await page.getByText('10.1.10.1 released.').waitFor()
   })
 
   await t.test("a new network finds its site's VLAN by name", async t => {

@@ -168,7 +168,10 @@ t.test('VLANs, webhooks, history and questions', { skip: noBrowser }, async t =>
     const link = await world.post('ipam/shares', share)
     await addNetwork('10.77.0.0/24')
     const writes: string[] = []
-    page.on('request', request => request.method() !== 'GET' && writes.push(request.url()))
+    page.on('request', request => {
+      const isPreview = new URL(request.url()).pathname.startsWith('/dry-run/')
+      if (request.method() !== 'GET' && !isPreview) writes.push(request.url())
+    })
     for (const [path, buttons, sentence] of [
       [`settings/tags/${tag.id}`, ['Delete'], 'Networks and addresses keep the tag.'],
       ['settings/vrfs/vrf-2', ['Delete'], 'The VRF lab is deleted'],

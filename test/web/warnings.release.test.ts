@@ -62,6 +62,8 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
     await addPrinter(10)
     await addPrinter(11)
     await visit(pageOf(10))
+    // Without a preview, as on an older node, the warning follows the release.
+    await page.route('**/dry-run/**', route => route.abort(), { times: 1 })
     await button(page, 'Release').click()
     await warnings(page)
       .getByText(/^10\.0\.0\.10 stays held until .+ \d{4}, /)
@@ -122,6 +124,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
   await t.test("a warning is worded in the console's language", async t => {
     await addPrinter(13)
     const german = await world.openAs(t, 'admin', pageOf(13), { locale: 'de-DE' })
+    await german.route('**/dry-run/**', route => route.abort())
     await button(german, 'Freigeben').click()
     const sentence = /^10\.0\.0\.13 bleibt bis \d\d\.\d\d\.\d{4}, \d\d:\d\d gesperrt/
     await warnings(german).getByText(sentence).waitFor()
@@ -148,7 +151,7 @@ t.test('warnings and held addresses in the console', { skip: noBrowser }, async 
   await t.test('an answer without a body has its warnings in a header', async t => {
     const header = JSON.stringify([{ code: 'of-a-later-version', message: 'Mind the step.' }])
     await world.post('api/v1/zones', { name: 'old.example' })
-    await page.route(/zones\/old\.example$/, async route => {
+    await page.route(`${harness.url}/api/v1/zones/old.example`, async route => {
       await route.fulfill({ response: await route.fetch(), headers: { 'IPAM-Warnings': header } })
     })
     await visit('dns/zones/old.example')

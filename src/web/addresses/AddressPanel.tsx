@@ -22,7 +22,7 @@ import { showNotice } from '../ui/Notice'
 import { AddressFacts, Fact } from './AddressFacts'
 import { AddressHistory } from './AddressHistory'
 import { AskFirst } from './AskFirst'
-import { allocate, rangeOf, release, renew } from './actions'
+import { allocate, rangeOf, release, releaseOf, renew } from './actions'
 import { EditForm } from './EditForm'
 import { MoveButton } from './MoveButton'
 import { RelationFacts } from './Relations'
@@ -30,7 +30,7 @@ import { ReleaseButton } from './ReleaseButton'
 import { RenewMenu } from './RenewMenu'
 import { ReservationActions } from './ReservationActions'
 import { linkToRange } from './ranges/RangeBar'
-import { type NamedRange, nameOfRange, openRun } from './ranges/ranges'
+import { type NamedRange, nameOfRange, openingOf, openRun } from './ranges/ranges'
 import { Swatch, stateNameOf } from './States'
 import { endsSoon, type Occupant } from './taken'
 import { usePanelFocus } from './usePanelFocus'
@@ -124,6 +124,7 @@ export function AddressPanel(props: Props): ReactNode {
               names={allocation.holders}
               id={allocation.id}
               value={rangeOf(allocation)}
+              place={{ network_id: allocation.network_id, ip: allocation.ip }}
             />
           )}
           {onAllocate && (
@@ -213,6 +214,7 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
         <AskFirst
           label={t('openThisRange')}
           question={t('askOpenRange', { addresses })}
+          preview={() => openingOf(allocation)}
           work={() => openRun(allocation)}
         />
       )}
@@ -220,6 +222,7 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
         <AskFirst
           label={t('release')}
           question={t('askReleaseAll', { addresses })}
+          preview={() => releaseOf(allocation)}
           work={() => release(allocation)}
         />
       )}
@@ -228,6 +231,7 @@ function Actions({ allocation, mayMakeRange, mayForce, onEdit }: ActionsProps): 
         <AskFirst
           label={t('dhcpGone')}
           question={t('dhcpAskGone', { ip, mac })}
+          preview={() => releaseOf(allocation, true)}
           work={() => release(allocation, true)}
         />
       )}

@@ -1,12 +1,15 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useCallback, useRef, useState } from 'react'
 import { type FieldReader, Form } from '../parts/Form'
+import type { WritesOf } from '../parts/usePreview'
 import { FormPopover } from '../ui/FormPopover'
 
 type Props = {
   readonly label: string
   readonly question: string
   readonly work: (readField: FieldReader) => Promise<void>
+  /** What `work` would send, for its warnings or its refusal. */
+  readonly preview?: WritesOf
   /** Form fields, of which one takes the focus. */
   readonly children?: ReactNode
   /** A field that leaves the focus on the question. */
@@ -14,7 +17,7 @@ type Props = {
 }
 
 /** A button that says what it would do, and does it only when that is confirmed. */
-export function AskFirst({ label, question, work, children, option }: Props): ReactNode {
+export function AskFirst({ label, question, work, preview, children, option }: Props): ReactNode {
   const [isAsking, setAsking] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const anchor = useCallback(() => button.current, [])
@@ -36,6 +39,7 @@ export function AskFirst({ label, question, work, children, option }: Props): Re
           <Form
             className="give-out"
             button={label}
+            preview={preview}
             onCancel={close}
             send={readField => work(readField).then(close)}
           >

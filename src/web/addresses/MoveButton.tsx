@@ -1,5 +1,6 @@
 // Asks where hosts are to move: to an address, or to the next free ones of a network or range.
 import { type ReactNode, useState } from 'react'
+import type { Write } from '../api/request'
 import { may } from '../api/rights'
 import { useSession } from '../api/session'
 import type { Allocation } from '../api/types'
@@ -11,21 +12,30 @@ import { Field, type FieldReader, SelectField } from '../parts/Form'
 import { liveQueryKey, useData } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { AskFirst } from './AskFirst'
-import { type Destination, move, moveBoth, moveSeveral } from './move'
+import { type Destination, type Move, move, moveBoth, moveOf, moveSeveral, movesOf } from './move'
 import { useOtherAddress } from './other-address'
 import { nameOfRange, useRanges } from './ranges/ranges'
 
 export function MoveButton({ allocation }: { readonly allocation: Allocation }): ReactNode {
   const other = useOtherAddress(allocation.id)
-  const work = (readField: FieldReader): Promise<void> => {
-    const to = destinationOf(readField)
+  const bothMovesOf = (readField: FieldReader): [Move<Allocation>, Move] | undefined => {
     const network_id = readField('other_network')
-    return other && network_id
-      ? moveBoth([allocation, to], [other, { network_id }])
-      : move(allocation, to)
+    if (!other || !network_id) return undefined
+    return [
+      [allocation, destinationOf(readField)],
+      [other, { network_id }],
+    ]
+  }
+  const preview = (readField: FieldReader): Write => {
+    const both = bothMovesOf(readField)
+    return both ? movesOf(both) : moveOf(allocation, destinationOf(readField))
+  }
+  const work = (readField: FieldReader): Promise<void> => {
+    const both = bothMovesOf(readField)
+    return both ? moveBoth(both) : move(allocation, destinationOf(readField))
   }
   return (
-    <AskFirst label={t('moveNow')} question={t('askMove', { n: 1 })} work={work}>
+    <AskFirst label={t('moveNow')} question={t('askMove', { n: 1 })} preview={preview} work={work}>
       <AddressOrNextFree allocation={allocation} other={other} />
     </AskFirst>
   )
@@ -36,11 +46,14 @@ type SeveralProps = { readonly ids: readonly string[]; readonly onDone: () => vo
 export function MoveSeveralButton({ ids, onDone }: SeveralProps): ReactNode {
   const [firstId] = ids
   if (firstId === undefined) return null
+  const movesIn = (readField: FieldReader): Move[] =>
+    ids.map(id => [{ id }, destinationOf(readField)])
   return (
     <AskFirst
       label={t('moveN', { n: ids.length })}
       question={t('askMove', { n: ids.length })}
-      work={readField => moveSeveral(ids, destinationOf(readField)).then(onDone)}
+      preview={readField => movesOf(movesIn(readField))}
+      work={readField => moveSeveral(movesIn(readField)).then(onDone)}
     >
       <NextFreeOfSeveral firstId={firstId} />
     </AskFirst>

@@ -115,7 +115,12 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
             {String(value)}
           </Fact>
         ))}
-        <HolderSection names={details?.holders} id={branch.network.id} value={cidr} />
+        <HolderSection
+          names={details?.holders}
+          id={branch.network.id}
+          value={cidr}
+          place={{ network_id: branch.network.id }}
+        />
       </div>
     </header>
   )

@@ -9,10 +9,18 @@ import { changedValues } from '../parts/customValues'
 import { Form } from '../parts/Form'
 import { t } from '../ui/i18n'
 import { AskFirst } from './AskFirst'
+import { bulkOf } from './actions'
 import { timeIn } from './durations'
 import { chosenHours, ExpiryField } from './ExpiryField'
 import { RenewMenu } from './RenewMenu'
-import { allocateReserved, cancelReservation, renewReservations, unreserve } from './reservations'
+import {
+  allocateReserved,
+  cancellationOf,
+  cancelReservation,
+  renewReservations,
+  unreserve,
+  unreserveSteps,
+} from './reservations'
 
 type Props = {
   readonly networkId: string
@@ -57,12 +65,18 @@ export function ReservationActions({ networkId, reservation, onEdit }: Props): R
         </>
       )}
       {cidr === null && (
-        <ActionButton work={() => unreserve(networkId, [ip])}>{t('release')}</ActionButton>
+        <ActionButton
+          preview={() => bulkOf(unreserveSteps(networkId, [ip]))}
+          work={() => unreserve(networkId, [ip])}
+        >
+          {t('release')}
+        </ActionButton>
       )}
       {cidr !== null && (
         <AskFirst
           label={t('release')}
           question={t('askReleaseAll', { addresses: cidr })}
+          preview={() => cancellationOf(reservation.id)}
           work={() => cancelReservation(networkId, reservation)}
         />
       )}

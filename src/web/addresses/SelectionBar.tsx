@@ -3,7 +3,7 @@
 import { Button, TextInput } from '@mantine/core'
 import { type ReactNode, useRef, useState } from 'react'
 import { useChangeable, useMay } from '../api/rights'
-import { releaseMany } from '../bulk/change'
+import { releaseMany, releasesOf } from '../bulk/change'
 import { OtherAddressesField, otherIdsOf } from '../bulk/OtherAddressesField'
 import { formatAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
@@ -12,14 +12,22 @@ import { FormButtons, useSubmit } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { customFieldsOf } from './AllocateForm'
 import { AskFirst } from './AskFirst'
-import { allocateSeveral, hostnameFor, type Lease, releaseSeveral, renewSeveral } from './actions'
+import {
+  allocateSeveral,
+  bulkOf,
+  hostnameFor,
+  type Lease,
+  releaseSeveral,
+  releaseSteps,
+  renewSeveral,
+} from './actions'
 import { timeIn } from './durations'
 import type { Range } from './grid/GridRow'
 import { MoveSeveralButton } from './MoveButton'
 import { RenewMenu } from './RenewMenu'
 import { NewRangeButton } from './ranges/RangeBar'
 import { formatSpan } from './ranges/ranges'
-import { renewReservations, reserve, unreserve } from './reservations'
+import { renewReservations, reserve, unreserve, unreserveSteps } from './reservations'
 import type { Occupant, TakenIndex } from './taken'
 
 /** The most steps (here, one per address) that the node accepts in one bulk request. */
@@ -48,6 +56,7 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
   const allocationIds = holders.flatMap(({ record }) => record?.allocation ?? [])
   const leases = holders.flatMap(leaseOf)
   const reservations = holders.flatMap(reservationOf)
+  const reservedIps = reservations.map(({ ip }) => ip)
 
   const {
     refusal: error,
@@ -102,6 +111,12 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
           label={t('releaseN', { n: allocationIds.length })}
           question={t('askReleaseAllocations', { n: allocationIds.length, addresses })}
           option={<OtherAddressesField ids={allocationIds} />}
+          preview={readField => {
+            const otherIds = otherIdsOf(readField)
+            return otherIds.length === 0
+              ? bulkOf(releaseSteps(allocationIds))
+              : releasesOf([...allocationIds, ...otherIds])
+          }}
           work={async readField => {
             const otherIds = otherIdsOf(readField)
             if (otherIds.length === 0) await releaseSeveral(id, allocationIds)
@@ -121,12 +136,8 @@ export function SelectionBar({ network, range, taken, onDone }: Props): ReactNod
         <AskFirst
           label={t('unreserveN', { n: reservations.length })}
           question={t('askUnreserve', { n: reservations.length, addresses })}
-          work={() =>
-            unreserve(
-              id,
-              reservations.map(({ ip }) => ip),
-            ).then(onDone)
-          }
+          preview={() => bulkOf(unreserveSteps(id, reservedIps))}
+          work={() => unreserve(id, reservedIps).then(onDone)}
         />
       )}
       {reservations.length > 0 && (

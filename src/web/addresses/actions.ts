@@ -2,6 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { type Warning, withdrawWarnings } from '../api/warnings'
 import { previousValues } from '../parts/customValues'
@@ -94,17 +95,21 @@ export async function undoAllocation({
 }
 
 /** Sends the revision, so a click on stale data cannot release someone else's address. @param force says that the device is gone */
+export const releaseOf = (
+  { id, revision }: Allocation,
+  force?: true,
+): Request<'POST', '/api/v1/allocations/{id}/release'> => ({
+  method: 'POST',
+  path: '/api/v1/allocations/{id}/release',
+  params: { id },
+  body: { revision, force },
+})
+
 export async function release(allocation: Allocation, force?: true): Promise<void> {
-  const { id, revision, network_id } = allocation
-  await call({
-    method: 'POST',
-    path: '/api/v1/allocations/{id}/release',
-    params: { id },
-    body: { revision, force },
-  })
+  await call(releaseOf(allocation, force))
   const undo = allocation.dhcp ? undefined : () => restore(allocation)
   showNotice(t('addressReleased', { ip: rangeOf(allocation) }), undo)
-  await refresh(network_id)
+  await refresh(allocation.network_id)
 }
 
 /** Restores a released allocation with all its fields. @throws Refusal if the address has been taken since */
@@ -119,12 +124,18 @@ export async function restore({
 /** One step of a bulk request. */
 export type Step = Api.Bulk['steps'][number]
 
+export const bulkOf = (steps: readonly Step[]): Request<'POST', '/api/v1/allocations/bulk'> => ({
+  method: 'POST',
+  path: '/api/v1/allocations/bulk',
+  body: { steps },
+})
+
 /** Applies the steps atomically. */
 export async function applyBulk(
   networkId: string,
   steps: readonly Step[],
 ): Promise<Api.BulkResult> {
-  const result = await call({ method: 'POST', path: '/api/v1/allocations/bulk', body: { steps } })
+  const result = await call(bulkOf(steps))
   await refresh(networkId)
   return result
 }
@@ -150,9 +161,10 @@ export async function allocateSeveral(
   })
 }
 
+export const releaseSteps = (ids: readonly string[]): Step[] => ids.map(id => ({ release: { id } }))
+
 export async function releaseSeveral(networkId: string, ids: readonly string[]): Promise<void> {
-  const steps = ids.map(id => ({ release: { id } }))
-  const { allocations: released } = await applyBulk(networkId, steps)
+  const { allocations: released } = await applyBulk(networkId, releaseSteps(ids))
   showNotice(t('severalReleased', { n: released.length }), async () => {
     await applyBulk(
       networkId,

@@ -1,11 +1,13 @@
 // Gives hosts other addresses, and undoes that.
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Allocation } from '../api/types'
 import { type Warning, withdrawWarnings } from '../api/warnings'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
+import { bulkOf } from './actions'
 import { withViewParams } from './useViewParams'
 
 export type Destination =
@@ -13,14 +15,19 @@ export type Destination =
   | { readonly network_id: string }
   | { readonly range_id: string }
 
+export const moveOf = (
+  { id }: Allocation,
+  to: Destination,
+): Request<'POST', '/api/v1/allocations/{id}/move'> => ({
+  method: 'POST',
+  path: '/api/v1/allocations/{id}/move',
+  params: { id },
+  body: to,
+})
+
 /** The panel follows the host, there and back. */
 export async function move(old: Allocation, to: Destination): Promise<void> {
-  const moved = await call({
-    method: 'POST',
-    path: '/api/v1/allocations/{id}/move',
-    params: { id: old.id },
-    body: to,
-  })
+  const moved = await call(moveOf(old, to))
   // It has that address already, and an undo would take back an earlier change.
   if (moved.id === old.id) return
   await refreshAll()
@@ -31,14 +38,15 @@ export async function move(old: Allocation, to: Destination): Promise<void> {
   })
 }
 
+export type Move<Host = Pick<Allocation, 'id'>> = readonly [Host, Destination]
+
+export const movesOf = (moves: readonly Move[]): Request<'POST', '/api/v1/allocations/bulk'> =>
+  bulkOf(moves.map(([{ id }, to]) => ({ move: { id, ...to } })))
+
 /** Both addresses of a host, in one revision. The panel follows the first. */
-export async function moveBoth(
-  [old, to]: readonly [Allocation, Destination],
-  [other, otherTo]: readonly [Allocation, Destination],
-): Promise<void> {
-  const steps = [{ move: { id: old.id, ...to } }, { move: { id: other.id, ...otherTo } }]
-  const path = '/api/v1/allocations/bulk'
-  const { allocations, warnings } = await call({ method: 'POST', path, body: { steps } })
+export async function moveBoth(moves: readonly [Move<Allocation>, Move]): Promise<void> {
+  const [[old]] = moves
+  const { allocations, warnings } = await call(movesOf(moves))
   const [moved, otherMoved] = allocations as readonly [Allocation, Allocation]
   await refreshAll()
   follow(old, moved)
@@ -50,32 +58,31 @@ export async function moveBoth(
 }
 
 /** All or none. */
-export async function moveSeveral(ids: readonly string[], to: Destination): Promise<void> {
-  const steps = ids.map(id => ({ move: { id, ...to } }))
-  const { allocations, warnings } = await call({
-    method: 'POST',
-    path: '/api/v1/allocations/bulk',
-    body: { steps },
-  })
+export async function moveSeveral(moves: readonly Move[]): Promise<void> {
+  const { allocations, warnings } = await call(movesOf(moves))
   const [first] = allocations
   showNotice(
-    t('severalMoved', { n: ids.length }),
+    t('severalMoved', { n: moves.length }),
     first && (() => undoRevision(first.revision, warnings)),
   )
   await refreshAll()
 }
+
+export const undoOfRevision = (
+  revision: number,
+): Request<'POST', '/api/v1/changes/{revision}/undo'> => ({
+  method: 'POST',
+  path: '/api/v1/changes/{revision}/undo',
+  params: { revision },
+  body: {},
+})
 
 /** @param warnings those of the change, which no longer hold */
 export async function undoRevision(
   revision: number,
   warnings: readonly Warning[] = [],
 ): Promise<void> {
-  await call({
-    method: 'POST',
-    path: '/api/v1/changes/{revision}/undo',
-    params: { revision },
-    body: {},
-  })
+  await call(undoOfRevision(revision))
   withdrawWarnings(warnings)
   await refreshAll()
 }

@@ -4,7 +4,7 @@ import type { Allocation, Api } from '../api/types'
 import { liveQueryKey, useData } from '../parts/useData'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
-import type { Step } from './actions'
+import { bulkOf, type Step } from './actions'
 import { refreshAll, undoRevision } from './move'
 
 /** undefined if there is none, or while it is loading. */
@@ -17,9 +17,11 @@ export function useOtherAddress(id: string): Allocation | undefined {
 type Both = readonly [Allocation, Allocation]
 
 /** With their revisions, so that a click on stale data cannot release somebody else's address. */
+export const releaseBothSteps = (both: Both): Step[] =>
+  both.map(({ id, revision }) => ({ release: { id, revision } }))
+
 export function releaseBoth(both: Both): Promise<void> {
-  const steps = both.map(({ id, revision }) => ({ release: { id, revision } }))
-  return applyToBoth(both, steps, 'bothReleased')
+  return applyToBoth(both, releaseBothSteps(both), 'bothReleased')
 }
 
 export function updateBoth(both: Both, changed: Api.AllocationPatch): Promise<void> {
@@ -32,8 +34,7 @@ async function applyToBoth(
   steps: readonly Step[],
   notice: 'bothReleased' | 'bothUpdated',
 ): Promise<void> {
-  const path = '/api/v1/allocations/bulk'
-  const { allocations, warnings } = await call({ method: 'POST', path, body: { steps } })
+  const { allocations, warnings } = await call(bulkOf(steps))
   // If nothing has changed, this is an earlier revision, whose undo would take back something else.
   const revision = Math.max(...allocations.map(row => row.revision))
   const isUndoable = both.every(row => row.revision < revision) && !both.some(({ dhcp }) => dhcp)

@@ -1,6 +1,7 @@
 // Actions on reservations, which keep addresses from being allocated to others. Each shows a notice with undo.
 
 import { call } from '../api/call'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { formatRelativeTime, t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
@@ -34,12 +35,18 @@ export async function unreserve(networkId: string, ips: readonly string[]): Prom
   })
 }
 
+export const cancellationOf = (id: string): Request<'DELETE', '/api/v1/reservations/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/reservations/{id}',
+  params: { id },
+})
+
 /** Cancels a reserved CIDR, which cannot be undone. */
 export async function cancelReservation(
   networkId: string,
   { id, cidr, ip }: Api.Reservation,
 ): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/reservations/{id}', params: { id } })
+  await call(cancellationOf(id))
   showNotice(t('addressReleased', { ip: cidr ?? ip }))
   await refresh(networkId)
 }
@@ -86,7 +93,7 @@ export async function renewReservations(
   )
 }
 
-const unreserveSteps = (network_id: string, ips: readonly string[]): Step[] =>
+export const unreserveSteps = (network_id: string, ips: readonly string[]): Step[] =>
   ips.map(ip => ({ unreserve: { network_id, ip } }))
 
 function reserveAgainStep(network_id: string, reservation: Api.Reservation): Step {

@@ -5,6 +5,7 @@ import { recordFirstRevision } from './first-revision'
 import { Refusal, refusalOf } from './refusal'
 import {
   apiBase,
+  type Checked,
   type DryRunPath,
   type Method,
   type OnlyKnown,
@@ -59,8 +60,6 @@ type Options = {
   /** What to say, instead of retrying, once the node has waited in vain for a majority. */
   readonly withoutMajority?: string
 }
-/** A request, once the compiler has checked it. */
-type Checked = Target & { readonly method: Method; readonly body?: object | undefined }
 
 const RETRY_MS = [300, 700, 1500, 3000]
 /** Statuses that a node or a proxy returns when temporarily unavailable. */
@@ -82,7 +81,7 @@ export async function call<
 ): Promise<Answer<M, P>> {
   const response = await fetchWithRetry(request as Checked, options)
   const answer = await readBody<Answer<M, P>>(response)
-  if (request.method !== 'GET') collectWarnings(response, answer)
+  if (isChange(request as Checked)) collectWarnings(response, answer)
   return answer
 }
 
@@ -140,25 +139,36 @@ function fetchWithRetry(request: Checked, options: Options): Promise<Response> {
   return keepingSubmission(() => sendUntilAnswered(request, options))
 }
 
-async function sendUntilAnswered(
-  { method, body, ...target }: Checked,
-  { signal, isSessionRequest = false, ifMatch, skipsRetry = false, withoutMajority }: Options,
-): Promise<Response> {
+const isChange = ({ method, query }: Checked): boolean => method !== 'GET' && !query?.dry_run
+
+export function requestInitOf(
+  { method, body }: Checked,
+  ifMatch: number | undefined,
+): RequestInit & { readonly headers: Record<string, string> } {
   const headers: Record<string, string> = { Accept: 'application/json' }
   // The browser sets the Content-Type for FormData.
   const isForm = body instanceof FormData
   if (body !== undefined && !isForm) headers['Content-Type'] = 'application/json'
-  if (method !== 'GET' && !isSessionRequest) headers['Idempotency-Key'] = newIdempotencyKey()
   // The browser's language may not be the console's, which words refusals itself.
   if (method !== 'GET') headers['Accept-Language'] = 'en'
   if (ifMatch !== undefined) headers['If-Match'] = `"${ifMatch}"`
   if (performance.now() - lastInputAt > IDLE_MS) headers['IPAM-Background'] = 'true'
-  const request: RequestInit = { method, headers, credentials: 'same-origin' }
-  if (body !== undefined) request.body = isForm ? body : JSON.stringify(body)
+  const content = body === undefined ? {} : { body: isForm ? body : JSON.stringify(body) }
+  return { method, headers, credentials: 'same-origin', ...content }
+}
+
+async function sendUntilAnswered(
+  target: Checked,
+  { signal, isSessionRequest = false, ifMatch, skipsRetry = false, withoutMajority }: Options,
+): Promise<Response> {
+  const { method } = target
+  const request = requestInitOf(target, ifMatch)
+  const { headers } = request
+  if (method !== 'GET' && !isSessionRequest) headers['Idempotency-Key'] = newIdempotencyKey()
   // A request with a signal of its own is a query's, which a form has only caused to be read again.
   const current = currentSubmission()
   const submission = !signal || signal === current?.signal ? current : undefined
-  const isWrite = method !== 'GET' && !isSessionRequest && !target.query?.dry_run
+  const isWrite = isChange(target) && !isSessionRequest
   const writer = isWrite ? submission : undefined
   signal ??= writer?.signal
   if (signal) request.signal = signal

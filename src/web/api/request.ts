@@ -53,6 +53,12 @@ export type Entered<Fields> = { readonly [Name in keyof Fields]?: unknown }
 /** Where a request goes, once the compiler has checked it. */
 export type Target = Pick<ApiRequest, 'path' | 'params' | 'query'>
 
+/** A request, once the compiler has checked it. */
+export type Checked = Target & { readonly method: Method; readonly body?: object | undefined }
+
+/** A request to preview, with the revision that it is sent with, if any. */
+export type Write = Checked & { readonly ifMatch?: number }
+
 /** Relative, because the console may be served under any path prefix. */
 export const apiBase = new URL('../', document.baseURI)
 

@@ -25,6 +25,8 @@ export function keepingSubmission<T>(step: () => Promise<T>): Promise<T> {
 
 /** One press of a form's button, with all the requests that follow from it. */
 export class Submission {
+  /** The messages of the warnings that the user had before them when they pressed it. */
+  readonly shownWarnings = new Set<string>()
   readonly #cancelling = new AbortController()
   readonly #stop = new Error('The form was closed.')
   readonly #onDoubt: () => void

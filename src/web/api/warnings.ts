@@ -1,6 +1,7 @@
 // What the node said may surprise about writes that succeeded. The HTTP client collects it, so no page can forget to.
 import type { Fields } from '../errors/word-error'
 import { makeStore } from './store'
+import { currentSubmission } from './submission'
 
 export type Warning = { readonly code: string; readonly message: string; readonly details?: Fields }
 
@@ -16,11 +17,21 @@ export function warningsOf({ headers }: Response, body: unknown): readonly Warni
   return inBody ?? JSON.parse(headers.get('IPAM-Warnings') ?? '[]')
 }
 
+/** Keeps one of the warnings that say the same. */
+export const distinct = (warnings: readonly Warning[]): Warning[] => [
+  ...new Map(warnings.map(each => [each.message, each])).values(),
+]
+
+/** The user has confirmed the current submission despite these warnings, so its answers do not repeat them. */
+export function noteShownWarnings(warnings: readonly Warning[] = []): void {
+  for (const { message } of warnings) currentSubmission()?.shownWarnings.add(message)
+}
+
 export function collectWarnings(response: Response, body: unknown): void {
-  const given = warningsOf(response, body)
+  const shown = currentSubmission()?.shownWarnings
+  const given = warningsOf(response, body).filter(({ message }) => !shown?.has(message))
   if (given.length === 0) return
-  const bySentence = new Map([...given, ...openWarnings.get()].map(each => [each.message, each]))
-  openWarnings.set([...bySentence.values()].slice(0, WARNINGS_MAX))
+  openWarnings.set(distinct([...given, ...openWarnings.get()]).slice(0, WARNINGS_MAX))
 }
 
 /** Closes warnings that no longer apply, for example because their change has been undone. */

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { type FieldReader, Form } from '../parts/Form'
 import { t } from '../ui/i18n'
-import { releaseMany } from './change'
+import { releaseMany, releasesOf } from './change'
 import { OtherAddressesField, otherIdsOf } from './OtherAddressesField'
 
 type Props = {
@@ -16,9 +16,15 @@ export function ReleaseQuestion({ ids, hasReservations, onClose }: Props): React
   const question = useRef<HTMLParagraphElement>(null)
   // Not the button: a key held down on "Release" must not answer the question too.
   useEffect(() => question.current?.focus(), [])
-  const send = (readField: FieldReader) => releaseMany([...ids, ...otherIdsOf(readField)])
+  const idsOf = (readField: FieldReader): string[] => [...ids, ...otherIdsOf(readField)]
   return (
-    <Form className="many-question" send={send} button={t('release')} onCancel={onClose}>
+    <Form
+      className="many-question"
+      preview={readField => releasesOf(idsOf(readField))}
+      send={readField => releaseMany(idsOf(readField))}
+      button={t('release')}
+      onCancel={onClose}
+    >
       <p ref={question} tabIndex={-1}>
         {t('askReleaseMany', { n: ids.length })} {hasReservations && t('reservationsStay')}
       </p>

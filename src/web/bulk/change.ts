@@ -1,6 +1,9 @@
 // Applies the same change to many networks or addresses, atomically for up to STEPS_MAX rows.
+
+import { releaseSteps } from '../addresses/actions'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
@@ -16,6 +19,7 @@ type Row = Values & {
 /** Includes the revision, so concurrent edits are not overwritten. */
 type Change = { readonly id: string; readonly revision: number; readonly set: Values }
 type Step = Api.TransactionStep
+type Transaction = Request<'POST', '/api/v1/transactions'>
 
 export type BulkEdit = {
   readonly set: Values
@@ -86,14 +90,24 @@ export async function readOtherAddresses(
   return others.flat().filter(({ id }) => !selected.has(id))
 }
 
+export const releasesOf = (ids: readonly string[]): Transaction[] =>
+  transactionsOf(releaseSteps(ids))
+
 export async function releaseMany(ids: readonly string[]): Promise<void> {
-  const steps = ids.map(id => ({ release: { id } }))
-  await runInTransactions(steps, ({ length: n }) =>
+  await runInTransactions(releaseSteps(ids), ({ length: n }) =>
     showNotice(t('severalReleased', { n }), () =>
       runInTransactions(ids.slice(0, n).map(id => ({ restore: { id } }))),
     ),
   )
   clearSelection()
+}
+
+function transactionsOf(steps: readonly Step[]): Transaction[] {
+  return Array.from({ length: Math.ceil(steps.length / STEPS_MAX) }, (_, index) => ({
+    method: 'POST',
+    path: '/api/v1/transactions',
+    body: { steps: steps.slice(index * STEPS_MAX, (index + 1) * STEPS_MAX) },
+  }))
 }
 
 /** @param onDone receives the rows that were changed, even if a later transaction fails, so that they can be undone */
@@ -103,9 +117,8 @@ async function runInTransactions(
 ): Promise<void> {
   const results: Row[] = []
   try {
-    for (let index = 0; index < steps.length; index += STEPS_MAX) {
-      const body = { steps: steps.slice(index, index + STEPS_MAX) }
-      const answer = await call({ method: 'POST', path: '/api/v1/transactions', body })
+    for (const transaction of transactionsOf(steps)) {
+      const answer = await call(transaction)
       results.push(...(answer.results as readonly Row[]))
     }
   } finally {

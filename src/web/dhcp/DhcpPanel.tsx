@@ -18,7 +18,7 @@ import { RuleList } from './RuleList'
 import { ScopeForm } from './ScopeForm'
 import { fillClasses, Probing, Room, Serving, Unsure, usageOf } from './ScopeState'
 import { SettingsFacts } from './SettingsFacts'
-import { deleteScope, switchScope, useScope } from './scope'
+import { deleteScope, scopeDeletionOf, scopeSwitchOf, switchScope, useScope } from './scope'
 import { panelOf, type Scope } from './scopes'
 import './dhcp.css'
 
@@ -86,11 +86,13 @@ export function DhcpPanel({ network, ranges, onClose }: Props): ReactNode {
           <AskFirst
             label={t(scope.enabled ? 'dhcpSwitchOff' : 'dhcpSwitchOn')}
             question={t(scope.enabled ? 'dhcpAskOff' : 'dhcpOtherServer', { cidr: network.cidr })}
+            preview={() => scopeSwitchOf(network, !scope.enabled)}
             work={() => switchScope(network, !scope.enabled)}
           />
           <AskFirst
             label={t('delete')}
             question={t('dhcpAskDelete', { cidr: network.cidr })}
+            preview={() => scopeDeletionOf(network)}
             work={() => deleteScope(network).then(onClose)}
           />
         </div>

@@ -12,6 +12,7 @@ import {
   matchLines,
   type Rule,
   type RuleLine,
+  rulesChangeOf,
   saveRules,
   VALUES_SHOWN_MAX,
 } from './rules'
@@ -55,8 +56,9 @@ export function RuleList({ network, ranges, scope, onEdit, editedAt }: Props): R
       isMoving.current = false
     }
   }
+  const without = (rule: Rule) => ({ rules: rules.filter(other => other !== rule) })
   const remove = async (rule: Rule): Promise<void> => {
-    await saveRules(scope, { rules: rules.filter(other => other !== rule) })
+    await saveRules(scope, without(rule))
     showNotice(t('itemDeleted', { name: rule.name }))
     addButton.current?.focus()
   }
@@ -94,6 +96,10 @@ export function RuleList({ network, ranges, scope, onEdit, editedAt }: Props): R
                 <AskFirst
                   label={t('delete')}
                   question={questionOf(rule)}
+                  preview={() => ({
+                    ...rulesChangeOf(scope.network_id, without(rule)),
+                    ifMatch: scope.revision,
+                  })}
                   work={() => remove(rule)}
                 />
                 {moves.map(([step, label, icon]) => (

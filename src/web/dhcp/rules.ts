@@ -1,7 +1,7 @@
 // The rules of a DHCP scope: their words, and saving them.
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Body } from '../api/request'
+import type { Body, Request } from '../api/request'
 import { type TextKey, t } from '../ui/i18n'
 import { settingLines } from './SettingsFacts'
 import type { Scope } from './scopes'
@@ -68,17 +68,26 @@ export function matchedText(answer: { rules?: readonly string[]; rule?: string |
   return names.length === 0 ? '' : t('dhcpMatched', { n: names.length, names: names.join(', ') })
 }
 
+type RuleChanges = Pick<Body<'PATCH', '/api/v1/networks/{id}/dhcp'>, 'rules' | 'ranges'>
+
+export const rulesChangeOf = (
+  id: string,
+  changes: RuleChanges,
+): Request<'PATCH', '/api/v1/networks/{id}/dhcp'> => ({
+  method: 'PATCH',
+  path: '/api/v1/networks/{id}/dhcp',
+  params: { id },
+  body: changes,
+})
+
 /** @param scope as the user saw it, so that nobody else's change is overwritten */
 export async function saveRules(
   { network_id: id, revision }: Scope,
-  changes: Pick<Body<'PATCH', '/api/v1/networks/{id}/dhcp'>, 'rules' | 'ranges'>,
+  changes: RuleChanges,
   signal?: AbortSignal,
 ): Promise<void> {
   const options = { ifMatch: revision, ...(signal && { signal }) }
-  const saved = await call(
-    { method: 'PATCH', path: '/api/v1/networks/{id}/dhcp', params: { id }, body: changes },
-    options,
-  )
+  const saved = await call(rulesChangeOf(id, changes), options)
   // The next click needs the new revision, before the change feed brings it.
   queryClient.setQueriesData({ queryKey: ['addresses', id, 'dhcp'] }, saved)
 }

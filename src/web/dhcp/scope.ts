@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import { refresh } from '../addresses/actions'
 import { call, hasNoMajority } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Body } from '../api/request'
+import type { Body, Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import type { Network } from '../networks/tree/tree'
 import { networkTreeKey } from '../networks/tree/tree-query'
@@ -103,18 +103,31 @@ export async function saveScope(
   )
 }
 
+export const scopeSwitchOf = (
+  { id }: Network,
+  enabled: boolean,
+): Request<'PATCH', '/api/v1/networks/{id}/dhcp'> => ({
+  method: 'PATCH',
+  path: '/api/v1/networks/{id}/dhcp',
+  params: { id },
+  body: { enabled },
+})
+
 export async function switchScope(network: Network, enabled: boolean): Promise<void> {
-  const { served } = await call({
-    method: 'PATCH',
-    path: '/api/v1/networks/{id}/dhcp',
-    params: { id: network.id },
-    body: { enabled },
-  })
+  const { served } = await call(scopeSwitchOf(network, enabled))
   await announce(network, t(enabled ? switchedOnText(served) : 'dhcpIsOff', { cidr: network.cidr }))
 }
 
+export const scopeDeletionOf = ({
+  id,
+}: Network): Request<'DELETE', '/api/v1/networks/{id}/dhcp'> => ({
+  method: 'DELETE',
+  path: '/api/v1/networks/{id}/dhcp',
+  params: { id },
+})
+
 export async function deleteScope(network: Network): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/networks/{id}/dhcp', params: { id: network.id } })
+  await call(scopeDeletionOf(network))
   await announce(network, t('dhcpIsOff', { cidr: network.cidr }))
 }
 

@@ -3,6 +3,7 @@ import { Button, Checkbox } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { ConfirmByName } from '../parts/ConfirmByName'
 import { CheckboxField, Field, type FieldReader, Form } from '../parts/Form'
@@ -161,14 +162,14 @@ export function KeyPanel({
   zoneKey: { name, other_zones: others },
   onClose,
 }: PanelProps & { readonly zoneKey: Api.ListedZoneKey }): ReactNode {
+  const deletionOf = (readField: FieldReader): Request<'DELETE', `${typeof PATH}/{key}`> => ({
+    method: 'DELETE',
+    path: `${PATH}/{key}`,
+    params: { name: zone.name, key: name },
+    query: readField('all_zones') === '' ? {} : { all_zones: true },
+  })
   const remove = async (readField: FieldReader): Promise<void> => {
-    const query = readField('all_zones') === '' ? {} : { all_zones: true }
-    await call({
-      method: 'DELETE',
-      path: `${PATH}/{key}`,
-      params: { name: zone.name, key: name },
-      query,
-    })
+    await call(deletionOf(readField))
     showNotice(t('itemDeleted', { name }))
     await refresh()
     onClose()
@@ -181,6 +182,7 @@ export function KeyPanel({
         consequence={
           others ? t('goesWithSharedKey', { zones: others.join(', ') }) : t('goesWithKey')
         }
+        preview={deletionOf}
         send={remove}
       >
         <CheckboxField name="all_zones" label={t('dnsKeyDeleteEverywhere')} />

@@ -23,6 +23,7 @@ import {
   deleteRecord,
   filterRecords,
   isDelegation,
+  recordDeletionOf,
   shownValueOf,
   sortRecords,
 } from './records'
@@ -209,7 +210,11 @@ const deleteColumn = (): Column<DnsRecord> => ({
   title: t('delete'),
   cellClass: 'right deed',
   cell: record => (
-    <ActionButton variant="subtle" work={() => deleteRecord(record)}>
+    <ActionButton
+      variant="subtle"
+      preview={() => recordDeletionOf(record)}
+      work={() => deleteRecord(record)}
+    >
       {t('delete')}
       <span className="unseen">{` ${record.name} ${record.type} ${shownValueOf(record)}`}</span>
     </ActionButton>

@@ -15,7 +15,15 @@ import { Panel } from '../parts/Page'
 import { numberOrText } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { navigate } from '../ui/route'
-import { changeZone, createZone, deleteZone, pageOf, type Zone, type ZoneFields } from './zones'
+import {
+  changeZone,
+  createZone,
+  deleteZone,
+  pageOf,
+  type Zone,
+  type ZoneFields,
+  zoneDeletionOf,
+} from './zones'
 
 const NETWORK_LINES_MAX = 10
 const mono = { input: 'mono' }
@@ -72,6 +80,7 @@ export function EditZone({ zone, onClose }: EditProps): ReactNode {
         <Confirm
           button={t('dnsDeleteZone')}
           consequence={t('goesWithZone', { name: zone.name })}
+          preview={() => zoneDeletionOf(zone.name)}
           send={async () => {
             await deleteZone(zone)
             navigate('dns')

@@ -1,6 +1,6 @@
 // A zone's records, and the calls that change them, with undo.
 import { call, callForRevision } from '../api/call'
-import type { Entered } from '../api/request'
+import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
 import { report } from './zones'
@@ -73,11 +73,15 @@ export async function changeRecord(before: DnsRecord, changes: RecordFields): Pr
   await report(t('itemSaved', { name: titleOf(after) }), undo)
 }
 
+export const recordDeletionOf = (
+  record: DnsRecord,
+): Request<'DELETE', '/api/v1/zones/{name}/records/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/zones/{name}/records/{id}',
+  params: paramsOf(record),
+})
+
 export async function deleteRecord(record: DnsRecord): Promise<void> {
-  const revision = await callForRevision({
-    method: 'DELETE',
-    path: '/api/v1/zones/{name}/records/{id}',
-    params: paramsOf(record),
-  })
+  const revision = await callForRevision(recordDeletionOf(record))
   await report(t('itemDeleted', { name: titleOf(record) }), undoOf(revision))
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isNumberChange, refreshWhen } from '../api/refresh-rules'
-import type { Entered } from '../api/request'
+import type { Entered, Request } from '../api/request'
 import type { Api } from '../api/types'
 import { hasWords } from '../parts/search-text'
 import { liveQueryKey, useItem, usePart } from '../parts/useData'
@@ -79,8 +79,7 @@ export async function createZone(fields: ZoneFields): Promise<Zone> {
   const zone = await call({ method: 'POST', path: '/api/v1/zones', body: fields as Api.NewZone })
   const names = [zone.name, ...(zone.reverse_zones ?? [])]
   await report(t('itemCreated', { name: names.join(', ') }), async () => {
-    for (const name of names)
-      await call({ method: 'DELETE', path: '/api/v1/zones/{name}', params: { name } })
+    for (const name of names) await call(zoneDeletionOf(name))
   })
   return zone
 }
@@ -104,6 +103,12 @@ export async function changeZone(before: Zone, fields: ZoneFields): Promise<void
   const undo = names.includes('tsig') || names.includes('set_serial') ? undefined : () => send(old)
   await report(t('itemSaved', { name: before.name }), undo)
 }
+
+export const zoneDeletionOf = (name: string): Request<'DELETE', '/api/v1/zones/{name}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/zones/{name}',
+  params: { name },
+})
 
 export async function deleteZone({ name }: Zone): Promise<void> {
   await call({ method: 'DELETE', path: '/api/v1/zones/{name}', params: { name } })

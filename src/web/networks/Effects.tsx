@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
-import { WarningText } from '../ui/Warnings'
+import { PreviewWarnings } from '../ui/Warnings'
 import { contentsText } from './contents-text'
 import { DeletedContents } from './DeletedContents'
 import { Impact } from './Impact'
@@ -41,11 +41,7 @@ export function Effects({ effects, network }: Props): ReactNode {
       {effects.contents && <DeletedContents contents={effects.contents} />}
       {handed && <p>{t('willHandOver', { list: handed })}</p>}
       <Impact effects={effects} />
-      {effects.warnings?.map(warning => (
-        <p key={warning.message} className="soon-word">
-          <WarningText warning={warning} />
-        </p>
-      ))}
+      <PreviewWarnings warnings={effects.warnings} />
     </div>
   )
 }

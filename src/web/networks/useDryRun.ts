@@ -3,6 +3,7 @@ import { useRef, useState } from 'react'
 import { callDryRun } from '../api/call'
 import type { DryRunPath, Request } from '../api/request'
 import type { Api } from '../api/types'
+import { noteShownWarnings } from '../api/warnings'
 
 type Write = Request<'POST', DryRunPath<'POST'>> | Request<'DELETE', DryRunPath<'DELETE'>>
 type Preview = { readonly request: string; readonly effects: Api.DryRun }
@@ -53,7 +54,10 @@ export function useDryRun(): DryRunState {
       const { preview, display } = await ask(request)
       const { effects } = preview
       const isHarmless = !needsAsking(effects) && effects.warnings === undefined
-      if (isHarmless || JSON.stringify(preview) === JSON.stringify(shown)) return effects
+      if (isHarmless || JSON.stringify(preview) === JSON.stringify(shown)) {
+        noteShownWarnings(effects.warnings)
+        return effects
+      }
       display()
       return undefined
     },

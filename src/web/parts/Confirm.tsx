@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { type FieldReader, Form } from './Form'
+import type { WritesOf } from './usePreview'
 
 export type ConfirmProps = {
   /** The button's label. */
@@ -9,11 +10,13 @@ export type ConfirmProps = {
   /** What the action takes with it, as a sentence. */
   readonly consequence?: string
   readonly send: (readField: FieldReader) => Promise<unknown>
+  /** What `send` would send, for its warnings or its refusal. */
+  readonly preview?: WritesOf
   /** Form fields. */
   readonly children?: ReactNode
 }
 
-export function Confirm({ button, consequence, send, children }: ConfirmProps): ReactNode {
+export function Confirm({ button, consequence, send, preview, children }: ConfirmProps): ReactNode {
   // undefined at first; false only after the question has been closed.
   const [isConfirming, setConfirming] = useState<boolean>()
   if (!isConfirming)
@@ -32,6 +35,7 @@ export function Confirm({ button, consequence, send, children }: ConfirmProps): 
     <Form
       className="edit final"
       button={button}
+      preview={preview}
       onCancel={() => setConfirming(false)}
       send={async readField => {
         await send(readField)

@@ -8,7 +8,9 @@ import {
 } from '@mantine/core'
 import { type FormEvent, type ReactNode, useContext, useId, useRef } from 'react'
 import { FormButtons, textOf, useSubmit } from '../ui/Form'
+import { PreviewWarnings } from '../ui/Warnings'
 import { FieldErrorContext, fieldErrorOf } from './field-error'
+import { usePreview, type WritesOf } from './usePreview'
 
 /** Returns the trimmed value of the named field. */
 export type FieldReader = (name: string) => string
@@ -23,8 +25,10 @@ type Props = {
     form: HTMLFormElement,
     signal: AbortSignal,
   ) => Promise<unknown>
+  /** What `send` would send. The form then shows the node's warnings or refusal before it is confirmed. */
+  readonly preview?: WritesOf | undefined
   /** The submit button's label. */
-  readonly button: string
+  readonly button: ReactNode
   readonly onCancel?: () => void
   readonly className?: string
   /** Extra buttons, after the submit button. */
@@ -32,15 +36,19 @@ type Props = {
   readonly children: ReactNode
 }
 
-export function Form({ send, button, onCancel, className, others, children }: Props): ReactNode {
+export function Form(props: Props): ReactNode {
+  const { send, preview, button, onCancel, className, others, children } = props
   const form = useRef<HTMLFormElement>(null)
   // Only `run` is used, which takes its own task, so the hook's default task is empty.
-  const { refusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
+  const { refusal: lastRefusal, isBusy, run, cancel: withdraw } = useSubmit(async () => {})
+  const { shown, onChange, confirms } = usePreview(form, preview, isBusy)
+  const refusal = lastRefusal ?? shown.refusal
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const element = event.currentTarget
     const data = new FormData(element)
     void run(async signal => {
+      if (preview && !(await confirms())) return
       await send(name => textOf(data, name), element, signal)
     })
   }
@@ -50,8 +58,9 @@ export function Form({ send, button, onCancel, className, others, children }: Pr
   }
   const fieldError = fieldErrorOf(refusal, form.current)
   return (
-    <form ref={form} className={className ?? 'edit'} onSubmit={submit}>
+    <form ref={form} className={className ?? 'edit'} onSubmit={submit} onChange={onChange}>
       <FieldErrorContext value={fieldError}>{children}</FieldErrorContext>
+      <PreviewWarnings warnings={shown.warnings} />
       {refusal && !fieldError && (
         <p className="wrong-word" role="alert">
           {refusal.message}

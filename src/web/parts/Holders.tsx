@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import { useChangeable } from '../api/rights'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
@@ -14,6 +15,8 @@ type Props = {
   /** Of what is held; `value` is its address, CIDR or number. */
   readonly id: string
   readonly value: string
+  /** Where it is held, if the page knows that. The question then shows the node's warnings. */
+  readonly place?: Omit<Api.HolderRelease, 'name'> | undefined
   readonly mayChange: boolean
 }
 
@@ -30,7 +33,7 @@ export function HolderSection(props: Omit<Props, 'mayChange'>): ReactNode {
   )
 }
 
-export function Holders({ names = [], id, value, mayChange }: Props): ReactNode {
+export function Holders({ names = [], id, value, place, mayChange }: Props): ReactNode {
   if (names.length === 0) return null
   const question = names.length === 1 ? 'askLetGoLast' : 'askLetGo'
   return (
@@ -42,6 +45,7 @@ export function Holders({ names = [], id, value, mayChange }: Props): ReactNode 
             <Confirm
               button={t('letGo')}
               consequence={t(question, { value })}
+              preview={() => (place ? releaseOf({ name, ...place }) : [])}
               send={() => letGo(name, id, value)}
             />
           )}
@@ -50,6 +54,12 @@ export function Holders({ names = [], id, value, mayChange }: Props): ReactNode 
     </ul>
   )
 }
+
+const releaseOf = (body: Api.HolderRelease): Request<'POST', '/api/v1/holders/release'> => ({
+  method: 'POST',
+  path: '/api/v1/holders/release',
+  body,
+})
 
 /** The name may hold something in other places too, or by now something else in this one; that stays. */
 async function letGo(name: string, id: string, value: string): Promise<void> {
@@ -60,7 +70,7 @@ async function letGo(name: string, id: string, value: string): Promise<void> {
     const places = { allocation: { network_id, ip }, network: { network_id: id }, number: { pool } }
     // The node refuses a place that is null. Leaving it out would let go of more than this one.
     const body = { name, ...places[kind] } as Api.HolderRelease
-    await call({ method: 'POST', path: '/api/v1/holders/release', body })
+    await call(releaseOf(body))
   }
   showNotice(t('holderGone', { name, value }))
   void queryClient.invalidateQueries()

@@ -7,7 +7,7 @@ import { type Column, List } from '../parts/List'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { releaseConsequence } from '../vlans/vlans'
 import { type FreeRange, isFree, type Row } from './free-ranges'
-import { isReleaseFinal, type PoolRef, release } from './pools'
+import { isReleaseFinal, type PoolRef, release, releaseOfValue } from './pools'
 
 type Props = {
   readonly pool: PoolRef
@@ -53,6 +53,7 @@ export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): React
             names={row.holders}
             id={row.id}
             value={row.value}
+            place={pool.family === 'number' ? { pool: pool.name } : undefined}
             mayChange={changeable.has(row.id)}
           />
         ),
@@ -85,10 +86,15 @@ export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): React
                 consequence={
                   row.networks ? releaseConsequence(row) : t('goesWithNumber', { value: row.value })
                 }
+                preview={() => releaseOfValue(pool.family, pool.name, row.value)}
                 send={() => release(pool.family, pool.name, row)}
               />
             ) : (
-              <ActionButton variant="subtle" work={() => release(pool.family, pool.name, row)}>
+              <ActionButton
+                variant="subtle"
+                preview={() => releaseOfValue(pool.family, pool.name, row.value)}
+                work={() => release(pool.family, pool.name, row)}
+              >
                 {t('release')}
                 <span className="unseen"> {row.value}</span>
               </ActionButton>

@@ -10,6 +10,7 @@ import {
   type IpPool,
   type NumberPool,
   type PoolFields,
+  poolDeletionOf,
   type Strategy,
   strategiesFor,
 } from './pools'
@@ -76,6 +77,7 @@ export function EditPool({ family, pool, onClose }: Props): ReactNode {
             range: 'cidr' in pool ? pool.cidr : pool.format_display,
           }) + ('kind' in pool && pool.kind === 'vlan' ? ` ${t('goesWithVlanPool')}` : '')
         }
+        preview={() => poolDeletionOf(family, name)}
         send={async () => {
           await deletePool(family, name)
           navigate('pools')

@@ -4,7 +4,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
-import type { Entered } from '../api/request'
+import type { Entered, Request } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import { openWarnings } from '../api/warnings'
 import { liveQueryKey } from '../parts/useData'
@@ -77,7 +77,7 @@ export async function allocate({ family, name }: PoolRef, body: AllocateRequest)
     ? t('belongsTo', { ip: value, name: owner })
     : t('addressAllocated', { ip: value })
   const undo = async (): Promise<void> => {
-    await releaseValue(family, name, value)
+    await call(releaseOfValue(family, name, value))
     await refresh()
   }
   // A holder may have had the value before, and an undo would release it.
@@ -105,20 +105,16 @@ async function takeValue({ family, name }: PoolRef, body: AllocateRequest): Prom
   return block.allocated_cidr
 }
 
-const releaseValue = (family: 'ip' | 'number', name: string, value: string): Promise<unknown> =>
-  family === 'ip'
-    ? call({
-        method: 'POST',
-        path: '/api/v1/ip-pools/{name}/release',
-        params: { name },
-        body: { allocated_cidr: value },
-      })
-    : call({
-        method: 'POST',
-        path: '/api/v1/number-pools/{name}/release',
-        params: { name },
-        body: { value },
-      })
+export const releaseOfValue = (
+  family: 'ip' | 'number',
+  name: string,
+  value: string,
+): Request<'POST', '/api/v1/ip-pools/{name}/release' | '/api/v1/number-pools/{name}/release'> => ({
+  method: 'POST',
+  path: `/api/v1/${family}-pools/{name}/release`,
+  params: { name },
+  body: family === 'ip' ? { allocated_cidr: value } : { value },
+})
 
 /** Undo takes a number again, but brings back neither its networks nor its tags and fields. */
 export const isReleaseFinal = ({ networks, tags, custom_fields: fields }: Claim): boolean =>
@@ -127,7 +123,7 @@ export const isReleaseFinal = ({ networks, tags, custom_fields: fields }: Claim)
 export async function release(family: 'ip' | 'number', name: string, claim: Claim): Promise<void> {
   const { value, name: claimName, allocated_to, description } = claim
   const block = family === 'ip' ? await allocationOf(value) : undefined
-  await releaseValue(family, name, value)
+  await call(releaseOfValue(family, name, value))
   const undo = async (): Promise<void> => {
     if (block)
       await call({
@@ -200,19 +196,24 @@ export async function createPool(family: 'ip' | 'number', body: NewPool): Promis
     body: body as Api.NewIpPool | Api.NewNumberPool,
   })
   showNotice(t('itemCreated', { name: body.name }), async () => {
-    await call({
-      method: 'DELETE',
-      path: `/api/v1/${family}-pools/{name}`,
-      params: { name: body.name },
-    })
+    await call(poolDeletionOf(family, body.name))
     await refresh()
   })
   await refresh()
 }
 
+export const poolDeletionOf = (
+  family: 'ip' | 'number',
+  name: string,
+): Request<'DELETE', '/api/v1/ip-pools/{name}' | '/api/v1/number-pools/{name}'> => ({
+  method: 'DELETE',
+  path: `/api/v1/${family}-pools/{name}`,
+  params: { name },
+})
+
 /** Releases all the pool's allocations and cannot be undone. */
 export async function deletePool(family: 'ip' | 'number', name: string): Promise<void> {
-  await call({ method: 'DELETE', path: `/api/v1/${family}-pools/{name}`, params: { name } })
+  await call(poolDeletionOf(family, name))
   showNotice(t('itemDeleted', { name }))
   await refresh()
 }

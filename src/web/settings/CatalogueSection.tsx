@@ -77,6 +77,7 @@ export function CatalogueSection<Row extends Entry, Body>({
         <Confirm
           button={t('delete')}
           consequence={t(labels.deletion, { name: nameOf(row) })}
+          preview={() => catalogue.removalOf(row)}
           send={remove}
         />
       )}

@@ -37,7 +37,7 @@ const customFields = new Catalogue<CustomField, Api.NewCustomField>({
   create: body => call({ method: 'POST', path: '/api/custom-fields', body }),
   change: (params, { entity_type: _, ...body }) =>
     call({ method: 'PUT', path: '/api/custom-fields/{id}', params, body }),
-  remove: params => call({ method: 'DELETE', path: '/api/custom-fields/{id}', params }),
+  removalPath: '/api/custom-fields/{id}',
 })
 
 /** The field type selector. Only `select` takes a list of options. */

@@ -18,7 +18,7 @@ const tags = new Catalogue<Tag, Api.NewTag>({
   list: signal => readWholeList({ path: '/api/tags' }, signal),
   create: body => call({ method: 'POST', path: '/api/tags', body }),
   change: (params, body) => call({ method: 'PUT', path: '/api/tags/{id}', params, body }),
-  remove: params => call({ method: 'DELETE', path: '/api/tags/{id}', params }),
+  removalPath: '/api/tags/{id}',
 })
 
 /** Stands for "no colour", because a colour input cannot be empty. */

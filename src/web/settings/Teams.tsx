@@ -17,7 +17,7 @@ export const teams = new Catalogue<Api.Team, Api.NewTeam>({
   list: signal => readWholeList({ path: '/api/v1/teams' }, signal),
   create: body => call({ method: 'POST', path: '/api/v1/teams', body }),
   change: (params, body) => call({ method: 'PATCH', path: '/api/v1/teams/{id}', params, body }),
-  remove: params => call({ method: 'DELETE', path: '/api/v1/teams/{id}', params }),
+  removalPath: '/api/v1/teams/{id}',
   // Its grants would not come back.
   isRemovalFinal: true,
 })

@@ -21,6 +21,7 @@ import {
   roleMeanings,
   roleNames,
   type User,
+  userDeletionOf,
 } from './people'
 
 /** Creates a user with a generated password, which the admin passes on to them. */
@@ -148,6 +149,7 @@ export function UserPanel({ user, isMe, onClose }: Props): ReactNode {
           <ConfirmByName
             name={name}
             button={t('deleteUser')}
+            preview={() => userDeletionOf(user.id)}
             consequence={t('goesWithUser', { name })}
             send={async () => {
               await deleteUser(user)

@@ -19,7 +19,7 @@ const vrfs = new Catalogue<Vrf, Api.NewVrf>({
   list: signal => readWholeList({ path: '/api/v1/vrfs' }, signal),
   create: body => call({ method: 'POST', path: '/api/v1/vrfs', body }),
   change: (params, body) => call({ method: 'PATCH', path: '/api/v1/vrfs/{id}', params, body }),
-  remove: params => call({ method: 'DELETE', path: '/api/v1/vrfs/{id}', params }),
+  removalPath: '/api/v1/vrfs/{id}',
 })
 
 export function Vrfs(props: SectionProps): ReactNode {

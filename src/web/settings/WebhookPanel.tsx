@@ -10,7 +10,14 @@ import { exactTime, formatRelativeTime, t } from '../ui/i18n'
 import { showError, showNotice } from '../ui/Notice'
 import { navigate } from '../ui/route'
 import { settingsOf, WebhookFields } from './WebhookFields'
-import { changeWebhook, deleteWebhook, pathOf, type Webhook, webhooksKey } from './webhook-api'
+import {
+  changeWebhook,
+  deleteWebhook,
+  pathOf,
+  type Webhook,
+  webhookDeletionOf,
+  webhooksKey,
+} from './webhook-api'
 
 type Props = { readonly hook: Webhook; readonly onClose: () => void }
 
@@ -53,6 +60,7 @@ export function WebhookPanel({ hook: webhook, onClose }: Props): ReactNode {
         <ConfirmByName
           name={url}
           button={t('deleteWebhook')}
+          preview={() => webhookDeletionOf(webhook)}
           consequence={t('goesWithWebhook')}
           send={async () => {
             await deleteWebhook(webhook)

@@ -1,10 +1,14 @@
 // Shared create, update and delete actions, each with undo, for tags, custom fields, VRFs and teams.
+
+import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Entered } from '../api/request'
+import type { Entered, Request } from '../api/request'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 
 export type Entry = { readonly id: number | string }
+
+type RemovalPath = `/api/${'tags' | 'custom-fields' | 'v1/vrfs' | 'v1/teams'}/{id}`
 
 type Definition<Row extends Entry, Body> = {
   /** The cache key, which other components that query the same list share. */
@@ -15,7 +19,7 @@ type Definition<Row extends Entry, Body> = {
   readonly list: (signal: AbortSignal) => Promise<Row[]>
   readonly create: (body: Body) => Promise<Row>
   readonly change: (params: Entry, body: Body) => Promise<Row>
-  readonly remove: (params: Entry) => Promise<unknown>
+  readonly removalPath: RemovalPath
   /** Whether a deletion takes more with it than creating the row again would bring back. */
   readonly isRemovalFinal?: boolean
 }
@@ -34,10 +38,10 @@ export class Catalogue<Row extends Entry, Body> {
   }
 
   async create(body: Entered<Body>): Promise<void> {
-    const { create, remove, nameOf } = this.#rows
+    const { create, nameOf } = this.#rows
     const created = await create(body as Body)
     await this.#announce(t('itemCreated', { name: nameOf(created) }), () =>
-      remove({ id: created.id }),
+      call(this.removalOf(created)),
     )
   }
 
@@ -50,9 +54,13 @@ export class Catalogue<Row extends Entry, Body> {
     )
   }
 
+  removalOf({ id }: Row): Request<'DELETE', RemovalPath> {
+    return { method: 'DELETE', path: this.#rows.removalPath, params: { id } }
+  }
+
   async remove(row: Row): Promise<void> {
-    const { create, remove, nameOf, bodyOf, isRemovalFinal } = this.#rows
-    await remove({ id: row.id })
+    const { create, nameOf, bodyOf, isRemovalFinal } = this.#rows
+    await call(this.removalOf(row))
     const undo = () => create(bodyOf(row))
     await this.#announce(t('itemDeleted', { name: nameOf(row) }), isRemovalFinal ? undefined : undo)
   }

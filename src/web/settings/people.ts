@@ -2,6 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
@@ -59,8 +60,14 @@ export async function changeUser(user: User, changes: Changes): Promise<void> {
   await refresh()
 }
 
+export const userDeletionOf = (id: User['id']): Request<'DELETE', '/api/users/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/users/{id}',
+  params: { id },
+})
+
 export async function deleteUser({ id, username }: User): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/users/{id}', params: { id } })
+  await call(userDeletionOf(id))
   showNotice(t('userDeleted', { name: username }))
   await refresh()
 }

@@ -2,7 +2,7 @@
 
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
-import type { Entered } from '../api/request'
+import type { Entered, Request } from '../api/request'
 import { useHasPermission, useReadsAll } from '../api/session'
 import type { Api } from '../api/types'
 import { useAllPages } from '../parts/useAllPages'
@@ -76,8 +76,16 @@ export async function changeWebhook(webhook: Webhook, wanted: Settings): Promise
   showNotice(t('itemSaved', { name: url }), () => patch(settings))
 }
 
+export const webhookDeletionOf = (
+  webhook: Webhook,
+): Request<'DELETE', ReturnType<typeof pathOf>> => ({
+  method: 'DELETE',
+  path: pathOf(webhook),
+  params: { id: webhook.id },
+})
+
 export async function deleteWebhook(webhook: Webhook): Promise<void> {
-  await call({ method: 'DELETE', path: pathOf(webhook), params: { id: webhook.id } })
+  await call(webhookDeletionOf(webhook))
   showNotice(t('itemDeleted', { name: webhook.url }))
   await refreshWebhooks()
 }

@@ -16,7 +16,14 @@ import { Link } from '../ui/Link'
 import { Loading } from '../ui/Loading'
 import { useLocation, useQueryParam } from '../ui/route'
 import { SightingActions, useSettleable } from './SightingActions'
-import { type Counts, forget, POLL_MS, type Sighting, type Verdict } from './sightings'
+import {
+  type Counts,
+  forget,
+  forgettingOf,
+  POLL_MS,
+  type Sighting,
+  type Verdict,
+} from './sightings'
 import { VerdictName, verdicts } from './Verdicts'
 
 const PAGE_SIZE = 100
@@ -59,6 +66,7 @@ export function SeenList({ network, counts }: Props): ReactNode {
           <AskFirst
             label={t('seenForget')}
             question={t('seenAskForget', { cidr: network.cidr })}
+            preview={() => forgettingOf(network.id)}
             work={() => forget(network)}
           />
         )}

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { refresh, restore } from '../addresses/actions'
 import { ADDRESSES_PER_PAGE, pageOf } from '../addresses/grid/lines'
 import { call } from '../api/call'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { formatAddress, parseAddress } from '../networks/cidr'
 import type { Network } from '../networks/tree/tree'
@@ -93,8 +94,14 @@ export async function settle(
   }
 }
 
+export const forgettingOf = (id: string): Request<'DELETE', '/api/v1/networks/{id}/sightings'> => ({
+  method: 'DELETE',
+  path: '/api/v1/networks/{id}/sightings',
+  params: { id },
+})
+
 export async function forget({ id, cidr }: Network): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/networks/{id}/sightings', params: { id } })
+  await call(forgettingOf(id))
   showNotice(t('seenForgotten', { cidr }))
   await refresh(id)
 }

@@ -4,12 +4,14 @@ import { undoRevision } from '../addresses/move'
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import type { Api } from '../api/types'
+import { noteShownWarnings } from '../api/warnings'
 import { contentsText } from '../networks/contents-text'
 import { shortList } from '../networks/short-list'
 import { FormButtons, useSubmit } from '../ui/Form'
 import { t } from '../ui/i18n'
 import { showNotice } from '../ui/Notice'
 import { currentLocation, navigate } from '../ui/route'
+import { PreviewWarnings } from '../ui/Warnings'
 import { type SiteFormProps, sitePath, spellingsText } from './sites'
 
 /** Shows a preview for the typed name, and renames the site when the form is submitted again. */
@@ -19,6 +21,7 @@ export function RenameSite({ site, onClose }: SiteFormProps): ReactNode {
   const name = typed.trim()
   const effects = preview?.name === name ? preview.effects : undefined
   const { refusal, isBusy, submit } = useSubmit(async () => {
+    noteShownWarnings(effects?.warnings)
     const answer = await call({
       method: 'POST',
       path: '/api/v1/sites/{name}/rename',
@@ -63,6 +66,7 @@ function RenameEffects({ effects }: { readonly effects: Api.SiteRenamed }): Reac
       {from.slug !== to.slug && (
         <p className="soon-word">{t('siteOldNameInUse', { from: from.slug, to: to.slug })}</p>
       )}
+      <PreviewWarnings warnings={effects.warnings} />
     </div>
   )
 }

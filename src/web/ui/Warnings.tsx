@@ -10,6 +10,22 @@ export function WarningText({ warning }: { readonly warning: Warning }): ReactNo
   return useSentences()(`warning.${warning.code}`, warning.details ?? {}, warning.message)
 }
 
+type PreviewProps = { readonly warnings: readonly Warning[] | undefined }
+
+/** The warnings of a change that is not confirmed yet. */
+export function PreviewWarnings({ warnings = [] }: PreviewProps): ReactNode {
+  if (warnings.length === 0) return null
+  return (
+    <div className="preview-warnings" role="alert">
+      {warnings.map(warning => (
+        <p key={warning.message}>
+          <WarningText warning={warning} />
+        </p>
+      ))}
+    </div>
+  )
+}
+
 export function Warnings(): ReactNode {
   const warnings = openWarnings.use()
   if (warnings.length === 0) return null

@@ -11,7 +11,15 @@ import { useNumberPools } from '../pools/useNumberPools'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { NetworkLinks } from './NetworkLinks'
-import { changeVlan, releaseConsequence, releaseVlan, takeVlan, titleOf, type Vlan } from './vlans'
+import {
+  changeVlan,
+  releaseConsequence,
+  releaseVlan,
+  takeVlan,
+  titleOf,
+  type Vlan,
+  vlanReleaseOf,
+} from './vlans'
 
 const fieldsOf = (readField: FieldReader) => ({
   name: readField('name') || null,
@@ -30,7 +38,12 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
         <Link to={`pools/number/${encodeURIComponent(vlan.pool_name)}`}>{vlan.pool_name}</Link>
       </p>
       <NetworkLinks networks={vlan.networks ?? []} />
-      <HolderSection names={vlan.holders} id={vlan.id} value={titleOf(vlan)} />
+      <HolderSection
+        names={vlan.holders}
+        id={vlan.id}
+        value={titleOf(vlan)}
+        place={{ pool: vlan.pool_name }}
+      />
       {mayChange ? (
         <Form
           button={t('save')}
@@ -53,6 +66,7 @@ export function VlanPanel({ vlan, onClose }: Props): ReactNode {
       {mayChange && (
         <Confirm
           button={t('release')}
+          preview={() => vlanReleaseOf(vlan)}
           consequence={releaseConsequence(vlan)}
           send={async () => {
             await releaseVlan(vlan)

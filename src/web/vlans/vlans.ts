@@ -2,6 +2,7 @@
 import { call } from '../api/call'
 import { queryClient } from '../api/client'
 import { isAddressChange, isDnsChange, refreshWhen } from '../api/refresh-rules'
+import type { Request } from '../api/request'
 import type { Api } from '../api/types'
 import { PAGE_SIZE } from '../parts/usePagedList'
 import { poolsKey } from '../pools/pools'
@@ -87,14 +88,19 @@ export async function changeVlan(before: Vlan, fields: Fields): Promise<void> {
   })
 }
 
+export const vlanReleaseOf = ({
+  pool_name: name,
+  value,
+  revision,
+}: Vlan): Request<'POST', '/api/v1/number-pools/{name}/release'> => ({
+  method: 'POST',
+  path: '/api/v1/number-pools/{name}/release',
+  params: { name },
+  body: { value, revision },
+})
+
 export async function releaseVlan(vlan: Vlan): Promise<void> {
-  const { pool_name: pool, value, revision } = vlan
-  await call({
-    method: 'POST',
-    path: '/api/v1/number-pools/{name}/release',
-    params: { name: pool },
-    body: { value, revision },
-  })
+  await call(vlanReleaseOf(vlan))
   showNotice(t('addressReleased', { ip: titleOf(vlan) }))
   await refresh()
 }

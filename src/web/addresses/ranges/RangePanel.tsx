@@ -9,7 +9,13 @@ import { t } from '../../ui/i18n'
 import { CustomFacts, Fact } from '../AddressFacts'
 import { AskFirst } from '../AskFirst'
 import { RangeForm } from './RangeForm'
-import { deleteRange, fullnessOfRange, type NamedRange, nameOfRange } from './ranges'
+import {
+  deleteRange,
+  fullnessOfRange,
+  type NamedRange,
+  nameOfRange,
+  rangeDeletionOf,
+} from './ranges'
 
 type Props = {
   readonly network: Network
@@ -62,6 +68,7 @@ export function RangePanel({ network, range: { record }, onSelect }: Props): Rea
                 <AskFirst
                   label={t('delete')}
                   question={t('askDeleteRange', { name })}
+                  preview={() => rangeDeletionOf(record)}
                   work={() => deleteRange(record).then(() => onSelect(undefined))}
                 />
               </>

@@ -1,6 +1,7 @@
 // A network's ranges: named parts of it that hand out addresses of their own.
 import { useMemo } from 'react'
 import { call } from '../../api/call'
+import type { Request } from '../../api/request'
 import type { Allocation, Api } from '../../api/types'
 import { formatAddress, parseAddress } from '../../networks/cidr'
 import type { Network } from '../../networks/tree/tree'
@@ -72,15 +73,29 @@ export async function updateRange({ id }: Api.Range, changed: Api.RangePatch): P
   await refresh(range.network_id)
 }
 
+export const rangeDeletionOf = ({ id }: Api.Range): Request<'DELETE', '/api/v1/ranges/{id}'> => ({
+  method: 'DELETE',
+  path: '/api/v1/ranges/{id}',
+  params: { id },
+})
+
 export async function deleteRange(range: Api.Range): Promise<void> {
-  await call({ method: 'DELETE', path: '/api/v1/ranges/{id}', params: { id: range.id } })
+  await call(rangeDeletionOf(range))
   showNotice(t('itemDeleted', { name: nameOfRange(range) }))
   await refresh(range.network_id)
 }
 
+export const openingOf = ({
+  id,
+}: Allocation): Request<'POST', '/api/v1/allocations/{id}/open'> => ({
+  method: 'POST',
+  path: '/api/v1/allocations/{id}/open',
+  params: { id },
+})
+
 /** Replaces an allocation of many addresses by a range. */
 export async function openRun(run: Allocation): Promise<void> {
-  await call({ method: 'POST', path: '/api/v1/allocations/{id}/open', params: { id: run.id } })
+  await call(openingOf(run))
   showNotice(t('itemCreated', { name: run.hostname ?? rangeOf(run) }))
   await refresh(run.network_id)
 }

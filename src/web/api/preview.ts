@@ -1,0 +1,58 @@
+// Asks the node what it would answer to a write, by sending the same request under `/dry-run`.
+import { requestInitOf } from './call'
+import { loadWording, type Refusal, refusalOf } from './refusal'
+import { urlOf, type Write } from './request'
+import { distinct, type Warning } from './warnings'
+
+export type Preview = { readonly warnings: readonly Warning[]; readonly refusal?: Refusal }
+
+export const EMPTY_PREVIEW: Preview = { warnings: [] }
+
+/** How long a preview may delay its write. After that, the write's own answer brings the warnings. */
+const PATIENCE_MS = 3_000
+
+/** A release that does not know the prefix answers `no-such-path`. */
+const NO_PREVIEW_REASONS = new Set(['no-dry-run', 'no-such-path'])
+/** These concern the session or the moment, so the write itself may still succeed. */
+const TEMPORARY_STATUSES = new Set([401, 408, 429])
+
+/**
+ * Never fails: a preview that cannot be had is empty, so that it stops nobody.
+ * @param writes must not depend on each other, because each is judged against the current state
+ */
+export async function previewOf(writes: readonly Write[], signal?: AbortSignal): Promise<Preview> {
+  const warnings: Warning[] = []
+  for (const write of writes) {
+    const preview = await ask(write, signal).catch(() => EMPTY_PREVIEW)
+    if (preview.refusal) return preview
+    warnings.push(...preview.warnings)
+  }
+  // A warning is blank until its texts are loaded, and must not count as shown before that.
+  if (warnings.length > 0) await loadWording().catch(() => null)
+  return { warnings: distinct(warnings) }
+}
+
+/** @returns the preview, or an empty one if it takes too long */
+export const withinPatience = (preview: Promise<Preview>): Promise<Preview> =>
+  Promise.race([
+    preview,
+    new Promise<Preview>(done => setTimeout(done, PATIENCE_MS, EMPTY_PREVIEW)),
+  ])
+
+/** Unlike `call`, this neither retries, nor prompts for sign-in, nor reports on the connection. */
+async function ask({ ifMatch, ...write }: Write, signal?: AbortSignal): Promise<Preview> {
+  const url = urlOf({ ...write, path: `/dry-run${write.path}` })
+  const response = await fetch(url, { ...requestInitOf(write, ifMatch), signal: signal ?? null })
+  const body = await response.json()
+  if (response.ok) return { warnings: body.warnings ?? [] }
+  return isRefusalOfWrite(response)
+    ? { warnings: [], refusal: await refusalOf(response, body) }
+    : EMPTY_PREVIEW
+}
+
+function isRefusalOfWrite({ status, headers }: Response): boolean {
+  // An answer without a reason is a proxy's, which may not pass on this path.
+  const reason = headers.get('IPAM-Reason')
+  if (reason === null || NO_PREVIEW_REASONS.has(reason)) return false
+  return status < 500 && !TEMPORARY_STATUSES.has(status)
+}

@@ -1,0 +1,82 @@
+// Keeps the preview of what a form would send, so that its warnings or its refusal are read before it is confirmed.
+import { type FormEvent, type RefObject, useEffect, useRef, useState } from 'react'
+import { EMPTY_PREVIEW, type Preview, previewOf, withinPatience } from '../api/preview'
+import type { Write } from '../api/request'
+import { keepingSubmission } from '../api/submission'
+import { noteShownWarnings } from '../api/warnings'
+import { textOf } from '../ui/Form'
+import type { FieldReader } from './Form'
+
+/** The requests that a form would send with its current fields. */
+export type WritesOf = (readField: FieldReader) => Write | readonly Write[]
+
+type Asked = {
+  /** The requests as JSON. */
+  readonly key: string
+  readonly aborting: AbortController
+  readonly answer: Promise<Preview>
+}
+
+type PreviewState = {
+  readonly shown: Preview
+  /** The form's onChange handler. */
+  readonly onChange: (event: FormEvent) => void
+  /** Waits for the preview. @returns false if it has something to say that was not shown when the form was submitted */
+  readonly confirms: () => Promise<boolean>
+}
+
+/** @param isBusy whether the form is being sent; its own change then alters what it would send */
+export function usePreview(
+  form: RefObject<HTMLFormElement | null>,
+  writesOf: WritesOf | undefined,
+  isBusy: boolean,
+): PreviewState {
+  const [shown, setShown] = useState(EMPTY_PREVIEW)
+  // A new object for each edit, so that the effect below runs.
+  const [edit, setEdit] = useState({ isTyping: false })
+  const asked = useRef<Asked>(null)
+  const currentWrites = (): readonly Write[] => {
+    if (!writesOf || !form.current?.matches(':valid')) return []
+    const data = new FormData(form.current)
+    return [writesOf(name => textOf(data, name))].flat()
+  }
+  const forget = (): void => {
+    asked.current?.aborting.abort()
+    asked.current = null
+    setShown(EMPTY_PREVIEW)
+  }
+  const ask = (writes: readonly Write[]): Promise<Preview> => {
+    const key = JSON.stringify(writes)
+    if (asked.current?.key === key) return asked.current.answer
+    forget()
+    const aborting = new AbortController()
+    const preview = previewOf(writes, aborting.signal)
+    // An answer that comes too late to hold the form back is still worth showing.
+    void preview.then(answer => aborting.signal.aborted || setShown(answer))
+    asked.current = { key, aborting, answer: withinPatience(preview) }
+    return asked.current.answer
+  }
+  useEffect(() => {
+    if (!writesOf || isBusy) return
+    const writes = currentWrites()
+    // A half-typed value would only be refused, so typed values are previewed when the form is submitted.
+    if (!edit.isTyping) void ask(writes)
+    else if (asked.current?.key !== JSON.stringify(writes)) forget()
+  })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the form closes
+  useEffect(() => forget, [])
+  return {
+    shown,
+    onChange: ({ target }) => {
+      if (writesOf) setEdit({ isTyping: (target as HTMLInputElement).type === 'text' })
+    },
+    confirms: async () => {
+      const preview = await keepingSubmission(() => ask(currentWrites()))
+      const isSilent = !preview.refusal && preview.warnings.length === 0
+      if (!isSilent && preview !== shown) return false
+      // A refusal that was shown stops nothing: its cause may be gone, and the node decides again.
+      noteShownWarnings(shown.warnings)
+      return true
+    },
+  }
+}
