@@ -1,14 +1,13 @@
-import { Button } from '@mantine/core'
 import { type ReactNode, useState } from 'react'
 import { queryClient } from '../api/client'
 import { useChangeable, useMay } from '../api/rights'
+import { ActionButton } from '../parts/ActionButton'
 import { Confirm } from '../parts/Confirm'
 import { Panel } from '../parts/Page'
 import { ShowMore } from '../parts/ShowMore'
 import { exactTime, t } from '../ui/i18n'
 import { Link } from '../ui/Link'
 import { showNotice } from '../ui/Notice'
-import { useFocusBack } from '../ui/useFocusBack'
 import { Differences } from './Differences'
 import {
   countOf,
@@ -31,6 +30,7 @@ import {
   networksLostByUndo,
   subjectIdOf,
   undoGroup,
+  undoRequestsOf,
 } from './undo'
 import type { AuditSource } from './useChanges'
 import type { LookUp } from './useNames'
@@ -56,10 +56,7 @@ export function ChangePanel({ source, group, lookUp, onClose }: Props): ReactNod
   const hasNoRow = renamesSite(first) || deletesNetwork(first)
   const mayChange = hasNoRow ? managesAnything : changeable.length === subjects.length
   const [errorMessage, setErrorMessage] = useState('')
-  const [isBusy, setBusy] = useState(false)
-  useFocusBack(isBusy)
   const undo = async (): Promise<void> => {
-    setBusy(true)
     setErrorMessage('')
     try {
       await undoGroup(needsAllEntries(group) ? await readWholeGroup(source, group) : group)
@@ -68,7 +65,6 @@ export function ChangePanel({ source, group, lookUp, onClose }: Props): ReactNod
     } catch (error) {
       setErrorMessage((error as Error).message)
     } finally {
-      setBusy(false)
       await queryClient.invalidateQueries()
     }
   }
@@ -102,12 +98,13 @@ export function ChangePanel({ source, group, lookUp, onClose }: Props): ReactNod
             <Confirm
               button={undoLabel}
               consequence={t('goesWithUndo', { names: lost.join(', ') })}
+              preview={() => undoRequestsOf(group)}
               send={undo}
             />
           ) : (
-            <Button variant="default" disabled={isBusy} onClick={() => void undo()}>
+            <ActionButton preview={() => undoRequestsOf(group)} work={undo}>
               {undoLabel}
-            </Button>
+            </ActionButton>
           )}
         </div>
       )}

@@ -1,8 +1,10 @@
 // Undoes history entries. If it can, the node reverts the whole request that made an entry; otherwise the console
 // sends the inverse request. An EntryGroup holds the entries of one user action.
 // Undoing works only if the entity has not changed since.
+
+import { undoOfRevision } from '../addresses/move'
 import { call } from '../api/call'
-import type { Method, Path, Request } from '../api/request'
+import type { Method, Path, Request, Write } from '../api/request'
 import type { Api } from '../api/types'
 import {
   deletesNetwork,
@@ -116,6 +118,14 @@ export const networksLostByUndo = ({ first, entries }: EntryGroup): Entry[] =>
 export const needsAllEntries = ({ first, entries }: EntryGroup): boolean =>
   !isUndoneAsWhole(first) && entries.some(entry => entry.omitted !== undefined && !entry.can_undo)
 
+/** What to preview. It is empty if the undo takes several requests, because each depends on those before it. */
+export function undoRequestsOf({ first, entries }: EntryGroup): Write[] {
+  const isOneRequest =
+    isUndoneAsWhole(first) ||
+    entries.every(entry => entry.can_undo && entry.revision === first.revision)
+  return isOneRequest ? [undoOfRevision(first.revision)] : []
+}
+
 /** Undoes the entries, newest first. @throws Refusal if an entity has changed since */
 export async function undoGroup({ first, entries }: EntryGroup): Promise<void> {
   if (isUndoneAsWhole(first)) return undoRevision(first.revision)
@@ -129,12 +139,7 @@ export async function undoGroup({ first, entries }: EntryGroup): Promise<void> {
 }
 
 async function undoRevision(revision: number): Promise<void> {
-  await call({
-    method: 'POST',
-    path: '/api/v1/changes/{revision}/undo',
-    params: { revision },
-    body: {},
-  })
+  await call(undoOfRevision(revision))
 }
 
 async function sendInverse(entry: Entry): Promise<void> {
