@@ -29,6 +29,7 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
   const visit = (path: string) => page.goto(`${world.daemon.url}/ui/${path}`)
   const visitHost = (host: number) => visit(`networks/${lan.id}?a=10.0.0.${host}`)
   const dialog = page.getByRole('dialog')
+  const panel = page.locator('.panel')
   const warningOf = (alias: string) =>
     page.locator('.preview-warnings').getByText(`${alias}.corp.example`)
   const afterwards = page.locator('.warnings p')
@@ -131,7 +132,7 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
     t.match(await world.get('api/v1/vrfs'), { length: 1 })
   })
 
-  await t.test('the last holder and a record warn first', async t => {
+  await t.test('the last holder, a record and an undo warn first', async t => {
     const status = await addHost(13, { holder: 'pod-13' })
     await visitHost(13)
     await page.locator('.holders').getByRole('button').click()
@@ -141,6 +142,11 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
     await visit('dns/zones/corp.example')
     await page.getByRole('button', { name: /^Delete host-14/ }).click()
     await warningOf('alias-14').waitFor()
+    await addHost(15)
+    await visit('history')
+    await page.getByRole('row').filter({ hasText: '10.0.0.15' }).getByRole('link').first().click()
+    await panel.getByRole('button', { name: /^Undo/ }).click()
+    await warningOf('alias-15').waitFor()
     t.equal(await status(), 'allocated')
   })
 
@@ -148,9 +154,9 @@ t.test('warnings before a confirmation', { skip: noBrowser }, async t => {
     await visit('sites/bonn')
     await button(page, 'Delete').click()
     await warningOf('alias-12').waitFor()
-    await dialog.getByRole('checkbox').check()
-    await dialog.getByRole('textbox').fill('bonn')
-    await button(dialog, 'Delete').click()
+    await panel.getByRole('checkbox').check()
+    await panel.getByRole('textbox').fill('bonn')
+    await button(panel, 'Delete').click()
     await page.locator('.notice').getByText('deleted').waitFor()
     t.equal(await afterwards.count(), 0)
   })

@@ -27,6 +27,7 @@ t.test('a host is allocated without a slip, and moved', { skip: noBrowser }, asy
   const panel = (name: string) => page.getByRole('complementary', { name, exact: true })
   const click = (name: string, within = page.locator('body')) =>
     within.getByRole('button', { name, exact: true }).click()
+  const otherAddressStays = () => form.locator('.preview-warnings').getByText('fd00::9').waitFor()
   const ips = async (hostname: string) =>
     ((await world.get(`api/v1/allocations?hostname=${hostname}`)) as { ip: string }[]).map(
       row => row.ip,
@@ -54,6 +55,7 @@ t.test('a host is allocated without a slip, and moved', { skip: noBrowser }, asy
   await form.getByLabel('To the address').fill('')
   await form.getByLabel('Or to the next free one in').selectOption(String(far.id))
   await form.getByLabel('Range').selectOption({ label: 'servers' })
+  await otherAddressStays()
   t.strictSame(await accessibilityViolations(page), [])
   await click('Move', form)
   await panel('10.3.0.50').getByRole('link', { name: '10.2.0.9' }).waitFor()
@@ -64,6 +66,7 @@ t.test('a host is allocated without a slip, and moved', { skip: noBrowser }, asy
   await cell(10).dragTo(cell(9))
   await click('Move 2')
   await form.getByLabel('To the next free addresses in').selectOption(String(far.id))
+  await otherAddressStays()
   await click('Move 2', form)
   await page.getByText('2 hosts moved.').waitFor()
   t.same([await ips('web'), await ips('db')], [['10.3.0.1'], ['10.3.0.2']])
@@ -73,6 +76,7 @@ t.test('a host is allocated without a slip, and moved', { skip: noBrowser }, asy
   await page.getByRole('checkbox', { name: 'Select the loaded rows' }).click()
   await click('Move 2')
   await form.getByLabel('To the next free addresses in').selectOption(String(lan.id))
+  await otherAddressStays()
   await click('Move 2', form)
   await page.getByRole('link', { name: '10.3.0.2' }).waitFor({ state: 'detached' })
   await click('Undo', page.locator('.notice'))
