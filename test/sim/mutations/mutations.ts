@@ -131,7 +131,11 @@ export const mutations: readonly Mutation[] = [
     foundAt: 9,
     foundIn: 'liveness',
     module: 'src/raft/core/node-state',
-    edits: [{ find: 'Math.min(this.failedElections, ELECTION_DOUBLINGS_MAX)', replace: '0' }],
+    // Either of the two is enough for an election on the slowest disks of this scenario.
+    edits: [
+      { find: 'Math.min(this.failedElections, ELECTION_DOUBLINGS_MAX)', replace: '0' },
+      { find: 'durableTerm !== this.term || durableVote !== this.vote', replace: 'false' },
+    ],
   },
   {
     name: 'step-down-at-the-first-silence',
