@@ -23,12 +23,13 @@ export function emptyState(rows: LedgerRows): LedgerState {
   const space = new AddressSpace(undo)
   const references = new ReferenceIndex(undo)
   space.scoped.observer = references
+  const numbers = new NumberSpaces(undo)
   return {
     cluster: null,
-    vrfs: new VrfTable(undo),
+    vrfs: new VrfTable(undo, numbers.routes),
     space,
     holdings: new Holdings(rows, space, undo),
-    numbers: new NumberSpaces(undo),
+    numbers,
     deletions: new DeletionTable(undo),
     countries: new CountryTable(),
     zones: new ZoneTable(undo),

@@ -1,6 +1,6 @@
 // Questions about the address plan that the ledger answers: what is at an address, ranges, fullness, free blocks, dry runs.
 
-import { isFailure } from '../lib/index.js'
+import { isFailure, type RouteKind } from '../lib/index.js'
 import { refuseUngranted } from './core/access/command-scopes.js'
 import type { Principal } from './core/access/identity.js'
 import { actAs } from './core/access/principal.js'
@@ -25,7 +25,7 @@ import { type DhcpPromise, promisesOf } from './core/dhcp/promises.js'
 import { scopesOf, servingNode, staticsInside } from './core/dhcp/served.js'
 import { sharedWiresOf, type Wire } from './core/dhcp/shared-wires.js'
 import { type HostsAt, hostsAt } from './core/dns/hosts-at.js'
-import type { Allocation, Network, NumberClaim, NumberPool } from './core/entities.js'
+import type { Allocation, Network, NumberClaim, NumberPool, Vrf } from './core/entities.js'
 import type { Change } from './core/history/change.js'
 import type { Outcome, Refusal } from './core/outcomes.js'
 import { TIME_MS_MAX } from './declarations/iso-time.js'
@@ -181,6 +181,11 @@ export class PlanView extends NextFreeView {
   /** The pools that have allocated this VLAN number, by id. */
   poolsWithVlanNumber(vlanId: number): readonly NumberPool[] {
     return this.state().numbers.poolsWithVlanNumber(vlanId)
+  }
+
+  /** The VRFs that have the route distinguisher, or import or export the route target, in any spelling; by id. */
+  vrfsUsing(kind: RouteKind, value: string): readonly Vrf[] {
+    return this.state().vrfs.using(kind, value)
   }
 
   /** The pools of these kinds, by id, from memory. */

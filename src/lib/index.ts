@@ -197,6 +197,15 @@ export { storedReason } from './reasons/stored-reason.js'
 export { addressFaults } from './reasons/templates.js'
 export { releaseBytes } from './release-bytes.js'
 export { roughDuration } from './rough-duration.js'
+export {
+  canonicalRouteValue,
+  parseRouteValue,
+  type RouteKind,
+  type RouteValue,
+  routeValuesIn,
+  type TargetDirection,
+  targetsIn,
+} from './route-values.js'
 export { shellWord } from './shell-word.js'
 export { firstAtOrAfter } from './sorted.js'
 export {

@@ -21,6 +21,7 @@ const benchmarks = new Map<string, () => Promise<unknown>>([
   ['free-space', () => import('./free-space.js')],
   ['choice', () => import('./choice.js')],
   ['references', () => import('./references.js')],
+  ['route-targets', () => import('./route-targets.js')],
   ['grants', () => import('./grants.js')],
   ['holders', () => import('./holders.js')],
   ['http', () => import('./http.js')],

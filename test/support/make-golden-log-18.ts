@@ -47,6 +47,7 @@ import { ttlRights } from './golden-chapters/ttl-rights.js'
 import { undoDependents } from './golden-chapters/undo-dependents.js'
 import { undoReservations } from './golden-chapters/undo-reservations.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
+import { vrfNumbers } from './golden-chapters/vrf-numbers.js'
 import { wishes } from './golden-chapters/wishes.js'
 import { zones } from './golden-chapters/zones.js'
 import { foundingCommand, writeGoldenFixture } from './golden-recorder.js'
@@ -112,6 +113,7 @@ function record(): readonly ApplyEntry[] {
   lostNames(script)
   shortenedLeases(script)
   hostsOfOtherSites(script)
+  vrfNumbers(script)
   return script.entries
 }
 

@@ -19,6 +19,7 @@ import { reshapeWarnings } from './reshape-warnings.js'
 import { restoreWarnings } from './restore-warnings.js'
 import { scopeWarnings } from './scope-warnings.js'
 import type { Sentences } from './sentences.js'
+import { vrfWarnings } from './vrf-warnings.js'
 
 export const WARNINGS_HEADER = 'IPAM-Warnings'
 
@@ -34,6 +35,7 @@ const sentences: Sentences<Warning> = {
   ...allocationWarnings,
   ...reshapeWarnings,
   ...restoreWarnings,
+  ...vrfWarnings,
 }
 
 export const warningsSchema = Type.Array(
@@ -74,13 +76,17 @@ export function withWarnings(answer: Answer, warnings: readonly Warning[]): Answ
 
 /**
  * The warnings that every API reports. They say that a field's value does not take effect as it was sent, or that the
- * chosen address may be in use. The client could not tell either from the response body.
+ * chosen address or number may be in use. The client could not tell either from the response body.
  */
 const FIELD_WARNINGS = [
   'dns-ttl-capped',
   'dns-ttl-ignored',
   'dns-only-ignored',
   'referenced-address-chosen',
+  'number-used-by-vrf',
+  'vrf-keeps-number',
+  'number-used-by-hidden-vrf',
+  'rd-shared',
 ] as const
 
 /**

@@ -369,7 +369,7 @@ export type PoolFigures = {
   readonly available: bigint
 }
 
-/** A number pool's counts. `available` also excludes numbers taken by overlapping pools in the same space. */
+/** A number pool's counts. `available` also excludes numbers taken by overlapping pools in the same space, and those that VRFs use. */
 export type NumberFigures = {
   readonly total: number
   /** Numbers that this pool handed out. */

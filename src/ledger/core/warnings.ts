@@ -5,6 +5,7 @@ import type { MoveWarning } from '../features/allocations/moving.js'
 import type { DeletionWarning } from '../features/deletion/commands.js'
 import type { UpdateWarning } from '../features/dns/updates/entities.js'
 import type { ReshapeWarning } from '../features/networks/outcomes.js'
+import type { VrfUseWarning } from '../features/numbers/vrf-uses.js'
 import type { RestoreWarning } from '../features/restoring/bring-back.js'
 import type { AllocationWarning } from './claims/allocation-warnings.js'
 import type { KeptWarning } from './claims/kept-in-range.js'
@@ -50,6 +51,7 @@ export type Warning =
   | MoveWarning
   | ReshapeWarning
   | RestoreWarning
+  | VrfUseWarning
 
 /** Of one command. Later ones are dropped. */
 export const WARNINGS_MAX = 20

@@ -200,3 +200,9 @@ export const OTHER_SITE_WARNING_VERSION = 20
 
 /** From this version, `force` deletes networks that have DHCP leases, and the refusal without it lists the leases. */
 export const FORCED_DELETION_VERSION = 20
+
+/**
+ * From this version, pools skip the route distinguishers and targets that VRFs use, and warn if one is requested or
+ * released. Route distinguishers are compared by value instead of by spelling.
+ */
+export const VRF_NUMBERS_VERSION = 20

@@ -133,6 +133,8 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     isKnownMac: closed(visibility),
     hostsAt: closed(visibility),
     takenOver: closed(visibility),
+    vrfsUsing: (kind, value) =>
+      visibility.whole.plan.vrfsUsing(kind, value).filter(({ id }) => visibility.showsVrf(id)),
     previewDeletion: closed(visibility),
     // `Access` gives dry runs and stored outcomes, with the caller's rights.
     storedOutcome: closed(visibility),

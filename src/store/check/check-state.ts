@@ -20,6 +20,7 @@ import { checkReservations } from './check-reservations.js'
 import { checkNames } from './check-zones.js'
 import { type CheckFinding, Findings } from './findings.js'
 import { misplacedNotes } from './misplaced-notes.js'
+import { sharedRdNotes } from './shared-rd-notes.js'
 
 /** Small, to leave memory for other processes. The OS caches the file anyway. */
 const CACHE_BYTES = 8 << 20
@@ -151,7 +152,7 @@ function checkContent(db: Database, { skipHash }: CheckOptions, findings: Findin
   return {
     ok: findings.list.length === 0,
     findings: findings.list,
-    notes: misplacedNotes(db),
+    notes: [...misplacedNotes(db), ...sharedRdNotes(db)],
     verified: { changes, ...counts, liveClaims },
     databasePath: db.name,
     appliedIndex: state.appliedIndex,

@@ -51,6 +51,7 @@ import { checkRehearsal, rehearsalOf, Twin } from './twin.js'
 import { InventoryJudge } from './undo/inventory-judge.js'
 import { LimitJudge } from './undo/limit-judge.js'
 import { SiteNameJudge } from './undo/site-name-judge.js'
+import { VrfJudge } from './vrfs/vrf-judge.js'
 
 /** A request with its place in the log. */
 export type Step = Wish & {
@@ -79,6 +80,7 @@ export class Episode {
   readonly limits: LimitJudge
   readonly inventory: InventoryJudge
   readonly siteNames: SiteNameJudge
+  readonly vrfs: VrfJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
   readonly #twin: Twin
@@ -101,6 +103,7 @@ export class Episode {
     this.limits = new LimitJudge(this.reads)
     this.inventory = new InventoryJudge(this.reads)
     this.siteNames = new SiteNameJudge(this.reads)
+    this.vrfs = new VrfJudge(this.reads)
     this.#holders = new HolderJudge(this.reads)
     this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
   }
@@ -209,7 +212,7 @@ export class Episode {
     this.#twin.db.close()
   }
 
-  /** The rules that an undo must obey like an edit. Under earlier command versions, the ledger does not. */
+  /** The rules that are judged by a command's changes. Under earlier command versions, the ledger does not obey them. */
   #watchChanges({ command, version, revision }: Step): () => void {
     const isJudged = version >= RESTORE_VERSION
     const caller = isJudged ? this.judge.lastCaller : null
@@ -217,6 +220,7 @@ export class Episode {
       this.limits.watch(caller),
       this.inventory.watch(caller),
       this.siteNames.watch(command, isJudged),
+      this.vrfs.watch(command, version),
     ]
     return () => {
       const changes = this.#rows.changesOf(revision)

@@ -43,6 +43,7 @@ const typesByEvent: Readonly<Record<string, readonly string[]>> = {
   // A clash on a resize or deletion is too rare to be drawn; `holder-meetings.test.ts` has both.
   'holder-taken': ['allocation.restore', 'network.merge'],
   'holder-differs': ['allocation.create', 'block.allocate', 'network.create', 'number.allocate'],
+  'a pool chose a value beside those of VRFs': ['number.allocate'],
   'a holder moved': ['network.create', ...reshaping],
   'a holder came to a shared address': ['allocation.create', 'transaction'],
   'a holder left a shared address': ['holder.release', 'holder.keep', 'transaction'],

@@ -11,6 +11,7 @@ import {
   PROMISE_VERSION,
   REFERENCE_VERSION,
   RESTORE_VERSION,
+  VRF_NUMBERS_VERSION,
 } from '../../../src/ledger/index.js'
 import { accessTo } from '../../../src/ledger/registry.js'
 import { seededRandom } from '../../support/seeded-random.js'
@@ -28,6 +29,7 @@ import { referenceStory } from './reference-stories.js'
 import { Tally } from './tally.js'
 import { abandonedPreview } from './twin.js'
 import { nextUndoWish, undoOpening } from './undo/undo-mix.js'
+import { nextVrfCommand, VRF_OPENING } from './vrfs/vrf-mix.js'
 
 export type WalkOptions = {
   /** Of the first episode; the others follow it. */
@@ -58,6 +60,8 @@ const REFERENCE_STORIES = 3
 /** One episode in so many is about undo and restore. */
 export const UNDO_EVERY_EPISODES = 7
 const UNDO_STEPS = 250
+/** Such an episode ends with these steps about VRFs and pools. */
+const VRF_STEPS = 80
 
 export async function walk(options: WalkOptions): Promise<{ tally: Tally; failures: Failure[] }> {
   const { version, isOver, keepsGoing, print } = options
@@ -131,6 +135,7 @@ async function runEpisode(
       ...episode.limits.events,
       ...episode.inventory.events,
       ...episode.siteNames.events,
+      ...episode.vrfs.events,
     ]
     tally.meet(events.map(event => `${wish.command.type}: ${event}`))
     tally.count(wish.command.type, outcome)
@@ -163,6 +168,9 @@ async function runEpisode(
       take(await nextUndoWish(newDraw()))
       if (left % (4 * CHECK_EVERY_STEPS) === 0) episode.checkAddresses()
     }
+    if (newest < VRF_NUMBERS_VERSION) return
+    for (const command of VRF_OPENING) take(fromCluster(command))
+    for (let left = VRF_STEPS; left > 0; left--) take(fromCluster(await nextVrfCommand(newDraw())))
   }
   try {
     take(fromCluster(GENESIS))

@@ -1,6 +1,6 @@
 // Creates, renames and deletes VRFs (separate address spaces). Only empty ones can be deleted.
 
-import { because, isFailure } from '../../../lib/index.js'
+import { because, canonicalRouteValue, isFailure } from '../../../lib/index.js'
 import { changeDetails } from '../../core/catalogue/detail-checks.js'
 import { checkRevision } from '../../core/checks.js'
 import type { CommandContext } from '../../core/command-context.js'
@@ -8,6 +8,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
 import { Vrf } from '../../core/entities.js'
 import { changesNothing } from '../../core/no-change.js'
+import { VRF_NUMBERS_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { imageOf } from '../../declarations/record.js'
 import { highestAddressOf } from '../../space/address/family.js'
@@ -49,7 +50,7 @@ export function updateVrf(context: CommandContext, command: Command<'vrf.update'
   if (refused !== null) return refused
   const merged = changeDetails(context, old.details, set, 'vrf')
   if (isFailure(merged)) return merged
-  const rdTaken = checkRd(context, rdOf(merged), rdOf(old))
+  const rdTaken = checkRd(context, rdOf(merged), old)
   if (rdTaken !== null) return rdTaken
   const { details } = merged
   const description = set.description === undefined ? old.description : set.description
@@ -97,10 +98,19 @@ function checkName(context: CommandContext, name: string, ownId: number | null):
 }
 
 /** A VRF may keep its route distinguisher, even if an older version gave it to another VRF too. */
-function checkRd(context: CommandContext, rd: string | null, oldRd: string | null): Refused | null {
-  if (context.version < UNIQUE_RD_VERSION || !rd || rd === oldRd) return null
-  const existing = context.vrfs.withRd(rd)
-  return existing && refuse({ code: 'rd-exists', rd, id: existing.id })
+function checkRd(context: CommandContext, rd: string | null, old: Vrf | null): Refused | null {
+  const { version, vrfs } = context
+  if (version < UNIQUE_RD_VERSION || !rd) return null
+  const comparesValues = version >= VRF_NUMBERS_VERSION
+  const isSame = (vrf: Vrf): boolean =>
+    comparesValues
+      ? canonicalRouteValue(rdOf(vrf) ?? '') === canonicalRouteValue(rd)
+      : rdOf(vrf) === rd
+  const other = vrfs.using('rd', rd).find(vrf => vrf.id !== old?.id && isSame(vrf))
+  if (other === undefined) return null
+  if (old === null || !isSame(old)) return refuse({ code: 'rd-exists', rd, id: other.id })
+  if (comparesValues) context.warn({ code: 'rd-shared', value: rd, vrf: other.name })
+  return null
 }
 
 /** Counts active reservations outside all networks, up to a limit. */

@@ -20,6 +20,7 @@ import { checkVlansUnused, lowestFreeNumber, networksInVlan } from '../networks/
 import { endNumberClaim } from './end-number-claim.js'
 import { findNumberPool } from './number-pools.js'
 import { numberTaken } from './number-taken-refusal.js'
+import { removeFromVrfs, warnOfVrfUse } from './vrf-uses.js'
 
 export function allocateNumber(
   context: CommandContext,
@@ -56,6 +57,7 @@ export function allocateNumber(
   }
   context.rows.insertNumberClaim(number)
   context.numbers.claim(pool, value)
+  if (command.value !== null) warnOfVrfUse(context, 'number-used-by-vrf', pool, value)
   context.record('number.allocated', 'number', number.id, null, numberImage(number, pool))
   return answer({ type: 'number', number, pool })
 }
@@ -97,6 +99,8 @@ export function updateNumber(context: CommandContext, command: Command<'number.u
   if (value !== claim.value) {
     context.numbers.claim(pool, value)
     context.numbers.release(pool, claim.value)
+    warnOfVrfUse(context, 'number-used-by-vrf', pool, value)
+    warnOfVrfUse(context, 'vrf-keeps-number', pool, claim.value)
   }
   const images = [numberImage(claim, pool), numberImage(number, pool)] as const
   context.record('number.updated', 'number', number.id, ...images)
@@ -114,7 +118,10 @@ export function releaseNumber(
   const found = findClaim(context, command)
   if (isFailure(found)) return found
   const { claim, pool } = found
-  const refused = command.unlessUsed ? checkVlansUnused(context, pool, [claim]) : null
+  const leavesVrfs = command.fromVrfs === true && pool.kind === 'rt'
+  const refused =
+    (command.unlessUsed ? checkVlansUnused(context, pool, [claim]) : null) ??
+    (leavesVrfs ? removeFromVrfs(context, formatNumber(pool, claim.value)) : null)
   if (refused !== null) return refused
   const number = endNumberClaim(context, claim, pool, context.timeMs)
   return answer({ type: 'number', number, pool })

@@ -6,6 +6,7 @@ import {
   HOLDER_VERSION,
   MODEL_VERSION,
   VLAN_DOMAIN_VERSION,
+  VRF_NUMBERS_VERSION,
 } from '../../declarations/command-versions.js'
 import { flag, maybe, number, oneOf, optional, text } from '../../declarations/field.js'
 import { numberKinds, routeFormats } from '../../declarations/names.js'
@@ -66,5 +67,7 @@ export const numberCommands = {
     value: text,
     ifRevision: maybe(number),
     unlessUsed,
+    /** Also removes a route target from the VRFs that import or export it. */
+    fromVrfs: since(VRF_NUMBERS_VERSION, optional(flag)),
   }).asStep(3),
 }

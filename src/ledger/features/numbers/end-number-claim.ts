@@ -3,6 +3,7 @@
 import type { CommandContext } from '../../core/command-context.js'
 import type { NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
+import { warnOfVrfUse } from './vrf-uses.js'
 
 /** @param pool may already be deleted @returns the updated claim */
 export function endNumberClaim(
@@ -17,5 +18,6 @@ export function endNumberClaim(
   context.numbers.release(pool, claim.value)
   const images = [numberImage(claim, pool), numberImage(after, pool)] as const
   context.record('number.released', 'number', claim.id, ...images)
+  warnOfVrfUse(context, 'vrf-keeps-number', pool, claim.value)
   return after
 }

@@ -3,10 +3,13 @@
 // or a VLAN's domain. Callers validate first; nothing is checked here.
 import { assert } from '../../../lib/index.js'
 import type { NumberFigures, NumberPool } from '../../core/entities.js'
+import { VRF_NUMBERS_VERSION } from '../../declarations/command-versions.js'
+import { routeFormats } from '../../declarations/names.js'
 import type { UndoList } from '../undo-list.js'
 import { CrossFormatNumbers } from './cross-format-numbers.js'
 import { type NumberSpaceId, reservedIn } from './number-format.js'
 import { NumberSpace } from './number-space.js'
+import { RouteNumbers, type RouteSpaceId } from './route-numbers.js'
 
 type PoolEntry = { pool: NumberPool; readonly space: NumberSpace; allocated: number }
 
@@ -16,6 +19,8 @@ export class NumberSpaces {
   private readonly byName = new Map<string, PoolEntry>()
   /** Tracks RTs and RDs that are written the same in two formats, such as `65000:100`. */
   private readonly sameText = new CrossFormatNumbers()
+  /** `VrfTable` tells it which values VRFs use. */
+  readonly routes = new RouteNumbers((id, number) => this.isRouteValueAllocated(id, number))
   /** The ids of the pools that have allocated each VLAN number, including deleted pools. */
   private readonly vlanHolders = new Map<number, Set<number>>()
 
@@ -47,11 +52,13 @@ export class NumberSpaces {
     if (!conflictsByText(version))
       return { total: rangeSize, allocated, available: rangeSize - space.takenIn(pool) }
     const total = rangeSize - this.reservedIn(pool).length
-    return { total, allocated, available: total - this.sameText.takenIn(pool, space) }
+    const onlyUsed = skipsVrfValues(pool, version) ? this.routes.onlyUsedIn(pool, pool) : 0
+    return { total, allocated, available: total - this.sameText.takenIn(pool, space) - onlyUsed }
   }
 
-  /** The pool's lowest number that no pool of its space has handed out; null when there is none. */
+  /** The pool's lowest number that no pool of its space has handed out and no VRF uses; null when there is none. */
   lowestFree(pool: NumberPool, version: number): number | null {
+    if (skipsVrfValues(pool, version)) return this.routes.lowestFree(pool, pool)
     const space = this.spaceOf(pool)
     if (!conflictsByText(version)) return space.lowestFree(pool)
     const reserved = this.reservedIn(pool)
@@ -151,6 +158,7 @@ export class NumberSpaces {
   private take(pool: NumberPool, number: number): void {
     this.spaceOf(pool).take(number, pool.id)
     this.sameText.take(pool, number)
+    if (isRouteSpace(pool)) this.routes.update(pool, number)
     if (pool.kind === 'vlan')
       this.vlanHolders.set(number, (this.vlanHolders.get(number) ?? new Set()).add(pool.id))
     const entry = this.byId.get(pool.id)
@@ -161,10 +169,18 @@ export class NumberSpaces {
     const space = this.spaceOf(pool)
     space.release(number)
     this.sameText.release(pool, number)
+    if (isRouteSpace(pool)) this.routes.update(pool, number)
     this.vlanHolders.get(number)?.delete(pool.id)
     const entry = this.byId.get(pool.id)
     if (entry !== undefined) entry.allocated -= 1
     this.dropIfEmpty(pool, space)
+  }
+
+  private isRouteValueAllocated({ kind, administrator }: RouteSpaceId, number: number): boolean {
+    return routeFormats.names.some(format => {
+      const space = this.spaces.get(spaceKey({ kind, format, administrator }))
+      return space !== undefined && space.holder(number) !== null
+    })
   }
 
   private put(entry: PoolEntry): void {
@@ -203,6 +219,14 @@ export class NumberSpaces {
  */
 function conflictsByText(version: number): boolean {
   return version >= 7
+}
+
+function isRouteSpace(pool: NumberPool): pool is NumberPool & RouteSpaceId {
+  return pool.kind === 'rt' || pool.kind === 'rd'
+}
+
+function skipsVrfValues(pool: NumberPool, version: number): pool is NumberPool & RouteSpaceId {
+  return version >= VRF_NUMBERS_VERSION && isRouteSpace(pool)
 }
 
 function spaceKey({ kind, format, administrator }: NumberSpaceId): string {

@@ -148,6 +148,12 @@ export function undoNumberEdit({ revision, before, after }: NetChange): Transact
   return { type: 'number.update', pool, value, ifRevision: revision, set }
 }
 
+export function undoVrfEdit({ id, revision, before, after }: NetChange): TransactionStep {
+  const fields = sameNames('name', 'description', 'title', 'tags')
+  const set = { ...oldValues(before, after, fields), ...revertedCustomFields(before, after) }
+  return { type: 'vrf.update', id, ifRevision: revision, set }
+}
+
 /** What turns the reservation `after` into `before`; empty if they differ in nothing that can be edited. */
 export function reservationChanges(
   before: Image | null,

@@ -12,7 +12,13 @@ import type {
 } from '../../../ledger/index.js'
 import { because, becauseIt, type Why } from '../../../lib/index.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
-import { reservationChanges, reservedHostChanges, undoNumberEdit, undoRangeEdit } from './edits.js'
+import {
+  reservationChanges,
+  reservedHostChanges,
+  undoNumberEdit,
+  undoRangeEdit,
+  undoVrfEdit,
+} from './edits.js'
 import { holdersIn, rejoins, undoHoldersAndEdit } from './holders.js'
 import { type NameOf, obstacleOf, undoRecord, undoZone } from './zones.js'
 
@@ -72,6 +78,7 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'record':
       return undoRecord(change, context.nameOf)
     default:
+      if (isVrfEdit(change)) return asUpdateSteps([undoVrfEdit(change)])
       return because('undo-kind', { entity: change.entity })
   }
 }
@@ -83,12 +90,20 @@ export function mayBeUndone({ entity, before, after }: Change): boolean {
   if (entity === 'allocation') return isAllocated(before) || isAllocated(after)
   if (entity === 'number') return isAllocated(before) || isAllocated(after)
   if (entity === 'zone') return before === null || obstacleOf(before, after) === null
-  if (entity === 'record') return true
+  if (entity === 'record' || isVrfEdit({ entity, before, after })) return true
   if (entity === 'range') return !hasMoved({ before, after })
   if (entity === 'reservation' && before?.status === 'active' && after?.status === 'active')
     return Object.keys(reservationChanges(before, after)).length > 0
   if (entity !== 'reservation' || !isAddressInNetwork(after) || after?.discovered) return false
   return after?.status === 'active' || after?.status === 'cancelled'
+}
+
+function isVrfEdit({
+  entity,
+  before,
+  after,
+}: Pick<Change, 'entity' | 'before' | 'after'>): boolean {
+  return entity === 'vrf' && before !== null && after !== null
 }
 
 /** Whether the reservation is for a single address, not a CIDR, and lies in a network. */

@@ -44,7 +44,7 @@ const undo = defineRoute({
     )
     // A deleted range has no result, and the parts of a split are gone once they are merged again.
     const rendered = expectResult(result, 'transaction')
-      .results.filter(one => one.type !== 'none' && one.type !== 'grant')
+      .results.filter(one => one.type !== 'none' && one.type !== 'grant' && one.type !== 'vrf')
       .filter(one => one.type !== 'network' || call.view.reads.network(one.network.id) !== null)
       .map(stepResult => presentResult(call, stepResult))
     return { status: 200, body: `{"results":[${rendered.join(',')}]}`, headers }

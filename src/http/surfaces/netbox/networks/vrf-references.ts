@@ -1,6 +1,7 @@
 // The `vrf` field and filters of prefixes and addresses. NetBox represents the default VRF as `null`.
 import { Type } from '@sinclair/typebox'
 import { DEFAULT_VRF_ID, DEFAULT_VRF_NAME, rdOf, type Vrf } from '../../../../ledger/index.js'
+import { canonicalRouteValue, targetsIn } from '../../../../lib/index.js'
 import { type Context, urlOf } from '../context.js'
 import { WrongValue } from '../errors.js'
 import type { Field } from '../fields.js'
@@ -88,8 +89,7 @@ export function targetNamesOf(
   { details }: VrfReference,
   direction: 'import' | 'export',
 ): readonly string[] {
-  const names = details?.customFields[`${direction}_targets`]
-  return typeof names === 'string' ? names.split(' ') : []
+  return targetsIn(details?.customFields, direction).map(canonicalRouteValue)
 }
 
 /** What is in a VRF, or in one that exports a route target that it imports. */

@@ -130,7 +130,9 @@ export const routeTargetKind = defineNumberKind({
 /** Filters route targets by the VRFs that import or export them. */
 function vrfFilters(direction: 'import' | 'export'): FilterTable<PooledNumber> {
   const vrfsOf = (item: PooledNumber, { reads }: Context) =>
-    reads.vrfs().filter(vrf => targetNamesOf(vrf, direction).includes(targetText(item)))
+    reads.plan
+      .vrfsUsing('rt', targetText(item))
+      .filter(vrf => targetNamesOf(vrf, direction).includes(targetText(item)))
   return {
     [`${direction}ing_vrf`]: byText((item, context) => vrfsOf(item, context).map(rdOf)),
     [`${direction}ing_vrf_id`]: byNumber((item, context) =>

@@ -7,6 +7,7 @@ import {
   type NumberKind,
   type NumberPool,
   type Result,
+  VRF_NUMBERS_VERSION,
 } from '../../../../ledger/index.js'
 import {
   type HiddenPool,
@@ -148,6 +149,7 @@ export function defineNumberKind(objects: NumberKindOptions): AnyKind {
         ...poolAndValueOf(item),
         ifRevision: revision,
         ...unlessUsed(context),
+        ...(kind === 'rt' && editsVrfs(context) && { fromVrfs: true }),
       }
     },
     fromResult: numberedFromResult,
@@ -179,6 +181,11 @@ export function allocateNumberCommand(
 /** Makes the ledger refuse to delete a VLAN that a prefix is in, once it can. */
 export function unlessUsed(context: Context): { readonly unlessUsed?: true } {
   return isUpgraded(context) ? { unlessUsed: true } : {}
+}
+
+/** Whether the ledger can remove a deleted route target from its VRFs, as NetBox does. */
+function editsVrfs({ reads }: Context): boolean {
+  return (reads.cluster()?.commandVersion ?? 1) >= VRF_NUMBERS_VERSION
 }
 
 function poolAndValueOf({ claim, pool }: PooledNumber) {
