@@ -12,6 +12,7 @@ import { deletions } from './golden-chapters/deletions.js'
 import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
+import { forcedDeletions } from './golden-chapters/forced-deletions.js'
 import { growth } from './golden-chapters/growth.js'
 import { guardedHosts } from './golden-chapters/guarded-hosts.js'
 import { hiddenParents } from './golden-chapters/hidden-parents.js'
@@ -113,6 +114,7 @@ function record(): readonly ApplyEntry[] {
   lostNames(script)
   shortenedLeases(script)
   hostsOfOtherSites(script)
+  forcedDeletions(script)
   vrfNumbers(script)
   return script.entries
 }
