@@ -10,7 +10,6 @@ function vrf(name: string, customFields: { [field: string]: string }): Command {
 export function vrfNumbers(script: GoldenScript): void {
   const commands: readonly Command[] = [
     vrf('golden-bank', { rd: '064999:1', import_targets: '64999:1 64999:02' }),
-    vrf('golden-shop', { rd: '64999:1' }),
     numberPool('golden-rds', { kind: 'rd', administrator: '64999', rangeStart: 1 }),
     numberPool('golden-rts', { administrator: '64999', rangeStart: 1 }),
     number('golden-rds'),
