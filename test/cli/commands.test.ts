@@ -140,6 +140,9 @@ t.test('members are added, replaced and removed, with progress messages', async 
   t.match(await cli('status'), {
     out: /2 .*follower +7 +- +leaving \(held: node 3 has to catch up first\)\n3 .*learner +all +- +replaces 2/,
   })
+  // A removal is first checked against the quorum, which needs node 2 to store new entries.
+  const stored = progress.map(peer => (peer.nodeId === 2 ? { ...peer, match: 1000 } : peer))
+  gateway.view = { ...view, progress: stored }
   t.match(await cli('remove', '1'), { code: 1, err: /one change is made at a time.*\(409\)/ })
   // Finish the replacement as the leader would: `member.forget` drops the node from the member list.
   gateway.apply({ type: 'member.forget', nodeId: 2 })

@@ -27,6 +27,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   },
   AuditEntry: {
     always: 'timestamp action resource details subject hostname network_id user revision n',
+    added: 'change_count site',
   },
   Block: {
     always: `id allocated_cidr network_address broadcast_address ip_addresses block_size
