@@ -31,6 +31,8 @@ export type Surface = {
   readonly takesTokenScheme?: true
   /** Responses to writes include all warnings. Other surfaces send only a few kinds, in a header. */
   readonly givesWarnings?: true
+  /** Its clients can allocate from ranges, so a refusal for lack of space mentions their free addresses. */
+  readonly advisesOnRanges?: true
   /** The machine-readable reason for an error (`why`) is sent in a header, as the error body has no field for it. */
   readonly givesWhyInHeader?: true
   /** Whether messages follow Accept-Language. If not, they are in English. */

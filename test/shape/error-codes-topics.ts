@@ -138,7 +138,7 @@ export const topics: readonly Topic[] = [
       'address-taken':
         '`holder` identifies the allocation, address hold, reservation or gateway that occupies the address.',
       'no-space':
-        'Even if there are enough free addresses, they may be too fragmented for a run of consecutive addresses or an aligned block.',
+        'Even if there are enough free addresses, they may be too fragmented for a run of consecutive addresses or an aligned block. If ranges have free addresses, `/api/v1` adds a sentence about them, and their number as `free_in_ranges`.',
     },
   },
   { title: 'Holders', refusals: holderRefusals, words: {} },

@@ -117,6 +117,9 @@ t.test('a network is called full only if it has no free address', async t => {
   const withFree = (free: string) => failureOf({ ...refusalSamples['no-space'], free })
   t.equal(worded(withFree('0'), 'en'), '10.9.0.0/24 is full.')
   t.match(worded(withFree('3'), 'en'), /not have enough free space.*: 3\.$/)
+  const full = withFree('0')
+  const withRanges = { ...full, fields: { ...full.fields, free_in_ranges: '241' } }
+  t.match(worded(withRanges, 'en'), /outside its ranges\. Free addresses in ranges: 241\./)
 })
 
 t.test('a gateway that a merge would drop is not said to lie outside', async t => {

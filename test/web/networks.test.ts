@@ -36,6 +36,9 @@ t.test('full networks are flagged as nearly full, but point-to-point links are n
     const branch = { network: readNetwork({ ...defaults, ...usage, fullness }), children: [] }
     t.equal(isNearlyFull(branch), expected, `${usage.cidr}, ${usage.free} free`)
   }
+  const fullness = { used: 13, size: 254, free_outside_ranges: 0, percent_outside_ranges: 100 }
+  const network = readNetwork({ ...defaults, cidr: '10.0.0.0/24', used: 13, free: 241, fullness })
+  t.ok(isNearlyFull({ network, children: [] }), 'full outside its ranges')
 })
 
 t.test('the filter ignores case and Unicode normalization', async t => {

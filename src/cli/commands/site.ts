@@ -1,4 +1,5 @@
 // ipam site: works with everything that has one site label.
+
 import { Command } from 'commander'
 import type { Api } from '../../client/index.js'
 import { isUnknownPath } from '../api.js'
@@ -18,6 +19,7 @@ import { table } from '../output/table.js'
 import { nonEmpty } from '../parse.js'
 import { deleteSiteCommand } from './networks/deletion.js'
 import { spellingLines } from './networks/deletion-text.js'
+import { shortageText } from './networks/network-text.js'
 
 const PATH = '/api/v1/sites'
 
@@ -37,7 +39,10 @@ const networkColumns: readonly Column<Api.SiteNetwork>[] = [
   { title: 'ROLE', value: network => network.role, optional: true },
   { title: 'VLAN', value: network => network.vlan_id },
   { title: 'GATEWAY', value: network => network.gateway, optional: true },
-  { title: 'USED', value: network => `${network.fullness.percent}%` },
+  {
+    title: 'USED',
+    value: network => `${network.fullness.percent}%${shortageText(network.fullness)}`,
+  },
   { title: 'DHCP', value: network => network.dhcp },
   { title: 'DESCRIPTION', value: network => network.description, text: true },
 ]

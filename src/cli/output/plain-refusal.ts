@@ -24,7 +24,16 @@ function sentenceOf(cause: unknown, body: Fields): string | null {
     return String(body.step_error ?? body.error)
   const { network, wanted, free } = body
   if (cause !== 'no-space' || [network, wanted, free].includes(undefined)) return null
-  return `Network ${network} ${shortageOf(String(wanted), String(free))}.`
+  return `Network ${network} ${shortageOf(String(wanted), String(free))}.${rangeAdvice(body)}`
+}
+
+function rangeAdvice({ free_in_ranges: count, wanted }: Fields): string {
+  if (!count) return ''
+  const remedy =
+    wanted === '1'
+      ? 'Choose one with "ipam allocate --range" or "--ip", or shrink a range.'
+      : 'Shrink a range to make room.'
+  return ` Its ranges have ${count} free ${count === '1' ? 'address' : 'addresses'}, which automatic allocation skips. ${remedy}`
 }
 
 function keptAdvice({

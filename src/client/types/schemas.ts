@@ -1451,6 +1451,7 @@ export type Fullness = {
   readonly free: number | bigint
   readonly free_outside_ranges: number | bigint
   readonly percent: number
+  readonly percent_outside_ranges?: number | undefined
 }
 
 export type Grant = {

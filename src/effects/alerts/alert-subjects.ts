@@ -26,12 +26,15 @@ type Page = { readonly afterId: number; readonly limit: number }
 /** The state queries that the alert review needs. */
 export type AlertReads = {
   cluster(): ClusterIdentity | null
-  readonly plan: ScopePlan & { scopes(): readonly Network[] }
+  readonly plan: ScopePlan & {
+    scopes(): readonly Network[]
+    shortageOutsideRanges(networkId: number): NetworkUse['shortage']
+  }
   vrfs(): readonly { readonly id: number }[]
   network(id: number): Network | null
   networksInTreeOrder(vrfId: number): Iterable<Network>
   utilization(networkId: number): number
-  figures(networkId: number): Omit<NetworkUse, 'utilization'> | null
+  figures(networkId: number): Omit<NetworkUse, 'utilization' | 'shortage'> | null
   allocation(id: number): Allocation | null
   openAlertPage(page: Page): readonly Alert[]
   /** Leases that expire by `untilMs`, in (expiresMs, id) order, starting after the cursor `after`. */
@@ -155,7 +158,11 @@ function conditionsOfNetwork(
 ): readonly AlertCondition[] {
   const figures = reads.figures(network.id)
   if (figures === null) return []
-  const use = { ...figures, utilization: reads.utilization(network.id) }
+  const use = {
+    ...figures,
+    utilization: reads.utilization(network.id),
+    shortage: reads.plan.shortageOutsideRanges(network.id),
+  }
   return networkConditions(network, use, { open, version: versionOf(reads) })
 }
 

@@ -81,8 +81,10 @@ const english: Translation = {
     utilization: ({ subject, figure }) => `${subject} is ${percent(figure)} full`,
     expiry: ({ subject, figure }) => `the lease of ${subject} ends at ${timeText(figure)}`,
     conflict: ({ subject, figure }) => `${subject} is held under ${figure} MAC addresses`,
-    full: ({ subject, figure }) =>
-      `${subject} ran out of addresses: ${percent(figure)} allocated, the rest reserved or on hold`,
+    full: ({ subject, severity, figure }) =>
+      severity === 'critical'
+        ? `${subject} ran out of addresses: ${percent(figure)} allocated, the rest reserved or on hold`
+        : `${subject} ran out of addresses outside its ranges`,
     'scope-full': ({ subject, severity, figure }) =>
       `the DHCP scope ${subject} ${severity === 'critical' ? 'ran out of addresses' : `is ${percent(figure)} full`}`,
     'scope-unsure': ({ subject }) =>
@@ -126,8 +128,10 @@ const chinese: Translation = {
     utilization: ({ subject, figure }) => `网段 ${subject} 的使用率已达 ${percent(figure)}`,
     expiry: ({ subject, figure }) => `${subject} 的租约将于 ${timeText(figure)} 到期`,
     conflict: ({ subject, figure }) => `${subject} 对应 ${figure} 个 MAC 地址`,
-    full: ({ subject, figure }) =>
-      `网段 ${subject} 的地址已用尽：已分配 ${percent(figure)}，其余为预留或处于保留期`,
+    full: ({ subject, severity, figure }) =>
+      severity === 'critical'
+        ? `网段 ${subject} 的地址已用尽：已分配 ${percent(figure)}，其余为预留或处于保留期`
+        : `网段 ${subject} 在地址范围之外的地址已用尽`,
     'scope-full': ({ subject, severity, figure }) =>
       `DHCP 作用域 ${subject} ${severity === 'critical' ? '的地址已用尽' : `的使用率已达 ${percent(figure)}`}`,
     'scope-unsure': ({ subject }) =>

@@ -16,6 +16,7 @@ import { BASIC_CHALLENGE, wwwAuthenticateHeader } from '../access/token-errors.j
 import type { Call } from '../call.js'
 import { describeRefusal } from '../refusals/describe-refusal.js'
 import { keptFields } from '../refusals/kept-fields.js'
+import { rangeAdvice } from '../refusals/range-advice.js'
 import { refusalStatus } from '../refusals/refusals.js'
 import { serviceError } from '../refusals/service-refusals.js'
 import { ClientGone } from '../request/body.js'
@@ -188,12 +189,14 @@ function refusalError(call: Call, { refusal, replayedFrom }: Refused): ApiError 
     typeof surface.idFormat === 'function' ? surface.idFormat(call) : surface.idFormat
   const revision = replayedFrom ?? call.access.revision
   const { message, fields, why } = describeRefusal(refusal, idFormat, call.view.reads, revision)
+  const advice = surface.advisesOnRanges ? rangeAdvice(refusal, call.view.reads) : null
+  const advised = advice === null ? message : `${message} ${advice.sentence}`
   const retry = retryableCodes.has(refusal.code) ? ['Retry-After', '1'] : []
   return new ApiError(
     refusalStatus(refusal, surface.statusOverrides),
     refusal.code,
-    refusal.code === 'not-permitted' ? missingText(call, refusal, message) : message,
-    { ...fields, ...keptFields(refusal, call.view.reads) },
+    refusal.code === 'not-permitted' ? missingText(call, refusal, message) : advised,
+    { ...fields, ...keptFields(refusal, call.view.reads), ...advice?.fields },
     [...replayHeaders(replayedFrom), ...retry],
     refusal.code === 'invalid' ? why : null,
   ).withWhy(why)

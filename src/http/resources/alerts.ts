@@ -18,6 +18,10 @@ export function alertMessage(alert: Alert, language: Language): string {
         : `Subnet ${subject} is allocated to ${percent} %.`
     }
     case 'full': {
+      if (alert.severity !== 'critical')
+        return language === 'zh'
+          ? `网段${subject}在地址范围之外的地址已用尽，自动分配不使用范围内的空闲地址`
+          : `Subnet ${subject} ran out of addresses outside its ranges. Automatic allocation skips the free addresses in ranges.`
       const percent = (figure / 100).toFixed(2)
       return language === 'zh'
         ? `网段${subject}的地址已用尽：已分配${percent}%，其余为预留或处于保留期`

@@ -206,3 +206,6 @@ export const FORCED_DELETION_VERSION = 20
  * released. Route distinguishers are compared by value instead of by spelling.
  */
 export const VRF_NUMBERS_VERSION = 20
+
+/** From this version, a network raises the alert `full` if its only free addresses are in ranges. */
+export const FULL_OUTSIDE_RANGES_VERSION = 20

@@ -82,6 +82,7 @@ export function scopedPlan(visibility: Visibility): PlanReads {
       ),
     leasesOutsideRanges: ifShown(visibility, plan.leasesOutsideRanges.bind(plan), 0),
     fullness: ifShown(visibility, plan.fullness.bind(plan), null),
+    shortageOutsideRanges: ifShown(visibility, plan.shortageOutsideRanges.bind(plan), null),
     offered: ifShown(visibility, plan.offered.bind(plan), []),
     nextFree: ifShown(visibility, plan.nextFree.bind(plan), []),
     freeBlocks: ifShown(visibility, plan.freeBlocks.bind(plan), []),

@@ -11,7 +11,7 @@ import { Link } from '../ui/Link'
 import { useScreen } from '../ui/screen'
 import { setHovered, useIsHovered } from './grid/hover'
 import { linkToRange } from './ranges/RangeBar'
-import { formatSpan, fullnessOfRange } from './ranges/ranges'
+import { formatSpan, fullnessOfRange, labelOfRange } from './ranges/ranges'
 import { Swatch, stateNameOf } from './States'
 import type { Item, Listed } from './useAddressList'
 import { withViewParams } from './useViewParams'
@@ -162,7 +162,7 @@ function ListRow(props: RowProps): ReactNode {
       </span>
       {range ? (
         <span className="range-name">
-          <b className="cut">{range.record.name ?? t('range')}</b> {fullnessOfRange(range.record)}
+          <b className="cut">{labelOfRange(range)}</b> {fullnessOfRange(range.record)}
         </span>
       ) : (
         <span className="list-name">

@@ -31,6 +31,7 @@ import { ADDRESSES_PER_PAGE, isPaged, pageOf } from './grid/lines'
 import { PageMap } from './grid/PageMap'
 import { goUp, NetworkHead, OutsideHead } from './NetworkHead'
 import { chunkOf, useCounts, useTaken } from './queries'
+import { NoNextFree } from './ranges/NoNextFree'
 import { NewRangeButton, RangeBar } from './ranges/RangeBar'
 import { RangePanel } from './ranges/RangePanel'
 import { useRanges } from './ranges/ranges'
@@ -204,6 +205,7 @@ export function AddressesPage({ branch, isOutside = false }: Props): ReactNode {
         </NetworkHead>
       )}
       <RangeBar network={network} ranges={ranges} />
+      {!isOutside && <NoNextFree network={network} />}
       <div className="bar">
         {mayAllocate && nextFree !== undefined && (
           <Button

@@ -66,6 +66,9 @@ export function NetworkHead({ branch, exportFilter = {}, children }: Props): Rea
           <Neighbours branch={branch} />
         </h1>
         <Fullness branch={branch} />
+        {branch.network.percentOutsideRanges !== null && (
+          <span className="quiet">{t('outsideRanges')}</span>
+        )}
         <Fact name={t('vlan')}>{vlan && `${vlan} ${vlanName ?? ''}`}</Fact>
         <Fact name={t('gateway')}>
           {gateway && (

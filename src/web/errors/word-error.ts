@@ -52,9 +52,9 @@ export function wordError(failure: Failure, texts: ErrorTexts, locale: string): 
     why: whyText(fields.why as Why | undefined, texts) ?? sentence.replace(/\.$/, ''),
   }
   const isFull = code === 'no-space' && fields.free === '0'
-  const variant = isFull
-    ? 'full'
-    : (fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind)
+  const shortage = fields.free_in_ranges ? 'ranges' : isFull ? 'full' : undefined
+  const variant =
+    shortage ?? fields.outcome ?? fields.obstacle ?? (fields.holder as Fields | undefined)?.kind
   return fill(texts[`${key}.${variant}`] ?? texts[key ?? ''], values) ?? sentence
 }
 

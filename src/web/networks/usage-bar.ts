@@ -1,7 +1,8 @@
 // Draws a network's address range as a bar, dark where taken. Uses one CSS gradient instead of DOM elements.
 
+import { parseAddress } from './cidr'
 import { childBlocksOf } from './tree/gaps'
-import { childCountOf, type TreeNode } from './tree/tree'
+import { childCountOf, type Network, type TreeNode } from './tree/tree'
 
 /** Colour intensity of a nearly empty segment, in per cent. */
 const INTENSITY_MIN = 14
@@ -37,11 +38,28 @@ export function gradientOf(branch: TreeNode): string {
 export const percentText = (percent: number): string =>
   `${percent > 0 && percent < 1 ? '<1' : Math.floor(percent)} %`
 
+/** A background layer that marks the network's ranges. */
+export function rangesGradientOf({ ranges, start, end }: Network): string {
+  const percent = (ip: string, offset: bigint): number =>
+    (Number((parseAddress(ip)?.value ?? start) + offset - start) / Number(end - start)) * 100
+  const stops = ranges.map(({ first, last }) => {
+    const from = percent(first, 0n)
+    const to = percent(last, 1n)
+    return `transparent ${from}%, var(--block-soft) ${from}% ${to}%, transparent ${to}%`
+  })
+  return stops.length === 0 ? 'none' : `linear-gradient(90deg, ${stops.join(', ')})`
+}
+
+/** The free addresses that decide how soon the network is full. */
+export const addressesLeft = (network: Network): number =>
+  network.percentOutsideRanges === null ? network.free : network.freeOutsideRanges
+
 const NEARLY_FULL_PERCENT = 85
 
 /** Point-to-point links and single addresses are meant to be full, so they are never flagged. */
 export function isNearlyFull(branch: TreeNode): boolean {
-  const { version, length, percent } = branch.network
+  const { version, length, percent, percentOutsideRanges } = branch.network
+  if (percentOutsideRanges !== null) return true
   const isLink = (version === 4 ? 32 : 128) - length <= 2
   return childCountOf(branch) === 0 && !isLink && percent >= NEARLY_FULL_PERCENT
 }

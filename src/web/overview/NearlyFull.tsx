@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { nameWithSite } from '../networks/network-choices'
+import { addressesLeft } from '../networks/usage-bar'
 import { useTruncated } from '../parts/useTruncated'
 import { t } from '../ui/i18n'
 import { Link } from '../ui/Link'
@@ -33,10 +34,12 @@ export function NearlyFull({
               <VrfMark networkId={network.id} />
               {[nameWithSite(network), network.place].filter(Boolean).join(', ')}
             </span>
-            <span className={network.free === 0 ? 'wrong-word num' : 'num'}>
-              {t('nLeft', { n: network.free })}
+            <span className={addressesLeft(network) === 0 ? 'wrong-word num' : 'num'}>
+              {t(network.percentOutsideRanges === null ? 'nLeft' : 'nLeftOutsideRanges', {
+                n: addressesLeft(network),
+              })}
             </span>
-            {daysLeft !== null && network.free > 0 && (
+            {daysLeft !== null && addressesLeft(network) > 0 && (
               <span className={`num until${daysLeft <= WITHIN_DAYS ? ' soon-word' : ' quiet'}`}>
                 {t('fullIn', { n: daysLeft })}
               </span>

@@ -9,7 +9,7 @@ import type { Read } from '../api/request'
 import type { Allocation, Api } from '../api/types'
 import type { Network, NetworkTreeData } from '../networks/tree/tree'
 import { useNetworks, useTreePart } from '../networks/tree/tree-query'
-import { isNearlyFull } from '../networks/usage-bar'
+import { addressesLeft, isNearlyFull } from '../networks/usage-bar'
 import { liveQueryKey } from '../parts/useData'
 
 /** The most forecasts the node returns per request. */
@@ -69,20 +69,27 @@ export function useNearlyFullNetworks(): readonly NearlyFullNetwork[] | undefine
     placeholderData: before => before,
   })
   const days = new Map(forecasts?.map(({ network_id: id, days_left }) => [id, days_left]))
+  const daysLeftOf = (network: Network): number | null => {
+    if (network.percentOutsideRanges === null) return days.get(network.id) ?? null
+    // The forecast covers the whole network, so it says nothing about the space outside ranges.
+    return network.freeOutsideRanges === 0 ? 0 : null
+  }
   return full
-    ?.map(network => ({ network, daysLeft: days.get(network.id) ?? null }))
+    ?.map(network => ({ network, daysLeft: daysLeftOf(network) }))
     .sort(
       (a, b) => (a.daysLeft ?? Infinity) - (b.daysLeft ?? Infinity) || freeCount(a) - freeCount(b),
     )
 }
 
-const freeCount = ({ network }: NearlyFullNetwork): number => network.free
+const freeCount = ({ network }: NearlyFullNetwork): number => addressesLeft(network)
 
 function nearlyFull({ byId }: NetworkTreeData, alerted: ReadonlyMap<string, Network>): Network[] {
   const full = [...byId.values()]
     .filter(isNearlyFull)
     .map(({ network }) => [network.id, network] as const)
-  return [...new Map([...full, ...alerted]).values()].sort((a, b) => a.free - b.free)
+  return [...new Map([...full, ...alerted]).values()].sort(
+    (a, b) => addressesLeft(a) - addressesLeft(b),
+  )
 }
 
 /** The overview is about networks, so what lies outside all of them counts nowhere. */

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { Api } from '../api/types'
 import { panelOf } from '../dhcp/scopes'
 import { LEVEL_WIDTH } from '../networks/columns'
+import { percentText } from '../networks/usage-bar'
 import { type Column, List } from '../parts/List'
 import { PAGE_SIZE } from '../parts/usePagedList'
 import { useTruncated } from '../parts/useTruncated'
@@ -75,6 +76,13 @@ const columnsFor = (parents: ReadonlySet<Row>): Column<Row>[] => [
     cellClass: 'site-usage right',
     cell: row => {
       const used = Number(row.fullness.used)
+      const outside = row.fullness.percent_outside_ranges
+      if (outside !== undefined)
+        return (
+          <span className={outside < 100 ? 'soon-word' : 'wrong-word'}>
+            {percentText(outside)} {t('outsideRanges')}
+          </span>
+        )
       // As a percentage, an IPv6 network of hosts would always look empty.
       if (row.cidr.includes(':') && !parents.has(row)) return t('nUsed', { n: used })
       return <UsageBar used={used} size={Number(row.fullness.size)} />

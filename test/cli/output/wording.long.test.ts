@@ -42,6 +42,18 @@ t.test('a network without space says what does not fit', async t => {
   await run('allocate -n net-1 --json', 'has no free space for 1;', 1)
 })
 
+t.test('a network whose only free addresses are in a range is shown as full', async t => {
+  const run = await start(t)
+  await run('network add 10.0.0.0/24')
+  await run('range add 10.0.0.9-254')
+  await run('allocate -n net-1 -k 8')
+  await run('allocate -n net-1', /is full.*ranges have 246 free addresses.*--range/, 1)
+  await run('allocate -n net-1 -k 2', /246 free addresses.*Shrink a range/, 1)
+  await run('allocate -n net-1 --json', /0 addresses are free\. Its ranges have 246.*range_id/, 1)
+  await run('network list', '3% (100% outside ranges)')
+  await run('network show net-1', '246 free, 0 of them outside ranges')
+})
+
 t.test('imports and copies are reworded only in tables', async t => {
   const run = await start(t)
   const file = join(temporaryDirectory(t), 'hosts.csv')

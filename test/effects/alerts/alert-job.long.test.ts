@@ -36,6 +36,25 @@ t.test('a cluster in which nothing is wrong writes nothing to its log', async t 
   t.strictSame(world.proposedCommands, [])
 })
 
+t.test('a network that is full outside its ranges is reviewed once', async t => {
+  const world = new AlertingWorld(await openGateway(t))
+  world.startAlertJob(t)
+  const createBesideRange = (prefix: string, hosts: number): number => {
+    const networkId = world.createFilledNetwork(`${prefix}.0/24`, hosts)
+    const ends = { first: `${prefix}.${hosts + 1}`, last: `${prefix}.254`, details: {} }
+    world.apply({ type: 'range.create', networkId, vrf: 'default', outside: false, ...ends })
+    return networkId
+  }
+  const full = createBesideRange('10.0.0', 5)
+  createBesideRange('10.0.1', 4)
+  await world.run(3 * ALERT_JOB_INTERVAL_MS)
+  t.strictSame(
+    reviews(world).map(({ networkIds }) => networkIds),
+    [[full]],
+  )
+  t.match(world.alerts(), [{ kind: 'full', severity: 'high', networkId: full }])
+})
+
 t.test('only the leader notices a network that fills up, soon after it is elected', async t => {
   const world = new AlertingWorld(await openGateway(t))
   world.isLeader = false

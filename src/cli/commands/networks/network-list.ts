@@ -6,7 +6,7 @@ import { type Column, isHumanReadable, showList } from '../../output/output.js'
 import { addressFamily, type Family, nonEmpty, tagFilter, wholeNumber } from '../../parse.js'
 import { NETWORKS_PATH } from './network-argument.js'
 import { LABELS, type LabelOptions } from './network-fields.js'
-import { percentText } from './network-text.js'
+import { fullnessText } from './network-text.js'
 
 const NEARLY_FULL_PERCENT = 90
 
@@ -22,6 +22,9 @@ type Options = LabelOptions & {
   inherited?: true
 }
 
+const isNearlyFull = ({ percent, percent_outside_ranges: outside = 0 }: Api.Fullness): boolean =>
+  Math.max(percent, outside) >= NEARLY_FULL_PERCENT
+
 /** The indent is blank, so that a script can split a line at its spaces. */
 const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
   { title: 'ID', value: network => network.id },
@@ -34,8 +37,8 @@ const columnsOf = (hasSeveralVrfs: boolean): readonly Column<Row>[] => [
   { title: 'GATEWAY', value: network => network.gateway, optional: true },
   {
     title: 'FULL',
-    value: ({ fullness }) => fullness && percentText(fullness),
-    colour: ({ fullness }) => ((fullness?.percent ?? 0) >= NEARLY_FULL_PERCENT ? 'bad' : null),
+    value: ({ fullness }) => fullness && fullnessText(fullness),
+    colour: ({ fullness }) => (fullness && isNearlyFull(fullness) ? 'bad' : null),
   },
   { title: 'DESCRIPTION', value: network => network.description, text: true },
 ]

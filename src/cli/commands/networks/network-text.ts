@@ -6,9 +6,29 @@ import { deletedContentsLines } from './deletion-text.js'
 import { impactLines } from './network-impact.js'
 
 /** Rounded, but never to 0% or 100% unless that is exact. */
-export function percentText({ percent, used, free }: Api.Fullness): string {
+function percentText({
+  percent,
+  used,
+  free,
+}: Pick<Api.Fullness, 'percent' | 'used' | 'free'>): string {
   if (percent < 1 && used > 0) return '<1%'
   return `${free > 0 ? Math.min(99, Math.round(percent)) : Math.round(percent)}%`
+}
+
+/** Such as `5%`, or `5% (100% outside ranges)` if that space is nearly full. */
+export function fullnessText(fullness: Api.Fullness): string {
+  return percentText(fullness) + shortageText(fullness)
+}
+
+/** Empty unless the space outside ranges is nearly full. */
+export function shortageText(fullness: Api.Fullness): string {
+  const { percent_outside_ranges: percent, used, free_outside_ranges: free } = fullness
+  return percent === undefined ? '' : ` (${percentText({ percent, used, free })} outside ranges)`
+}
+
+function countsText({ used, size, free, free_outside_ranges: outside }: Api.Fullness): string {
+  const counts = `${used} of ${size} taken, ${free} free`
+  return outside < free ? `${counts}, ${outside} of them outside ranges` : counts
 }
 
 /** One line for each field of a network, its statistics or a range. */
@@ -19,7 +39,7 @@ export function describeFields(
   return formatFields({
     ...answer,
     ...(fullness && {
-      fullness: `${percentText(fullness)}: ${fullness.used} of ${fullness.size} taken, ${fullness.free} free`,
+      fullness: `${fullnessText(fullness)}: ${countsText(fullness)}`,
     }),
     ...(vlan && { vlan: `${vlan.name ?? vlan.id} of pool ${vlan.pool_name}` }),
     ...(fields && { custom_fields: fieldsText(fields) }),

@@ -121,6 +121,7 @@ export const mainSurface: Surface = {
   limits: webhookLimits,
   idFormat: formatId,
   givesWarnings: true,
+  advisesOnRanges: true,
   // The option `auth.core` decides whether callers must sign in.
   signIn: 'as-configured',
   // Messages are always in English, and refusals have their default HTTP statuses.

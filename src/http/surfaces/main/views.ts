@@ -13,8 +13,10 @@ import {
   isDhcpLease,
   isShared,
   macsOf,
+  NEARLY_FULL_PERCENT,
   type Network as NetworkRow,
   type NetworkStatistics,
+  type OutsideRanges,
   type Vrf as VrfRow,
 } from '../../../ledger/index.js'
 import { factNames, gatewayHostOf, type Reads } from '../../../service/index.js'
@@ -67,7 +69,9 @@ export const outsideField = [
     plan.isOutside(networkId) || undefined,
 ] as const
 
-const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
+const Fullness = view<
+  FullnessFigures & { readonly offered: bigint; readonly shortage: OutsideRanges | null }
+>(
   'Fullness',
   {
     size: [largeCount(), ({ size }) => size],
@@ -75,6 +79,15 @@ const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
     free: [largeCount(), ({ free }) => free],
     free_outside_ranges: [largeCount(), ({ offered }) => offered],
     percent: [Type.Number(), ({ used, size }) => percentTenths(used, size)],
+    percent_outside_ranges: [
+      Type.Optional(
+        Type.Number({
+          description: `How full the space outside ranges is, which automatic allocation uses. Present only from ${NEARLY_FULL_PERCENT} %, and not if the network is all range apart from its gateway, reservations and up to four hosts.`,
+        }),
+      ),
+      ({ shortage }) =>
+        shortage === null ? undefined : percentTenths(shortage.size - shortage.free, shortage.size),
+    ],
   },
   {
     readOnly: true,
@@ -85,7 +98,8 @@ const Fullness = view<FullnessFigures & { readonly offered: bigint }>(
 
 export function fullnessOf({ id }: NetworkRow, { plan }: Reads): object | undefined {
   const figures = plan.fullness(id)
-  return figures === null ? undefined : Fullness.toObject(figures)
+  if (figures === null) return undefined
+  return Fullness.toObject({ ...figures, shortage: plan.shortageOutsideRanges(id) })
 }
 export const fullness = Fullness.schema
 

@@ -5,10 +5,15 @@ import type { CommandContext } from '../../core/command-context.js'
 import { isDhcpLease } from '../../core/dhcp/leases.js'
 import type { Allocation, Network, NetworkStatistics } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
-import { MODEL_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
+import {
+  FULL_OUTSIDE_RANGES_VERSION,
+  MODEL_VERSION,
+  PROMISE_VERSION,
+} from '../../declarations/command-versions.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
 import { figuresOf } from '../../space/networks/network-figures.js'
+import { type OutsideRanges, shortageOutsideRanges } from '../../space/networks/outside-ranges.js'
 import { utilizationOf } from '../../space/networks/utilization.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { RangeView } from '../ranges/range-view.js'
@@ -51,6 +56,8 @@ const utilizationLevels: readonly (readonly [from: number, severity: AlertSeveri
 /** How full a network is. `utilization` is in hundredths of a percent. */
 export type NetworkUse = Pick<NetworkStatistics, 'total' | 'reserved' | 'available'> & {
   readonly utilization: number
+  /** The space outside its ranges, if that is nearly full. */
+  readonly shortage: OutsideRanges | null
 }
 
 /** Empty if the network is missing. @param open the network's open alerts */
@@ -62,7 +69,11 @@ export function conditionsOfNetwork(
   const node = context.space.node(networkId)
   const { version } = context
   if (node === null) return []
-  const use = { ...figuresOf(node), utilization: utilizationOf(node, version) }
+  const use = {
+    ...figuresOf(node),
+    utilization: utilizationOf(node, version),
+    shortage: shortageOutsideRanges(node, context.rows),
+  }
   const conditions = networkConditions(node.network, use, { open, version })
   if (version < PROMISE_VERSION) return conditions
   const { rows, state, timeMs: nowMs } = context
@@ -90,10 +101,10 @@ export function networkConditions(
     return { kind, severity, ...subjectFields, figure: use.utilization }
   }
   const severity = utilizationSeverity(use.utilization, openOf('utilization'))
-  const isFull = version >= MODEL_VERSION && hasRunOut(use, openOf('full'))
+  const full = fullSeverity(use, openOf('full'), version)
   return [
     ...(severity === null ? [] : [conditionOf('utilization', severity)]),
-    ...(isFull ? [conditionOf('full', 'critical')] : []),
+    ...(full === null ? [] : [conditionOf('full', full)]),
   ]
 }
 
@@ -108,13 +119,23 @@ function utilizationSeverity(utilization: number, open: Alert | null): AlertSeve
 }
 
 /**
- * Whether reservations and holds have taken the last free addresses, unless the utilization alert is critical anyway.
- * An open alert outlasts a few free addresses, as holds end one by one.
+ * Critical if the whole network has run out, and high if only the space outside its ranges has. In the second case, an
+ * open alert lasts while that space is nearly full. There is no alert if the utilization alert is critical anyway.
  */
-function hasRunOut(use: NetworkUse, open: Alert | null): boolean {
-  const { total, reserved, available, utilization } = use
-  if (utilization >= CRITICAL_FROM || reserved === 0n) return false
-  return available === 0n || (open !== null && available * 100n < total * FULL_UNTIL_FREE_PERCENT)
+function fullSeverity(use: NetworkUse, open: Alert | null, version: number): AlertSeverity | null {
+  if (version < MODEL_VERSION || use.utilization >= CRITICAL_FROM) return null
+  if (hasRunOut(use, open?.severity === 'critical')) return 'critical'
+  if (version < FULL_OUTSIDE_RANGES_VERSION || use.shortage === null) return null
+  return use.shortage.free === 0n || open?.severity === 'high' ? 'high' : null
+}
+
+/**
+ * Whether reservations and holds have taken the last free addresses. An open alert outlasts a few free addresses, as
+ * holds end one by one.
+ */
+function hasRunOut({ total, reserved, available }: NetworkUse, isOpen: boolean): boolean {
+  if (reserved === 0n) return false
+  return available === 0n || (isOpen && available * 100n < total * FULL_UNTIL_FREE_PERCENT)
 }
 
 function isWatched({ vrfId }: { readonly vrfId: number }, version: number): boolean {

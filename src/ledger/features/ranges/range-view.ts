@@ -6,6 +6,7 @@ import type { LedgerState } from '../../core/command-context.js'
 import { sharedWiresOf, type Wire } from '../../core/dhcp/shared-wires.js'
 import type { LedgerRows } from '../../core/ports.js'
 import { type AddressRange, rangeSize } from '../../space/address/range.js'
+import { type OutsideRanges, shortageOutsideRanges } from '../../space/networks/outside-ranges.js'
 
 /** `used` is whatever is not free: allocations, holds, reservations, the gateway and inner networks. */
 export type Fullness = { readonly size: bigint; readonly used: bigint; readonly free: bigint }
@@ -35,6 +36,12 @@ export class RangeView {
     if (!node.network.isOutside) free = node.ranges?.freeCountOf(range) ?? 0n
     else for (const part of freeInRange({ rows: this.rows }, place)) free += rangeSize(part)
     return { size: rangeSize(range), used: rangeSize(range) - free, free }
+  }
+
+  /** The space outside the network's ranges if hosts have nearly filled it, otherwise null. */
+  shortageOutsideRanges(networkId: number): OutsideRanges | null {
+    const node = this.state().space.node(networkId)
+    return node === null ? null : shortageOutsideRanges(node, this.rows)
   }
 
   /** In address order. Valid until the next command. */

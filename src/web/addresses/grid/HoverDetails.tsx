@@ -3,6 +3,7 @@ import { formatAddress } from '../../networks/cidr'
 import type { Network } from '../../networks/tree/tree'
 import { exactTime, formatRelativeTime, t } from '../../ui/i18n'
 import { useScreen } from '../../ui/screen'
+import { labelOfRange } from '../ranges/ranges'
 import { Swatch, stateNameOf } from '../States'
 import type { TakenIndex } from '../taken'
 import { useHovered } from './hover'
@@ -36,7 +37,7 @@ export function HoverDetails({ network, taken, mayAllocate }: Props): ReactNode 
       <b className="mono">{formatAddress(network.version, address)}</b>
       <span>{t(stateNameOf(holder))}</span>
       <b className="cut">{hostname ?? description}</b>
-      {range && <span className="cut quiet">{range.record.name ?? t('range')}</span>}
+      {range && <span className="cut quiet">{labelOfRange(range)}</span>}
       {mac && <span className="mono quiet">{mac}</span>}
       {endsAt && (
         <span className={state === 'soon' ? 'soon-word' : 'quiet'} title={exactTime(endsAt)}>

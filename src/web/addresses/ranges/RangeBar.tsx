@@ -21,6 +21,7 @@ export function RangeBar({ network, ranges }: Props): ReactNode {
     <nav className="range-bar" aria-label={t('rangesOfNetwork')}>
       {ranges.map(range => (
         <Link key={range.record.id} to={linkToRange(range)}>
+          {range.isDhcp && range.record.name?.toUpperCase() !== 'DHCP' && <b>{t('dhcp')}</b>}
           {range.record.name && <b className="cut">{range.record.name}</b>}
           <span className="mono">{formatSpan(network, range)}</span>
           <span className={range.record.next_ip ? 'quiet' : 'wrong-word'}>

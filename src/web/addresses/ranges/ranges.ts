@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import { call } from '../../api/call'
 import type { Request } from '../../api/request'
 import type { Allocation, Api } from '../../api/types'
+import { useScope } from '../../dhcp/scope'
 import { formatAddress, parseAddress } from '../../networks/cidr'
 import type { Network } from '../../networks/tree/tree'
 import { useData } from '../../parts/useData'
@@ -12,7 +13,11 @@ import { rangeOf, refresh } from '../actions'
 
 /** Consecutive addresses, both ends included. */
 export type Span = { readonly first: bigint; readonly last: bigint }
-export type NamedRange = Span & { readonly record: Api.Range }
+export type NamedRange = Span & {
+  readonly record: Api.Range
+  /** Whether the network's DHCP scope includes it. */
+  readonly isDhcp: boolean
+}
 
 export const spanOf = ({ first, last }: Pick<Api.Range, 'first' | 'last'>): Span => ({
   first: parseAddress(first)?.value ?? 0n,
@@ -20,7 +25,9 @@ export const spanOf = ({ first, last }: Pick<Api.Range, 'first' | 'last'>): Span
 })
 
 /** In address order. */
-export function useRanges({ id }: Network): readonly NamedRange[] {
+export function useRanges(network: Network): readonly NamedRange[] {
+  const { id } = network
+  const dhcpRangeIds = useScope(network)?.ranges
   const rows = useData(['addresses', id, 'ranges'], {
     path: '/api/v1/ranges',
     query: { network_id: id },
@@ -28,13 +35,21 @@ export function useRanges({ id }: Network): readonly NamedRange[] {
   return useMemo(
     () =>
       (rows ?? [])
-        .map(record => ({ ...spanOf(record), record }))
+        .map(record => ({
+          ...spanOf(record),
+          record,
+          isDhcp: dhcpRangeIds?.includes(record.id) ?? false,
+        }))
         .sort((a, b) => Number(a.first - b.first)),
-    [rows],
+    [rows, dhcpRangeIds],
   )
 }
 
 export const nameOfRange = ({ name, first, last }: Api.Range): string => name ?? `${first}–${last}`
+
+/** The range's name, or else what kind of range it is. */
+export const labelOfRange = ({ record, isDhcp }: NamedRange): string =>
+  record.name ?? t(isDhcp ? 'dhcpRangeLabel' : 'range')
 
 export const fullnessOfRange = ({ used, size }: Api.Range): string =>
   t('usedOfSize', { used: formatCount(used), size: formatCount(size) })

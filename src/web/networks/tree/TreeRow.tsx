@@ -1,4 +1,5 @@
 // One row of the tree: a VRF, a network, a free range or what is outside every network.
+
 import { memo, type ReactNode } from 'react'
 import { useMay, useMayManageAll } from '../../api/rights'
 import { SelectBox } from '../../bulk/SelectBox'
@@ -12,6 +13,7 @@ import { type Column, columns as columnSpecs, LEVEL_WIDTH } from '../columns'
 import { Fullness } from '../Fullness'
 import { LabelText } from '../LabelText'
 import { plainTags, statusText } from '../labels'
+import { addressesLeft } from '../usage-bar'
 import { type Gap, gapsOf } from './gaps'
 import { childCountOf, type Row, type TreeNode } from './tree'
 
@@ -169,7 +171,7 @@ function cellOf(column: Column, branch: TreeNode): ReactNode {
   const { network } = branch
   switch (column) {
     case 'free':
-      if (childCountOf(branch) === 0) return formatCount(network.free)
+      if (childCountOf(branch) === 0) return formatCount(addressesLeft(network))
       return <span className="quiet">{remainingCapacity(branch)}</span>
     case 'vlan':
       return (

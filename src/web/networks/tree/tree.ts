@@ -29,6 +29,11 @@ export type Network = Block & {
   readonly free: number
   /** The ledger's fullness. */
   readonly percent: number
+  /** The free addresses that automatic allocation can use. */
+  readonly freeOutsideRanges: number
+  /** How full the space outside ranges is, if hosts have nearly filled it; otherwise null. */
+  readonly percentOutsideRanges: number | null
+  readonly ranges: readonly Api.RangeSpan[]
   /** Whether it has addresses or ranges of its own. */
   readonly isUsed: boolean
   /** The ledger's, if it is used and has inner networks. */
@@ -115,6 +120,9 @@ export function readNetwork(row: NetworkInTree): Network {
     reserved,
     free,
     percent: percentOf(row),
+    freeOutsideRanges: Number(row.fullness?.free_outside_ranges ?? free),
+    percentOutsideRanges: row.fullness?.percent_outside_ranges ?? null,
+    ranges: row.ranges ?? [],
     isUsed: used + reserved > 0 || row.ranges !== undefined,
     freeBlocks: row.free_blocks ?? [],
     strip,

@@ -83,8 +83,8 @@ t.test('an address outside every network has alerts, but its hidden network has 
   t.strictSame(review(world), ['conflict high 2 1'])
 })
 
-t.test('a network is not full while a range has free addresses', async t => {
-  const world = new World()
+t.test('a network is not full while a range has free addresses, before version 20', async t => {
+  const world = new World(true, 19)
   world.network('10.0.0.0/24')
   world.result(reserve('10.0.0.128/25'))
   const ends = { first: '10.0.0.1', last: '10.0.0.1', details: {} }
@@ -93,4 +93,74 @@ t.test('a network is not full while a range has free addresses', async t => {
   t.strictSame(review(world), [])
   world.result(allocate(1, { rangeId: 1 }))
   t.strictSame(review(world), ['full critical 5000 1'])
+})
+
+/** A /24 with the gateway .1 and a range from .`first` to .`last`. */
+function withRange(first: number, last: number, world = new World(), holdHours = 0): World {
+  world.network(network('10.0.0.0/24', { holdHours }))
+  world.result({ type: 'subnet.update', id: 1, ifRevision: null, set: { gateway: '10.0.0.1' } })
+  const ends = { first: `10.0.0.${first}`, last: `10.0.0.${last}`, details: {} }
+  world.result({ type: 'range.create', networkId: 1, vrf: 'default', outside: false, ...ends })
+  return world
+}
+
+function allocateHosts(world: World, count: number): void {
+  for (let n = 0; n < count; n++) world.result(allocate(1))
+}
+
+t.test('a network whose only free addresses are in ranges is full from version 20', async t => {
+  for (const [version, expected] of [
+    [19, []],
+    [20, ['full high 512 1']],
+  ] as const) {
+    const world = withRange(10, 250, new World(true, version))
+    allocateHosts(world, 11)
+    t.strictSame(review(world), [], 'one address is left')
+    allocateHosts(world, 1)
+    t.strictSame(review(world), expected, `version ${version}`)
+    t.same(world.ledger.plan.shortageOutsideRanges(1), { size: 13n, free: 0n }, 'in any version')
+  }
+})
+
+t.test('that alert lasts while the space outside ranges is nearly full', async t => {
+  const world = withRange(10, 250)
+  allocateHosts(world, 12)
+  review(world)
+  world.result(release(2))
+  t.strictSame(review(world), ['full high 512 1'])
+  world.result(release(3))
+  t.strictSame(review(world), [])
+})
+
+t.test('it becomes critical only when the ranges run out too', async t => {
+  const world = withRange(254, 254)
+  world.result(reserve('10.0.0.64/26'))
+  world.result(allocate(1, { count: 62 }))
+  world.result(allocate(1, { count: 126 }))
+  t.strictSame(review(world), ['full high 7441 1'])
+  t.strictSame(review(world), ['full high 7441 1'])
+  world.result(allocate(1, { rangeId: 1 }))
+  t.strictSame(review(world), ['full critical 7480 1'])
+})
+
+t.test('addresses on hold outside ranges count as hosts', async t => {
+  const world = withRange(10, 250, new World(), 2)
+  allocateHosts(world, 12)
+  for (let id = 2; id <= 13; id++) world.result(release(id))
+  t.strictSame(review(world), ['full high 39 1'])
+})
+
+t.test('the alert agrees with counting the hosts and free addresses outside the range', async t => {
+  for (let outside = 0; outside <= 8; outside++)
+    for (let hosts = 0; hosts <= outside; hosts++)
+      for (const isRestReserved of [false, true]) {
+        const world = withRange(2 + outside, 254)
+        allocateHosts(world, hosts)
+        for (let n = 0; n < 6; n++) world.result(allocate(1, { rangeId: 1 }))
+        for (let n = hosts; isRestReserved && n < outside; n++)
+          world.result(reserve(`10.0.0.${2 + n}/32`))
+        const isFull = hosts > 4 && (isRestReserved || hosts === outside)
+        const label = `${hosts} hosts in ${outside} addresses, rest reserved: ${isRestReserved}`
+        t.equal(review(world).length, isFull ? 1 : 0, label)
+      }
 })

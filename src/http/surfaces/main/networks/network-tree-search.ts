@@ -5,6 +5,7 @@ import {
   formatCidr,
   labelKeys,
   lastAddress,
+  NEARLY_FULL_PERCENT,
   type Network,
   parseAddress,
   placeOfNetwork,
@@ -23,7 +24,6 @@ import {
   TREE_ROWS_MAX,
 } from './network-tree-parts.js'
 
-const NEARLY_FULL_PERCENT = 85
 /** Networks with at most this many host bits are links, which are meant to be full. */
 const LINK_BITS_MAX = 2
 
@@ -45,7 +45,7 @@ export const TreeSearch = Type.Object({
   ),
   has_dhcp: flag('Search: true finds networks with a DHCP scope.'),
   nearly_full: flag(
-    `Search: true finds leaves, other than links, that are at least ${NEARLY_FULL_PERCENT} % full.`,
+    `Search: true finds leaves, other than links, that are at least ${NEARLY_FULL_PERCENT} % full, and networks that have \`fullness.percent_outside_ranges\`.`,
   ),
   near: networkIdsParameter(
     "Search: `limit` prefers this network's site, then its VRF, then its VLAN number.",
@@ -107,6 +107,7 @@ function distanceFrom({ plan }: Reads, near: Network | undefined): (network: Net
 
 function isNearlyFull(reads: Reads, network: Network): boolean {
   if ((network.family === 4 ? 32 : 128) - network.prefixLength <= LINK_BITS_MAX) return false
+  if (reads.plan.shortageOutsideRanges(network.id) !== null) return true
   const { used = 0, size = 0 } = reads.plan.fullness(network.id) ?? {}
   return (100 * Number(used)) / Number(size) >= NEARLY_FULL_PERCENT && isLeaf(reads, network)
 }
