@@ -13,6 +13,7 @@ import {
 } from './core/claims/holder-index.js'
 import { CommandContext, type LedgerState } from './core/command-context.js'
 import type { Request } from './core/commands.js'
+import { momentOf } from './core/dhcp/passed-over.js'
 import type {
   Network,
   NetworkStatistics,
@@ -302,7 +303,7 @@ export class Ledger {
   /** The block of that length that the pool's placement strategy would hand out next. */
   nextBlock(networkId: number, prefixLength: number): Cidr | null {
     const node = this.state.space.node(networkId)
-    return node === null ? null : nextBlock(node, prefixLength)
+    return node === null ? null : nextBlock(momentOf(this.state, this.rows), node, prefixLength)
   }
 
   holderPage(filter: HolderFilter, page: HolderPageRequest) {

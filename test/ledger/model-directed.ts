@@ -115,6 +115,18 @@ const directedReferences: readonly Command[] = [
   ...Array.from({ length: 4 }, () => allocate(1, { rangeId: 1 })),
 ]
 
+/** Fills two pools and a network with blocks, although a scope refers to some of their addresses. */
+const directedReferencedBlocks: readonly Command[] = [
+  network('10.0.0.0/29'),
+  network('10.0.1.0/30'),
+  pool('high', '10.0.2.0/30', { strategy: 'last' }),
+  pool('links', '10.0.3.0/30'),
+  setScope(2, [], { dnsServers: ['10.0.0.1', '10.0.0.5', '10.0.2.3', '10.0.3.1'] }),
+  ...[32, 31, 32, 32, 32].map(prefixLength => allocate(1, { prefixLength })),
+  ...Array.from({ length: 4 }, () => block('high', 32)),
+  block('links', 31),
+]
+
 /** A host's site follows its first move, and stays on the other two. */
 const directedSites: readonly Command[] = [
   network('10.0.0.0/29', { tags: ['site=A'] }),
@@ -184,6 +196,7 @@ export const directed: readonly (readonly Command[])[] = [
   directedShapes,
   directedRangeAndVlan,
   directedReferences,
+  directedReferencedBlocks,
   directedSites,
   directedPairs,
   ...directedKept,

@@ -47,7 +47,8 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   const facts = { hostname, description, owner: said?.owner ?? null, tags, ttlMs, details }
   const held = command.holder === undefined ? {} : { holders: [command.holder] }
   const isChosen = 'count' in command.place || 'rangeId' in command.place
-  if (isChosen && place.kind === 'address') warnIfReferenced(claims, network, place.first)
+  if (place.kind === 'block' || (isChosen && place.kind === 'address'))
+    warnIfReferenced(claims, network, place)
   const made = claims.claim(stored(claims, network), place, { ...facts, ...held })
   claims.checkMacNotShared(made, goBack)
   const allocation = kept.length === 0 ? made : claims.put(promising(now, made, kept))
@@ -71,12 +72,23 @@ export function allocated(claims: ModelClaims, command: CreateAllocationCommand)
   return { type: 'allocation', allocation }
 }
 
-function warnIfReferenced(claims: ModelClaims, network: Network, address: bigint): void {
-  const scope = claims.space.referrerOf(network, address)
-  if (scope === undefined) return
-  const ip = formatAddress(network.family, address)
-  const referrer = formatCidr(scope)
-  claims.warnings.push({ code: 'referenced-address-chosen', ip, kind: 'scope', referrer })
+export function warnIfReferenced(claims: ModelClaims, network: Network, place: Place): void {
+  const { family } = network
+  const { first, last, prefixLength } = place
+  for (let address = first; address <= last; address++) {
+    const scope = claims.space.referrerOf(network, address)
+    if (scope === undefined) continue
+    const ip = formatAddress(family, address)
+    const about = { ip, kind: 'scope', referrer: formatCidr(scope) } as const
+    const cidr =
+      prefixLength !== null && first < last && formatCidr({ family, first, prefixLength })
+    claims.warnings.push(
+      cidr
+        ? { code: 'referenced-address-in-block', cidr, ...about }
+        : { code: 'referenced-address-chosen', ...about },
+    )
+    return
+  }
 }
 
 /** The most specific network around the address, or else the hidden one, whose id is 0 until it is `stored`. */

@@ -1,4 +1,5 @@
 // IP pools and their blocks. Part of the slow reference model that the ledger is compared with.
+
 import {
   addressBits,
   type Command,
@@ -16,6 +17,7 @@ import { edited } from './model-edits.js'
 import { rangeInTheWay } from './model-holders.js'
 import { checkMayAllocate } from './model-hosts.js'
 import { giveWay, keptIn, reservedFirmly } from './model-kept.js'
+import { warnIfReferenced } from './model-placement.js'
 import { type Now, refuse } from './model-refused.js'
 import { isHeld, isLive, rangeOf } from './model-space.js'
 
@@ -141,6 +143,7 @@ export class ModelPools {
       return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, wanted, free })
     }
     const facts = { hostname: null, description, owner, tags: [], ttlMs }
+    warnIfReferenced(this.claims, network, place)
     return { type: 'block', allocation: this.claims.claim(network, place, facts), network }
   }
 

@@ -7,7 +7,19 @@ type Block = { readonly first: bigint; readonly size: bigint }
 
 /** @returns the start of the block of that size; null when there is none. */
 export function chooseBlock(space: ModelSpace, network: Network, size: bigint): bigint | null {
-  const free = new Set(space.freeForBlocks(network))
+  const free = space.freeForBlocks(network)
+  const first = chooseAmong(new Set(free), space, network, size)
+  if (first === null || size > 1n || !space.referrerOf(network, first)) return first
+  const unreferenced = free.filter(address => !space.referrerOf(network, address))
+  return chooseAmong(new Set(unreferenced), space, network, size) ?? first
+}
+
+function chooseAmong(
+  free: ReadonlySet<bigint>,
+  space: ModelSpace,
+  network: Network,
+  size: bigint,
+): bigint | null {
   const starts = (of: bigint) => freeStarts(free, of)
   switch (network.pool?.strategy ?? 'first') {
     case 'first':

@@ -9,6 +9,12 @@ const referrerKinds = {
   host: 'a DHCP setting of the host',
 }
 
+type Referrer = { readonly kind?: keyof typeof referrerKinds; readonly referrer?: string }
+
+function referrerText({ kind, referrer }: Referrer): string {
+  return kind ? `${referrerKinds[kind]} ${referrer}` : 'a DNS record or DHCP setting'
+}
+
 export const allocationWarnings: Sentences<AllocationWarning> = {
   'dual-stack-split': ({ cidr, other }) =>
     `${cidr} and ${other} do not share a VLAN, so the host's two addresses may be on different links. No matching pair of networks with free space was found on one VLAN.`,
@@ -23,9 +29,9 @@ export const allocationWarnings: Sentences<AllocationWarning> = {
   'network-is-deprecated': ({ cidr }) =>
     `${cidr} is deprecated, so it is not meant to get new addresses.`,
   'network-is-reserved': ({ cidr }) => `${cidr} is reserved, so it is not meant to be used yet.`,
-  'referenced-address-chosen': ({ ip, kind, referrer }) => {
-    const subject = kind ? `${referrerKinds[kind]} ${referrer}` : 'a DNS record or DHCP setting'
-    return `${ip} may already be in use, because ${subject} refers to it. It was chosen because no unreferenced address is free in this network or range.`
-  },
+  'referenced-address-chosen': warning =>
+    `${warning.ip} may already be in use, because ${referrerText(warning)} refers to it. It was chosen because no unreferenced address is free in this network or range.`,
+  'referenced-address-in-block': warning =>
+    `${warning.cidr} contains ${warning.ip}, which may already be in use, because ${referrerText(warning)} refers to it.`,
   'required-fields-missing': ({ names }) => `Required custom fields are not set: ${names}.`,
 }

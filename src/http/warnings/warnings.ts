@@ -83,6 +83,7 @@ const FIELD_WARNINGS = [
   'dns-ttl-ignored',
   'dns-only-ignored',
   'referenced-address-chosen',
+  'referenced-address-in-block',
   'number-used-by-vrf',
   'vrf-keeps-number',
   'number-used-by-hidden-vrf',

@@ -209,3 +209,6 @@ export const VRF_NUMBERS_VERSION = 20
 
 /** From this version, a network raises the alert `full` if its only free addresses are in ranges. */
 export const FULL_OUTSIDE_RANGES_VERSION = 20
+
+/** From this version, a /32 or /128 block avoids referenced addresses, and a larger block warns if it contains one. */
+export const BLOCK_REFERENCE_VERSION = 20

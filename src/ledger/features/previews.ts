@@ -3,11 +3,12 @@
 import { isFailure } from '../../lib/index.js'
 import { placeOfNetwork } from '../core/access/places.js'
 import { sees } from '../core/access/touch.js'
-import { findFreeBlock } from '../core/claims/choose-addresses.js'
+import { choosePoolBlock } from '../core/claims/choose-addresses.js'
 import { checkMayAllocate } from '../core/claims/region-checks.js'
 import type { CommandContext } from '../core/command-context.js'
 import type { Command } from '../core/commands.js'
 import type { Refused } from '../core/decision.js'
+import type { StateAndVersion } from '../core/references/chosen-last.js'
 import { parseCidr } from '../space/address/cidr-text.js'
 import type { Cidr } from '../space/address/range.js'
 import type { NetworkNode } from '../space/networks/network-node.js'
@@ -122,8 +123,12 @@ function otherCidrsOf(
 }
 
 /** The block that `block.allocate` would hand out; null if it would be refused. */
-export function nextBlock(node: NetworkNode, prefixLength: number): Cidr | null {
+export function nextBlock(
+  context: StateAndVersion,
+  node: NetworkNode,
+  prefixLength: number,
+): Cidr | null {
   if ((checkBlockLength(node.network, prefixLength) ?? checkMayAllocate(node)) !== null) return null
-  const block = findFreeBlock(node, prefixLength)
+  const block = choosePoolBlock(context, node, prefixLength)
   return block && { family: node.network.family, first: block.first, prefixLength }
 }

@@ -16,7 +16,17 @@ import { Caller, grant, MIA, worldOfMembers } from '../granted.js'
 import { mirrorToSqlite } from '../mirror-to-sqlite.js'
 import { range } from '../range-commands.js'
 import { hosts, region } from '../regions-world.js'
-import { allocate, GENESIS, moveHost, network, release, World } from '../world.js'
+import {
+  allocate,
+  block,
+  GENESIS,
+  moveHost,
+  network,
+  pool,
+  release,
+  releaseBlock,
+  World,
+} from '../world.js'
 import { deleteRecord, editRecord, editZone, record, zone } from '../zone-commands.js'
 
 const SERVERS = 2
@@ -132,6 +142,52 @@ t.test('the last address comes with a warning that names only a visible referrer
     )
     t.strictSame(firstWarning(new Caller(members, MIA).run(allocate(SERVERS))), warning)
   }
+})
+
+t.test('a /128 block avoids it by the strategy of its pool, as the preview says', async t => {
+  const expected = {
+    first: [1, 3, 4],
+    last: [6, 5, 4],
+    best: [1, 3, 6],
+    sparse: [4, 1, 3],
+    least_recently_released: [3, 4, 5],
+  }
+  const records = [0, 2, 7].map(host => record(`pe-${host}`, 'AAAA', `fd00::${host}`))
+  for (const [name, hosts] of Object.entries(expected)) {
+    const strategy = name as keyof typeof expected
+    const world = prepared([pool('loopbacks', 'fd00::/125', { strategy }), ...records])
+    const next = (): number => {
+      const previews = [world.ledger, world.reopened()].map(one => one.nextBlock(3, 128)?.first)
+      const result = world.result(block('loopbacks', 128))
+      const first = result.type === 'block' ? result.allocation.first : 0n
+      t.same(previews, [first, first])
+      return Number(first % 8n)
+    }
+    world.result(releaseBlock('loopbacks', `fd00::${next()}/128`))
+    t.same(hosts.map(next), hosts, strategy)
+  }
+})
+
+t.test('a block that has a referenced address warns, from command version 20', async t => {
+  const single = allocate(SERVERS, { prefixLength: 32 })
+  const referrer = { kind: 'record', referrer: 'vip.corp.example' }
+  const world = prepared([byRecord])
+  t.equal(ipOf(world, single), SECOND)
+  t.strictSame(firstWarning(world.run(single)), {
+    code: 'referenced-address-chosen',
+    ip: FIRST,
+    ...referrer,
+  })
+  const links = [pool('links', 'fd00::/64'), record('vip', 'AAAA', 'fd00::ffff')]
+  t.strictSame(firstWarning(prepared(links).run(block('links', 112))), {
+    code: 'referenced-address-in-block',
+    cidr: 'fd00::/112',
+    ip: 'fd00::ffff',
+    ...referrer,
+  })
+  const older = prepared([byRecord, ...links], new World(true, 19))
+  t.equal(ipOf(older, single), FIRST)
+  t.equal(firstWarning(older.run(block('links', 112))), undefined)
 })
 
 t.test('the lookup lists every kind of reference within the VRF', async t => {

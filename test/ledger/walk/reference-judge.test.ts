@@ -1,5 +1,9 @@
 // The walk's check must fail on a ledger that ignores references, as the previous command version does.
-import { type Command, REFERENCE_VERSION } from '../../../src/ledger/index.js'
+import {
+  BLOCK_REFERENCE_VERSION,
+  type Command,
+  REFERENCE_VERSION,
+} from '../../../src/ledger/index.js'
 import { t } from '../../support/tap.js'
 import { allocate, GENESIS, network, START_MS } from '../world.js'
 import { Episode, type Step } from './episode.js'
@@ -32,4 +36,18 @@ t.test('the choice of a referenced address is found', async t => {
   const judge = episode.references.watch({ ...step, version: REFERENCE_VERSION })
   const outcome = episode.take(step)
   t.throws(() => judge(outcome), /the lowest unreferenced address was not chosen/)
+
+  episode.take(
+    stepOf({
+      type: 'record.create',
+      zone: 'lab.example',
+      name: 'pe',
+      recordType: 'A',
+      data: '10.0.0.2',
+    }),
+  )
+  const blockStep = stepOf(allocate(1, { prefixLength: 32 }))
+  const blockJudge = episode.references.watch({ ...blockStep, version: BLOCK_REFERENCE_VERSION })
+  const blockOutcome = episode.take(blockStep)
+  t.throws(() => blockJudge(blockOutcome), /a block must warn/)
 })

@@ -4,6 +4,7 @@ import {
   type Address,
   type AddressRange,
   type Allocation,
+  BLOCK_REFERENCE_VERSION,
   type Command,
   dhcpOf,
   formatAddress,
@@ -45,8 +46,10 @@ export class ReferenceJudge {
   ) {}
 
   /** Call before the step. @returns what to call after it, which throws if the choice was wrong */
-  watch({ command, version, revision }: Step): (outcome: Outcome) => void {
+  watch(step: Step): (outcome: Outcome) => void {
+    const { command, version, revision } = step
     this.events = []
+    if (version >= BLOCK_REFERENCE_VERSION && choosesBlock(command)) return this.#watchBlock(step)
     const isBatch = command.type === 'bulk' || command.type === 'transaction'
     const steps = isBatch ? (command.steps as readonly Command[]) : [command]
     // The state between the steps of a batch is known only if all of them are allocations.
@@ -97,6 +100,33 @@ export class ReferenceJudge {
             `the first available address of network ${network.id}`,
           )
       }
+    }
+  }
+
+  #watchBlock({ revision }: Step): (outcome: Outcome) => void {
+    const references = this.#references()
+    const networks = references.length > 0 ? [...networksFromRows(this.ledger, this.reads)] : []
+    const sources = references.length > 0 ? this.#sources() : []
+    return outcome => {
+      if (!outcome.ok || outcome.originalRevision !== revision) return
+      const [block] = allocationsOf(outcome.result)
+      const before = networks.find(({ network }) => network.id === block?.networkId)
+      // A holder that asks again gets the block that it already has.
+      if (block === undefined || before === undefined || without([block], before.free).length > 0)
+        return
+      const { network, free } = before
+      const referenced = referencedIn(network, references)
+      const isReferenced = referenced.some(
+        one => block.first <= one.first && one.last <= block.last,
+      )
+      const isSingle = block.first === block.last
+      const code = isSingle ? 'referenced-address-chosen' : 'referenced-address-in-block'
+      const isWarned = (outcome.warnings ?? []).some(one => one.code === code)
+      equal(isWarned, isReferenced, 'a block must warn exactly if it has a referenced address')
+      if (!isSingle || !isReferenced) return
+      const source = sources.find(one => one.network.id === network.id && one.range === null)
+      const choosable = network.pool === null ? (source?.choosable ?? []) : free
+      equal(without(choosable, referenced).length, 0, 'an unreferenced block was not chosen')
     }
   }
 
@@ -167,6 +197,11 @@ function choosesAddress(command: Command): boolean {
   return 'rangeId' in command.place || ('count' in command.place && command.place.count === 1)
 }
 
+function choosesBlock(command: Command): boolean {
+  if (command.type === 'allocation.create') return 'prefixLength' in command.place
+  return command.type === 'block.allocate'
+}
+
 function rangeIdOf(command: Command): number | null {
   if (command.type === 'allocation.move') return command.rangeId
   return 'place' in command && 'rangeId' in command.place ? command.place.rangeId : null
@@ -175,5 +210,5 @@ function rangeIdOf(command: Command): number | null {
 function allocationsOf(result: Result): readonly Allocation[] {
   if (result.type === 'transaction') return result.results.flatMap(allocationsOf)
   if (result.type === 'bulk') return result.allocations
-  return result.type === 'allocation' ? [result.allocation] : []
+  return result.type === 'allocation' || result.type === 'block' ? [result.allocation] : []
 }

@@ -1,6 +1,7 @@
 // Refers to the lowest free addresses of a network or range, changes something, and then allocates there.
 // Random records and settings seldom name exactly the address that would be chosen next.
 import {
+  addressBits,
   type Command,
   DEFAULT_VRF_ID,
   dhcpOf,
@@ -11,7 +12,7 @@ import {
 } from '../../../src/ledger/index.js'
 import { rule, setScope } from '../dhcp-scopes.js'
 import { move } from '../reshaping.js'
-import { allocate, moveHost } from '../world.js'
+import { allocate, block, moveHost } from '../world.js'
 import type { Draw } from './draw.js'
 import { drawCommand } from './generators.js'
 import { anyMac } from './host-generators.js'
@@ -47,6 +48,10 @@ export function* referenceStory(newDraw: () => Draw): Generator<Command> {
 
   const next = allocate(network.id, range ? { rangeId: range.id } : { count: 1 })
   const target = range ? { rangeId: range.id } : { networkId: network.id }
+  const prefixLength = addressBits(network.family) - draw.oneOf(0, 0, 2)
+  const nextBlock = network.pool
+    ? block(network.pool.name, prefixLength)
+    : allocate(network.id, { prefixLength })
   for (let round = 0; round < 2; round++) {
     if (draw.chance(0.6)) {
       const step = disturbance(newDraw(), network)
@@ -54,7 +59,7 @@ export function* referenceStory(newDraw: () => Draw): Generator<Command> {
     }
     if (draw.chance(0.3)) yield undoOfLastChange(newDraw())
     const moved = moveHost(draw.id(newDraw().liveAllocations()), target)
-    yield draw.oneOf<Command[]>(next, next, moved, { type: 'bulk', steps: [next, next] })
+    yield draw.oneOf<Command[]>(next, next, nextBlock, moved, { type: 'bulk', steps: [next, next] })
   }
 }
 

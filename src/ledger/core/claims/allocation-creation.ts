@@ -317,7 +317,7 @@ export function claimChosenAddresses(
   if (former?.holders !== undefined) created.holders = former.holders
   const hasNewTtl = former === undefined && facts.details?.customFields.dns_ttl !== undefined
   const allocation = hasNewTtl ? withTtlRights(context, created, null, facts) : created
-  if (chosen.isReferenced) warnOfReferencedChoice(context, node.network, chosen.first)
+  if (chosen.isReferenced) warnOfReferencedChoice(context, node.network, chosen)
   rows.insertAllocation(allocation)
   context.space.claim(node, chosen)
   // A clock correction that is in progress must be told about every new or changed expiry time.

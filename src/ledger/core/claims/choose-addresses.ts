@@ -1,6 +1,7 @@
 // Chooses an allocation's addresses: the ones requested, or free ones of the requested size.
 
 import { isFailure } from '../../../lib/index.js'
+import { BLOCK_REFERENCE_VERSION } from '../../declarations/command-versions.js'
 import type { CreateAllocationCommand } from '../../features/allocations/commands.js'
 import { formatCidr } from '../../space/address/cidr-text.js'
 import { addressBits } from '../../space/address/family.js'
@@ -30,6 +31,7 @@ import {
   choosableInNetwork,
   choosableInRange,
   isChosenLast,
+  type StateAndVersion,
   unreferencedOf,
 } from '../references/chosen-last.js'
 import {
@@ -52,7 +54,7 @@ export type ChosenAddresses = Pick<Allocation, 'first' | 'last' | 'kind' | 'pref
   readonly reservation?: Reservation
   /** The import reservations inside a run that the caller specified. They end when the run is allocated. */
   readonly kept?: readonly Reservation[]
-  /** Set if a DNS record or DHCP setting refers to the chosen address, because no unreferenced address was free. */
+  /** Set if a DNS record or DHCP setting refers to the automatically chosen address, or to one in the chosen block. */
   readonly isReferenced?: boolean
 }
 
@@ -142,10 +144,38 @@ function chooseNextFree(
 ): ChosenAddresses | Refused {
   if ('rangeId' in place) return chooseInRange(context, place.rangeId, skipped)
   const lowest = chooseLowest(node, place, skipped)
-  if (isFailure(lowest) || lowest.kind !== 'address') return lowest
+  if (isFailure(lowest) || lowest.kind === 'run') return lowest
+  if (lowest.kind === 'block') return respectReferences(context, node, lowest, skipped)
   return isReferenced(context, node, lowest.first)
     ? avoidReferenced(context, choosableInNetwork(node, skipped), lowest)
     : lowest
+}
+
+/** Replaces a referenced /32 or /128 if an unreferenced one is free. A larger block is only marked for its warning. */
+function respectReferences(
+  context: StateAndVersion,
+  node: NetworkNode,
+  block: ChosenAddresses,
+  skipped: readonly AddressRange[],
+): ChosenAddresses {
+  if (context.version < BLOCK_REFERENCE_VERSION) return block
+  const { vrfId, family } = node.network
+  const [referenced] = context.state.references.addresses.within(vrfId, family, block)
+  if (referenced === undefined) return block
+  const other = block.first === block.last ? unreferencedForBlock(context, node, skipped) : null
+  return other === null ? { ...block, isReferenced: true } : { ...block, first: other, last: other }
+}
+
+function unreferencedForBlock(
+  context: StateAndVersion,
+  node: NetworkNode,
+  skipped: readonly AddressRange[],
+): bigint | null {
+  const { network, space, choice } = node
+  if (choice !== null)
+    return context.state.references.addresses.chooseUnreferenced(network, space, choice)
+  const [free] = unreferencedOf(context, choosableInNetwork(node, skipped))
+  return free?.first ?? null
 }
 
 function isReferenced(context: CommandContext, { network }: NetworkNode, value: bigint): boolean {
@@ -239,8 +269,18 @@ function chooseBlock(node: NetworkNode, prefixLength: number): ChosenAddresses |
   )
 }
 
+/** The block that a pool allocates next; null if none of that length is free. */
+export function choosePoolBlock(
+  context: StateAndVersion,
+  node: NetworkNode,
+  prefixLength: number,
+): ChosenAddresses | null {
+  const block = findFreeBlock(node, prefixLength)
+  return block && respectReferences(context, node, block, [])
+}
+
 /** Finds a free block: by the pool's strategy (`choice`), or the lowest if there is no pool. null if there is none. */
-export function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | null {
+function findFreeBlock(node: NetworkNode, prefixLength: number): ChosenAddresses | null {
   const { choice, network } = node
   const sizeLog2 = hostBits(network.family, prefixLength)
   const first = choice === null ? offeredSpace(node).firstBlock(sizeLog2) : choice.choose(sizeLog2)

@@ -15,7 +15,7 @@ import { freeInRange } from '../claims/range-places.js'
 import type { CommandContext } from '../command-context.js'
 import { openStretches, without } from '../dhcp/passed-over.js'
 
-type StateAndVersion = Pick<CommandContext, 'state' | 'version'>
+export type StateAndVersion = Pick<CommandContext, 'state' | 'version'>
 
 /** The addresses of a network or range that automatic allocation may choose. */
 export type Choosable = {

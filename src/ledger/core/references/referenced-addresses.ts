@@ -3,6 +3,8 @@
 import { type Address, parseAddress } from '../../space/address/address-text.js'
 import type { Family } from '../../space/address/family.js'
 import { type AddressRange, networkRange } from '../../space/address/range.js'
+import type { BlockChoice } from '../../space/free-space/block-choice.js'
+import { CommonFreeChoice } from '../../space/free-space/common-free-choice.js'
 import { CommonFreeSearch } from '../../space/free-space/common-free-search.js'
 import { FreeSpace } from '../../space/free-space/free-space.js'
 
@@ -16,6 +18,7 @@ type AddressSet = {
 export class ReferencedAddresses {
   readonly #byVrf = { 4: new Map<number, AddressSet>(), 6: new Map<number, AddressSet>() }
   readonly #search = new CommonFreeSearch()
+  readonly #choice = new CommonFreeChoice()
 
   has(vrfId: number, { family, value }: Address): boolean {
     return this.#byVrf[family].get(vrfId)?.unreferenced.isFree(value, value) === false
@@ -40,6 +43,16 @@ export class ReferencedAddresses {
   ): AddressRange | null {
     const unreferenced = this.#byVrf[family].get(vrfId)?.unreferenced
     return this.#search.first(space, unreferenced ?? space, range)
+  }
+
+  /** The address that a pool's strategy chooses if the referenced addresses count as taken. */
+  chooseUnreferenced(
+    { vrfId, family }: { readonly vrfId: number; readonly family: Family },
+    space: FreeSpace,
+    choice: BlockChoice,
+  ): bigint | null {
+    const unreferenced = this.#byVrf[family].get(vrfId)?.unreferenced
+    return unreferenced ? this.#choice.choose(space, choice, unreferenced) : choice.choose(0)
   }
 
   /** Adds or removes one reference. Text that is not an address is ignored. */

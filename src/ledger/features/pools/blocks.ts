@@ -7,7 +7,7 @@ import {
   claimChosenAddresses,
   reuseHolderAllocation,
 } from '../../core/claims/allocation-creation.js'
-import { findFreeBlock } from '../../core/claims/choose-addresses.js'
+import { choosePoolBlock } from '../../core/claims/choose-addresses.js'
 import { checkMayAllocate } from '../../core/claims/region-checks.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
@@ -36,7 +36,7 @@ export function allocateBlock(
   const stopped = again ?? checkMayAllocate(node)
   if (stopped !== null) return stopped
   // Finds a free block; `claimChosenAddresses` below allocates it.
-  const chosen = findFreeBlock(node, prefixLength)
+  const chosen = choosePoolBlock(context, node, prefixLength)
   if (chosen === null) {
     const figures = { wanted: `/${prefixLength}`, free: String(node.space.freeCount) }
     return refuse({ code: 'pool-exhausted', kind: 'ip', pool: name, ...figures })

@@ -67,6 +67,10 @@ export class BestFit implements BlockChoice {
     return () => {}
   }
 
+  appliedTo(space: FreeSpace): BlockChoice {
+    return new BestFit(space)
+  }
+
   close(): void {
     this.#space.observe(null)
   }

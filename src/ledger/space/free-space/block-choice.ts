@@ -18,6 +18,8 @@ export interface BlockChoice {
   ended(claim: EndedClaim): () => void
   /** Whether this claim, previously passed to `ended`, still affects the choice. */
   remembers(claim: EndedClaim): boolean
+  /** The same strategy for another free space of the same range. It learns of the ended claims from this one. */
+  appliedTo(space: FreeSpace): BlockChoice
   /** Stops observing the free space. */
   close(): void
 }

@@ -28,6 +28,7 @@ export class FreeSpace {
   readonly #origin: bigint
   #observer: FreeSpaceObserver | null = null
   #releaseListeners: Set<(part: AddressRange) => void> | null = null
+  #changeListeners: Set<(part: AddressRange) => void> | null = null
 
   /**
    * @param range any first <= last within 0..2^128-1; need not be aligned
@@ -131,6 +132,13 @@ export class FreeSpace {
     return () => this.#releaseListeners?.delete(listener)
   }
 
+  /** Like `onRelease`, but also when addresses are taken. */
+  onChange(listener: (part: AddressRange) => void): () => void {
+    this.#changeListeners ??= new Set()
+    this.#changeListeners.add(listener)
+    return () => this.#changeListeners?.delete(listener)
+  }
+
   /** True when all of first..last is free; false when any of it is taken or outside the range. */
   isFree(first: bigint, last: bigint): boolean {
     assert(first <= last, 'a range has its ends in order')
@@ -166,6 +174,7 @@ export class FreeSpace {
     else tree.remove(interval.first)
     this.#freeCount -= to - from + 1n
     this.#observer?.taken({ first, last }, this.#range(interval.first, interval.last))
+    this.#notifyChanged(first, last)
   }
 
   /** Frees first..last, which must be wholly taken (asserted, before anything changes). */
@@ -231,7 +240,13 @@ export class FreeSpace {
     this.#notifyReleased(this.range.first, this.range.last)
   }
 
+  #notifyChanged(first: bigint, last: bigint): void {
+    if (this.#changeListeners === null) return
+    for (const listener of this.#changeListeners) listener({ first, last })
+  }
+
   #notifyReleased(first: bigint, last: bigint): void {
+    this.#notifyChanged(first, last)
     if (this.#releaseListeners === null) return
     for (const listener of this.#releaseListeners) listener({ first, last })
   }

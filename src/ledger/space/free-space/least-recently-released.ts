@@ -35,14 +35,19 @@ export class LeastRecentlyReleased implements BlockChoice {
   readonly #origin: bigint
   readonly #width: number
   readonly #ages: ReleaseAges
+  /** The instances that share `#ages`, including this one. */
+  readonly #sharers: Set<LeastRecentlyReleased>
   readonly #index: IndexTree
 
-  constructor(space: FreeSpace, ended: Iterable<EndedClaim>) {
+  /** @param original the instance whose ages this one shares */
+  constructor(space: FreeSpace, ended: Iterable<EndedClaim>, original?: LeastRecentlyReleased) {
     const { width, origin } = keysOf(space.range)
     this.#space = space
     this.#origin = origin
     this.#width = width
-    this.#ages = new ReleaseAges(width)
+    this.#ages = original ? original.#ages : new ReleaseAges(width)
+    this.#sharers = original ? original.#sharers : new Set()
+    this.#sharers.add(this)
     // The key is the age and the first address. The "mark" is the reach, and each branch keeps the greatest below it.
     this.#index = new IndexTree({
       keyWords: AGE_WORDS + width,
@@ -92,7 +97,12 @@ export class LeastRecentlyReleased implements BlockChoice {
     return false
   }
 
+  appliedTo(space: FreeSpace): BlockChoice {
+    return new LeastRecentlyReleased(space, [], this)
+  }
+
   close(): void {
+    this.#sharers.delete(this)
     this.#space.observe(null)
   }
 
@@ -100,12 +110,20 @@ export class LeastRecentlyReleased implements BlockChoice {
    * Changes ages in the range, treating its free parts as taken meanwhile. A claim that just ended has no free parts.
    */
   #repaint<T>(range: Interval, paint: () => T): T {
+    const restorers = Array.from(this.#sharers, sharer => sharer.#unindex(range))
+    const result = paint()
+    for (const restore of restorers) restore()
+    return result
+  }
+
+  /** Removes the range's free parts from the index. @returns a function that adds them again */
+  #unindex(range: Interval): () => void {
     const first = range.first + this.#origin
     const free = freeParts(this.#space, { first, last: range.last + this.#origin })
     for (const { part, around } of free) this.#onTaken(this.#offsets(part), this.#offsets(around))
-    const result = paint()
-    for (const { part, around } of free) this.#onFreed(this.#offsets(part), this.#offsets(around))
-    return result
+    return () => {
+      for (const { part, around } of free) this.#onFreed(this.#offsets(part), this.#offsets(around))
+    }
   }
 
   #onTaken(part: Interval, around: Interval): void {

@@ -30,6 +30,7 @@ function statelessChoice(space: FreeSpace, strategy: StatelessStrategy): BlockCh
     // Released or expired claims are not recorded, so the undo function that `ended` returns does nothing.
     ended: () => () => {},
     remembers: () => false,
+    appliedTo: other => statelessChoice(other, strategy),
     close: () => {},
   }
 }

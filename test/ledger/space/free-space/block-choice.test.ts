@@ -5,6 +5,7 @@ import type {
   BlockChoice,
   EndedClaim,
 } from '../../../../src/ledger/space/free-space/block-choice.js'
+import { CommonFreeChoice } from '../../../../src/ledger/space/free-space/common-free-choice.js'
 import { FreeSpace } from '../../../../src/ledger/space/free-space/free-space.js'
 import { makeBlockChoice } from '../../../../src/ledger/space/free-space/make-block-choice.js'
 import { runs } from '../../../support/depth.js'
@@ -179,6 +180,30 @@ for (const strategy of STRATEGIES) {
     }
   })
 }
+
+t.test('the choice among the addresses that are free in two spaces matches the model', async t => {
+  for (const strategy of STRATEGIES) {
+    const check = fc.property(fc.constantFrom(...ranges), steps, (range, all) => {
+      const pool = new Pool(range, strategy)
+      const other = new FreeSpace(range)
+      const common = new CommonFreeChoice()
+      for (const step of all) {
+        pool.run(step)
+        const toggled =
+          range.first + (BigInt(step.at + step.size) % (range.last - range.first + 1n))
+        if (other.isFree(toggled, toggled)) other.take(toggled, toggled)
+        else other.release(toggled, toggled)
+        const model = new FreeSpaceModel(range)
+        for (let at = range.first; at <= range.last; at++)
+          if (pool.model.isTaken(at, at) || other.isTaken(at, at)) model.set(at, at, false)
+        const wanted = bruteForcePlacement(strategy, model, pool.ended, 0)
+        const chosen = common.choose(pool.space, pool.choice, other)
+        if (chosen !== wanted) throw new Error(`${chosen}, not ${wanted}`)
+      }
+    })
+    t.doesNotThrow(() => fc.assert(check, runs(30)), strategy)
+  }
+})
 
 const IPV6: Range = { first: 0x20010db8n << 96n, last: (0x20010db9n << 96n) - 1n }
 
