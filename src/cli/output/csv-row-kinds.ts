@@ -123,6 +123,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
     always: `id value pool_name kind description allocated_to name status allocated_at
       released_at revision`,
     sometimes: 'title tags custom_fields networks holders',
+    added: 'vrfs',
   },
   NumberPool: {
     always: `id name description kind format_type admin_value format_display range_start
@@ -151,6 +152,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   RtrdValue: {
     always: 'id value pool_name pool_type description allocated_to status allocated_at',
     sometimes: 'holders',
+    added: 'vrfs',
   },
   SearchResult: {
     always: 'kind network_id cidr vrf description location',
@@ -174,6 +176,7 @@ export const ROW_KINDS: Readonly<Record<string, RowKind>> = {
   Vrf: {
     always: 'id name description created_at revision',
     sometimes: 'title tags custom_fields',
+    added: 'rd import_targets export_targets rd_shared',
   },
   WatchEvent: {
     always: 'revision n time action resource before after user details',

@@ -2872,6 +2872,12 @@ export type NewUser = {
 export type NewVrf = {
   readonly name: string
   readonly description?: string | null | undefined
+  readonly rd?: string | null | undefined
+  readonly import_targets?: ReadonlyArray<string> | undefined
+  readonly export_targets?: ReadonlyArray<string> | undefined
+  readonly rd_pool?: string | undefined
+  readonly import_target_pool?: string | undefined
+  readonly export_target_pool?: string | undefined
 }
 
 export type NewWebhook = {
@@ -2973,6 +2979,12 @@ export type NumberClaim = {
       }>
     | undefined
   readonly holders?: ReadonlyArray<string> | undefined
+  readonly vrfs?:
+    | ReadonlyArray<{
+        readonly id: string
+        readonly name: string
+      }>
+    | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -3502,6 +3514,12 @@ export type RtrdValue = {
   readonly status: 'allocated' | 'released'
   readonly allocated_at: string
   readonly holders?: ReadonlyArray<string> | undefined
+  readonly vrfs?:
+    | ReadonlyArray<{
+        readonly id: string
+        readonly name: string
+      }>
+    | undefined
 }
 
 export type RtrdValueList = {
@@ -4225,6 +4243,10 @@ export type Vrf = {
   readonly title?: string | undefined
   readonly tags?: ReadonlyArray<string> | undefined
   readonly custom_fields?: { readonly [name: string]: unknown } | undefined
+  readonly rd?: string | undefined
+  readonly import_targets?: ReadonlyArray<string> | undefined
+  readonly export_targets?: ReadonlyArray<string> | undefined
+  readonly rd_shared?: boolean | undefined
   readonly warnings?: ReadonlyArray<Warning> | undefined
 }
 
@@ -4256,6 +4278,12 @@ export type VrfAlert = {
 export type VrfPatch = {
   readonly name?: string | undefined
   readonly description?: string | null | undefined
+  readonly rd?: string | null | undefined
+  readonly import_targets?: ReadonlyArray<string> | undefined
+  readonly export_targets?: ReadonlyArray<string> | undefined
+  readonly rd_pool?: string | undefined
+  readonly import_target_pool?: string | undefined
+  readonly export_target_pool?: string | undefined
 }
 
 export type Warning = {

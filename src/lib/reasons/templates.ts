@@ -93,6 +93,17 @@ export const reasonTemplates = {
   'options-missing': 'a select has at least one option',
   'options-repeated': 'an option may be given only once',
 
+  // Route distinguishers and targets
+  'route-value':
+    'must be an AS number or IPv4 address, a colon and a number, such as 65000:100 or 192.0.2.1:100',
+  'route-number':
+    'the number after the colon must not exceed 65535, or 4294967295 after an AS number below 65536',
+  'route-targets-max': 'the list has {n} characters, and a VRF stores at most {max} per direction',
+  'value-or-pool': 'give either a value or a pool, not both',
+  'pool-of-rd': 'must be a pool of route distinguishers',
+  'pool-of-rt': 'must be a pool of route targets',
+  'used-by-vrf': 'is used by a VRF',
+
   // Addresses and networks
   ipv4: 'must be an IPv4 address',
   'address-or-cidr': 'must be an address or a CIDR',

@@ -311,16 +311,6 @@ export const BulkResult = Type.Object(
   { title: 'BulkResult', ...noExtraFields },
 )
 
-export const NewVrf = Type.Object(
-  { name, description: Type.Optional(description) },
-  { title: 'NewVrf', ...noExtraFields },
-)
-
-export const VrfPatch = Type.Object(
-  { name: Type.Optional(name), description: Type.Optional(description) },
-  { title: 'VrfPatch', minProperties: 1, ...noExtraFields },
-)
-
 export const vrfName = name
 
 export type NewNetwork = Static<typeof NewNetwork>

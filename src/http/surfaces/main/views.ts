@@ -1,4 +1,4 @@
-// How /api/v1 renders VRFs, networks and allocations. Each field is a pair of its schema and its getter.
+// How /api/v1 renders networks and allocations. Each field is a pair of its schema and its getter.
 
 import { Type } from '@sinclair/typebox'
 import {
@@ -17,10 +17,8 @@ import {
   type Network as NetworkRow,
   type NetworkStatistics,
   type OutsideRanges,
-  type Vrf as VrfRow,
 } from '../../../ledger/index.js'
 import { factNames, gatewayHostOf, type Reads } from '../../../service/index.js'
-import { detailFields } from '../../answer/detail-fields.js'
 import { largeCount } from '../../answer/large-counts.js'
 import { percentTenths } from '../../answer/percent.js'
 import { enumSchemaOf, idSchema, noExtraFields, stringOrNull } from '../../answer/schema-parts.js'
@@ -35,15 +33,6 @@ const DUPLICATES_MAX = 10
 
 const revision = Type.Integer({ description: 'Log index of its last change; its ETag.' })
 const onlyIfSet = 'This and the following fields appear only where they were set.'
-
-export const Vrf = view<VrfRow>('Vrf', {
-  id: [idSchema('vrf-1'), ({ id }) => formatId.vrf(id)],
-  name: [Type.String(), ({ name }) => name],
-  description: [stringOrNull, ({ description }) => description],
-  created_at: timestampField(({ createdMs }) => createdMs),
-  revision: [Type.Integer(), ({ revision }) => revision],
-  ...detailFields,
-})
 
 export const networkId = idSchema('net-123')
 export const networkCidr = Type.String({ examples: ['192.168.1.0/24'] })

@@ -44,6 +44,6 @@ export function valueListSource(
     page: page => reads.numberPage(pool.id, page),
     scan: signal => scans.numbers(pool.id, signal),
     idOf: number => number.id,
-    render: number => RtrdValue.toJson(number, pool),
+    render: number => RtrdValue.toJson(number, { ...pool, reads }),
   }
 }

@@ -8,6 +8,8 @@ import {
   type NumberFigures,
   type NumberPool,
 } from '../../../ledger/index.js'
+import type { Reads } from '../../../service/index.js'
+import { numberVrfsField } from '../../answer/number-vrfs.js'
 import {
   adminValue,
   allocatedToSchema,
@@ -48,7 +50,7 @@ export const RtrdPool = view<NumberPool, NumberFigures>('RtrdPool', {
   created_at: timestampField(pool => pool.createdMs),
 })
 
-export const RtrdValue = view<NumberClaim, NumberPool>('RtrdValue', {
+export const RtrdValue = view<NumberClaim, NumberPool & { readonly reads: Reads }>('RtrdValue', {
   id: [Type.Integer(), number => number.id],
   value: [
     Type.String({ examples: ['65000:1000'] }),
@@ -61,6 +63,7 @@ export const RtrdValue = view<NumberClaim, NumberPool>('RtrdValue', {
   status: [Type.String({ enum: ['allocated', 'released'] }), number => number.status],
   allocated_at: timestampField(number => number.allocatedMs),
   holders: holdersField,
+  vrfs: numberVrfsField,
 })
 
 export const RtrdPoolDetail = Type.Object(

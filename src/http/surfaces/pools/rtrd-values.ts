@@ -47,7 +47,11 @@ const allocate = defineRoute({
     const { number, pool } = expectResult(result, 'number')
     headers.push('ETag', `"${number.revision}"`)
     const status = body.holder === undefined ? 200 : createdOrRepeatedStatus(result)
-    return { status, body: schemas.RtrdValue.toJson(number, pool), headers }
+    return {
+      status,
+      body: schemas.RtrdValue.toJson(number, { ...pool, reads: call.view.reads }),
+      headers,
+    }
   },
 })
 

@@ -19,7 +19,7 @@ import { compilePattern } from './pattern.js'
 const FIELDS_MAX = 50
 /** In code points; the same limit as for a field definition's name. */
 const NAME_CHARACTERS_MAX = 100
-const VALUE_CHARACTERS_MAX = 1000
+export const VALUE_CHARACTERS_MAX = 1000
 /** Of the DHCP settings that wait for a take-over, all together. Any scope's fit. */
 const SETTINGS_MAX = 200
 const SETTINGS_CHARACTERS_MAX = 200_000

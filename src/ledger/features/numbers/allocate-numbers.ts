@@ -20,7 +20,7 @@ import { checkVlansUnused, lowestFreeNumber, networksInVlan } from '../networks/
 import { endNumberClaim } from './end-number-claim.js'
 import { findNumberPool } from './number-pools.js'
 import { numberTaken } from './number-taken-refusal.js'
-import { removeFromVrfs, warnOfVrfUse } from './vrf-uses.js'
+import { checkUnusedByVrfs, removeFromVrfs, warnOfVrfUse } from './vrf-uses.js'
 
 export function allocateNumber(
   context: CommandContext,
@@ -36,7 +36,8 @@ export function allocateNumber(
       : requestedNumber(context, pool, command.value)
   if (typeof value !== 'number') return value
   const { name = null } = command
-  const refused = checkName(name)
+  const refused =
+    checkName(name) ?? (command.unlessUsed ? checkUnusedByVrfs(context, pool, value) : null)
   if (refused !== null) return refused
   const merged = changeDetails(context, null, command.details, pool.kind)
   if (isFailure(merged)) return merged

@@ -47,6 +47,8 @@ export const numberCommands = {
     name: since(7, optional(text)),
     details: optional(createDetailsField),
     holder: since(HOLDER_VERSION, optional(text)),
+    /** Refuses a `value` that a VRF uses, instead of warning. */
+    unlessUsed: since(VRF_NUMBERS_VERSION, optional(flag)),
   }).asStep(3),
   /** The number must be allocated. */
   'number.update': command(200, 8, 'update', {

@@ -1,9 +1,9 @@
 // What happens when a route distinguisher or target that VRFs use is requested or released.
-import { canonicalRouteValue, targetsIn } from '../../../lib/index.js'
+import { because, canonicalRouteValue, targetsIn } from '../../../lib/index.js'
 import { rightsOfPrincipal } from '../../core/access/token-limits.js'
 import { seesVrf } from '../../core/access/touch.js'
 import type { CommandContext } from '../../core/command-context.js'
-import { type Refused, refuse } from '../../core/decision.js'
+import { invalid, type Refused, refuse } from '../../core/decision.js'
 import type { NumberPool, Vrf } from '../../core/entities.js'
 import { VRF_NUMBERS_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
@@ -34,6 +34,17 @@ export function warnOfVrfUse(
   if (visible[0] !== undefined)
     context.warn({ code, value, vrf: visible[0].name, count: visible.length })
   else if (users.length > 0) context.warn({ code: 'number-used-by-hidden-vrf', value })
+}
+
+export function checkUnusedByVrfs(
+  { vrfs }: CommandContext,
+  pool: NumberPool,
+  number: number,
+): Refused | null {
+  const { kind } = pool
+  const value = formatNumber(pool, number)
+  const isUsed = (kind === 'rt' || kind === 'rd') && vrfs.using(kind, value).length > 0
+  return isUsed ? invalid('value', value, because('used-by-vrf')) : null
 }
 
 /** Changes every VRF that imports or exports the route target, or none. A caller who may not edit VRFs changes none. */

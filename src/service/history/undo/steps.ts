@@ -5,12 +5,13 @@ import { randomUUID } from 'node:crypto'
 import type {
   Change,
   Command,
+  CustomFields,
   DetailChanges,
   Image,
   MentionedAs,
   TransactionStep,
 } from '../../../ledger/index.js'
-import { because, becauseIt, type Why } from '../../../lib/index.js'
+import { because, becauseIt, isMarkedHidden, routeValuesIn, type Why } from '../../../lib/index.js'
 import { leaseObstacleOf, undoScopeAndEdit } from './dhcp.js'
 import {
   reservationChanges,
@@ -78,7 +79,10 @@ export function undoStepsOf(change: NetChange, context: UndoContext): readonly U
     case 'record':
       return undoRecord(change, context.nameOf)
     default:
-      if (isVrfEdit(change)) return asUpdateSteps([undoVrfEdit(change)])
+      if (isVrfEdit(change))
+        return [{ command: undoVrfEdit(change), frees: addsRouteValue(change) }]
+      // The pool was only created to hold the request's number, and does no harm when it is empty.
+      if (isNewHiddenPool(change)) return []
       return because('undo-kind', { entity: change.entity })
   }
 }
@@ -104,6 +108,20 @@ function isVrfEdit({
   after,
 }: Pick<Change, 'entity' | 'before' | 'after'>): boolean {
   return entity === 'vrf' && before !== null && after !== null
+}
+
+const customFieldsIn = (image: Image | null) => image?.custom_fields as CustomFields | undefined
+
+/** The VRF must lose such a value before its number is released, or the release would warn that it is in use. */
+function addsRouteValue({ before, after }: NetChange): boolean {
+  return (['rd', 'rt'] as const).some(kind => {
+    const old = routeValuesIn(customFieldsIn(before), kind)
+    return routeValuesIn(customFieldsIn(after), kind).some(value => !old.includes(value))
+  })
+}
+
+function isNewHiddenPool({ entity, before, after }: NetChange): boolean {
+  return entity === 'number-pool' && before === null && isMarkedHidden(customFieldsIn(after))
 }
 
 /** Whether the reservation is for a single address, not a CIDR, and lies in a network. */

@@ -47,6 +47,15 @@ t.test('a pool skips the values of VRFs, also when it is created again', async t
   t.match(world.result(number('targets')), { number: { value: 1 } })
 })
 
+t.test('`unlessUsed` refuses a value that a VRF uses', async t => {
+  const world = new World()
+  world.result(TARGETS)
+  world.result(vrf('bank', { export_targets: '065000:1' }))
+  const unused = (value: string) => ({ ...number('targets', value), unlessUsed: true })
+  t.match(world.refusal(unused('65000:1')), { code: 'invalid', field: 'value' })
+  t.match(world.result(unused('65000:2')), { number: { value: 2 } })
+})
+
 t.test('VRFs from before the upgrade count once it is final', async t => {
   const world = new World(true, 19)
   world.result(numberPool('rds', { kind: 'rd', rangeStart: 1 }))

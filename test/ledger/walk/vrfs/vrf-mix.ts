@@ -37,6 +37,7 @@ function newStep(draw: Draw) {
     number(pool.name),
     number(pool.name),
     number(pool.name, value),
+    { ...number(pool.name, value), unlessUsed: true },
     releaseNumber(pool.name, value),
     { ...releaseNumber(pool.name, value), fromVrfs: true },
     vrfChange(draw),

@@ -4,14 +4,15 @@ import { VRFS_MAX, type Vrf } from '../../../../ledger/index.js'
 import { omitUndefined } from '../../../../lib/index.js'
 import { notModified } from '../../../answer/etag-answers.js'
 import { listOf } from '../../../answer/schema-parts.js'
-import { expectVrf, submit } from '../../../commands/submit.js'
+import type { Call } from '../../../call.js'
+import { submit } from '../../../commands/submit.js'
 import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { formatId, notFound, requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
-import * as schemas from '../schemas.js'
-import * as views from '../views.js'
+import * as schemas from './vrf-schemas.js'
+import { writeVrf } from './vrf-writes.js'
 
 const tag = 'VRFs'
 
@@ -25,10 +26,11 @@ const listVrfs = defineRoute({
   scoped: true,
   reads: true,
   query: Type.Object(pageParameters(PAGE_LIMIT_MAX)),
-  answers: { 200: { description: 'VRFs.', schema: listOf(views.Vrf.schema) } },
+  answers: { 200: { description: 'VRFs.', schema: listOf(schemas.Vrf.schema) } },
   handle: (call, { query }) => {
-    const vrfs = call.view.reads.vrfs()
-    return answerList(call, query, inMemoryList(vrfs, views.Vrf.toJson))
+    const { reads } = call.view
+    const render = (vrf: Vrf): string => schemas.Vrf.toJson(vrf, reads)
+    return answerList(call, query, inMemoryList(reads.vrfs(), render))
   },
 })
 
@@ -42,16 +44,15 @@ const createVrf = defineRoute({
   permission: 'update',
   body: schemas.NewVrf,
   example: { name: 'customer-a', description: 'Its ranges may overlap with others' },
-  answers: { 201: { description: 'The new VRF.', schema: views.Vrf.schema } },
+  answers: { 201: { description: 'The new VRF.', schema: schemas.Vrf.schema } },
   handle: async (call, { body }) => {
-    const { result, headers } = await submit(
+    const { vrf, headers } = await writeVrf(
       call,
       { type: 'vrf.create', name: body.name, description: body.description ?? null },
       body,
     )
-    const vrf = expectVrf(result)
     headers.push('Location', `/api/v1/vrfs/${formatId.vrf(vrf.id)}`)
-    return vrfAnswer(vrf, 201, headers)
+    return vrfAnswer(call, vrf, 201, headers)
   },
 })
 
@@ -65,14 +66,14 @@ const readVrf = defineRoute({
   scoped: true,
   exampleId: 'vrf-2',
   reads: true,
-  answers: { 200: { description: 'The VRF.', schema: views.Vrf.schema } },
+  answers: { 200: { description: 'The VRF.', schema: schemas.Vrf.schema } },
   handle: call => {
     const text = call.param('id')
     const id = requireId('VRF', text)
     const vrf = call.view.reads.vrf(id)
     if (vrf === null) return notFound('VRF', text)
     if (isNotModified(call, vrf.revision)) return notModified(vrf.revision)
-    return vrfAnswer(vrf, 200, [])
+    return vrfAnswer(call, vrf, 200, [])
   },
 })
 
@@ -81,14 +82,14 @@ const updateVrf = defineRoute({
   paths: ['/api/v1/vrfs/:id'],
   id: 'updateVrf',
   tag,
-  summary: 'Rename or describe a VRF',
+  summary: 'Change a VRF',
   permission: 'update',
   conditional: true,
   body: schemas.VrfPatch,
   example: { description: 'Customer A' },
-  answers: { 200: { description: 'The updated VRF.', schema: views.Vrf.schema } },
+  answers: { 200: { description: 'The updated VRF.', schema: schemas.Vrf.schema } },
   handle: async (call, { body }) => {
-    const { result, headers } = await submit(
+    const { vrf, headers } = await writeVrf(
       call,
       {
         type: 'vrf.update',
@@ -98,7 +99,7 @@ const updateVrf = defineRoute({
       },
       body,
     )
-    return vrfAnswer(expectVrf(result), 200, headers)
+    return vrfAnswer(call, vrf, 200, headers)
   },
 })
 
@@ -120,9 +121,9 @@ const deleteVrf = defineRoute({
   },
 })
 
-function vrfAnswer(vrf: Vrf, status: number, headers: string[]): Answer {
+function vrfAnswer({ view }: Call, vrf: Vrf, status: number, headers: string[]): Answer {
   headers.push('ETag', `"${vrf.revision}"`)
-  return { status, body: views.Vrf.toJson(vrf), headers }
+  return { status, body: schemas.Vrf.toJson(vrf, view.reads), headers }
 }
 
 export const vrfRoutes: readonly Route[] = [listVrfs, createVrf, readVrf, updateVrf, deleteVrf]

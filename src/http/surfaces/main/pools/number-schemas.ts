@@ -14,6 +14,7 @@ import {
 } from '../../../../ledger/index.js'
 import type { Reads } from '../../../../service/index.js'
 import { detailFields } from '../../../answer/detail-fields.js'
+import { numberVrfsField } from '../../../answer/number-vrfs.js'
 import {
   adminValue,
   allocatedToSchema,
@@ -133,6 +134,7 @@ export const NumberClaim = view<Claim, Pool & { readonly reads: Reads }>('Number
     },
   ],
   holders: holdersField,
+  vrfs: numberVrfsField,
 })
 
 const rangeLimit = Type.Union([rangeNumber, Type.String({ pattern: '^\\d{1,5}\\.\\d{1,5}$' })], {
