@@ -15,6 +15,8 @@ export type Column<Row> = {
   readonly text?: boolean
   /** Dropped if the terminal is too narrow, rightmost first. */
   readonly optional?: boolean
+  /** Left out if no row has a value. */
+  readonly sparse?: boolean
   readonly colour?: (row: Row) => keyof Paint | null
 }
 
@@ -76,7 +78,7 @@ export async function showList<Answer, Row extends object>(
   if (isHumanReadable(output)) {
     const shown =
       choice === null
-        ? columns.filter(column => !column.wide || format === 'wide')
+        ? columns.filter(column => (!column.wide || format === 'wide') && !isUnused(column, rows))
         : (await import('./columns.js'))
             .chooseColumns(choice, rows, columns)
             .map(column => ({ ...column, title: column.title.toUpperCase() }))
@@ -90,6 +92,10 @@ export async function showList<Answer, Row extends object>(
   }
   const sortedAnswer = rowsField === undefined ? sorted : { ...answer, [rowsField]: sorted }
   output.write(await machineText(output, sortedAnswer, sorted))
+}
+
+function isUnused<Row>({ sparse, value }: Column<Row>, rows: readonly Row[]): boolean {
+  return sparse === true && rows.every(row => formatCell(value(row)) === '-')
 }
 
 /** One `name: value` line per field. */

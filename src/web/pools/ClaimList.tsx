@@ -1,13 +1,15 @@
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { useChangeable } from '../api/rights'
+import { useHasPermission } from '../api/session'
 import { ActionButton } from '../parts/ActionButton'
 import { Confirm } from '../parts/Confirm'
 import { Holders } from '../parts/Holders'
 import { type Column, List } from '../parts/List'
 import { exactTime, formatRelativeTime, t } from '../ui/i18n'
+import { Link } from '../ui/Link'
 import { releaseConsequence } from '../vlans/vlans'
 import { type FreeRange, isFree, type Row } from './free-ranges'
-import { isReleaseFinal, type PoolRef, release, releaseOfValue } from './pools'
+import { type Claim, isReleaseFinal, type PoolRef, release, releaseOfValue } from './pools'
 
 type Props = {
   readonly pool: PoolRef
@@ -44,6 +46,10 @@ export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): React
         ) : (
           row.allocated_to
         ),
+    },
+    rows.some(row => !isFree(row) && row.vrfs) && {
+      title: t('vrfs'),
+      cell: row => !isFree(row) && row.vrfs && <VrfLinks claim={row} />,
     },
     rows.some(row => !isFree(row) && row.holders?.length) && {
       title: t('holder'),
@@ -109,6 +115,17 @@ export function ClaimList({ pool, rows, mayAllocate, onPickFree }: Props): React
       keyOf={({ value }) => value}
     />
   )
+}
+
+/** Team members cannot open the page of VRFs, so they get only the names. */
+function VrfLinks({ claim }: { readonly claim: Claim }): ReactNode {
+  const mayOpen = useHasPermission('read')
+  return claim.vrfs?.map(({ id, name }, index) => (
+    <Fragment key={id}>
+      {index > 0 && ', '}
+      {mayOpen ? <Link to={`settings/vrfs/${id}`}>{name}</Link> : name}
+    </Fragment>
+  ))
 }
 
 const relativeTime = (time: string): ReactNode => (

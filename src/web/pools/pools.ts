@@ -22,7 +22,9 @@ export type Claim = Pick<
   Api.NumberClaim,
   'id' | 'value' | 'allocated_to' | 'description' | 'allocated_at'
 > &
-  Partial<Pick<Api.NumberClaim, 'name' | 'networks' | 'tags' | 'custom_fields' | 'holders'>> &
+  Partial<
+    Pick<Api.NumberClaim, 'name' | 'networks' | 'tags' | 'custom_fields' | 'holders' | 'vrfs'>
+  > &
   Pick<Api.Block, 'expires_at'>
 
 /** Translation keys for the strategies that choose a free block. */

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { undoRevision } from '../addresses/move'
 import { call } from '../api/call'
 import type { Api } from '../api/types'
 import { Field } from '../parts/Form'
@@ -8,6 +9,7 @@ import { Link } from '../ui/Link'
 import { CatalogueSection } from './CatalogueSection'
 import { Catalogue } from './catalogue'
 import type { SectionProps } from './SettingsPage'
+import { RoutingFields, readRouting } from './VrfRouting'
 
 type Vrf = Api.Vrf
 
@@ -15,10 +17,23 @@ const vrfs = new Catalogue<Vrf, Api.NewVrf>({
   // Shared with the VRF selector in the new network form.
   key: ['networks', 'vrfs'],
   nameOf: ({ name }) => name,
-  bodyOf: ({ name, description }) => ({ name, description }),
+  bodyOf: ({ name, description, rd = null, import_targets = [], export_targets = [] }) => ({
+    name,
+    description,
+    rd,
+    import_targets,
+    export_targets,
+  }),
   list: signal => readWholeList({ path: '/api/v1/vrfs' }, signal),
   create: body => call({ method: 'POST', path: '/api/v1/vrfs', body }),
   change: (params, body) => call({ method: 'PATCH', path: '/api/v1/vrfs/{id}', params, body }),
+  // The node's undo also releases the numbers that the change allocated.
+  undoChange: async (before, after) => {
+    if (after.revision !== before.revision) await undoRevision(after.revision)
+  },
+  // Deleting the VRF would leave its numbers allocated.
+  isCreationFinal: ({ rd, import_targets, export_targets }) =>
+    Boolean(rd || import_targets || export_targets),
   removalPath: '/api/v1/vrfs/{id}',
 })
 
@@ -44,6 +59,26 @@ export function Vrfs(props: SectionProps): ReactNode {
             </Link>
           ),
         },
+        {
+          title: t('vrfRd'),
+          cell: vrf =>
+            vrf.rd && (
+              <>
+                <span className="mono">{vrf.rd}</span>{' '}
+                {vrf.rd_shared && <span className="soon-word">{t('vrfRdShared')}</span>}
+              </>
+            ),
+        },
+        {
+          title: t('vrfImportTargets'),
+          cellClass: 'mono',
+          cell: vrf => vrf.import_targets?.join(', '),
+        },
+        {
+          title: t('vrfExportTargets'),
+          cellClass: 'mono',
+          cell: vrf => vrf.export_targets?.join(', '),
+        },
         { title: t('description'), cell: ({ description }) => description },
       ]}
       fields={vrf => (
@@ -54,11 +89,13 @@ export function Vrfs(props: SectionProps): ReactNode {
             label={t('description')}
             defaultValue={vrf?.description ?? ''}
           />
+          <RoutingFields vrf={vrf} />
         </>
       )}
       read={readField => ({
         name: readField('name'),
         description: readField('description') || null,
+        ...readRouting(readField),
       })}
     />
   )

@@ -19,6 +19,10 @@ type Definition<Row extends Entry, Body> = {
   readonly list: (signal: AbortSignal) => Promise<Row[]>
   readonly create: (body: Body) => Promise<Row>
   readonly change: (params: Entry, body: Body) => Promise<Row>
+  /** By default, a change is undone by sending the former row. */
+  readonly undoChange?: (before: Row, after: Row) => Promise<unknown>
+  /** Whether the creation did more than deleting the row would take back. */
+  readonly isCreationFinal?: (row: Row) => boolean
   readonly removalPath: RemovalPath
   /** Whether a deletion takes more with it than creating the row again would bring back. */
   readonly isRemovalFinal?: boolean
@@ -38,19 +42,18 @@ export class Catalogue<Row extends Entry, Body> {
   }
 
   async create(body: Entered<Body>): Promise<void> {
-    const { create, nameOf } = this.#rows
+    const { create, nameOf, isCreationFinal } = this.#rows
     const created = await create(body as Body)
-    await this.#announce(t('itemCreated', { name: nameOf(created) }), () =>
-      call(this.removalOf(created)),
-    )
+    const undo = isCreationFinal?.(created) ? undefined : () => call(this.removalOf(created))
+    await this.#announce(t('itemCreated', { name: nameOf(created) }), undo)
   }
 
   async change(row: Row, changes: Entered<Body>): Promise<void> {
-    const { change, nameOf, bodyOf } = this.#rows
+    const { change, nameOf, bodyOf, undoChange } = this.#rows
     const params = { id: row.id }
     const changed = await change(params, changes as Body)
     await this.#announce(t('itemSaved', { name: nameOf(changed) }), () =>
-      change(params, bodyOf(row)),
+      undoChange ? undoChange(row, changed) : change(params, bodyOf(row)),
     )
   }
 

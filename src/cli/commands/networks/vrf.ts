@@ -10,22 +10,33 @@ import {
 } from '../../confirm.js'
 import { contextOf, type ProcessIo, withClientOptions, withListOptions } from '../../context.js'
 import { named } from '../../named-argument.js'
-import { type Column, show, showList } from '../../output/output.js'
+import { type Column, formatFields, show, showList } from '../../output/output.js'
 import { textOrNull } from '../../parse.js'
 import { requireChange } from '../details.js'
+import {
+  explainOlderServer,
+  type RoutingOptions,
+  routingColumns,
+  routingFields,
+  routingOf,
+  withRoutingOptions,
+} from './vrf-routing.js'
+
+type VrfOptions = RoutingOptions & { readonly name?: string; readonly description?: string }
 
 const PATH = '/api/v1/vrfs'
 
 const columns: readonly Column<Api.Vrf>[] = [
   { title: 'ID', value: vrf => vrf.id },
   { title: 'NAME', value: vrf => vrf.name },
+  ...routingColumns,
   { title: 'CREATED', value: vrf => vrf.created_at, optional: true },
   { title: 'DESCRIPTION', value: vrf => vrf.description, text: true },
 ]
 
 export function vrfCommand(io: ProcessIo): Command {
   const group = new Command('vrf')
-  for (const make of [addCommand, listCommand, editCommand, deleteCommand])
+  for (const make of [addCommand, listCommand, showCommand, editCommand, deleteCommand])
     group.addCommand(make(io))
   return group
 }
@@ -38,10 +49,15 @@ function newCommand(name: string, description: string): Command {
 
 function addCommand(io: ProcessIo): Command {
   const command = newCommand('add', 'add a VRF').option('-d, --description <text>')
-  return command.action(async (name: string, { description }: { description?: string }) => {
+  return withRoutingOptions(command).action(async (name: string, options: VrfOptions) => {
     const { client, output } = contextOf(command, io)
-    const answer = await client.call({ method: 'POST', path: PATH, body: { name, description } })
-    await show(output, answer, vrf => `VRF ${vrf.name} added as ${vrf.id}.`)
+    const body = { name, description: options.description, ...routingOf(options) }
+    const answer = await client.call({ method: 'POST', path: PATH, body }).catch(explainOlderServer)
+    await show(
+      output,
+      answer,
+      vrf => `VRF ${vrf.name} added as ${vrf.id}.${routingText(vrf, options)}`,
+    )
   })
 }
 
@@ -54,21 +70,45 @@ function listCommand(io: ProcessIo): Command {
   })
 }
 
+function showCommand(io: ProcessIo): Command {
+  const command = newCommand('show', 'show a VRF with its route distinguisher and targets')
+  return command.action(async (name: string) => {
+    const { client, output } = contextOf(command, io)
+    await show(output, await findVrf(client, name), vrf =>
+      formatFields({
+        id: vrf.id,
+        name: vrf.name,
+        description: vrf.description,
+        ...routingFields(vrf),
+      }),
+    )
+  })
+}
+
 function editCommand(io: ProcessIo): Command {
-  const command = newCommand('edit', 'rename a VRF, or change its description')
+  const command = newCommand(
+    'edit',
+    "change a VRF's name, description, route distinguisher or targets",
+  )
     .option('--name <name>', 'new name of the VRF')
     .option('-d, --description <text>')
-  return command.action(async (name: string, options: { name?: string; description?: string }) => {
+  return withRoutingOptions(command).action(async (name: string, options: VrfOptions) => {
     const { client, output } = contextOf(command, io)
-    const body = requireChange({ name: options.name, description: textOrNull(options.description) })
-    const { id } = await findVrf(client, name)
-    const answer = await client.call({
-      method: 'PATCH',
-      path: `${PATH}/{id}`,
-      params: { id },
-      body,
+    const body = requireChange({
+      name: options.name,
+      description: textOrNull(options.description),
+      ...routingOf(options),
     })
-    await show(output, answer, vrf => `VRF ${vrf.name} changed.`)
+    const { id } = await findVrf(client, name)
+    const answer = await client
+      .call({
+        method: 'PATCH',
+        path: `${PATH}/{id}`,
+        params: { id },
+        body,
+      })
+      .catch(explainOlderServer)
+    await show(output, answer, vrf => `VRF ${vrf.name} changed.${routingText(vrf, options)}`)
   })
 }
 
@@ -95,6 +135,12 @@ function deleteCommand(io: ProcessIo): Command {
     await client.call(request)
     await show(output, { deleted: vrf.id }, () => `VRF ${vrf.name} deleted.`)
   })
+}
+
+/** The resulting values, on further lines. It is empty unless an option has set one. */
+function routingText(vrf: Api.Vrf, options: RoutingOptions): string {
+  const isSet = Object.values(routingOf(options)).some(value => value !== undefined)
+  return isSet ? `\n${formatFields(routingFields(vrf))}` : ''
 }
 
 /** @throws RefusedError 404 */

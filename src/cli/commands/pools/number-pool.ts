@@ -36,6 +36,7 @@ const shared: Omit<NumberFamily, 'command' | 'path' | 'pools' | 'creation'> = {
     { title: 'VALUE', value: row => row.value },
     { title: 'OWNER', value: row => row.allocated_to, text: true },
     { title: 'SINCE', value: row => row.allocated_at, optional: true },
+    { title: 'VRFS', value: row => row.vrfs?.map(({ name }) => name), sparse: true, text: true },
     { title: 'DESCRIPTION', value: row => row.description, text: true },
   ],
   rangeOf: pool => pool.format_display,
