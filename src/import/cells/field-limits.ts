@@ -149,7 +149,13 @@ function fitFields(fields: Fields, isExact: boolean, notes: Clause[]): Fields {
       ? cleanMultiline
       : cleanLine
     const text = isExact ? value.replace(/\p{Cs}/gu, ' ') : clean(value)
-    return [shortName, truncate(shortName, text, FIELD_VALUE_MAX, notes) ?? ''] as const
+    const cut = truncate(shortName, text, FIELD_VALUE_MAX, notes) ?? ''
+    // The beginning of a route target would be another route target.
+    const splitsTarget = /^(?:im|ex)port_targets$/.test(name) && /\S/.test(text?.[cut.length] ?? '')
+    return [
+      shortName,
+      splitsTarget ? cut.slice(0, Math.max(0, cut.lastIndexOf(' '))) : cut,
+    ] as const
   })
   return Object.fromEntries(fitted.filter(([, value]) => isExact || value !== ''))
 }

@@ -51,6 +51,7 @@ export const readerTemplates = {
   'row-name': 'it is a name, and names are not looked up',
   'row-vrf-name-taken': 'another VRF has the name {name}',
   'row-not-target': 'it is not like 65000:100 or 192.0.2.1:100',
+  'row-target-directions': 'imported and exported targets need a column each',
   'row-ranges-joined': 'its ranges become one, {range}',
   'row-scope-left-out': 'its scope {name} is no site and is left out',
   'row-no-nat': 'its inside address {address} is missing, so it has no NAT',

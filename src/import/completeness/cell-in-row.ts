@@ -30,6 +30,10 @@ const tests: { readonly [Use in ColumnUse]?: Test } = {
   address: always,
   first: always,
   asn: always,
+  // The reader of route targets names what it leaves out.
+  importTargets: always,
+  exportTargets: always,
+  routeTargets: always,
   last: (text, item, line) =>
     item.type === 'network'
       ? line.text('first') + line.text('address') !== ''

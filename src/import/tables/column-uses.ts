@@ -4,6 +4,7 @@
 
 import { asNetwork, readAddresses, readMask } from '../cells/address-cell.js'
 import { isShortAddress } from '../cells/short-address.js'
+import { readTargets } from '../cells/targets-cell.js'
 import { readVlan } from '../cells/vlan-cell.js'
 import type { ColumnUse } from '../choices.js'
 import {
@@ -17,6 +18,7 @@ import { type ColumnMeaning, meaningOf, normalizeHeader } from './header-words.j
 import { samplerOf } from './row-sample.js'
 import { type Cell, type SheetRow, textOf } from './sheet.js'
 import type { SheetRows } from './sheet-rows.js'
+import { bareDirectionOf, isTargetMeaning } from './target-columns.js'
 
 /** `use` is null for an unrecognized column, which is skipped. `isGuessed`: only its cells gave it a use. */
 export type Column = {
@@ -86,6 +88,7 @@ export function columnsOf(
   guess(guessNetwork)
   for (const column of undecided) column.use = correctedUse(column, columns)
   guess(guessFromHint)
+  guess(guessTargets)
   for (const column of undecided) column.use ??= useFromLabel(column, columns)
   dropRepeatedUses(columns, guessed)
   guess(guessMac)
@@ -146,6 +149,9 @@ function correctedUse(column: Candidate, all: readonly Candidate[]): ColumnUse |
       const hasNames = mostly(values, text => /\p{L}/u.test(text))
       return hasNames && !withUse(all, 'vlanName') ? 'vlanName' : null
     }
+    case 'routeTargets':
+      // A table of names and targets may list the targets themselves instead of VRFs.
+      return withUse(all, 'rd', 'vrf', 'importTargets', 'exportTargets') ? use : null
     case 'interface':
       return mostly(values, text => /^vlan \d/i.test(text)) && !withUse(all, 'vlan') ? 'vlan' : use
     case 'mask':
@@ -262,7 +268,8 @@ function hasMatchingAddressColumn(macTitle: string, all: readonly Candidate[]): 
 
 /**
  * Of several columns with one use, only the highest ranked keeps it; a second host name column becomes the device name.
- * These may repeat: address columns, the MAC columns that go with them, and in a list of networks its IPv6 and guessed ones.
+ * These may repeat: address columns, the MAC columns that go with them, route targets, and in a list of networks its IPv6
+ * and guessed ones.
  */
 function dropRepeatedUses(columns: readonly Candidate[], guessed: ReadonlySet<Candidate>): void {
   const isNetworkList = !columns.some(({ use }) => use === 'address' || use === 'first')
@@ -277,7 +284,7 @@ function dropRepeatedUses(columns: readonly Candidate[], guessed: ReadonlySet<Ca
   const hasDevice = columns.some(({ use }) => use === 'device')
   for (const column of columns.toSorted((one, other) => rank(other) - rank(one))) {
     const { use, title, values } = column
-    if (use === null || use === 'field' || use === 'none') continue
+    if (use === null || use === 'field' || use === 'none' || isTargetMeaning(use)) continue
     if (use === 'network' && isNetworkList && values.length > 0 && values.every(isIpv6)) continue
     if (use === 'network' && isNetworkList && guessed.has(column)) continue
     if (use === 'gateway' && values.length > 0 && values.every(isIpv6)) continue
@@ -308,6 +315,14 @@ function swapHostAndGuest(columns: readonly Candidate[]): void {
 
 function guessMask({ values }: Candidate, all: readonly Candidate[]): ColumnMeaning | null {
   return mostly(values, isMask) && !withUse(all, 'mask') ? 'mask' : null
+}
+
+function guessTargets(
+  { title, values }: Candidate,
+  all: readonly Candidate[],
+): ColumnMeaning | null {
+  const hasTargets = values.some(text => readTargets(text).targets.length > 0)
+  return hasTargets && withUse(all, 'rd', 'vrf') ? bareDirectionOf(title) : null
 }
 
 function guessMac({ values }: Candidate, all: readonly Candidate[]): ColumnMeaning | null {

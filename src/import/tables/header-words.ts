@@ -1,5 +1,7 @@
 // Known column headers; add new synonyms here. Matching ignores case, spaces and punctuation.
 
+import { type TargetMeaning, targetMeaningOf, targetMeanings } from './target-columns.js'
+
 /** What a column contains. */
 export type ColumnMeaning =
   | 'address'
@@ -38,9 +40,10 @@ export type ColumnMeaning =
   | 'tenant'
   // The network's first and last address are handed out too.
   | 'allUsable'
+  | TargetMeaning
 
 /** The normalized headers for each meaning, separated by spaces. */
-const words: { readonly [Name in ColumnMeaning]: string } = {
+const words: { readonly [Name in Exclude<ColumnMeaning, TargetMeaning>]: string } = {
   address:
     'ip ips ipaddress ipaddresses ipaddr ipadresse ipadressen ipadress ipadres ipnummer adresse address addr ipv4 ipv4address ipv4adresse ipv6 ipv6address ipv6adresse hostip hostaddress clientipaddress ipadressedesclients adresseip adressesip adressip direccionip direcciónip direcciónesip direccion dirección indirizzoip indirizzo endereçoip enderecoip ip地址 地址 ipv4addr iprange ipranges ipbereich addressrange adressbereich plageip lastoctet 4thoctet octet letztesoktett oktett dernieroctet ansiblehost',
   first:
@@ -94,7 +97,7 @@ const meanings: ReadonlyMap<string, ColumnMeaning> = new Map(
 )
 
 /** All meanings, in the order they are offered to the user. */
-export const meaningNames = Object.keys(words) as readonly ColumnMeaning[]
+export const meaningNames = [...Object.keys(words), ...targetMeanings] as readonly ColumnMeaning[]
 
 /** Meanings that identify what a table lists; a header row must have at least one. */
 export const keyMeanings: ReadonlySet<ColumnMeaning> = new Set([
@@ -104,11 +107,13 @@ export const keyMeanings: ReadonlySet<ColumnMeaning> = new Set([
   'vlan',
   'rd',
   'asn',
+  'importTargets',
+  'exportTargets',
 ])
 
 export function meaningOf(header: string): ColumnMeaning | null {
-  const whole = meanings.get(normalizeHeader(header))
-  if (whole !== undefined || !header.includes('/')) return whole ?? null
+  const whole = meanings.get(normalizeHeader(header)) ?? targetMeaningOf(header)
+  if (whole !== null || !header.includes('/')) return whole
   // "Notes/Use" means what its first part means. The others must be known too, unlike in "User/Password".
   const parts = header.split('/').map(normalizeHeader)
   const known = parts

@@ -2,11 +2,15 @@
 import { parseAsdot } from '../../lib/index.js'
 import { mayLackZero } from '../cells/asn-cell.js'
 import { excerptOf } from '../cells/field-limits.js'
+import { readTargets } from '../cells/targets-cell.js'
 import { isTotal } from '../cells/words.js'
-import { clause, type Sentence, uncoded } from '../clauses/clause.js'
+import { type Clause, clause, type Sentence, uncoded } from '../clauses/clause.js'
 import type { RowEmitter } from '../row-emitter.js'
+import type { Fields } from '../rows.js'
 import { descriptionOf } from './line-details.js'
+import { textOf } from './sheet.js'
 import type { TableRow } from './table-row.js'
+import { directionIn, isTargetMeaning } from './target-columns.js'
 
 export function readVlanLine(line: TableRow, rows: RowEmitter): void {
   const { vlan, row } = line
@@ -75,12 +79,39 @@ export function readVrfLine(line: TableRow, rows: RowEmitter): void {
   const name = line.textOrNull('hostname') ?? line.vrf
   if (name === null) return
   const rd = line.textOrNull('rd')
-  const customFields = rd === null ? {} : { rd }
-  rows.add(line.row, {
-    type: 'vrf',
-    name,
-    description: descriptionOf(line),
-    customFields,
-    ...line.labels,
-  })
+  const { fields, notes } = targetsOf(line)
+  const customFields = { ...(rd !== null && { rd }), ...fields }
+  const description = descriptionOf(line)
+  rows.add(line.row, { type: 'vrf', name, description, customFields, ...line.labels }, notes)
+}
+
+/** The custom fields that store the row's route targets, and notes on what its cells have besides. */
+function targetsOf(line: TableRow): { fields: Fields; notes: Clause[] } {
+  let imported: string[] = []
+  let exported: string[] = []
+  const notes: Clause[] = []
+  for (const [at, { use, title }] of line.columns.all.entries()) {
+    if (!isTargetMeaning(use)) continue
+    const cell = textOf(line.cell(use, at))
+    const { targets, others } = readTargets(cell)
+    const leftOut = (text: string): Clause =>
+      clause('row-cell-left-out', { column: excerptOf(title), text: excerptOf(text) })
+    const namesOtherDirection = others.some(word => (directionIn(word) ?? use) !== use)
+    // Under "Import/Export", a slash may separate the two directions.
+    const mayBePair =
+      directionIn(title) === 'routeTargets' && cell.includes('/') && new Set(targets).size > 1
+    if (namesOtherDirection || mayBePair) {
+      notes.push(leftOut(cell), clause('row-target-directions'))
+      continue
+    }
+    if (others.length > 0) notes.push(leftOut(others.join(' ')), clause('row-not-target'))
+    if (use !== 'exportTargets') imported = imported.concat(targets)
+    if (use !== 'importTargets') exported = exported.concat(targets)
+  }
+  const lists = { import_targets: imported, export_targets: exported }
+  const filled = Object.entries(lists).filter(([, targets]) => targets.length > 0)
+  const fields = Object.fromEntries(
+    filled.map(([name, targets]) => [name, [...new Set(targets)].join(' ')]),
+  )
+  return { fields, notes }
 }

@@ -8,6 +8,7 @@ import { withOctetsJoined } from './octet-columns.js'
 import { type Cell, isEmpty, isEmptyRow, type Sheet, type SheetRow, textOf } from './sheet.js'
 import { SheetRows } from './sheet-rows.js'
 import { spansOf, titlesBySpan } from './side-by-side.js'
+import { bareDirectionOf } from './target-columns.js'
 import { networkIn } from './titles.js'
 
 /** One table of a sheet. */
@@ -130,6 +131,10 @@ function isHeaderRow(
     return useOf(title, chosen) ?? (isAddressHeader ? 'address' : null)
   })
   const known = new Set(uses.filter(use => use !== null))
+  // Without an RD column, only the VRF column tells that "RT" or "Import" is about route targets.
+  const isOfTargets = (cell: Cell, at: number): boolean =>
+    uses[at] === 'routeTargets' || bareDirectionOf(textOf(cell)) !== null
+  if (known.has('vrf') && cells.some(isOfTargets)) return !cells.some(isAddress)
   if (known.size < 2 || ![...known].some(use => keyMeanings.has(use as ColumnMeaning))) return false
   return !cells.some(isAddress)
 }

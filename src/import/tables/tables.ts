@@ -19,6 +19,7 @@ import { type Sheet, type SheetRow, textOf } from './sheet.js'
 import type { SheetRows } from './sheet-rows.js'
 import { type SheetTable, splitIntoTables } from './sheet-tables.js'
 import { Columns, TableRow } from './table-row.js'
+import { targetMeanings } from './target-columns.js'
 import { networkInSheetName, readTitles } from './titles.js'
 import { isVlanGroup } from './vlan-columns.js'
 
@@ -33,6 +34,10 @@ const tableKind = (is: TableKind['is'], keeps: string): TableKind => ({
   is,
   keeps: new Set(keeps.split(' ')),
 })
+const vrfTable = tableKind(
+  'vrf',
+  `rd vrf hostname description comment tenant ${targetMeanings.join(' ')}`,
+)
 /** The first entry whose column occurs in a table determines its kind. The column `first` is the start of a range. */
 const tableKinds: readonly (readonly [ColumnMeaning, TableKind])[] = [
   [
@@ -60,8 +65,9 @@ const tableKinds: readonly (readonly [ColumnMeaning, TableKind])[] = [
     'vlan',
     tableKind('vlan', 'vlan vlanName domain hostname description comment owner site tenant'),
   ],
-  ['rd', tableKind('vrf', 'rd vrf hostname description comment tenant')],
+  ['rd', vrfTable],
   ['asn', tableKind('asn', 'asn hostname description comment owner tenant')],
+  ...targetMeanings.map(meaning => [meaning, vrfTable] as const),
 ]
 
 const lineReaders = {

@@ -76,9 +76,14 @@ const cases: readonly Case[] = [
       `Guest,65000:1,,Visitors,1,True,65000:1,${NETBOX_TIMESTAMPS}`,
     ],
     rows: [
-      { type: 'vrf', name: 'Guest', description: 'Visitors', customFields: { rd: '65000:1' } },
+      {
+        type: 'vrf',
+        name: 'Guest',
+        description: 'Visitors',
+        customFields: { rd: '65000:1', import_targets: '65000:1' },
+      },
     ],
-    notes: /Import Targets/,
+    notes: /left out: ID, Unique, Created/,
   },
   {
     name: 'NetBox: aggregates',

@@ -1,4 +1,5 @@
 // Finds the VRF that a file means: by its name however it is typed, by its route distinguisher, or as `name (rd)`.
+import { canonicalRouteValue } from '../../../lib/index.js'
 import type { PlanningState } from '../types.js'
 
 const RD = /^[\d.]+:\d+$/
@@ -14,6 +15,7 @@ export class VrfNames {
   /** The VRFs that exist or are planned, with their route distinguishers. */
   readonly rds = new Map<string, string | null>()
   readonly #byFolded = new Map<string, string[]>()
+  /** By the RD's canonical spelling. */
   readonly #byRd = new Map<string, string>()
 
   constructor(state: PlanningState) {
@@ -24,11 +26,11 @@ export class VrfNames {
     if (!this.rds.has(name))
       this.#byFolded.set(folded(name), [...this.alike(name).slice(0, 1), name])
     this.rds.set(name, rd)
-    if (rd !== null) this.#byRd.set(rd, name)
+    if (rd !== null) this.#byRd.set(canonicalRouteValue(rd), name)
   }
 
   withRd(rd: string): string | null {
-    return this.#byRd.get(rd) ?? null
+    return this.#byRd.get(canonicalRouteValue(rd)) ?? null
   }
 
   /** Up to two VRFs whose names differ from this one at most in case, blanks or Unicode form. */
@@ -44,7 +46,8 @@ export class VrfNames {
     const holder = rd === null ? null : this.withRd(rd)
     if (holder !== null) return [holder]
     const withoutRd = this.alike(name).filter(one => this.rds.get(one) === null)
-    if (withoutRd.length === 1 && rd !== null) this.#byRd.set(rd, withoutRd.join())
+    if (withoutRd.length === 1 && rd !== null)
+      this.#byRd.set(canonicalRouteValue(rd), withoutRd.join())
     if (withoutRd.length > 0) return withoutRd
     const newName = this.alike(name).length === 0 ? name : text
     this.add(newName, rd)

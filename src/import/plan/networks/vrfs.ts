@@ -1,10 +1,10 @@
 // Plans VRFs. No two have the same name or the same route distinguisher.
 
 import { vrfEntry } from '../../../export/index.js'
-import { rdIn } from '../../../lib/index.js'
+import { canonicalRouteValue, rdIn, storedFieldsOf } from '../../../lib/index.js'
 import { type Clause, clause, uncoded } from '../../clauses/clause.js'
 import type { PackedRows } from '../../packed-rows.js'
-import type { ItemRow, VrfItem } from '../../rows.js'
+import type { Fields, ItemRow, VrfItem } from '../../rows.js'
 import { detailsOf } from '../details.js'
 import { entryFields } from '../entry-fields.js'
 import type { Merger } from '../merger.js'
@@ -57,24 +57,30 @@ export class VrfPlanner {
   plan(item: VrfItem): Verdict {
     if (item.name === '') return refused(uncoded('it has no name'))
     const rd = rdIn(item.customFields)
-    const isOther = item.isKnownByRd && rd !== null && (this.state.rdOfVrf(item.name) ?? rd) !== rd
+    const isOther = item.isKnownByRd && areDifferentRds(rd, this.state.rdOfVrf(item.name))
     if (isOther) this.#namesHere.set(item.name, `${item.name} (${rd})`)
     const name =
       this.#namesHere.get(item.name) ?? this.#choose(item.name, this.#alike(item.name, rd))
     const note = isOther ? clause('row-vrf-renamed', { name, other: item.name }) : null
     const fault = this.faults.get(name)
     if (fault !== undefined) return refused(fault)
-    const repeated = this.merger.repeated(entryFields.vrf, `vrf ${name}`, item)
+    const repeated = this.merger.repeated(
+      entryFields.vrf,
+      `vrf ${name}`,
+      respelled(item, comparable),
+    )
     if (repeated !== null) return repeated
     const storedRd = this.#names.rds.get(name) ?? null
-    const holder = rd === null || rd === storedRd ? null : this.#names.withRd(rd)
+    const keepsRd = rd === null || (storedRd !== null && !areDifferentRds(rd, storedRd))
+    const holder = keepsRd ? null : this.#names.withRd(rd)
     if (holder !== null) return refused(clause('row-rd-taken', { name: holder, rd: `${rd}` }))
     const known = this.state.vrf(name)
     if (known !== null) {
       // In another program's file, another rd may mean another VRF.
-      const mayChange = item.own !== undefined || rd === null || rd === storedRd
+      const mayChange = item.own !== undefined || keepsRd
       const target = { type: 'vrf.update', id: known.id, ifRevision: null } as const
-      const verdict = this.merger.verdict(entryFields.vrf, vrfEntry(known), item, {
+      const wanted = spelledAsStored(item, known.details?.customFields ?? {})
+      const verdict = this.merger.verdict(entryFields.vrf, vrfEntry(known), wanted, {
         step: mayChange ? set => ({ phase: 'vrf', command: { ...target, set } }) : null,
       })
       if (verdict.changes?.some(({ field }) => field === 'rd')) this.#names.add(name, rd)
@@ -106,7 +112,7 @@ export class VrfPlanner {
     const alike = this.#names
       .alike(name)
       .filter(
-        one => !this.#listed.has(one) && (rd === null || (this.#names.rds.get(one) ?? rd) === rd),
+        one => !this.#listed.has(one) && !areDifferentRds(rd, this.#names.rds.get(one) ?? null),
       )
     for (const one of alike) this.#listed.add(one)
     return alike
@@ -121,4 +127,32 @@ export class VrfPlanner {
     this.#namesHere.set(text, chosen)
     return chosen
   }
+}
+
+/** false if either RD is missing. */
+function areDifferentRds(one: string | null, other: string | null): boolean {
+  return one !== null && other !== null && canonicalRouteValue(one) !== canonicalRouteValue(other)
+}
+
+/** One spelling for all texts that list the same RD or route targets, in any order. */
+function comparable(text: string): string {
+  const values = text.split(/[\s,]+/).filter(value => value !== '')
+  return [...new Set(values.map(canonicalRouteValue))].sort().join(' ')
+}
+
+/** Gives the values that the VRF already has their stored spelling, so that they do not count as changes. */
+function spelledAsStored(item: VrfItem, stored: Fields): VrfItem {
+  return respelled(item, (text, name) => {
+    const old = stored[name]
+    return typeof old === 'string' && comparable(old) === comparable(text) ? old : text
+  })
+}
+
+function respelled(item: VrfItem, spell: (text: string, name: string) => string): VrfItem {
+  const customFields = { ...item.customFields }
+  for (const name of Object.keys(storedFieldsOf.vrf)) {
+    const text = customFields[name]
+    if (typeof text === 'string') customFields[name] = spell(text, name)
+  }
+  return { ...item, customFields }
 }
