@@ -13,6 +13,7 @@ import { dhcp } from './golden-chapters/dhcp.js'
 import { dnsUpdates } from './golden-chapters/dns-updates.js'
 import { dualStackHosts } from './golden-chapters/dual-stack.js'
 import { forcedDeletions } from './golden-chapters/forced-deletions.js'
+import { fullOutsideRanges } from './golden-chapters/full-outside-ranges.js'
 import { growth } from './golden-chapters/growth.js'
 import { guardedHosts } from './golden-chapters/guarded-hosts.js'
 import { hiddenParents } from './golden-chapters/hidden-parents.js'
@@ -32,6 +33,7 @@ import { optionTexts } from './golden-chapters/option-texts.js'
 import { promises } from './golden-chapters/promises.js'
 import { outsideNetworks, ranges } from './golden-chapters/ranges.js'
 import { records } from './golden-chapters/records.js'
+import { referencedBlocks } from './golden-chapters/referenced-blocks.js'
 import { references } from './golden-chapters/references.js'
 import { regions } from './golden-chapters/regions.js'
 import { restoredSites } from './golden-chapters/restored-sites.js'
@@ -47,6 +49,7 @@ import { troubles } from './golden-chapters/troubles.js'
 import { ttlRights } from './golden-chapters/ttl-rights.js'
 import { undoDependents } from './golden-chapters/undo-dependents.js'
 import { undoReservations } from './golden-chapters/undo-reservations.js'
+import { unusedNumbers } from './golden-chapters/unused-numbers.js'
 import { vlanDomains } from './golden-chapters/vlan-domains.js'
 import { vrfNumbers } from './golden-chapters/vrf-numbers.js'
 import { wishes } from './golden-chapters/wishes.js'
@@ -116,6 +119,9 @@ function record(): readonly ApplyEntry[] {
   hostsOfOtherSites(script)
   forcedDeletions(script)
   vrfNumbers(script)
+  unusedNumbers(script)
+  referencedBlocks(script)
+  fullOutsideRanges(script)
   return script.entries
 }
 

@@ -47,7 +47,7 @@ import { checkNextFree, checkPlan } from './plan-checks.js'
 import { checkPreview, previewOf } from './preview-checks.js'
 import { ReferenceJudge } from './reference-judge.js'
 import { ScopeJudge } from './scope-judge.js'
-import { checkRehearsal, rehearsalOf, Twin } from './twin.js'
+import { rehearsalOf, Twin, watchRehearsal } from './twin.js'
 import { InventoryJudge } from './undo/inventory-judge.js'
 import { LimitJudge } from './undo/limit-judge.js'
 import { SiteNameJudge } from './undo/site-name-judge.js'
@@ -143,6 +143,7 @@ export class Episode {
     const rehearsed = rehearsalOf(this.ledger, decoded, { revision, timeMs }, stored)
     const written = (rehearsed ?? abandoned) && differenceOf(this.#describe(), before)
     if (written) throw new Error(`a preview before ${wish.command.type} changed: ${written}`)
+    const judgeRehearsal = watchRehearsal(this.ledger, decoded, rehearsed)
     const judgeStep = this.judge.watch(step)
     const judgeChanges = this.#watchChanges(step)
     const judgeDiscovered = watchDiscovered(this.reads, step)
@@ -150,7 +151,7 @@ export class Episode {
     const impact = preview !== null && 'impact' in preview.said ? preview.said.impact : undefined
     const judgeImpact = this.impact.watch(step, impact)
     const outcome = this.ledger.execute(decoded, { revision, timeMs })
-    if (rehearsed !== null) checkRehearsal(rehearsed, outcome, wish.command.type)
+    judgeRehearsal(outcome)
     this.#twin.follow(decoded, { revision, timeMs }, outcome)
     // The judges read the table itself.
     this.#rows.zones.flush()

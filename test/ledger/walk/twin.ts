@@ -71,11 +71,20 @@ export function rehearsalOf(
   return used.rehearse({ ...request, idempotency: null }, { ...stamp, timeMs })
 }
 
-/** @throws unless the preview had the command's refusal, or its result and warnings */
-export function checkRehearsal(rehearsed: Outcome, outcome: Outcome, type: string): void {
-  const isKeyReused = !outcome.ok && outcome.refusal.code === 'idempotency-key-reused'
-  if (isKeyReused || outcome.originalRevision !== outcome.revision) return
-  deepStrictEqual(rehearsed, outcome, `the preview of ${type} differs from the command`)
+/**
+ * Call it before the command is executed. A dry run does not predict the answer to a key that has been used before.
+ * @returns a check that throws unless the preview had the command's refusal, or its result and warnings
+ */
+export function watchRehearsal(
+  { plan }: Ledger,
+  { command, idempotency, principal }: Request,
+  rehearsed: Outcome | null,
+): (outcome: Outcome) => void {
+  const isKeyUsed = idempotency !== null && plan.storedOutcome(idempotency, principal, 0) !== null
+  return outcome => {
+    if (rehearsed === null || isKeyUsed) return
+    deepStrictEqual(rehearsed, outcome, `the preview of ${command.type} differs from the command`)
+  }
 }
 
 function hashOf(db: Database): unknown {

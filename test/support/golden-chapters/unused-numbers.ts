@@ -6,6 +6,6 @@ export function unusedNumbers(script: GoldenScript): void {
   const details = { customFields: { export_targets: '64998:1' } }
   script.run({ type: 'vrf.create', name: 'golden-shop', description: null, details })
   script.run(numberPool('golden-shop-rts', { administrator: '64998', rangeStart: 1 }))
-  for (const value of ['64998:1', '64998:2'])
-    script.run({ ...number('golden-shop-rts', value), unlessUsed: true })
+  script.expectRefusal('invalid', { ...number('golden-shop-rts', '64998:1'), unlessUsed: true })
+  script.run({ ...number('golden-shop-rts', '64998:2'), unlessUsed: true })
 }
