@@ -22,4 +22,11 @@ export const corrections: readonly Correction[] = [
       /^out\.rows\.0\.(restorable: "true" is now ""|last_backup\.checked_at: .* is now null)$/,
     reason: 'Its CLI cannot test the restore of a backup with command version 20, and says so.',
   },
+  {
+    release: '1.5.0',
+    step: /the state after the (old|new) export as (json|xlsx)$/,
+    difference: /^(zone\.[23]\.(zone|networks|contact)|field\.[012]\.(name|custom_fields)): /,
+    reason:
+      "An import's undo kept what had been edited and changed back. Those rows then came first in the next export.",
+  },
 ]

@@ -185,6 +185,7 @@ function deleteCommand(io: ProcessIo): Command {
     const target = { path: `${PATH}/{name}`, params: { name } } as const
     const zone = await client.call({ method: 'GET', ...target })
     const preview = async () => {
+      // These two checks are for an older server, which cannot try the deletion.
       if (zone.record_count > 0)
         throw new RefusedError(
           409,

@@ -65,7 +65,7 @@ t.test('zones and records are added, listed, changed and deleted', async t => {
     ['zone set lab.example', 2, /nothing to change/],
     ['zone set lab.example --tsig-key k', 2, /IPAM_TSIG_SECRET/],
     ['zone list -o wide', 0, /lab.example +default +10.0.0.0\/24 +30 +3 .*10.0.0.5:53/],
-    ['zone delete lab.example --dry-run', 1, /still has 3 records/],
+    ['zone delete lab.example --dry-run', 1, /still has records; delete them first/],
     ['record delete lab.example @', 1, /several records: record-1 .*record-2/],
     ['record delete lab.example www --dry-run', 0, /Nothing was changed/],
     ['record delete lab.example WWW', 0, /CNAME web.lab.example deleted/],
