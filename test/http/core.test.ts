@@ -124,6 +124,8 @@ t.test(
       ttl_hours: 0.5,
     })
     t.match(renewed.json, { expires_at: '2024-01-15T11:00:00Z' })
+    t.match(renewed.headers.get('ipam-warnings'), '"code":"expiry-added"')
+    t.notOk('warnings' in renewed.json, "the field would shift the columns of the CLI's CSV")
     const permanent = await harness.call('POST', '/api/v1/allocations/alloc-1/renew', {
       ttl_hours: null,
     })

@@ -6,6 +6,7 @@ import { snakeCase, type Warning } from '../../ledger/index.js'
 import { headerJson } from '../answer/header-json.js'
 import { noExtraFields } from '../answer/schema-parts.js'
 import { wholeSeconds } from '../answer/timestamps.js'
+import type { Call } from '../call.js'
 import type { Answer } from '../route.js'
 import { allocationWarnings } from './allocation-warnings.js'
 import { clusterWarnings } from './cluster-warnings.js'
@@ -102,6 +103,16 @@ export function withFieldWarnings(answer: Answer, warnings: readonly Warning[]):
 /** The header as a name/value list, which is empty if there are no warnings. */
 export function warningsHeader(warnings: readonly Warning[]): string[] {
   return warnings.length === 0 ? [] : [WARNINGS_HEADER, headerJson(warnings.map(shownWarning))]
+}
+
+/**
+ * Returns the call's warnings as a header, and keeps them out of the body. The CLI of 1.5.0 prints a `warnings` field
+ * before some other CSV columns, so a response that never had that field would shift the columns that scripts read.
+ */
+export function takeWarningsAsHeader({ access }: Call): string[] {
+  const header = warningsHeader(access.warnings ?? [])
+  access.warnings = null
+  return header
 }
 
 function jsonOf(warnings: readonly Warning[]): string {

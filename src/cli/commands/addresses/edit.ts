@@ -115,10 +115,7 @@ export function renewCommand(io: ProcessIo): Command {
             body: { ttl_hours: (await ttlHoursOf(client, options)) ?? null },
           })
       const end = answer.expires_at === null ? 'for good' : `until ${localTime(answer.expires_at)}`
-      // The warnings have been printed already, and in CSV their column would shift the later ones.
-      const { warnings: _, ...plain } = answer as typeof answer & { readonly warnings?: unknown }
-      const shown = output.format === 'csv' ? plain : answer
-      await show(output, shown, () => `${addressesOf(answer)} renewed ${end}.`)
+      await show(output, answer, () => `${addressesOf(answer)} renewed ${end}.`)
     },
   )
 }

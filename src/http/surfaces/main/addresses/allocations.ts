@@ -17,6 +17,7 @@ import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { formatId, notFound, parseId, requireId } from '../../../request/ids.js'
 import { ifMatchRevision, isNotModified } from '../../../request/request-headers.js'
 import { type Answer, defineRoute, type Route } from '../../../route.js'
+import { takeWarningsAsHeader } from '../../../warnings/warnings.js'
 import * as schemas from '../schemas.js'
 import { inheritedOf, labelParameters } from '../sites/inherited-labels.js'
 import * as views from '../views.js'
@@ -164,19 +165,21 @@ const renewAllocation = defineRoute({
   tag,
   summary: 'Set a new time to live, counted from now',
   description:
-    'A DHCP lease becomes a static address with that expiry. The response warns if a permanent address gets an expiry, or if the expiry becomes earlier.',
+    'A DHCP lease becomes a static address with that expiry. The header IPAM-Warnings warns if a permanent address gets an expiry, or if the expiry becomes earlier.',
   permission: 'allocate',
   previewable: true,
   scoped: true,
   conditional: true,
   body: schemas.Renewal,
   example: { ttl_hours: 24 },
+  sends: ['IPAM-Warnings'],
   answers: {
     200: { description: 'The updated allocation.', schema: views.Allocation.schema },
   },
   handle: async (call, { body }) => {
     const command = renewCommand({ id: call.param('id'), ...body }, ifMatchRevision(call))
     const { result, headers } = await submit(call, command, body)
+    headers.push(...takeWarningsAsHeader(call))
     return allocationAnswer(call, expectAllocation(result), 200, headers)
   },
 })

@@ -7,7 +7,7 @@ import { listOf, noExtraFields } from '../../../answer/schema-parts.js'
 import { view } from '../../../answer/view.js'
 import type { Call } from '../../../call.js'
 import type { Answer } from '../../../route.js'
-import { warningsHeader } from '../../../warnings/warnings.js'
+import { takeWarningsAsHeader } from '../../../warnings/warnings.js'
 import { dryRunField } from '../schemas.js'
 import { DeletedContents } from './deleted-contents.js'
 import { impactFields } from './network-impact.js'
@@ -66,8 +66,5 @@ export async function answerDryRun(
   const isUndoable = canRestoreDeletions(call.view) && isPlainDeletion && hasNoRegion
   const body = DryRun.toJson({ ...effects, isUndoable }, call.view.reads)
   if (command.type !== 'network.delete' || effects.impact) return { status: 200, body }
-  // For an empty network, a `warnings` field would shift the CLI's `adopted_*` CSV columns, so the header is used.
-  const headers = warningsHeader(call.access.warnings ?? [])
-  call.access.warnings = null
-  return { status: 200, body, headers }
+  return { status: 200, body, headers: takeWarningsAsHeader(call) }
 }
