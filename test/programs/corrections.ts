@@ -8,6 +8,15 @@ export type Correction = {
   readonly reason: string
 }
 
+/** The two zones and three custom fields that change places in an export, and the values in which they differ. */
+const REORDERED_FIELD = /(zone\.[23]\.(zone|networks|contact)|field\.[012]\.(name|custom_fields))/
+  .source
+const REORDERED_VALUE = `(${[
+  /"(hostmaster\.)?(sparse\.example|5\.168\.192\.in-addr\.arpa)"/.source,
+  /"(198\.19\.1\.0\/24|field1|field2|team)?"/.source,
+  /\{"type":"text","description":"PUT"\}/.source,
+].join('|')})`
+
 export const corrections: readonly Correction[] = [
   {
     release: '1.5.0',
@@ -24,8 +33,8 @@ export const corrections: readonly Correction[] = [
   },
   {
     release: '1.5.0',
-    step: /the state after the (old|new) export as (json|xlsx)$/,
-    difference: /^(zone\.[23]\.(zone|networks|contact)|field\.[012]\.(name|custom_fields)): /,
+    step: /the state after the (old export as (json|xlsx)$|new export )/,
+    difference: RegExp(`^${REORDERED_FIELD}: ${REORDERED_VALUE} is now ${REORDERED_VALUE}$`),
     reason:
       "An import's undo kept what had been edited and changed back. Those rows then came first in the next export.",
   },

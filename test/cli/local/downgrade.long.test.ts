@@ -14,6 +14,7 @@ import type { Test } from 'tap'
 import { Sealer, systemRandom, WEBHOOK_SECRET_PURPOSE } from '../../../src/auth/index.js'
 import { createProgram, runProgram } from '../../../src/cli/index.js'
 import { localCommands } from '../../../src/cli/local/index.js'
+import { COMMAND_VERSION } from '../../../src/ledger/index.js'
 import type { Release } from '../../../src/lib/index.js'
 import { checkDirectory } from '../../../src/node/index.js'
 import {
@@ -176,7 +177,9 @@ t.test('the install of a snapshot is left for the next start to finish', async t
 })
 
 t.test('a newer command version is refused, with what is still possible', async t => {
-  await assertRefused(t, await heldNode(t, 19), /uses command version 19.*Only a backup/)
+  const notHeld = await heldNode(t, COMMAND_VERSION)
+  await assertRefused(t, notHeld, RegExp(`uses command version ${COMMAND_VERSION}.*Only a backup`))
+  await assertRefused(t, await heldNode(t, 19), /uses command version 19.*can go back to 1\.5\.0/)
   const last = await heldNode(t, 18)
   await assertRefused(t, last, /uses command version 18.*can go back to 1\.4\.0/)
   t.match(await downgrade(last, '--to', '1.4.0', '--yes'), { code: 0 })

@@ -138,7 +138,13 @@ t.test('a zone is overwritten on request; an undo keeps what was done since', as
   t.strictSame(await entriesIn(server), before)
   const command = { zone: 'b', name: '@', recordType: 'TXT', data: 'x' } as const
   await submit(t, server, { type: 'record.create', ...command })
-  t.equal(await first.undo(), 3)
+  t.equal(await first.undo(), 2, 'the zone that has a new record, and its VRF')
+  const zones = (await entriesIn(server)).filter(({ entry }) => entry === 'zone')
+  t.strictSame(
+    zones.map(({ zone }) => zone),
+    ['b'],
+    'the zone whose change was undone is removed',
+  )
 })
 
 t.test('the preview refuses what the ledger would', async t => {
