@@ -81,8 +81,16 @@ export async function call<
 ): Promise<Answer<M, P>> {
   const response = await fetchWithRetry(request as Checked, options)
   const answer = await readBody<Answer<M, P>>(response)
-  if (isChange(request as Checked)) collectWarnings(response, answer)
-  return answer
+  if (!isChange(request as Checked)) return answer
+  collectWarnings(response, answer)
+  return withWarningsOf(response, answer)
+}
+
+/** Adds the warnings that came in a header to an object, so that callers find them in one place. */
+function withWarningsOf<Body>(response: Response, body: Body): Body {
+  const warnings = warningsOf(response, body)
+  const isObject = typeof body === 'object' && body !== null && !Array.isArray(body)
+  return isObject && warnings.length > 0 ? { ...body, warnings } : body
 }
 
 /** Asks what a write would do. Its warnings stand in its preview, as nothing has happened yet. */
@@ -97,9 +105,7 @@ export async function callDryRun<
 ): Promise<Api.DryRun> {
   const { query, ...rest } = request as Checked
   const response = await fetchWithRetry({ ...rest, query: { ...query, dry_run: true } }, options)
-  const effects: Api.DryRun = await readBody(response)
-  const warnings = warningsOf(response, effects) as readonly Api.Warning[]
-  return warnings.length === 0 ? effects : { ...effects, warnings }
+  return withWarningsOf(response, await readBody<Api.DryRun>(response))
 }
 
 /** Sends a write whose answer has no body. @returns its revision, by which it can be undone */
