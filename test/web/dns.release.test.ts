@@ -4,6 +4,7 @@ import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
 import { CalledEndpoints } from './endpoints.js'
 import { keyboardAccessProblems } from './keyboard-access.js'
+import { undoResponse } from './undo-response.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const ZONE = 'api/v1/zones/lab.example'
@@ -265,7 +266,7 @@ t.test('DNS in the console', { skip: noBrowser }, async t => {
     const change = row(page, 'changed DNS record www.lab.example')
     t.match(await change.textContent(), 'Value localhost db.lab.example')
     await change.getByRole('link').click()
-    const undone = page.waitForResponse(/undo$/)
+    const undone = undoResponse(page)
     await page.locator('.panel').getByRole('button', { name: 'Undo' }).click()
     await undone
     t.match(await stored('www'), [{ data: /^localhost$/ }])

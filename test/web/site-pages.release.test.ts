@@ -1,6 +1,7 @@
 // The list of sites and a site's page, in a real browser against a real node.
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
+import { undoResponse } from './undo-response.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
@@ -42,7 +43,7 @@ t.test('the life of a site', { skip: noBrowser, timeout: 500_000 }, async t => {
   const undoInHistory = async (sentence: RegExp): Promise<void> => {
     await visit('history')
     await page.locator('tbody tr', { hasText: sentence }).first().locator('.row-link').click()
-    const undone = page.waitForResponse(/\/undo$/)
+    const undone = undoResponse(page)
     await page.getByRole('button', { name: /^Undo/ }).click()
     const response = await undone
     if (!response.ok()) throw new Error(await response.text())

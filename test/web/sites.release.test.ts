@@ -4,6 +4,7 @@ import { dig, needs } from '../dns/dig.js'
 import { startDnsNodes } from '../dns/nodes.js'
 import { t } from '../support/tap.js'
 import { accessibilityViolations } from './axe.js'
+import { undoResponse } from './undo-response.js'
 import { BrowserFixture, noBrowser, PASSWORD } from './world.js'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -47,7 +48,7 @@ t.test('two sites', { skip: noBrowser || needs('dig').skip }, async t => {
     return [...(await ask('A')), ...(await ask('AAAA'))].map(line => line.split(' ').at(-1))
   }
   const undo = async (): Promise<void> => {
-    const undone = page.waitForResponse(/\/undo$/)
+    const undone = undoResponse(page)
     await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
     await undone
   }
