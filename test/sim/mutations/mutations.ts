@@ -246,7 +246,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 63,
+    foundAt: 93,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
