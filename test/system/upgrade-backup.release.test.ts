@@ -18,7 +18,7 @@ import {
   withOlderVersion,
   withTestOptions,
 } from './upgrade-daemons.js'
-import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
+import { differencesAfterRestore, fillFeatures, readListsAfterRestore } from './upgrade-features.js'
 import { listPathsOf, readLists } from './upgrade-lists.js'
 import { fillPlan, WRITERS_PREFIX, write } from './upgrade-plan.js'
 import { checkNothingLost, startWriters } from './writers.js'
@@ -73,7 +73,7 @@ t.test('a backup from the upgrade hold is restored after a rollback', { skip }, 
     copyFileSync(join(directory, 'secret'), join(dataDirectoryOf(daemon), 'secret'))
     killOnTeardown(t, [daemon])
     await start(daemon)
-    const restored = await readLists({ ...site, url: daemon.url }, paths)
+    const restored = await readListsAfterRestore({ ...site, url: daemon.url }, paths)
     const expected = program === olderProgram ? withFieldsOf(restored, backedUp) : backedUp
     t.same(differencesAfterRestore(expected, restored), [], `the lists of ${program}`)
     await checkNothingLost(t, [daemon.url], beforeBackup)

@@ -1,6 +1,7 @@
 // Fills a cluster of release 1.1 or later with what 1.0 lacks: zones, DHCP, teams, holders and the like.
 import { createScope, type Lease, leasesOf } from '../dhcp/scopes.js'
-import { differences, type Lists, withoutRows } from './upgrade-lists.js'
+import { until } from './until.js'
+import { differences, type Lists, readLists, withoutRows } from './upgrade-lists.js'
 import { type Import, runImport, type Site, write } from './upgrade-plan.js'
 
 export const SCOPE_CIDR = '192.168.5.0/24'
@@ -61,14 +62,35 @@ export function differencesAfterRestore(before: Lists, after: Lists): string[] {
   )
 }
 
-/** A restore is an outage, by which DHCP leases are extended. Ours all end at one time. */
+/**
+ * A restored node extends the DHCP leases shortly after it is ready. If that happens while the lists are being read,
+ * some would show the old end and some the new one, so they are read again.
+ */
+export function readListsAfterRestore(site: Site, paths: readonly string[]): Promise<Lists> {
+  const leasePaths = paths.filter(isLeaseList)
+  const readLeaseEnd = async (): Promise<string> => leaseEndIn(await readLists(site, leasePaths))
+  return until('the leases keep their end while the lists are read', async () => {
+    const end = await readLeaseEnd()
+    const lists = await readLists(site, paths)
+    return end === (await readLeaseEnd()) && lists
+  })
+}
+
+/** A restore is an outage, by which DHCP leases are extended. */
 function withoutExtension(before: Lists, after: Lists): Lists {
-  const path = Object.keys(before).find(each => each.endsWith('/dhcp/leases'))
-  if (path === undefined) return after
-  const endIn = (lists: Lists): string => (lists[path] as Lease[])[0]?.expires_at ?? ''
-  const extensionMs = Date.parse(endIn(after)) - Date.parse(endIn(before))
+  const extensionMs = Date.parse(leaseEndIn(after)) - Date.parse(leaseEndIn(before))
   if (!(extensionMs >= 0 && extensionMs < TEST_MS_MAX)) return after
-  return JSON.parse(JSON.stringify(after).replaceAll(endIn(after), endIn(before)))
+  return JSON.parse(JSON.stringify(after).replaceAll(leaseEndIn(after), leaseEndIn(before)))
+}
+
+/** Our leases all end at one time. The result is empty if there are no leases. */
+function leaseEndIn(lists: Lists): string {
+  const path = Object.keys(lists).find(isLeaseList)
+  return path === undefined ? '' : ((lists[path] as Lease[])[0]?.expires_at ?? '')
+}
+
+function isLeaseList(path: string): boolean {
+  return path.endsWith('/dhcp/leases')
 }
 
 async function addZone(site: Site): Promise<void> {

@@ -26,7 +26,7 @@ import {
   withOlderVersion,
   withTestOptions,
 } from './upgrade-daemons.js'
-import { differencesAfterRestore, fillFeatures } from './upgrade-features.js'
+import { differencesAfterRestore, fillFeatures, readListsAfterRestore } from './upgrade-features.js'
 import { checkNewWrites, type NewWrite, newWritesOf, storeReleasedWrites } from './upgrade-gate.js'
 import {
   differences,
@@ -141,7 +141,7 @@ t.test('three nodes are upgraded one by one while clients write', { skip }, asyn
     restored.start()
     await restored.ready()
     const there = { url: restored.url, token: site.token }
-    const lists = await readLists(there, backedUp.paths)
+    const lists = await readListsAfterRestore(there, backedUp.paths)
     t.same(differencesAfterRestore(backedUp.lists, lists), [], 'the same lists')
     t.same(historyDifferences(backedUp.history, await readHistory(there, LAST_OLD_CIDR)), [])
     await write(there, '/api/v1/effects', { enabled: true })
