@@ -212,3 +212,6 @@ export const FULL_OUTSIDE_RANGES_VERSION = 20
 
 /** From this version, a /32 or /128 block avoids referenced addresses, and a larger block warns if it contains one. */
 export const BLOCK_REFERENCE_VERSION = 20
+
+/** From this version, the promise that a restore or an upgrade assumes for a static address can outlast its expiry. */
+export const ASSUMED_PROMISE_VERSION = 20

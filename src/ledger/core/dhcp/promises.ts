@@ -2,7 +2,11 @@
 // A static address stores one promise for each MAC that was acknowledged, so that the address stays on hold however its
 // allocation ends. A lease that takes such an address from its hold keeps the promises to the device's other MACs.
 
-import { HINT_VERSION, HOST_VERSION } from '../../declarations/command-versions.js'
+import {
+  ASSUMED_PROMISE_VERSION,
+  HINT_VERSION,
+  HOST_VERSION,
+} from '../../declarations/command-versions.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
 import { holdersOf } from '../claims/holder.js'
 import type { Allocation } from '../entities.js'
@@ -171,7 +175,12 @@ function assumedPromises(
   if (scopeMs === null) return []
   // Never less than the scope's time, because the host's shorter lease time may have been removed after the backup.
   const toldMs = Math.max(scopeMs, hostUntilMs(unrecorded, hostSettingsOf(claim)?.leaseSeconds))
-  const untilMs = Math.min(toldMs, (claim.expiresMs ?? Infinity) - shiftedMs)
+  // The allocation's expiry is no limit on what its client was told. Downtime extends a promise but not that expiry,
+  // and a restore may have lost a renewal.
+  const endsAtExpiry = (cluster?.commandVersion ?? 1) < ASSUMED_PROMISE_VERSION
+  const untilMs = endsAtExpiry
+    ? Math.min(toldMs, (claim.expiresMs ?? Infinity) - shiftedMs)
+    : toldMs
   return macsOf(claim).map(mac => ({ mac, untilMs }))
 }
 

@@ -236,7 +236,30 @@ t.test('after the upgrade, a static address counts as promised for one lease tim
   t.equal(world.allocation(release(2)).heldUntilMs, null, 'a lease time later')
 })
 
-t.test('that holds also if the command that raises the version lowers the lease time', async t => {
+t.test('an assumed promise outlasts an expiry, and is extended by downtime', async t => {
+  const downtimeMs = 2 * HOUR_MS
+  const expired = (version: number): World => {
+    const world = served(t, { version: 12 })
+    const run = (command: Command) => t.ok(world.apply(world.request(command, { version })).ok)
+    world.apply(world.request(renew(2, HOUR_MS), { version: 12 }))
+    run(GENESIS)
+    // The clocks jump ahead, so for the client no time has passed.
+    world.timeMs += downtimeMs
+    run({ type: 'clock.set', how: 'standstill', byMs: downtimeMs, isBrief: true, corrections: 0 })
+    run(expire())
+    t.equal(world.rows.allocation(2)?.status, 'expired')
+    return world
+  }
+  const world = expired(COMMAND_VERSION)
+  t.equal(heldUntilMs(world), DAY_ENDS_MS + downtimeMs)
+  t.notOk(world.run(allocate(1, { ip: IP })).ok, 'nobody else gets the address')
+  world.timeMs = DAY_ENDS_MS + downtimeMs
+  world.result(expire())
+  t.ok(world.run(allocate(1, { ip: IP })).ok, 'the address is free after the hold')
+  t.equal(heldUntilMs(expired(19)), null, 'an older log replays as it ran')
+})
+
+t.test('a promise is assumed even if the upgrading command lowers the lease time', async t => {
   const world = served(t, { version: 12 })
   world.refusal(serve(1, { leaseSeconds: 1, pingCheck: true }))
   t.has(world.ledger.cluster(), { commandVersion: 12, unrecordedAcks: undefined })
