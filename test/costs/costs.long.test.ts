@@ -1,5 +1,6 @@
-// An allocation, a lease and a DNS answer cost no more than test/fixtures/costs.json says. The figures are counts, so a
-// busy machine does not change them. `npm run record` renews them; one that rose also needs WHY="the reason".
+// An allocation, a read, a lease and a DNS answer cost no more than test/fixtures/costs.json says. The figures are
+// counts, so a busy machine does not change them. `npm run record` renews them; one that rose also needs
+// WHY="the reason".
 import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { extname, join } from 'node:path'
@@ -75,16 +76,29 @@ t.test('one more index is found, even an empty one', async t => {
   t.match(raises, /^new index: CREATE INDEX planted ON claims/m)
 })
 
-t.test('a count may be 3 % higher, and no more', async t => {
+t.test('calls and bytes may be 3 % higher, and no more', async t => {
   const figuresOf = (count: number): Figures => ({
     indexes: [],
-    costs: { lease: { statements: count, calls: count, bytes: count, texts: {} } },
+    costs: { lease: { statements: 1, calls: count, bytes: count, texts: {} } },
   })
   t.strictSame(findRaises(figuresOf(100), figuresOf(103)), [])
   t.strictSame(withoutRises(figuresOf(100), figuresOf(103)), figuresOf(100), 'it is not recorded')
   t.strictSame(withoutRises(figuresOf(100), figuresOf(90)), figuresOf(90), 'a gain is')
   t.strictSame(
     findRaises(figuresOf(100), figuresOf(104)),
-    ['statements', 'calls', 'bytes'].map(name => `lease: ${name} rose from 100 to 104`),
+    ['calls', 'bytes'].map(name => `lease: ${name} rose from 100 to 104`),
+  )
+})
+
+t.test('statements, bytes in the Raft log and messages may not rise at all', async t => {
+  const figuresOf = (count: number): Figures => ({
+    indexes: [],
+    costs: {
+      read: { statements: count, calls: 1, bytes: 0, logBytes: count, messages: count, texts: {} },
+    },
+  })
+  t.strictSame(
+    findRaises(figuresOf(100), figuresOf(101)),
+    ['statements', 'logBytes', 'messages'].map(name => `read: ${name} rose from 100 to 101`),
   )
 })

@@ -5,8 +5,12 @@ export type Cost = {
   readonly statements: number
   /** Of functions in `src`; 0 beside many rows, where they are not counted. */
   readonly calls: number
-  /** Written to SQLite's write-ahead log. */
+  /** Written to SQLite's write-ahead log; 0 for whole requests, whose state is in memory. */
   readonly bytes: number
+  /** Appended to the Raft log. Only whole requests have this count and the next. */
+  readonly logBytes?: number
+  /** Sent between nodes. */
+  readonly messages?: number
   /** How often each statement runs. */
   readonly texts: { readonly [sql: string]: number }
 }
@@ -17,8 +21,14 @@ export type Figures = {
   readonly costs: { readonly [work: string]: Cost }
 }
 
-const GROWTH_MAX = 1.03
-const COUNTS = ['statements', 'calls', 'bytes'] as const
+/** Calls and bytes in SQLite depend slightly on the version of Node. The other counts are exact. */
+const GROWTH_MAX = { statements: 1, calls: 1.03, bytes: 1.03, logBytes: 1, messages: 1 } as const
+
+type Count = keyof typeof GROWTH_MAX
+
+function countsOf(cost: Cost): Count[] {
+  return (Object.keys(GROWTH_MAX) as Count[]).filter(name => name in cost)
+}
 
 /** @returns a sentence for each thing that costs more than was recorded */
 export function findRaises(recorded: Figures, measured: Figures): string[] {
@@ -35,7 +45,7 @@ export function findRaises(recorded: Figures, measured: Figures): string[] {
 export function withoutRises(recorded: Figures, measured: Figures): Figures {
   const costs = Object.entries(measured.costs).map(([work, cost]) => {
     const before = recorded.costs[work] ?? cost
-    const lower = COUNTS.map(name => [name, Math.min(cost[name], before[name])])
+    const lower = countsOf(cost).map(name => [name, Math.min(cost[name] ?? 0, before[name] ?? 0)])
     return [work, { ...cost, ...Object.fromEntries(lower) }]
   })
   return { ...measured, costs: Object.fromEntries(costs) }
@@ -44,7 +54,9 @@ export function withoutRises(recorded: Figures, measured: Figures): Figures {
 function raisesOf(recorded: Cost | undefined, measured: Cost): string[] {
   if (recorded === undefined) return ['not recorded']
   const texts = Object.keys(measured.texts).filter(sql => !(sql in recorded.texts))
-  const counts = COUNTS.filter(name => measured[name] > recorded[name] * GROWTH_MAX)
+  const counts = countsOf(measured).filter(
+    name => (measured[name] ?? 0) > (recorded[name] ?? 0) * GROWTH_MAX[name],
+  )
   return [
     ...texts.map(sql => `new statement: ${sql}`),
     ...counts.map(name => `${name} rose from ${recorded[name]} to ${measured[name]}`),

@@ -35,7 +35,7 @@ export class Meter {
 
   /** @param work does `count` operations, and causes no checkpoint */
   async measure(count: number, work: () => Promise<void>): Promise<Cost> {
-    const walBytes = () => statSync(`${this.db.name}-wal`).size
+    const walBytes = () => (this.#db?.open ? statSync(`${this.#db.name}-wal`).size : 0)
     const each = (total: number) => Number((total / count).toFixed(4))
     const bytesBefore = walBytes()
     await this.#takeCalls()

@@ -25,6 +25,7 @@ import {
 } from '../store/support.js'
 import type { Cost } from './figures.js'
 import type { Meter } from './meter.js'
+import { measureRequests } from './requests.js'
 
 const COUNT = 2048
 const BATCH_SIZE = 16
@@ -66,6 +67,7 @@ export const works: Works = {
   }),
   lease: async bench => ({ lease: await measureWrites(bench, scope, lease) }),
   dns: measureAnswers,
+  requests: ({ meter }) => measureRequests(meter),
 }
 
 export const largeWorks: Works = {
