@@ -10,6 +10,7 @@ import type { Decision } from './core/decision.js'
 import { warnOfDanglingCnames } from './core/dns/lost-names.js'
 import type { CommandTable, Feature, KnownCommand } from './core/feature.js'
 import { guardHosts } from './core/hosts/host-guard.js'
+import { runMeasured } from './core/size-limit.js'
 import { type CommandDescription, type Need, versionOfFields } from './declarations/command.js'
 import {
   ACCESS_VERSION,
@@ -112,10 +113,10 @@ export function runRule(context: CommandContext, { version, command }: Request):
   const { rule, needs } = commandTable[command.type]
   const decision =
     context.rights === null
-      ? rule(context, command)
+      ? runMeasured(context, command, rule)
       : guardHosts(
           context,
-          () => rule(context, command),
+          () => runMeasured(context, command, rule),
           refused => refused,
         )
   // Nobody reads the warnings of the nodes' own commands, such as an expiry or a DHCP lease.

@@ -109,6 +109,8 @@ export const topics: readonly Topic[] = [
         "The response has the HTTP status of the failed step. `step_reason` contains that step's error code, `step_error` its message, and `step` its index, counting from 0.",
       'too-many-rows':
         'With status 413, an export has too many rows for a workbook. Request CSV, or export fewer rows.',
+      'too-many-bytes':
+        'The advice depends on the request; see [Large changes](limits.md#large-changes).',
       'change-not-found': 'No change is recorded for the revision that you asked to undo.',
       'not-undoable': 'This kind of change cannot be undone; the message says why.',
       'changed-since': 'Some of the objects were changed again later, so nothing was undone.',

@@ -25,6 +25,7 @@ import { identities } from './golden-chapters/identities.js'
 import { importEdits } from './golden-chapters/import-edits.js'
 import { invitations } from './golden-chapters/invitations.js'
 import { keptAddresses, mentionOrigins } from './golden-chapters/kept-addresses.js'
+import { largeChanges } from './golden-chapters/large-changes.js'
 import { lostNames } from './golden-chapters/lost-names.js'
 import { movedSites, moves, natUndo, settingsLeft } from './golden-chapters/moves.js'
 import { nameSources } from './golden-chapters/name-sources.js'
@@ -122,6 +123,7 @@ function record(): readonly ApplyEntry[] {
   unusedNumbers(script)
   referencedBlocks(script)
   fullOutsideRanges(script)
+  largeChanges(script)
   return script.entries
 }
 

@@ -82,6 +82,7 @@ export const refusalSamples: {
     claim: '10.0.0.120-10.0.0.140',
   },
   'too-many-rows': { code: 'too-many-rows', rows: 2000, rowsMax: 1000 },
+  'too-many-bytes': { code: 'too-many-bytes', command: 'bulk', bytesMax: 8 * 2 ** 20 },
   'user-not-found': { code: 'user-not-found', id: 5 },
   'user-exists': { code: 'user-exists', username: 'anna', id: 5 },
   'last-admin': { code: 'last-admin', id: 5 },

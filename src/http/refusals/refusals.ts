@@ -19,6 +19,7 @@ import { rangeRefusals } from './range-refusals.js'
 import type { IdFormat, RefusalTable } from './refusal-table.js'
 import { regionRefusals } from './region-refusals.js'
 import { reservationRefusals } from './reservation-refusals.js'
+import { adviceOnParts } from './size-advice.js'
 import { zoneRefusals } from './zone-refusals.js'
 
 export const refusals: RefusalTable = {
@@ -35,6 +36,13 @@ export const refusals: RefusalTable = {
       `This would change ${rows} rows at once, and at most ${rowsMax} are allowed; do it in smaller steps.`,
     chinese: '一次更改的数据过多，请分批进行',
     fields: ({ rows, rowsMax }) => ({ rows, rows_max: rowsMax }),
+  },
+  'too-many-bytes': {
+    status: 409,
+    english: ({ command, bytesMax }) =>
+      `This would add more than ${bytesMax / 2 ** 20} MiB to the audit log, which is too much for one change. ${adviceOnParts(command)}`,
+    chinese: '一次更改的数据量过大，请分批进行',
+    fields: ({ bytesMax }) => ({ max_mib: bytesMax / 2 ** 20 }),
   },
   'revision-mismatch': {
     status: 412,

@@ -24,6 +24,7 @@ import type { Holdings } from './access/holdings.js'
 import type { Identities } from './access/identities.js'
 import type { Principal } from './access/identity.js'
 import type { Rights } from './access/rights.js'
+import { type ChangeSize, TooManyBytesError } from './change-size.js'
 import type { DeletionTable } from './claims/deletion-table.js'
 import { indexHolders } from './claims/holder-index.js'
 import { INDEXED_HOST_FIELDS, indexHost } from './dhcp/host-index.js'
@@ -113,6 +114,8 @@ export class CommandContext {
   taken: Taken[] | null = null
   /** Collects what a team member's command or import step writes; null for other callers. */
   hostChanges: HostChanges | null = null
+  /** Measures what the command records; null unless it can change many objects, and in an undo. */
+  size: ChangeSize | null = null
 
   constructor(
     readonly rows: LedgerRows,
@@ -180,6 +183,7 @@ export class CommandContext {
    * Writes an audit log entry, and updates the indexes that are derived from changes. Call it for every change, in
    * order. `before` is null on creation, and `after` is null on deletion.
    * @param regionId for an address allocation, its region if any
+   * @throws TooManyBytesError
    */
   record(
     action: ChangeAction,
@@ -189,6 +193,7 @@ export class CommandContext {
     after: Image | null,
     regionId: number | null = null,
   ): void {
+    this.size?.add(before, after)
     const { revision, timeMs, origin } = this
     const n = this.changeCount
     const change = { revision, n, timeMs, origin, action, entity, entityId, before, after }
@@ -273,13 +278,19 @@ export class CommandContext {
     this.networkChanges.delete(this.revision)
   }
 
-  /** @returns whether the writes were kept */
+  /** @returns whether the writes were kept @throws the `TooManyBytesError` of `run`, after the rollback */
   #attempt(run: () => boolean): boolean {
     const [changeCount, { cluster }] = [this.changeCount, this.state]
     let committed = false
+    let tooManyBytes: TooManyBytesError | undefined
     this.rows.atomically(() => {
       this.state.undo.attempt(() => {
-        committed = run()
+        try {
+          committed = run()
+        } catch (error) {
+          if (!(error instanceof TooManyBytesError)) throw error
+          tooManyBytes = error
+        }
         return committed
       })
       if (!committed) this.changeCount = changeCount
@@ -287,6 +298,7 @@ export class CommandContext {
       if (!committed && this.version >= CLUSTER_ROLLBACK_VERSION) this.state.cluster = cluster
       return committed
     })
+    if (tooManyBytes !== undefined) throw tooManyBytes
     return committed
   }
 }

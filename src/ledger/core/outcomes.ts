@@ -105,6 +105,8 @@ export type Refusal =
    * network, counting stops once it exceeds `rowsMax`.
    */
   | { readonly code: 'too-many-rows'; readonly rows: number; readonly rowsMax: number }
+  /** The images of the changed objects exceed `bytesMax`. `command` selects the advice on how to proceed in parts. */
+  | { readonly code: 'too-many-bytes'; readonly command: string; readonly bytesMax: number }
   | { readonly code: 'allocation-not-found'; readonly id: number }
   /** Already released or expired. */
   | {

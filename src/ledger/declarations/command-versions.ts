@@ -215,3 +215,6 @@ export const BLOCK_REFERENCE_VERSION = 20
 
 /** From this version, the promise that a restore or an upgrade assumes for a static address can outlast its expiry. */
 export const ASSUMED_PROMISE_VERSION = 20
+
+/** From this version, a command that would add too many bytes to the audit log is refused, and a batch ends early. */
+export const SIZE_LIMIT_VERSION = 20

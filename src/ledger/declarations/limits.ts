@@ -14,3 +14,9 @@ export const TRANSACTION_STEPS_MAX = 4 * BULK_STEPS_MAX
 
 /** Just below `CHANGES_PER_REVISION`. */
 export const TRANSACTION_ROWS_MAX = 4000
+
+/** The most bytes of images that one command may record. 3,900 hosts with a few custom fields each take about half. */
+export const CHANGE_BYTES_MAX = 8 * 2 ** 20
+
+/** A batch of a background job ends once it has recorded this many bytes. */
+export const BATCH_BYTES = 2 * 2 ** 20

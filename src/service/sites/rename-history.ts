@@ -1,15 +1,16 @@
 // Recognizes the rename of a site in history, and plans its undo.
-import type { Change } from '../../ledger/index.js'
+import { type Change, SIZE_LIMIT_VERSION } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Access } from '../access.js'
-import { retainedChangesOf } from '../history/undo/reads.js'
+import { readChangesToUndo } from '../history/undo/large-revisions.js'
+import { lastChangeOf } from '../history/undo/reads.js'
 import { ServiceRefused } from '../refusals.js'
 import { carrierKey, type PlannedRename, planSiteRename } from './rename.js'
 
 /** The event is the last change of its revision, so pruning removes it last. It is not limited to the caller's scope. */
 export function siteRenameAt({ service }: Access, revision: number): Change | null {
-  const [last] = service.internal.store.reads.changesBefore({ revision: revision + 1, n: 0 }, 1)
-  return last?.revision === revision && last.action === 'site.renamed' ? last : null
+  const last = lastChangeOf(service.internal.store, revision)
+  return last?.action === 'site.renamed' ? last : null
 }
 
 /**
@@ -19,13 +20,9 @@ export function siteRenameAt({ service }: Access, revision: number): Change | nu
  */
 export async function planSiteRenameUndo(access: Access, event: Change): Promise<PlannedRename> {
   const { revision, before, after } = event
-  const { store } = access.service.internal
-  const { reads } = store
-  const changes = retainedChangesOf(store, revision)
-  const visible = access.rights?.visible
-  if (visible && changes.every(change => reads.changeInScope(visible, change) === null))
-    throw new ServiceRefused({ code: 'change-not-found', revision })
-  if (changes[0]?.n !== 0)
+  const { changes, isComplete } = await readChangesToUndo(access, revision)
+  const { reads } = access.service.internal.store
+  if (!isComplete)
     throw new ServiceRefused({
       code: 'partly-pruned',
       revision,
@@ -43,7 +40,8 @@ export async function planSiteRenameUndo(access: Access, event: Change): Promise
     (definition !== null && byObject.has(carrierKey('tag', definition.id))) ||
     command.relabels.some(({ kind, ids }) => ids.some(id => byObject.has(carrierKey(kind, id))))
   if (!isSameSite) throw new ServiceRefused({ code: 'changed-since', revision })
-  return planned
+  const hasSizeLimit = (reads.cluster()?.commandVersion ?? 1) >= SIZE_LIMIT_VERSION
+  return hasSizeLimit ? { ...planned, command: { ...command, undoes: revision } } : planned
 }
 
 export function formerLabelOf({ before }: Change): string | null {

@@ -1,9 +1,11 @@
 // Summarizes a site's rename: from its plan for a preview, and from history once it is applied.
-import { tagsIn } from '../../ledger/index.js'
+
+import { type Change, tagsIn } from '../../ledger/index.js'
 import { tagValue } from '../../lib/index.js'
 import type { Access } from '../access.js'
-import { retainedChangesOf } from '../history/undo/reads.js'
+import { iterateChangesOf } from '../history/undo/reads.js'
 import { ServiceRefused } from '../refusals.js'
+import { visitInSlices } from '../time-slicer.js'
 import type { PlannedRename } from './rename.js'
 import { formerLabelOf } from './rename-history.js'
 
@@ -40,8 +42,10 @@ export function summaryOfPlan({
 }
 
 /** @param revision of the caller's own rename @throws ServiceRefused if a retry comes after history was pruned */
-export function readRenameSummary({ service }: Access, revision: number): RenameSummary {
-  const changes = retainedChangesOf(service.internal.store, revision)
+export async function readRenameSummary(access: Access, revision: number): Promise<RenameSummary> {
+  const changes: Change[] = []
+  const recorded = iterateChangesOf(access.service.internal.store, revision)
+  await visitInSlices(access, recorded, change => changes.push(change))
   const event = changes.at(-1)
   if (event === undefined) throw new ServiceRefused({ code: 'change-not-found', revision })
   const spellings = [

@@ -34,6 +34,8 @@ export class ChangeScope {
   readonly #network: PreparedSelect<[number], Network>
   readonly #outsideVrf: Statement<[number], number>
   readonly #reservationVrf: Statement<[number], number>
+  /** The line of a network that was read last. The changes of a deletion or a move all lead to the same line. */
+  #recent: { readonly position: number; readonly site: Site | null } | null = null
 
   constructor(db: Database) {
     const column = <P extends unknown[], Value>(text: string) =>
@@ -94,10 +96,12 @@ export class ChangeScope {
     if (network !== null) return { vrfId: network.vrfId, cidr: network }
     const position = next ?? this.#last.get(networkId)
     if (position === undefined) return outsideOf(this.#outsideVrf.get(networkId))
+    if (this.#recent?.position === position) return this.#recent.site
     const line = this.#lines.at(position)?.line
     if (line === undefined) return null
     const { before, after } = parseChangeLine(line)
-    return siteOf(before ?? after ?? {})
+    this.#recent = { position, site: siteOf(before ?? after ?? {}) }
+    return this.#recent.site
   }
 }
 

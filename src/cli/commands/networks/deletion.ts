@@ -27,6 +27,7 @@ type LeaseFields = {
 }
 
 const CONTENTS_ADVICE = 'To delete it together with its contents, add --with-contents.'
+const PARTS_ADVICE = 'To delete one part, run "ipam network delete NETWORK --with-contents".'
 
 export const FORCE_HELP =
   'state that the DHCP clients are gone, and end their leases; DHCP must be disabled first'
@@ -36,7 +37,8 @@ const ADVICE: ReadonlyMap<string, string> = new Map([
   ['site-in-use', CONTENTS_ADVICE],
   ['network-in-use', CONTENTS_ADVICE],
   ['dhcp-is-on', CONTENTS_ADVICE],
-  ['deletion-too-large', 'To delete one part, run "ipam network delete NETWORK --with-contents".'],
+  ['deletion-too-large', PARTS_ADVICE],
+  ['too-many-bytes', PARTS_ADVICE],
   ['site-not-found', 'To see all sites, run "ipam site list".'],
 ])
 

@@ -8,8 +8,12 @@ import {
 import { definedEntities, valueLimits } from '../../core/catalogue/entities.js'
 import type { Command } from '../../core/commands.js'
 import { secretField } from '../../core/sealed.js'
-import { type AnyCommandOf, byValue, command } from '../../declarations/command.js'
-import { MODEL_VERSION, SITE_RENAME_VERSION } from '../../declarations/command-versions.js'
+import { type AnyCommandOf, byValue, command, since } from '../../declarations/command.js'
+import {
+  MODEL_VERSION,
+  SITE_RENAME_VERSION,
+  SIZE_LIMIT_VERSION,
+} from '../../declarations/command-versions.js'
 import {
   count,
   flag,
@@ -78,6 +82,8 @@ export const catalogueCommands = {
     /** The display name for the tag's definition. */
     title: maybe(text),
     relabels: listOf(Relabel),
+    /** The revision of the rename that this one undoes. */
+    undoes: since(SIZE_LIMIT_VERSION, optional(count)),
   }),
   'custom-field.create': command(63, 4, 'update', {
     entityType: byValue(entityVersion, oneOf(definedEntities)),

@@ -1,5 +1,6 @@
 // Renames a site in one log entry. Labels have no index, so the command lists the objects that carry the label, and
 // the rule uses the tag counts to verify that none was missed.
+
 import { tagValue } from '../../../lib/index.js'
 import type { Place } from '../../core/access/places.js'
 import type { Rights } from '../../core/access/rights.js'
@@ -9,6 +10,7 @@ import { recordSiteChange } from '../../core/catalogue/site-changes.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { type Decision, done, invalid, type Refused, refuse } from '../../core/decision.js'
+import { SIZE_LIMIT_VERSION } from '../../declarations/command-versions.js'
 import { SITE_RENAME_OBJECTS_MAX } from './commands.js'
 import { carrierFinders } from './labelled-objects.js'
 import { updateTag } from './tag-catalogue.js'
@@ -27,8 +29,10 @@ export function mayRelabel(rights: Rights, place: Place | null): boolean {
   return place !== null && rights.allowances('manage', place).some(({ grant }) => !grant?.ownOnly)
 }
 
+/** From `SIZE_LIMIT_VERSION` on, `relabel` checks each object instead, so that a refusal does not read all of them. */
 export function ofSiteRename(context: GrantCheckContext, command: Rename): Touches {
-  const isManaged = command.relabels.every(({ kind, ids }) =>
+  const relabels = context.version < SIZE_LIMIT_VERSION ? command.relabels : []
+  const isManaged = relabels.every(({ kind, ids }) =>
     ids.every(id => {
       const carrier = carrierFinders[kind](context, id)
       return carrier === null || mayRelabel(context.rights, carrier.place)
@@ -64,10 +68,12 @@ function checkRename(
 
 /** Skips the objects that have left the site since the command was planned. */
 function relabel(context: CommandContext, { from, relabels }: Rename): Refused | null {
+  const { rights } = context
   for (const { kind, ids, value } of relabels)
     for (const id of ids) {
       const carrier = carrierFinders[kind](context, id)
       if (carrier === null) continue
+      if (rights !== null && !mayRelabel(rights, carrier.place)) return refuse(SITE_NOT_MANAGED)
       const { tags = [] } = carrier
       const old = tagValue(tags, 'site')
       // A pool without a label can belong to a site through its name.

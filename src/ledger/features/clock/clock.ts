@@ -12,6 +12,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, done, invalid } from '../../core/decision.js'
 import type { ClusterIdentity } from '../../core/ports.js'
+import { untilBatchIsFull } from '../../core/size-limit.js'
 import { OUTAGE_VERSION, PROMISE_VERSION } from '../../declarations/command-versions.js'
 import { isoTime, TIME_MS_MAX } from '../../declarations/iso-time.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
@@ -182,11 +183,10 @@ export function shiftExpiryBatch(
   const time = cluster?.time
   if (cluster === null || time === undefined || time.movingMs === 0)
     return answer({ type: 'slice', rows: 0, more: false })
-  const ends = rows.ends.list('moving', rowsMax)
-  for (const end of ends) {
+  const ends = untilBatchIsFull(context, rows.ends.list('moving', rowsMax), end => {
     shiftExpiry(context, end, time.movingMs)
     rows.ends.remove('moving', end)
-  }
+  })
   const more = rows.ends.list('moving', 1).length > 0
   if (!more) save(context, cluster, { ...time, movingMs: 0 })
   return answer({ type: 'slice', rows: ends.length, more })

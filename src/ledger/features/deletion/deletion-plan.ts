@@ -1,12 +1,14 @@
 // Works out what deleting a site or a network with its contents would remove, or why it is refused. Writes nothing.
+
 import { isFailure, tagValue, valueAt } from '../../../lib/index.js'
 import { placeOfNetwork } from '../../core/access/places.js'
+import { ContentsReader } from '../../core/claims/contents-reader.js'
 import { checkNoClash } from '../../core/claims/holders.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import type { CommandContext } from '../../core/command-context.js'
 import { invalid, type Refused, refuse } from '../../core/decision.js'
 import { checkNoLostLease } from '../../core/dhcp/unsure-ranges.js'
-import type { Network, NumberPool } from '../../core/entities.js'
+import type { Allocation, Network, NumberPool } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
 import { OTHER_SITE_WARNING_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
@@ -143,21 +145,26 @@ function readNetworks(
 ): readonly PlannedNetwork[] | Refused {
   const networks: PlannedNetwork[] = []
   const limit = TRANSACTION_ROWS_MAX + 1
+  const reader = new ContentsReader(context)
   let rows = 0
   for (const node of [...nodes].sort(inTreeOrder)) {
     const { network, range } = node
-    const claims = context.rows.claimsIn(network.id, range.first, range.last, limit)
-    const reservations = context.rows.reservationsIn(network.id, range.first, range.last, limit)
+    const claims = reader.claimsIn(network.id, range.first, range.last, limit, isLive)
+    const reservations = reader.reservationsIn(network.id, range.first, range.last, limit)
     const ranges = node.ranges?.overlapping(range) ?? []
     const hasExtraChange = fieldsMissingFromImage(context, network) !== null
     rows += 1 + Number(network.pool !== null) + Number(hasExtraChange)
     rows += claims.length + reservations.length + ranges.length
     if (rows > rowsMax) return tooLarge(what)
-    const allocations = claims.filter(({ status }) => status === 'allocated')
-    const holds = claims.filter(({ status }) => status !== 'allocated')
+    const allocations = claims.filter(isLive)
+    const holds = claims.filter(claim => !isLive(claim))
     networks.push({ node, network, allocations, holds, reservations, ranges })
   }
   return networks
+}
+
+function isLive({ status }: Allocation): boolean {
+  return status === 'allocated'
 }
 
 function tooLarge(what: string): Refused {

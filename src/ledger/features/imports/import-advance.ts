@@ -9,6 +9,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
 import type { Refusal } from '../../core/outcomes.js'
 import { readsSpent } from '../../core/read-budget.js'
+import { isBatchFull } from '../../core/size-limit.js'
 import {
   BATCH_READS_VERSION,
   PROMISE_VERSION,
@@ -122,7 +123,7 @@ export function isDoneAlready(decision: Decision, undoRecord: UndoRecord | null)
 }
 
 function hasRoom(context: CommandContext): boolean {
-  if (context.changesMade >= BATCH_CHANGES) return false
+  if (context.changesMade >= BATCH_CHANGES || isBatchFull(context)) return false
   if (readsSpent(context, 'images') >= BATCH_IMAGES) return false
   return context.version < BATCH_READS_VERSION || readsSpent(context, 'names') < BATCH_READS
 }

@@ -6,6 +6,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import { type Decision, invalid } from '../../core/decision.js'
 import { guardHosts } from '../../core/hosts/host-guard.js'
 import type { Result } from '../../core/outcomes.js'
+import { limitSize } from '../../core/size-limit.js'
 import type { Taken } from '../../core/taken.js'
 import { GIVE_BACK_VERSION, IMPORT_EDIT_VERSION } from '../../declarations/command-versions.js'
 import { DEFAULT_VRF_NAME } from '../../space/networks/vrf-table.js'
@@ -155,7 +156,9 @@ function applyCommand(context: CommandContext, command: PlainStep, uid: string):
     case 'subnet.create':
       return (
         checkNetworkHolder(context, command) ??
-        createSubnet(context, command, command.holdHours, command.holder)
+        limitSize(context, command.type, () =>
+          createSubnet(context, command, command.holdHours, command.holder),
+        )
       )
     case 'custom-field.create':
       return createCustomField(context, command)

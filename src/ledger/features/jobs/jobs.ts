@@ -6,6 +6,7 @@ import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision, invalid, refuse } from '../../core/decision.js'
 import { notSignedIn } from '../../core/ownership.js'
+import { untilBatchIsFull } from '../../core/size-limit.js'
 import { imageOf } from '../../declarations/record.js'
 import { readTagWork, tagResource } from './bulk-tagging.js'
 import { JOBS_MAX, TAGGED_AT_ONCE_MAX, TAGGED_BY_JOB_MAX } from './commands.js'
@@ -87,7 +88,7 @@ function tagBatch(context: CommandContext, job: TagJob, count: number): (string 
     return items.map(() => NOT_PERMITTED)
   const { username: actor, id: userId } = user
   context.actFor({ actor, userId, clientAddress: null, userAgent: null })
-  return items.map(({ id }) => tagResource(context, job, id))
+  return untilBatchIsFull(context, items, ({ id }) => tagResource(context, job, id))
 }
 
 function saveProgress(context: CommandContext, before: TagJob, after: TagJob, more: boolean): void {

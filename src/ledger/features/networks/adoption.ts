@@ -4,6 +4,7 @@
 // Ranges move like claims. Without a parent, it adopts what was outside all networks.
 
 import { recordAllocationChange } from '../../core/claims/allocation-history.js'
+import { ContentsReader } from '../../core/claims/contents-reader.js'
 import { isKept } from '../../core/claims/import-reservations.js'
 import { RANGES_MAX, type Range } from '../../core/claims/range.js'
 import { checkRangeCount, moveRange, rangeInTheWay } from '../../core/claims/range-places.js'
@@ -69,7 +70,8 @@ export function planAdoption(context: CommandContext, place: Place): Adoption | 
   // Reads one row more than a command may move, to detect when there are too many.
   const limit = COMMAND_ROWS_MAX + 1
   const from = parent ?? context.space.outside.of(vrfId, cidr.family)
-  const claims = from === null ? [] : context.rows.claimsIn(from.network.id, first, last, limit)
+  const reader = new ContentsReader(context)
+  const claims = from === null ? [] : reader.claimsIn(from.network.id, first, last, limit)
   const [lowest] = claims
   const isInBlock =
     lowest !== undefined && isLiveBlock(lowest) && rangeContains(lowest, { first, last })

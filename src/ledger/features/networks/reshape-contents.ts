@@ -2,6 +2,7 @@
 // The old networks are the "sources" and the new ones the "targets". A "claim" is an allocation, live or on hold.
 
 import { gatewayHolder, holderOf, reservationHolderOf } from '../../core/claims/address-holders.js'
+import { ContentsReader } from '../../core/claims/contents-reader.js'
 import type { Range } from '../../core/claims/range.js'
 import { checkRangeCount, rangeInTheWay } from '../../core/claims/range-places.js'
 import type { Reservation } from '../../core/claims/reservation.js'
@@ -75,12 +76,13 @@ type PlanFinder = (
 
 /** Assigns each claim, reservation and range to a target, preferring its current network. @returns a refusal, or null */
 export function distribute(
-  { rows }: CommandContext,
+  context: CommandContext,
   sources: readonly NetworkNode[],
   { stretches, reservations, ranges }: NetworkContents,
   plans: readonly TargetPlan[],
   movesMax: number,
 ): Refused | null {
+  const { rows } = context
   const cidr = plans.map(({ target }) => formatCidr(target)).join(', ')
   const leftOutside = (what: string, holder: ClaimHolder) =>
     refuse({ code: 'left-outside', cidr, what, holder })
@@ -131,7 +133,8 @@ export function distribute(
     )
   if (moveCount > movesMax)
     return refuse({ code: 'too-many-rows', rows: moveCount, rowsMax: movesMax })
-  for (const plan of plans) plan.claims.push(...claimsOf(rows, movingIn(plan)))
+  const reader = new ContentsReader(context)
+  for (const plan of plans) plan.claims.push(...claimsOf(reader, movingIn(plan)))
   return null
 }
 

@@ -8,7 +8,10 @@ export function claimCountOf(stretches: readonly ClaimStretch[]): number {
   return stretches.reduce((sum, { count }) => sum + count, 0)
 }
 
-export function claimsOf(rows: LedgerRows, stretches: readonly ClaimStretch[]): Allocation[] {
+export function claimsOf(
+  rows: Pick<LedgerRows, 'claimsIn'>,
+  stretches: readonly ClaimStretch[],
+): Allocation[] {
   return stretches.flatMap(({ networkId, first, last, count }) =>
     rows.claimsIn(networkId, first, last, count),
   )

@@ -9,6 +9,7 @@ import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
 import { promisesIn } from '../../core/dhcp/dhcp-guards.js'
 import type { Allocation } from '../../core/entities.js'
+import { untilBatchIsFull } from '../../core/size-limit.js'
 import { OUTAGE_VERSION } from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
@@ -28,13 +29,13 @@ export function decideExpire(context: CommandContext, command: Command<'expire'>
   if (isCorrectingTime) return answer({ type: 'slice', rows: 0, more: false })
   // Read one extra row to find out whether another batch is needed.
   const due = new PendingRows(rows, state.cluster).due(timeMs, rowsMax + 1)
-  for (const { what, row } of due.slice(0, rowsMax)) {
+  const ended = untilBatchIsFull(context, due.slice(0, rowsMax), ({ what, row }) => {
     if (what === 'reservation') expireReservation(context, row)
     else if (what === 'hold') endDueHold(context, row)
     else endLease(context, row)
-  }
+  })
   forgetKeptLeases(context)
-  return answer({ type: 'slice', rows: Math.min(due.length, rowsMax), more: due.length > rowsMax })
+  return answer({ type: 'slice', rows: ended.length, more: due.length > ended.length })
 }
 
 /** Downtime extends the promises of a static address, and not its hold. */

@@ -5,7 +5,8 @@ import { endDeletedBlock } from '../../core/claims/deletions.js'
 import type { CommandContext } from '../../core/command-context.js'
 import type { Command } from '../../core/commands.js'
 import { answer, type Decision } from '../../core/decision.js'
-import type { PendingPoolDeletion } from '../../core/entities.js'
+import type { Allocation, PendingPoolDeletion } from '../../core/entities.js'
+import { isBatchFull, untilBatchIsFull } from '../../core/size-limit.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { PendingRows } from '../failures/pending-rows.js'
 import { endNumberClaim } from '../numbers/end-number-claim.js'
@@ -25,7 +26,7 @@ export function decideSweep(context: CommandContext, { rowsMax }: Command<'sweep
   for (const deletion of pending.deletions(rowsMax)) {
     const ended = endClaims(context, pending, deletion, remaining)
     remaining -= ended.rows.length
-    if (remaining === 0) break
+    if (remaining === 0 || isBatchFull(context)) break
     if (ended.hasSetAside) {
       waiting += 1
       continue
@@ -47,10 +48,12 @@ function endClaims(
 ): { readonly rows: readonly unknown[]; readonly hasSetAside: boolean } {
   if (deletion.kind === 'network') {
     const blocks = pending.blocks(deletion.networkId, limit)
-    for (const block of blocks.rows) endDeletedBlock(context, block, deletion)
-    return blocks
+    const end = (block: Allocation): void => endDeletedBlock(context, block, deletion)
+    return { ...blocks, rows: untilBatchIsFull(context, blocks.rows, end) }
   }
   const claims = pending.numbers(deletion.pool.id, limit)
-  for (const claim of claims.rows) endNumberClaim(context, claim, deletion.pool, deletion.timeMs)
-  return claims
+  const rows = untilBatchIsFull(context, claims.rows, claim =>
+    endNumberClaim(context, claim, deletion.pool, deletion.timeMs),
+  )
+  return { ...claims, rows }
 }

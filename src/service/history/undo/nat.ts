@@ -30,7 +30,7 @@ function idsOf(changes: readonly Change[], matches: (change: Change) => boolean)
   return new Set(found.map(({ entityId }) => entityId))
 }
 
-function changesOnlyNat({ entity, before, after }: Change): boolean {
+export function changesOnlyNat({ entity, before, after }: Change): boolean {
   return (
     entity === 'allocation' &&
     changedFields(before, after).every(field => ['custom_fields', 'revision'].includes(field)) &&

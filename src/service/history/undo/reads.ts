@@ -11,6 +11,12 @@ export function retainedChangesOf(view: View, revision: number): readonly Change
   return [...iterateChangesOf(view, revision)]
 }
 
+/** Pruning removes it after the revision's other changes. */
+export function lastChangeOf({ reads }: View, revision: number): Change | null {
+  const [last] = reads.changesBefore({ revision: revision + 1, n: 0 }, 1)
+  return last?.revision === revision ? last : null
+}
+
 /** Like `retainedChangesOf`, but reads page by page, so that the caller can pause. */
 export function* iterateChangesOf(view: View, revision: number): Generator<Change> {
   // `n: -1` is the position just before the revision's first change.

@@ -20,8 +20,9 @@ import type { Access } from '../../access.js'
 import { Refused, ServiceRefused } from '../../refusals.js'
 import type { View } from '../../view.js'
 import { changedFields, reservationChanges } from './edits.js'
+import { readChangesToUndo } from './large-revisions.js'
 import { type NatUndo, undoNatLinks } from './nat.js'
-import { reservationLocator, retainedChangesOf } from './reads.js'
+import { reservationLocator } from './reads.js'
 import { undoReshaping } from './reshaping.js'
 import { type NetChange, SCANS_DECIDE, type UndoStep, undoStepsOf } from './steps.js'
 import { canRestoreDeletions } from './undo-offers.js'
@@ -63,7 +64,7 @@ export async function undoRevision<Answer>(
   await access.read()
   // The whole state: all that the steps touch is shown to the caller, and the ledger checks each step.
   const { store } = access.service.internal
-  const { rest: changes, steps: natSteps } = changesOf(access, store, revision)
+  const { rest: changes, steps: natSteps } = await changesOf(access, store, revision)
   const checksRole = !access.isOpen && !access.rights?.isConfined
   if (canRestoreDeletions(store) && isRestorableDeletion(changes)) {
     if (checksRole) await access.require('update')
@@ -88,31 +89,25 @@ export async function undoRevision<Answer>(
 }
 
 /** All changes of the revision. One that is not wholly shown to the caller does not exist, unless it is her own. */
-function changesOf({ caller, rights }: Access, view: View, revision: number): NatUndo {
-  const changes = retainedChangesOf(view, revision)
-  const [first] = changes
-  const visible = rights?.visible ?? null
-  const seenOf = (change: Change) =>
-    visible === null ? change : view.reads.changeInScope(visible, change)
+async function changesOf(access: Access, view: View, revision: number): Promise<NatUndo> {
+  const { changes, seen: seenByChange, isComplete } = await readChangesToUndo(access, revision)
+  const { caller, rights } = access
   const isHidden = (change: Change) => {
-    const seen = seenOf(change)
+    const seen = seenByChange.get(change) ?? null
     // All that an allocation's image may lack is its host's other address, which no undo sets.
     if (change.entity !== 'allocation' || seen === null) return seen !== change
     return !seen.before !== !change.before || !seen.after !== !change.after
   }
-  if (first === undefined || changes.every(change => seenOf(change) === null))
-    throw new ServiceRefused({ code: 'change-not-found', revision })
   const needsGrants = rights !== null && !rights.permits('update')
   const canRelink = (view.reads.cluster()?.commandVersion ?? 1) >= NAT_UNDO_VERSION
   const planned = needsGrants && canRelink ? undoNatLinks(changes) : { steps: [], rest: changes }
   if (planned.rest.some(isHidden))
     throw new ServiceRefused(
-      first.origin.userId === caller?.user.id
+      changes[0]?.origin.userId === caller?.user.id
         ? { code: 'not-undoable', why: PARTLY_HIDDEN }
         : { code: 'change-not-found', revision },
     )
-  // Retention deletes the oldest changes first, and may stop in the middle of a revision.
-  if (first.n === 0) return planned
+  if (isComplete) return planned
   const oldestRevision = view.reads.oldestRevision()
   throw new ServiceRefused({ code: 'partly-pruned', revision, oldestRevision })
 }

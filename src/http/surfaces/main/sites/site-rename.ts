@@ -97,7 +97,7 @@ export const renameSite = defineRoute({
     const { revision, headers } = await submitRename(call, plan, body)
     return {
       status: 200,
-      body: render(readRenameSummary(call.access, revision), revision),
+      body: render(await readRenameSummary(call.access, revision), revision),
       headers,
     }
   },

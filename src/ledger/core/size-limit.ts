@@ -1,0 +1,106 @@
+// Limits the bytes that one log entry adds to the audit log. A client's command that exceeds the limit is rolled back
+// and refused, and a batch of a background job ends early. An undo has no limit, because it must remain possible.
+import { SIZE_LIMIT_VERSION } from '../declarations/command-versions.js'
+import { BATCH_BYTES, CHANGE_BYTES_MAX } from '../declarations/limits.js'
+import { ChangeSize, TooManyBytesError } from './change-size.js'
+import type { CommandContext } from './command-context.js'
+import type { Command } from './commands.js'
+import { type Decision, type Refused, refuse } from './decision.js'
+
+/**
+ * The commands that can change many stored objects. The others are not measured, which spares them a savepoint. The
+ * rule of a `refused` command may change only in-memory state that `UndoList` rolls back.
+ */
+const LARGE_COMMANDS: ReadonlyMap<Command['type'], 'refused' | 'batch'> = new Map([
+  ['transaction', 'refused'],
+  ['bulk', 'refused'],
+  ['tags.apply', 'refused'],
+  ['site.delete', 'refused'],
+  ['site.rename', 'refused'],
+  ['network.create', 'refused'],
+  ['network.resize', 'refused'],
+  ['network.split', 'refused'],
+  ['network.merge', 'refused'],
+  ['network.move', 'refused'],
+  ['network.delete', 'refused'],
+  ['network.delete-with-contents', 'refused'],
+  ['subnet.create', 'refused'],
+  ['region.create', 'refused'],
+  ['region.retire', 'refused'],
+  ['reservation.convert', 'refused'],
+  ['pool.create', 'refused'],
+  ['pool.delete', 'refused'],
+  ['number-pool.delete', 'refused'],
+  ['number.update', 'refused'],
+  ['allocation.move', 'refused'],
+  ['holder.release', 'refused'],
+  ['holder.keep', 'refused'],
+  ['expire', 'batch'],
+  ['sweep', 'batch'],
+  ['clock.move', 'batch'],
+  ['job.advance', 'batch'],
+  ['import.advance', 'batch'],
+])
+
+/** Runs the rule of a whole command. */
+export function runMeasured(
+  context: CommandContext,
+  command: Command,
+  rule: (context: CommandContext, command: Command) => Decision,
+): Decision {
+  const kind = LARGE_COMMANDS.get(command.type)
+  const isUndo = 'undoes' in command && command.undoes !== undefined
+  if (kind === undefined || isUndo || context.version < SIZE_LIMIT_VERSION)
+    return rule(context, command)
+  context.size = new ChangeSize()
+  if (kind === 'batch') return rule(context, command)
+  return limitSize(context, command.type, () => rule(context, command))
+}
+
+/** Rolls back and refuses what `run` does if it records too many bytes. Has no effect in an unmeasured command. */
+export function limitSize<Result>(
+  context: CommandContext,
+  command: Command['type'],
+  run: () => Result,
+): Result | Refused {
+  const { size, isAtomic } = context
+  if (size === null) return run()
+  const { bytesMax } = size
+  let result: Result | Refused = refuse({
+    code: 'too-many-bytes',
+    command,
+    bytesMax: CHANGE_BYTES_MAX,
+  })
+  size.bytesMax = size.bytes + CHANGE_BYTES_MAX
+  context.tentatively(() => {
+    try {
+      result = run()
+      return true
+    } catch (error) {
+      if (!(error instanceof TooManyBytesError)) throw error
+      context.isAtomic = isAtomic
+      return false
+    }
+  })
+  size.bytesMax = bytesMax
+  return result
+}
+
+/** Whether a background job should leave its remaining rows to the next batch. False before the first change. */
+export function isBatchFull({ size }: CommandContext): boolean {
+  return size !== null && size.bytes >= BATCH_BYTES
+}
+
+/** Changes the rows in order until the batch is full. @returns the results for the rows that it reached */
+export function untilBatchIsFull<Row, Result>(
+  context: CommandContext,
+  rows: readonly Row[],
+  change: (row: Row) => Result,
+): Result[] {
+  const results: Result[] = []
+  for (const row of rows) {
+    if (isBatchFull(context)) break
+    results.push(change(row))
+  }
+  return results
+}
