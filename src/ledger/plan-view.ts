@@ -47,14 +47,21 @@ import type { Address } from './space/address/address-text.js'
 import type { AddressRange, Cidr } from './space/address/range.js'
 import { type AddressUse, useOfAddress } from './space/networks/address-use.js'
 import { freeBlocksOf } from './space/networks/free-blocks.js'
-import { ALL_SHOWN, labelValueOf, withHeirs } from './space/networks/labels.js'
+import { ALL_SHOWN, addWithHeirs, labelValueOf } from './space/networks/labels.js'
+import type { GroupAspect, NetworkGroup } from './space/networks/network-groups.js'
 import { labelTerms } from './space/networks/network-index.js'
 import { type Occupant, type OccupantRange, occupantsOf } from './space/networks/occupants.js'
 import { countHeld } from './space/networks/outside-networks.js'
-import type { LabelKey } from './space/networks/tag-forms.js'
+import { composed, type LabelKey } from './space/networks/tag-forms.js'
 import { countFreeUsable, countOffered } from './space/networks/usable-space.js'
 
 const NOBODY = { actor: '', clientAddress: null, userAgent: null }
+
+type MatchOptions = {
+  readonly inherited?: boolean
+  /** The caller wants no other networks, so only these are examined if the indexes propose more. */
+  readonly among?: readonly Network[] | null
+}
 
 export class PlanView extends NextFreeView {
   get sightings(): SightingReads {
@@ -109,11 +116,15 @@ export class PlanView extends NextFreeView {
   }
 
   /** In no fixed order. There are none if the filter names something that does not exist. */
-  networksMatching(filter: NetworkFilter, { inherited = false } = {}): readonly Network[] {
+  networksMatching(
+    filter: NetworkFilter,
+    { inherited = false, among }: MatchOptions = {},
+  ): readonly Network[] {
     const own = NetworkSearch.of(this.#context(null), filter)
     if (isFailure(own)) return []
     const search = (inherited ? own.withInherited(ALL_SHOWN) : null) ?? own
-    const nodes = search.candidates(Number.POSITIVE_INFINITY) ?? []
+    const indexed = search.candidates(among?.length ?? Number.POSITIVE_INFINITY)
+    const nodes = indexed ?? among?.flatMap(({ id }) => this.state().space.node(id) ?? []) ?? []
     return nodes.filter(node => search.matches(node)).map(node => node.network)
   }
 
@@ -133,13 +144,33 @@ export class PlanView extends NextFreeView {
   networksLabelled(label: WantedLabel): readonly Network[] {
     const { key, matches } = label
     const { space, vrfs } = this.state()
-    const found = new Set<Network>()
+    const found: Network[] = []
     for (const { id } of vrfs.all())
       for (const family of [4, 6] as const)
         for (const term of labelTerms(label))
-          for (const node of withHeirs(space.index.with(id, family, term), key))
-            if (matches(labelValueOf(node, key))) found.add(node.network)
-    return [...found]
+          for (const owner of space.index.with(id, family, term))
+            if (matches(labelValueOf(owner, key))) addWithHeirs(found, owner, key)
+    return found
+  }
+
+  /** Those of all VRFs that have exactly this tag themselves, in no fixed order. */
+  networksTagged(tag: string): readonly Network[] {
+    const { space, vrfs } = this.state()
+    const found: Network[] = []
+    for (const { id } of vrfs.all())
+      for (const family of [4, 6] as const)
+        for (const { network } of space.index.with(id, family, composed(tag)))
+          if (network.tags.includes(tag)) found.push(network)
+    return found
+  }
+
+  networkCount(vrfId: number): number {
+    return this.state().space.networkCount(vrfId)
+  }
+
+  /** The networks of all VRFs, in small groups that keep their identity while the aspect is unchanged. */
+  networkGroups(aspect: GroupAspect): Iterable<NetworkGroup> {
+    return this.state().space.groups.all(aspect)
   }
 
   /** The VRF's hidden networks that hold an address or a range, IPv4 first. */

@@ -223,6 +223,8 @@ export {
   forecastOfNetwork,
   POINTS_MIN,
 } from './networks/forecast.js'
+export { GroupSummaries, hasGroups } from './networks/group-summaries.js'
+export { inTreeOrder } from './networks/tree-order.js'
 export { defaultServiceOptions, type ServiceOptions } from './options.js'
 export { type IsOutdated, planAndRetry } from './plan-and-retry.js'
 export type {
@@ -248,12 +250,14 @@ export {
 export { requireVersion } from './require-version.js'
 export {
   allocationsAfter,
+  candidateBatches,
   type FilterTerm,
   findCandidates,
   readCandidates,
   type TermGroups,
   tagCountsIn,
 } from './search/candidates.js'
+export { networksForTerms, networksWithWords } from './search/network-texts.js'
 export {
   matchesRecord,
   matchesTerms,
@@ -301,5 +305,12 @@ export { planSiteRenameUndo, siteRenameAt } from './sites/rename-history.js'
 export { type RenameSummary, readRenameSummary, summaryOfPlan } from './sites/rename-summary.js'
 export { poolsOfSite } from './sites/site-pools.js'
 export { sortInSlices } from './sort-in-slices.js'
-export { networksOf, TimeSlicer, upToLimit, visitInSlices } from './time-slicer.js'
+export {
+  type NetworkCandidates,
+  networksIn,
+  networksOf,
+  TimeSlicer,
+  upToLimit,
+  visitInSlices,
+} from './time-slicer.js'
 export type { View } from './view.js'

@@ -35,12 +35,14 @@ export class TimeSlicer {
 
 /**
  * Calls `visit` for each item, and yields to the event loop between time slices, so the state may change in between.
+ * @param itemsPerCheck lower it if a single item can take much longer than 50 µs
  * @throws the error from `onGone` if the client disconnects
  */
 export async function visitInSlices<T>(
   access: Access,
   items: Iterable<T>,
   visit: (item: T) => void,
+  itemsPerCheck: number = ITEMS_PER_CHECK,
 ): Promise<void> {
   const gone = new AbortController()
   const slicer = new TimeSlicer(access.service.internal.clock, gone.signal)
@@ -50,7 +52,7 @@ export async function visitInSlices<T>(
     for (const item of items) {
       visit(item)
       visited += 1
-      const pause = visited % ITEMS_PER_CHECK === 0 ? slicer.pauseIfDue() : null
+      const pause = visited % itemsPerCheck === 0 ? slicer.pauseIfDue() : null
       if (pause !== null) await pause
     }
   } finally {
@@ -70,11 +72,23 @@ export function* upToLimit<Item>(
   }
 }
 
+/** By VRF id, the networks that may match a search, in tree order. null stands for all networks. */
+export type NetworkCandidates = ReadonlyMap<number, readonly Network[]> | null
+
+export function networksIn(
+  reads: NetworkReads,
+  vrfId: number,
+  candidates: NetworkCandidates,
+): Iterable<Network> {
+  return candidates === null ? reads.networksInTreeOrder(vrfId) : (candidates.get(vrfId) ?? [])
+}
+
 /** Yields the networks of all the VRFs in one sequence, so that time slicing also works across many small VRFs. */
 export function* networksOf(
   reads: NetworkReads,
   vrfs: readonly Vrf[],
+  candidates: NetworkCandidates = null,
 ): Generator<readonly [Vrf, Network]> {
   for (const vrf of vrfs)
-    for (const network of reads.networksInTreeOrder(vrf.id)) yield [vrf, network]
+    for (const network of networksIn(reads, vrf.id, candidates)) yield [vrf, network]
 }

@@ -9,6 +9,7 @@ export function searchableText(texts: readonly (string | null | undefined)[]): s
   return texts.join(' ').toLowerCase().normalize('NFC')
 }
 
+/** Each word is returned once, however often the query repeats it. */
 export function searchWords(query: string | undefined): string[] {
-  return searchableText([query]).split(/\s+/).filter(Boolean)
+  return [...new Set(searchableText([query]).match(/\S+/g))]
 }

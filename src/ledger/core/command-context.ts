@@ -32,6 +32,7 @@ import type { NameCache } from './dns/name-cache.js'
 import type { Allocation, Origin } from './entities.js'
 import type { CommandTable } from './feature.js'
 import type { Change } from './history/change.js'
+import { outdateGroups } from './history/outdated-groups.js'
 import type { HostChanges } from './hosts/host-changes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
 import { indexRecord, indexZone, type ReferenceIndex } from './references/reference-index.js'
@@ -206,6 +207,7 @@ export class CommandContext {
     if (entity === 'network') this.networkChanges.delete(revision)
     else if (entity === 'record') indexRecord(this, change)
     else if (entity === 'zone') indexZone(this, change)
+    else outdateGroups(this.state.space, change)
     this.state.tagUses.changed(entity, before, after)
     indexHolders(this.rows.holders, change)
     for (const name of INDEXED_HOST_FIELDS)

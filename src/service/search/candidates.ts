@@ -24,6 +24,7 @@ export type CandidateRequest = {
   readonly groups: TermGroups
   readonly order: CandidateQuery['order']
   readonly afterId?: number
+  readonly limit?: number
   readonly withHolds?: boolean
 }
 
@@ -34,6 +35,7 @@ const ATTEMPTS_MAX = 3
 const TAGS_COMPARED_MAX = 4096
 const NO_TAGS: ReadonlyMap<string, number> = new Map()
 const PAGE_ROWS = 200
+const BATCH_GROWTH = 16
 
 /**
  * The candidates at a revision that is no older than the state was at the call.
@@ -41,7 +43,7 @@ const PAGE_ROWS = 200
  */
 export async function findCandidates(
   view: View,
-  { groups: wanted, order, afterId = 0, withHolds = false }: CandidateRequest,
+  { groups: wanted, afterId = 0, withHolds = false, ...others }: CandidateRequest,
   signal: AbortSignal,
 ): Promise<Candidates | null> {
   const usable = wanted.filter(terms => terms.length <= TERMS_MAX).slice(0, GROUPS_MAX)
@@ -51,7 +53,10 @@ export async function findCandidates(
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       const index = view.appliedIndex()
       const groups = currentGroups()
-      const found = await view.searchIndex.candidates({ groups, order, afterId, withHolds }, signal)
+      const found = await view.searchIndex.candidates(
+        { ...others, groups, afterId, withHolds },
+        signal,
+      )
       // The index answers from a later state, in which other networks may have a label.
       if (index === view.appliedIndex() || networkIdsIn(groups) === networkIdsIn(currentGroups()))
         return found
@@ -73,6 +78,31 @@ export function* readCandidates(
   for (const id of ids) {
     const allocation = view.reads.allocation(id)
     yield allocation?.status === 'allocated' ? allocation : null
+  }
+}
+
+/**
+ * The candidates in id order, or the scan that replaces them. The index is asked for `firstCount` at first, and for more
+ * only if the caller goes on. Each batch yields null for a candidate that has ended since.
+ */
+export async function* candidateBatches(
+  view: View,
+  { groups, afterId }: { readonly groups: TermGroups; readonly afterId: number },
+  firstCount: number,
+  signal: AbortSignal,
+): AsyncGenerator<Iterable<Allocation | null>> {
+  let lastId = afterId
+  for (let limit = firstCount; ; limit *= BATCH_GROWTH) {
+    const request = {
+      groups,
+      order: 'id',
+      afterId: lastId,
+      ...(Number.isFinite(limit) && { limit }),
+    } as const
+    const found = await findCandidates(view, request, signal)
+    yield found === null ? allocationsAfter(lastId, view) : readCandidates(found, view)
+    if (found === null || found.ids.length < limit) return
+    lastId = found.ids.at(-1) ?? lastId
   }
 }
 

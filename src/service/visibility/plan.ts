@@ -3,6 +3,7 @@
 import {
   type AddressRange,
   type AddressUse,
+  DEFAULT_VRF_ID,
   dhcpOf,
   intersectRanges,
   type Network,
@@ -90,11 +91,20 @@ export function scopedPlan(visibility: Visibility): PlanReads {
       const isSeen = visibility.showsSpan(vrfId, { family: cidr.family, ...networkRange(cidr) })
       return isSeen ? plan.firstThingIn(vrfId, cidr) : null
     },
-    networksMatching: (filter, options) => shown(plan.networksMatching(filter, options)),
+    networksMatching: (filter, options) =>
+      shown(plan.networksMatching(filter, { ...options, among: visibility.fewNetworks() })),
     // A visible network shows the tenant and site that it inherits, even from a hidden parent.
     labelOf: ifShown(visibility, plan.labelOf.bind(plan), null),
     wantedLabel: (key, text) => plan.wantedLabel(key, text),
-    networksLabelled: label => shown(plan.networksLabelled(label)),
+    networksLabelled: label =>
+      visibility.fewNetworks()?.filter(({ id }) => label.matches(plan.labelOf(id, label.key))) ??
+      shown(plan.networksLabelled(label)),
+    networksTagged: tag =>
+      visibility.fewNetworks()?.filter(({ tags }) => tags.includes(tag)) ??
+      shown(plan.networksTagged(tag)),
+    // A confined caller's own networks are walked instead.
+    networkCount: closed(visibility),
+    networkGroups: closed(visibility),
     outsideNetworks: vrfId =>
       plan
         .outsideNetworks(vrfId)
@@ -120,7 +130,11 @@ export function scopedPlan(visibility: Visibility): PlanReads {
     dhcpLeaseCount: ifShown(visibility, plan.dhcpLeaseCount.bind(plan), 0),
     staticClientCount: ifShown(visibility, plan.staticClientCount.bind(plan), 0),
     servingNetwork: id => shown([plan.servingNetwork(id) ?? []].flat())[0] ?? null,
-    scopes: () => shown(plan.scopes()),
+    scopes: () =>
+      visibility
+        .fewNetworks()
+        ?.filter(({ vrfId, dhcp }) => vrfId === DEFAULT_VRF_ID && dhcp !== undefined) ??
+      shown(plan.scopes()),
     wireOf: ifShown(visibility, (id: number) => wireAsSeen(plan.wireOf(id)), null),
     wireNaming: address => wireAsSeen(plan.wireNaming(address)),
     networkChangesOf: closed(visibility),

@@ -16,6 +16,8 @@ import { Refused } from '../refusals.js'
 /** An allocation, range or reservation. */
 type Content = { readonly networkId: number | null; readonly vrfId: number } & (Span | Cidr)
 
+const FEW_NETWORKS_MAX = 256
+
 export class Visibility {
   readonly visible: NonNullable<Rights['visible']>
   readonly #store: Pick<StoreView, 'reads' | 'appliedIndex'>
@@ -106,6 +108,15 @@ export class Visibility {
   readonly networkIds: () => readonly number[] = this.untilNextEntry(() =>
     this.vrfIds().flatMap(vrfId => Array.from(this.networks(vrfId), ({ id }) => id)),
   )
+
+  /** The visible networks of all VRFs in tree order; null if an index finds some of them faster than a pass does. */
+  readonly fewNetworks: () => readonly Network[] | null = this.untilNextEntry(() => {
+    const networks: Network[] = []
+    for (const vrfId of this.vrfIds())
+      for (const network of this.networks(vrfId))
+        if (networks.push(network) > FEW_NETWORKS_MAX) return null
+    return networks
+  })
 
   /** Like `untilNextEntry`, for each key. */
   eachUntilNextEntry<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {

@@ -86,6 +86,8 @@ export type CandidateQuery = {
   readonly order: 'id' | 'address'
   /** Only allocations with a higher id. */
   readonly afterId: number
+  /** Only this many, the first in the order. By default there is no limit. */
+  readonly limit?: number
   /** Adds every hold, because the index does not list their details. */
   readonly withHolds: boolean
 }

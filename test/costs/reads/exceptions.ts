@@ -17,6 +17,13 @@ const bounded: readonly Exception[] = [
   },
   {
     reason:
+      "Texts are compared in each group of networks that has a match, and a site's may span two groups.",
+    allows: 'items',
+    caller: 'admin',
+    requests: { '/api/subnets': 'search' },
+  },
+  {
+    reason:
       'The total counts at most 10,000 matches, and choosing an index counts at most 5,000 rows per value.',
     allows: 'rows',
     requests: {
@@ -69,17 +76,22 @@ const summaries: readonly Exception[] = [
     allows: 'items',
     caller: 'admin',
     requests: {
-      '/api/reports/dashboard': 'plain',
       '/api/ips': 'status=available',
       '/api/ips/search': 'status=available',
       '/api/v1/networks/tree': 'nearly_full limit',
-      '/api/subnets': '*',
+      '/api/subnets': 'sort=id order=desc vlan_id tags',
       '/api/ipam/prefixes/':
-        '* -id -tenant -tenant_id -site -site_id -role_id -prefix -within -within_include -vlan_id',
+        '* -id -offset -next-page -tenant -tenant_id -site -site_id -role_id -prefix -within -within_include -vlan_id',
       '/api/ipam/prefixes/:id/': 'wide',
       '/api/ipam/ip-ranges/': '* -id -start_address -end_address -contains -parent',
-      '/api/ipam/ip-addresses/': 'plain offset brief fields omit next-page status vrf_id',
     },
+  },
+  {
+    reason:
+      'The first request with a filter counts its matches in every network. Later ones reuse the counts.',
+    allows: 'items',
+    caller: 'admin',
+    requests: { '/api/ipam/ip-addresses/': 'status' },
   },
   {
     reason:
@@ -116,14 +128,13 @@ const unindexed: readonly Exception[] = [
   },
   {
     reason:
-      'Every site has this role. The index of labels is unordered and ignores grants, so all its matches are read.',
+      'Every site has this role. The index of labels is unordered, so all its matches are read.',
     allows: 'items',
+    caller: 'admin',
     requests: {
       '/api/v1/networks': 'role',
       '/api/v1/addresses': 'role',
-      '/api/v1/addresses/export': 'role',
       '/api/v1/allocations': 'role',
-      '/api/v1/export': 'role',
       '/api/v1/export/warnings': 'role',
       '/api/ipam/prefixes/': 'role',
       '/api/virtualization/virtual-machines/': 'role',
@@ -137,19 +148,11 @@ const unindexed: readonly Exception[] = [
     requests: { '/api/v1/allocations': 'role' },
   },
   {
-    reason:
-      'The search index holds only addresses. The texts of networks and ranges are compared in memory.',
-    allows: 'items',
-    caller: 'admin',
-    requests: { '/api/v1/search': 'plain', '/api/v1/networks': 'q' },
-  },
-  {
     reason: 'The names and other fields of VLANs and DNS records have no index.',
     allows: 'rows',
     requests: {
       '/api/v1/search': 'kinds',
       '/api/v1/vlans': 'name q',
-      '/api/v1/networks/tree': 'q',
       '/api/ipam/vlans/':
         '* -id -plain -offset -brief -fields -omit -next-page -group -group_id -vid',
     },
@@ -198,9 +201,11 @@ const unindexed: readonly Exception[] = [
     requests: { '/api/v1/dhcp/take-over': 'plain', '/api/v1/dhcp/explain': '*' },
   },
   {
-    reason: 'All DHCP scopes are listed in memory before the visible or wanted ones are selected.',
+    reason:
+      'The response counts the scopes in each state, so the state of every scope is computed.',
     allows: 'items',
-    requests: { '/api/v1/dhcp/scopes': 'plain any per_state' },
+    caller: 'admin',
+    requests: { '/api/v1/dhcp/scopes': 'per_state' },
   },
 ]
 

@@ -15,7 +15,10 @@ type Measured = Request & { readonly cost: Cost }
 
 async function openCompany(sites: number): Promise<Company> {
   const server = await CompanyServer.open(sites)
-  return { server, samples: await prepareSamples(server) }
+  const samples = await prepareSamples(server)
+  // Several routes share the texts of the networks, which the first search would otherwise have to collect.
+  await server.ask('GET', '/api/v1/search?q=first')
+  return { server, samples }
 }
 
 async function measureRoute(

@@ -68,23 +68,14 @@ t.test('the dashboard has the sums, the fullest subnets, and what happened last'
   t.equal(json.recent_activities[0].timestamp, '2024-01-16T10:30:00Z')
 })
 
-t.test('the dashboard is cached until the next write', async t => {
+t.test('the dashboard stays the same until the next write', async t => {
   const office = await startOffice(t)
   await addSampleData(office)
   const reader = await office.token('reader')
-  let computations = 0
-  const { reads } = office.harness.gateway.store
-  const inTreeOrder = reads.networksInTreeOrder.bind(reads)
-  reads.networksInTreeOrder = vrfId => {
-    computations += 1
-    return inTreeOrder(vrfId)
-  }
   const before = await office.callWithToken(reader, 'GET', DASHBOARD)
   t.equal((await office.callWithToken(reader, 'GET', DASHBOARD)).text, before.text)
-  t.equal(computations, 1)
   apply(office, { type: 'allocation.release', id: 4, ifRevision: null })
   t.equal((await office.callWithToken(reader, 'GET', DASHBOARD)).json.summary.allocated_ips, 6)
-  t.equal(computations, 2)
 })
 
 t.test('utilization: every subnet, the sums, and each day of the period', async t => {

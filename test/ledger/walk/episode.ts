@@ -36,6 +36,7 @@ import { checkNetworkIndex } from './choices.js'
 import { DeviceJudge } from './device-judge.js'
 import { hasPromises } from './dhcp-generators.js'
 import { watchDiscovered } from './discovered-check.js'
+import { GroupJudge } from './group-judge.js'
 import { HolderJudge } from './holder-checks.js'
 import { checkHoldings } from './holdings-check.js'
 import { ImpactJudge } from './impact-judge.js'
@@ -83,6 +84,7 @@ export class Episode {
   readonly vrfs: VrfJudge
   readonly impact = new ImpactJudge(this)
   readonly #holders: HolderJudge
+  readonly #groups: GroupJudge
   readonly #twin: Twin
   readonly #db: Database
   readonly #rows: SqliteRows
@@ -105,6 +107,7 @@ export class Episode {
     this.siteNames = new SiteNameJudge(this.reads)
     this.vrfs = new VrfJudge(this.reads)
     this.#holders = new HolderJudge(this.reads)
+    this.#groups = new GroupJudge(this.reads)
     this.devices = new DeviceJudge(this.ledger, this.reads, this.#rows)
   }
 
@@ -164,6 +167,7 @@ export class Episode {
     for (const state of states)
       Object.assign(state, { appliedIndex: revision, appliedTerm: 1, appliedTimeMs: timeMs })
     this.#holders.check(step, outcome)
+    this.#groups.check()
     this.devices.check(step, outcome)
     this.names.check(step, outcome)
     judgeImpact(outcome)

@@ -79,6 +79,8 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
     context: Context,
     matches: (item: Item) => boolean,
   ) => Promise<Page<Item> | null>
+  /** The number of all objects, if counters have it. An unfiltered list then reads `all` only up to its page. */
+  readonly count?: (context: Context) => number | null
   /** Extracts the values for the common fields. */
   readonly common: (item: Item, context: Context) => CommonValues
   /** Builds the response fields that only this kind has. */

@@ -4,8 +4,8 @@ import { NO_ROUTER } from '../../../lib/index.js'
 import { parseIpv4 } from '../../space/address/ipv4-text.js'
 import type { AddressSpace } from '../../space/networks/address-space.js'
 import type { NetworkNode } from '../../space/networks/network-node.js'
-import { networksInTreeOrder } from '../../space/networks/tree-queries.js'
 import { DEFAULT_VRF_ID } from '../../space/networks/vrf-table.js'
+import { compareCidrs } from '../choice/network-search.js'
 import type { Allocation, Network } from '../entities.js'
 import type { ClusterIdentity, LedgerRows } from '../ports.js'
 import { isDhcpLease, WITH_MAC_MAX } from './leases.js'
@@ -41,11 +41,18 @@ export function staticsInside(
   return anywhere.filter(claim => isServedHere(claim) && !isDhcpLease(claim))
 }
 
-export function scopesOf(space: AddressSpace): Network[] {
-  const scopes: Network[] = []
-  for (const network of networksInTreeOrder(space, DEFAULT_VRF_ID))
-    if (network.dhcp !== undefined) scopes.push(network)
-  return scopes
+/** By the list of all networks with a scope, which is replaced when one of them changes. */
+const sortedScopes = new WeakMap<readonly NetworkNode[], readonly NetworkNode[]>()
+
+/** The default VRF's networks that have a scope, in tree order. */
+export function scopesOf({ scoped: { all } }: AddressSpace): Network[] {
+  const sorted =
+    sortedScopes.get(all) ??
+    all
+      .filter(({ network }) => network.vrfId === DEFAULT_VRF_ID)
+      .sort((a, b) => compareCidrs(a.network, b.network))
+  sortedScopes.set(all, sorted)
+  return sorted.map(({ network }) => network)
 }
 
 /** Cached because every packet needs it. A change replaces the network or the members array, which invalidates it. */

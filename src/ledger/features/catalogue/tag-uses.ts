@@ -6,7 +6,7 @@ import type { Image } from '../../declarations/image.js'
 import type { UndoList } from '../../space/undo-list.js'
 import type { EntityKind } from '../kinds.js'
 
-const taggableKinds = [
+export const taggableKinds = [
   'network',
   'range',
   'allocation',

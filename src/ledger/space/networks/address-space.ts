@@ -14,6 +14,7 @@ import { makeBlockChoice } from '../free-space/make-block-choice.js'
 import type { UndoList } from '../undo-list.js'
 import { claimGateway, gatewayOnlyIn, withdrawGateway } from './gateway.js'
 import { NetworkForest, type NetworkTreePosition } from './network-forest.js'
+import { NetworkGroups } from './network-groups.js'
 import { NetworkIndex } from './network-index.js'
 import {
   childrenIn,
@@ -33,7 +34,7 @@ import { RegionTable } from './region-table.js'
 import { freeReservedRange, takeReservedRange } from './reservation-space.js'
 import { addReserved, dropReserved } from './reserved-ranges.js'
 import { ScopedNetworks } from './scoped-networks.js'
-import { type ClaimRange, inAddressOrder, isLiveRangeClaim, SpaceFiller } from './space-filler.js'
+import { type ClaimRange, isLiveRangeClaim, mergeByAddress, SpaceFiller } from './space-filler.js'
 import { switchEdges } from './usable-edges.js'
 import { VlanUsers } from './vlan-users.js'
 
@@ -53,6 +54,7 @@ export class AddressSpace {
   readonly vlans = new VlanUsers()
   readonly scoped = new ScopedNetworks()
   readonly index = new NetworkIndex()
+  readonly groups = new NetworkGroups(this.nodes)
   readonly ranges: RangeTable
   readonly outside: OutsideNetworks
 
@@ -61,7 +63,7 @@ export class AddressSpace {
    * transaction command) is refused partway.
    */
   constructor(private readonly undo: UndoList) {
-    this.ranges = new RangeTable(undo)
+    this.ranges = new RangeTable(undo, this.groups)
     this.outside = new OutsideNetworks(undo)
   }
 
@@ -121,6 +123,7 @@ export class AddressSpace {
     const { parent } = this.forest.locate(network.vrfId, network)
     const adoptedChildren = this.forest.insert(node, parent)
     this.register(node)
+    this.groups.placeChanged(node)
     const filler = new SpaceFiller(node)
     for (const claim of mergeByAddress(moved, inherited)) filler.addClaim(claim)
     filler.finish()
@@ -166,6 +169,7 @@ export class AddressSpace {
    */
   removeNetwork(node: NetworkNode, enclosure: EnclosingBlockState): void {
     const { parent, children } = node
+    this.groups.placeChanged(node)
     this.forest.remove(node)
     this.unregister(node)
     this.undo.push(() => {
@@ -209,6 +213,7 @@ export class AddressSpace {
       this.index.put(node)
     }
     change(network)
+    this.groups.networkReplaced(node, old)
     this.undo.push(() => change(old))
     if (!sameGateway) claimGateway(node, this.undo)
   }
@@ -244,6 +249,7 @@ export class AddressSpace {
     node.choice = null
     this.pools.delete(pool.name)
     node.network = network
+    this.groups.networkChanged(node)
     for (const edge of unusableEdges(node)) {
       if (edge !== null) node.space.take(edge.first, edge.last)
     }
@@ -258,6 +264,7 @@ export class AddressSpace {
    */
   claim(node: NetworkNode, claim: LiveClaim): void {
     const { first, last } = claim
+    this.groups.usageChanged(node)
     if (claim.kind === 'block' && childrenIn(node, claim).length > 0) {
       const taken = takeFreeParts(node, claim)
       this.undo.push(() => {
@@ -278,6 +285,7 @@ export class AddressSpace {
 
   /** Ends a live claim. If `held`, its addresses stay taken until `endHold`. Networks inside a block remain. */
   endClaim(node: NetworkNode, claim: EndedClaim & LiveClaim, held: boolean): void {
+    this.groups.usageChanged(node)
     const size = countOwnUsable(node, claim, childrenIn(node, claim))
     updateCounters(node, claim, -size, -1)
     this.undo.push(() => updateCounters(node, claim, size, 1))
@@ -286,17 +294,20 @@ export class AddressSpace {
 
   /** Makes a held claim live again. */
   resumeClaim(node: NetworkNode, claim: LiveClaim): void {
+    this.groups.usageChanged(node)
     const size = countOwnUsable(node, claim, childrenIn(node, claim))
     updateCounters(node, claim, size, 1)
     this.undo.push(() => updateCounters(node, claim, -size, -1))
   }
 
   endHold(node: NetworkNode, claim: EndedClaim): void {
+    this.groups.usageChanged(node)
     this.free(node, claim)
   }
 
   /** Reserves an address or CIDR, which must contain no claim, network, gateway or other CIDR reservation. */
   reserve(node: NetworkNode, range: AddressRange): void {
+    this.groups.usageChanged(node)
     takeReservedRange(node, range, this.undo)
   }
 
@@ -305,6 +316,7 @@ export class AddressSpace {
    * @param within addresses in the CIDR that stay reserved, in order
    */
   endReservation(node: NetworkNode, range: AddressRange, within: readonly bigint[]): void {
+    this.groups.usageChanged(node)
     freeReservedRange(node, range, within, this.undo)
   }
 
@@ -358,6 +370,7 @@ export class AddressSpace {
     this.vlans.put(node)
     this.scoped.put(node)
     this.index.put(node)
+    this.groups.networkChanged(node)
   }
 
   private unregister(node: NetworkNode): void {
@@ -368,17 +381,11 @@ export class AddressSpace {
     this.vlans.delete(node)
     this.scoped.delete(node)
     this.index.delete(node)
+    this.groups.networkChanged(node)
     const remaining = this.networkCount(vrfId) - 1
     if (remaining > 0) this.countByVrf.set(vrfId, remaining)
     else this.countByVrf.delete(vrfId)
   }
-}
-
-/** Both lists must be in address order, with no item in common. */
-function mergeByAddress(a: readonly ClaimRange[], b: readonly ClaimRange[]): readonly ClaimRange[] {
-  if (b.length === 0) return a
-  if (a.length === 0) return b
-  return [...a, ...b].sort(inAddressOrder)
 }
 
 /** @param size the claim's usable addresses, excluding child networks; negative when the claim ends */

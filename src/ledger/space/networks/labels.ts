@@ -3,11 +3,15 @@
 import { tagValue } from '../../../lib/index.js'
 import type { Network } from '../../core/entities.js'
 import type { NetworkNode } from './network-node.js'
-import type { LabelKey } from './tag-forms.js'
+import { type LabelKey, labelKeys } from './tag-forms.js'
 
 /** The tenant and site of a network pass on to the networks in it. Its role passes only to its own addresses. */
 export function passesToNetworks(key: LabelKey): boolean {
   return key !== 'role'
+}
+
+export function hasSameLabels(a: Network, b: Network): boolean {
+  return labelKeys.every(key => tagValue(a.tags, key) === tagValue(b.tags, key))
 }
 
 /** Before `HIDDEN_PARENT_VERSION`, a command's filter inherits only from the networks that its caller sees. */
@@ -43,4 +47,12 @@ function* innerOf(node: NetworkNode, key: LabelKey): Generator<NetworkNode> {
     yield child
     if (tagValue(child.network.tags, key) === null) yield* innerOf(child, key)
   }
+}
+
+/** Adds a network that has a label of its own to the list, and then all that inherit the label from it. */
+export function addWithHeirs(list: Network[], owner: NetworkNode, key: LabelKey): void {
+  list.push(owner.network)
+  if (!passesToNetworks(key)) return
+  for (const child of owner.children)
+    if (tagValue(child.network.tags, key) === null) addWithHeirs(list, child, key)
 }

@@ -1,6 +1,7 @@
 // All ranges by id, each attached to its network. The rules validate first.
 import type { Range } from '../../core/claims/range.js'
 import type { UndoList } from '../undo-list.js'
+import type { NetworkGroups } from './network-groups.js'
 import type { NetworkNode } from './network-node.js'
 import { NetworkRanges } from './network-ranges.js'
 
@@ -10,7 +11,10 @@ export class RangeTable {
   readonly #byId = new Map<number, RangePlace>()
   #inIdOrder: readonly Range[] | null = null
 
-  constructor(private readonly undo: UndoList) {}
+  constructor(
+    private readonly undo: UndoList,
+    private readonly groups: NetworkGroups,
+  ) {}
 
   get(id: number): RangePlace | null {
     return this.#byId.get(id) ?? null
@@ -43,6 +47,7 @@ export class RangeTable {
     if (old !== null) {
       this.#byId.delete(old.range.id)
       old.node.ranges?.remove(old.range)
+      this.groups.descriptionChanged(old.node)
     }
     if (place !== null) {
       const { node, range } = place
@@ -52,6 +57,7 @@ export class RangeTable {
       }
       node.ranges.add(range)
       this.#byId.set(range.id, place)
+      this.groups.descriptionChanged(node)
     }
     if (old?.node.ranges?.count !== 0) return
     old.node.space.observe(null)

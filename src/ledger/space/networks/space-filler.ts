@@ -129,3 +129,13 @@ export class SpaceFiller {
     }
   }
 }
+
+/** Both lists must be in address order, with no item in common. */
+export function mergeByAddress(
+  a: readonly ClaimRange[],
+  b: readonly ClaimRange[],
+): readonly ClaimRange[] {
+  if (b.length === 0) return a
+  if (a.length === 0) return b
+  return [...a, ...b].sort(inAddressOrder)
+}

@@ -34,6 +34,7 @@ const SMALL_SCOPE_ROWS = 2000
 const SCOPE_ROWS_MAX = 200_000
 /** From this many rows on, a pass over the table finds candidates faster than a full-text index does. */
 const TERM_ROWS_MAX = 10_000
+const NO_LIMIT = -1
 /** Lets a long statement be cancelled. It asks at every 1,024th allocation. */
 const GOES_ON = sql(`id % ${1024 * KINDS} OR goes_on()`)
 
@@ -103,7 +104,7 @@ export class ListingSearch {
     tick: CancellationCheck,
   ): number[] {
     this.#tick = tick
-    const { scope, groups, order, afterId, withHolds } = query
+    const { scope, groups, order, afterId, withHolds, limit = NO_LIMIT } = query
     const extent = this.#narrowed(
       this.#smallestExtent(query, deletedNetworks),
       withHolds ? [] : groups,
@@ -118,8 +119,8 @@ export class ListingSearch {
       ...(scope === undefined ? [] : [scopeCheck(scope)]),
     ])
     const keys = order === 'id' ? 'id' : 'vrf_id, first, id'
-    const statement = this.#db.prepare(`SELECT id / ${KINDS} ${rows.text} ORDER BY ${keys}`)
-    return statement.pluck().all(...rows.values) as number[]
+    const statement = this.#db.prepare(`SELECT id / ${KINDS} ${rows.text} ORDER BY ${keys} LIMIT ?`)
+    return statement.pluck().all(...rows.values, limit) as number[]
   }
 
   /** Replaces a large extent by that of a group of terms with fewer than `countMax` rows, if there is one. */

@@ -10,13 +10,11 @@ import {
 } from '../../../../ledger/index.js'
 import { foldCase } from '../../../../lib/index.js'
 import {
-  allocationsAfter,
+  candidateBatches,
   type FilterTerm,
-  findCandidates,
   hasAllLabels,
   type ListingPlace,
   type ListingQuery,
-  readCandidates,
   upToLimit,
   visitInSlices,
 } from '../../../../service/index.js'
@@ -128,14 +126,14 @@ async function filteredMatches(
     ? pageRequestOf(call, query)
     : { afterId: 0, limit: Number.POSITIVE_INFINITY }
   const groups = termsOf(call, query, labels).map(term => [term])
-  const found = await withSignal(call, signal =>
-    findCandidates(call.view, { groups, order: 'id', afterId }, signal),
-  )
-  const rows =
-    found === null ? allocationsAfter(afterId, call.view) : readCandidates(found, call.view)
   const matches: Match[] = []
-  await visitInSlices(call.access, upToLimit(rows, matches, limit), row => {
-    if (row !== null && isWanted(row)) matches.push({ id: row.id, expiresMs: row.expiresMs })
+  await withSignal(call, async signal => {
+    for await (const rows of candidateBatches(call.view, { groups, afterId }, limit, signal)) {
+      await visitInSlices(call.access, upToLimit(rows, matches, limit), row => {
+        if (row !== null && isWanted(row)) matches.push({ id: row.id, expiresMs: row.expiresMs })
+      })
+      if (matches.length >= limit) return
+    }
   })
   return matches
 }

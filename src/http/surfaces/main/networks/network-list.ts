@@ -9,7 +9,12 @@ import {
   type Vrf,
 } from '../../../../ledger/index.js'
 import { DEFAULT_STATUS, statusOf } from '../../../../lib/index.js'
-import { type PageRequest, type Reads, visitInSlices } from '../../../../service/index.js'
+import {
+  networksWithWords,
+  type PageRequest,
+  type Reads,
+  visitInSlices,
+} from '../../../../service/index.js'
 import { listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { answerList, inMemoryList, pageParameters, pageRequestOf } from '../../../lists/lists.js'
@@ -120,6 +125,9 @@ async function selectNetworks(
   const { reads } = call.view
   const options = { inherited: query.inherited === true }
   const lookUp = directLookupOf(query, reads)
+  const words = searchWords(query.q)
+  const withWords =
+    lookUp === null && isBroad(filter) ? await networksWithWords(call.access, words) : null
   const candidatesIn = ({ id, name: vrf }: Vrf): Iterable<Network> => {
     const matching = (cidr: string | null) =>
       reads.plan.networksMatching({ ...filter, vrf, cidr }, options)
@@ -127,6 +135,8 @@ async function selectNetworks(
       matching(filter.cidr ?? formatCidr(network))[0]?.id === network.id
     if (lookUp !== null) return inIdOrder(lookUp(id).filter(meetsFilter))
     if (!isBroad(filter)) return inIdOrder(matching(filter.cidr))
+    if (withWords !== null)
+      return inIdOrder(withWords.get(id) ?? []).filter(network => matchesBroadly(network, filter))
     return broadMatches(reads, id, filter, { afterId, limit })
   }
   const leavesDefaultVrf =
@@ -134,7 +144,6 @@ async function selectNetworks(
   const vrfs = vrfsNamed(call, query.vrf).filter(
     ({ name }) => leavesDefaultVrf || name === DEFAULT_VRF_NAME,
   )
-  const words = searchWords(query.q)
   const found: Network[] = []
   function* candidates(): Generator<Network | null> {
     for (const vrf of vrfs) {
@@ -160,6 +169,13 @@ function isBroad({ vrf: _vrf, family: _family, status, tags, ...others }: Networ
   return !hasIndexed && (status ?? DEFAULT_STATUS) === DEFAULT_STATUS
 }
 
+function matchesBroadly({ family, tags }: Network, filter: NetworkFilter): boolean {
+  return (
+    family === (filter.family ?? family) &&
+    (filter.status === null || statusOf(tags) === filter.status)
+  )
+}
+
 /** In id order. The next few rows usually fill the page; if not, going through all is faster in memory. */
 function* broadMatches(
   reads: Reads,
@@ -167,9 +183,7 @@ function* broadMatches(
   filter: NetworkFilter,
   page: PageRequest,
 ): Generator<Network> {
-  const matches = ({ family, tags }: Network): boolean =>
-    family === (filter.family ?? family) &&
-    (filter.status === null || statusOf(tags) === filter.status)
+  const matches = (network: Network): boolean => matchesBroadly(network, filter)
   const limit = Math.min(page.limit + PROBE_EXTRA_ROWS, PAGE_LIMIT_MAX)
   let { afterId } = page
   for (let probe = 0; probe < PROBES_MAX; probe++) {

@@ -2,6 +2,7 @@
 
 import { type Static, Type } from '@sinclair/typebox'
 import {
+  addressBits,
   formatCidr,
   labelKeys,
   lastAddress,
@@ -12,9 +13,16 @@ import {
   type Vrf,
 } from '../../../../ledger/index.js'
 import { foldCase } from '../../../../lib/index.js'
-import { type Reads, visitInSlices } from '../../../../service/index.js'
+import {
+  networksIn,
+  networksOverlapping,
+  networksWithWords,
+  type Reads,
+  visitInSlices,
+} from '../../../../service/index.js'
 import type { Call } from '../../../call.js'
 import { namesOfTag } from '../../../commands/catalogue-entries.js'
+import { searchWords } from '../../../lists/text-search.js'
 import { labelOf } from './network-labels.js'
 import {
   isLeaf,
@@ -26,6 +34,8 @@ import {
 
 /** Networks with at most this many host bits are links, which are meant to be full. */
 const LINK_BITS_MAX = 2
+/** This word finds the networks that have the default status, which no tag stores. */
+const WITHOUT_STATUS = 'status=active'
 
 const flag = (description: string) => Type.Optional(Type.Boolean({ description }))
 
@@ -72,7 +82,7 @@ export async function searchTree(
   const matchesText = textMatcher(reads, query.q?.trim() ?? '')
   const distanceOf = distanceFrom(reads, networksWithIds(reads, query.near)[0])
   const byDistance: Network[][] = []
-  await visitInSlices(call.access, candidatesOf(reads, vrfs, query), network => {
+  await visitInSlices(call.access, await candidatesOf(call, vrfs, query), network => {
     if (query.family !== undefined && network.family !== query.family) return
     if (query.has_dhcp && network.dhcp === undefined) return
     if (query.nearly_full && !isNearlyFull(reads, network)) return
@@ -85,12 +95,37 @@ export async function searchTree(
   return byDistance.flat()
 }
 
-function* candidatesOf(reads: Reads, vrfs: readonly Vrf[], { within }: Search): Generator<Network> {
-  const [root] = networksWithIds(reads, within)
-  for (const { id } of vrfs) {
-    if (within === undefined) yield* reads.networksInTreeOrder(id)
-    else if (root?.vrfId === id) yield* subtreesOf(reads, [root])
+async function candidatesOf(
+  { access, view: { reads } }: Call,
+  vrfs: readonly Vrf[],
+  { q = '', within }: Search,
+): Promise<Iterable<Network>> {
+  if (within !== undefined) {
+    const roots = networksWithIds(reads, within)
+    return subtreesOf(
+      reads,
+      roots.filter(({ vrfId }) => vrfs.some(({ id }) => id === vrfId)),
+    )
   }
+  const address = parseAddress(q.trim())
+  const withWords =
+    address === null
+      ? await networksWithWords(
+          access,
+          searchWords(q).filter(word => word !== WITHOUT_STATUS),
+        )
+      : null
+  function* inVrfs(): Generator<Network> {
+    for (const { id } of vrfs)
+      yield* address === null
+        ? networksIn(reads, id, withWords)
+        : networksOverlapping(reads, id, {
+            family: address.family,
+            first: address.value,
+            prefixLength: addressBits(address.family),
+          })
+  }
+  return inVrfs()
 }
 
 function distanceFrom({ plan }: Reads, near: Network | undefined): (network: Network) => number {
@@ -156,7 +191,7 @@ function textMatcher(reads: Reads, text: string): (network: Network) => boolean 
   }
   const vrfNames = new Map(reads.vrfs().map(({ id, name }) => [id, foldCase(name)]))
   const hasWord = (network: Network, word: string): boolean => {
-    if (word === 'status=active') return labelOf(network.tags, 'status', reads) === undefined
+    if (word === WITHOUT_STATUS) return labelOf(network.tags, 'status', reads) === undefined
     return (
       ownTextOf(network).includes(word) ||
       vrfNames.get(network.vrfId)?.includes(word) ||
@@ -164,6 +199,6 @@ function textMatcher(reads: Reads, text: string): (network: Network) => boolean 
       foldCase(reads.plan.vlanOf(network)?.claim.name ?? '').includes(word)
     )
   }
-  const words = foldCase(text).split(/\s+/).filter(Boolean)
+  const words = searchWords(text)
   return network => words.every(word => hasWord(network, word))
 }

@@ -5,6 +5,9 @@ import type { Network, Range as RangeRow, Vrf } from '../../../../ledger/index.j
 import {
   allPages,
   matchesTerms,
+  type NetworkCandidates,
+  networksForTerms,
+  networksIn,
   networksOf,
   onlyWord,
   type Reads,
@@ -88,9 +91,11 @@ const search = defineRoute({
     const kinds = new Set((query.kinds ?? KINDS_DEFAULT).split(','))
     const terms = searchTerms(q)
     const wants = (kind: string) => networkId === null && kinds.has(kind)
-    const ranges = wants('range') ? await findRanges(call, terms) : []
+    const needsNetworks = wants('range') || wants('network')
+    const candidates = needsNetworks ? await networksForTerms(call.access, terms) : null
+    const ranges = wants('range') ? await findRanges(call, terms, candidates) : []
     const vlans = wants('vlan') ? await findVlans(call, terms) : []
-    const networks = wants('network') ? await findNetworks(call, terms) : []
+    const networks = wants('network') ? await findNetworks(call, terms, candidates) : []
     const zones = wants('zone') ? findZones(call, terms) : []
     const records = wants('record') ? await findRecords(call, terms) : NONE
     const former = wants('former') ? await findFormer(call, q) : NONE
@@ -134,29 +139,41 @@ function answerPage(call: Call, found: Found, { addressesSent, othersSent, limit
   return { status: 200, body: `[${rows.join(',')}]`, headers }
 }
 
-async function findNetworks(call: Call, terms: SearchTerms): Promise<Result[]> {
+async function findNetworks(
+  call: Call,
+  terms: SearchTerms,
+  candidates: NetworkCandidates,
+): Promise<Result[]> {
   const { reads } = call.view
   const matches = networkMatcher(terms)
   const found: Result[] = []
-  await visitInSlices(call.access, networksOf(reads, reads.vrfs()), ([vrf, network]) => {
-    if (!matches(network, vrf)) return
-    found.push(() => {
-      const free = reads.figures(network.id)?.available ?? 0n
-      return writeResult({
-        kind: 'network',
-        ...networkFields(network, vrf),
-        ...addExactTexts({ free }),
+  await visitInSlices(
+    call.access,
+    networksOf(reads, reads.vrfs(), candidates),
+    ([vrf, network]) => {
+      if (!matches(network, vrf)) return
+      found.push(() => {
+        const free = reads.figures(network.id)?.available ?? 0n
+        return writeResult({
+          kind: 'network',
+          ...networkFields(network, vrf),
+          ...addExactTexts({ free }),
+        })
       })
-    })
-  })
+    },
+  )
   return found
 }
 
 /** Includes the ranges outside every network. */
-async function findRanges(call: Call, terms: SearchTerms): Promise<Result[]> {
+async function findRanges(
+  call: Call,
+  terms: SearchTerms,
+  candidates: NetworkCandidates,
+): Promise<Result[]> {
   const { reads } = call.view
   const found: Result[] = []
-  await visitInSlices(call.access, allRanges(reads), ([vrf, network, range]) => {
+  await visitInSlices(call.access, rangesIn(reads, candidates), ([vrf, network, range]) => {
     if (range === null || !matchesTerms(searchableRange(range), terms)) return
     found.push(() =>
       writeResult({
@@ -170,9 +187,15 @@ async function findRanges(call: Call, terms: SearchTerms): Promise<Result[]> {
 }
 
 /** Yields null for each network too, so that a long row of networks without ranges can be interrupted. */
-function* allRanges(reads: Reads): Generator<readonly [Vrf, Network, RangeRow | null]> {
+function* rangesIn(
+  reads: Reads,
+  candidates: NetworkCandidates,
+): Generator<readonly [Vrf, Network, RangeRow | null]> {
   for (const vrf of reads.vrfs())
-    for (const networks of [reads.networksInTreeOrder(vrf.id), reads.plan.outsideNetworks(vrf.id)])
+    for (const networks of [
+      networksIn(reads, vrf.id, candidates),
+      reads.plan.outsideNetworks(vrf.id),
+    ])
       for (const network of networks)
         for (const range of [null, ...reads.plan.rangesOf(network.id)]) yield [vrf, network, range]
 }

@@ -1,7 +1,7 @@
 // Counts a network's addresses with a status or tag from the ledger's counters, so that a list's total needs no rows.
 import type { Network } from '../../../../ledger/index.js'
 import { DEFAULT_STATUS } from '../../../../lib/index.js'
-import { tagCountsIn } from '../../../../service/index.js'
+import { type Access, type Reads, tagCountsIn } from '../../../../service/index.js'
 import type { Context } from '../context.js'
 import type { ListQuery } from '../lists/query.js'
 import { requestedTags, UNTAGGED_STATUSES } from './address-search.js'
@@ -11,9 +11,15 @@ const COUNTED_FILTERS = ['status', 'tag', 'tag_id', 'tenant', 'tenant_id']
 /** The caller applies these, by its choice of networks. */
 const SCOPE_FILTERS = ['vrf_id', 'parent']
 
+/** The conditions that counters can answer. */
+export type CountedFilter = {
+  /** A match has one tag of each group. */
+  readonly tagGroups: readonly (readonly string[])[]
+  readonly statuses: readonly string[] | undefined
+}
+
 export type MatchCounter = {
-  /** @returns null if the counters cannot tell, so that the network's rows must be read */
-  readonly countIn: (network: Network) => number | null
+  readonly filter: CountedFilter
   /** How many candidates the search index would give instead; infinite if it cannot narrow the list. */
   readonly indexedCount: number
 }
@@ -34,24 +40,12 @@ export async function matchCounterOf(
   const counted = [...filters].filter(([name]) => !SCOPE_FILTERS.includes(name))
   if (counted.some(([name, values]) => !COUNTED_FILTERS.includes(name) || values.includes('null')))
     return null
-  const { call, reads } = context
+  const { reads } = context
   const statuses = filters.get('status')?.map(status => status.normalize('NFC'))
   const tagGroups = [
     ...(await requestedTags(null, filters, context)),
     ...(await requestedTags('tenant', filters, context)),
   ]
-  const countIn = ({ id, isOutside }: Network): number | null => {
-    const addressCount = reads.claimCount(id, 'address')
-    if (addressCount === 0 || counted.length === 0) return addressCount
-    // A confined caller may see only a part of what lies outside every network.
-    const tagCounts = isOutside ? null : tagCountsIn(call.access, id)
-    if (tagCounts === null) return null
-    const hasOnlyAddresses = reads.claimCount(id, 'run') + reads.claimCount(id, 'block') === 0
-    const counters = { id, addressCount, tagCounts, hasOnlyAddresses }
-    const counts = tagGroups.map(tags => countWithAnyTag(counters, tags))
-    if (statuses !== undefined) counts.push(countWithStatus(counters, statuses, context))
-    return intersectionOf(counts, addressCount)
-  }
   const isStatusTagged = statuses?.every(status => !UNTAGGED_STATUSES.includes(status))
   const indexed =
     statuses && isStatusTagged
@@ -59,7 +53,27 @@ export async function matchCounterOf(
       : tagGroups
   const usesOf = (tags: readonly string[]) =>
     tags.reduce((sum, tag) => sum + reads.tagUses().count(tag, 'allocation'), 0)
-  return { countIn, indexedCount: Math.min(...indexed.map(usesOf)) }
+  return { filter: { tagGroups, statuses }, indexedCount: Math.min(...indexed.map(usesOf)) }
+}
+
+/** @returns null if the counters cannot tell, so that the network's rows must be read */
+export function countMatchesIn(
+  { id, isOutside }: Network,
+  { tagGroups, statuses }: CountedFilter,
+  access: Access,
+): number | null {
+  const { reads } = access.view
+  const addressCount = reads.claimCount(id, 'address')
+  const isUnfiltered = tagGroups.length === 0 && statuses === undefined
+  if (addressCount === 0 || isUnfiltered) return addressCount
+  // A confined caller may see only a part of what lies outside every network.
+  const tagCounts = isOutside ? null : tagCountsIn(access, id)
+  if (tagCounts === null) return null
+  const hasOnlyAddresses = reads.claimCount(id, 'run') + reads.claimCount(id, 'block') === 0
+  const counters = { id, addressCount, tagCounts, hasOnlyAddresses }
+  const counts = tagGroups.map(tags => countWithAnyTag(counters, tags))
+  if (statuses !== undefined) counts.push(countWithStatus(counters, statuses, reads))
+  return intersectionOf(counts, addressCount)
 }
 
 function countWithAnyTag(
@@ -74,7 +88,7 @@ function countWithAnyTag(
 function countWithStatus(
   { id, addressCount, tagCounts, hasOnlyAddresses }: NetworkCounters,
   statuses: readonly string[],
-  { reads }: Context,
+  reads: Reads,
 ): number | null {
   let taggedCount = 0
   let count = 0

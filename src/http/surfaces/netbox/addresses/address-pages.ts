@@ -3,14 +3,15 @@
 
 import { type Allocation, type Cidr, type Network, networkRange } from '../../../../ledger/index.js'
 import { allocationsAfter, upToLimit, visitInSlices } from '../../../../service/index.js'
-import { cidrOf, isWithin, parseCidrSortKey, singleAddressOf } from '../cidr-fields.js'
+import { cidrOf, parseCidrSortKey, singleAddressOf } from '../cidr-fields.js'
 import type { Context } from '../context.js'
 import type { Page, Window } from '../lists/lists.js'
 import type { ListQuery } from '../lists/query.js'
 import { requestedVrfIds } from '../networks/vrf-references.js'
-import { matchCounterOf } from './address-counts.js'
+import { countMatchesIn, matchCounterOf } from './address-counts.js'
 import { addressTerms, searchAddresses, singleAddresses } from './address-search.js'
-import { addressesFrom, allocationsIn, claimsIn, networksOf } from './address-walk.js'
+import { tallyMatches } from './address-tallies.js'
+import { addressesFrom, allocationsIn, claimsIn } from './address-walk.js'
 
 /** Up to this many candidates from the search index cost less than a walk through the networks. */
 const FEW_CANDIDATES = 1000
@@ -56,30 +57,13 @@ export async function pageFromCounters(
   const parents = filters.get('parent')?.map(cidrOf) ?? []
   const counter = parents.length > 1 ? null : await matchCounterOf(filters, context)
   if (counter === null || counter.indexedCount <= FEW_CANDIDATES) return null
-  const { countIn, indexedCount } = counter
+  const { filter, indexedCount } = counter
   const { call, reads } = context
   const vrfIds = requestedVrfIds(context, filters)
   const [cidr = null] = parents
-  const uncounted: Network[] = []
-  let uncountedRows = 0
-  let rejectedRowsMax = 0
-  let total = 0
-  let hasPartialNetwork = false
-  // visitInSlices yields to the event loop between batches, so a long scan does not block other requests.
-  await visitInSlices(call.access, networksIn(context, vrfIds, cidr), network => {
-    if (network === null) return
-    const count = reads.claimCount(network.id, 'address')
-    const matchCount = countIn(network)
-    if (matchCount === null) {
-      uncounted.push(network)
-      uncountedRows += count
-    } else if (matchCount > 0) {
-      total += matchCount
-      rejectedRowsMax = Math.max(rejectedRowsMax, count - matchCount)
-    }
-    // The network is larger than the requested CIDR, so its count may be too high.
-    if (count > 0 && cidr !== null && !isWithin(network, cidr)) hasPartialNetwork = true
-  })
+  const tally = await tallyMatches(call.access, filter, vrfIds, cidr)
+  const { uncounted, uncountedRows, rejectedRowsMax, hasPartialNetwork } = tally
+  let { total } = tally
   // To find a rare tag in a large network, the walk would read more rows than the index proposes.
   if (hasPartialNetwork || uncountedRows + rejectedRowsMax > indexedCount) return null
   await visitInSlices(call.access, addressesIn(context, uncounted), address => {
@@ -89,23 +73,12 @@ export async function pageFromCounters(
   if (window.skip >= total) return { items, total }
   // `window.after` is the sort key of the last address on the previous page.
   const after = window.after === null ? null : parseCidrSortKey(String(window.after[0]))
+  const countIn = (network: Network) => countMatchesIn(network, filter, call.access)
   const rows = addressesFrom(reads, vrfIds, { after, skip: window.skip, cidr, matches, countIn })
   await visitInSlices(call.access, upToLimit(rows, items, window.count), item => {
     if (item !== null) items.push(item)
   })
   return { items, total }
-}
-
-/** Yields null for each VRF, so the caller can pause even when many are empty. */
-function* networksIn(
-  { reads }: Context,
-  vrfIds: readonly number[],
-  cidr: Cidr | null,
-): Generator<Network | null> {
-  for (const vrfId of vrfIds) {
-    yield null
-    yield* networksOf(reads, vrfId, cidr)
-  }
 }
 
 function* addressesIn({ reads }: Context, networks: readonly Network[]): Generator<Allocation> {

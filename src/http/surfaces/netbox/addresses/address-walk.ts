@@ -11,10 +11,11 @@ import {
 import { occupantPages, type Reads } from '../../../../service/index.js'
 import { inTreeOrder, isWithin } from '../cidr-fields.js'
 import type { Context } from '../context.js'
-import type { MatchCounter } from './address-counts.js'
 
 /** A single address, or a range of consecutive addresses (`run`). */
 type AllocationKind = 'address' | 'run'
+/** How many of a network's allocations match; null if only its rows can tell. */
+type MatchCount = (network: Network) => number | null
 /** A cursor: the list resumes after this address. */
 export type AddressCursor = Pick<Allocation, 'vrfId' | 'family' | 'first'>
 
@@ -53,7 +54,7 @@ type WalkStart = {
   /** Only networks that overlap this CIDR; null for all. */
   readonly cidr: Cidr | null
   readonly matches: (address: Allocation) => boolean
-  readonly countIn: MatchCounter['countIn']
+  readonly countIn: MatchCount
 }
 
 /** Yields the matches after the cursor. Other addresses and the first `skip` are yielded as null, so the caller may pause. */
@@ -89,7 +90,7 @@ type WalkOptions = {
   /** The remaining offset, shared with the caller so that whole networks can be skipped unread. */
   readonly remaining?: { skip: number }
   /** How many of a network's allocations the caller wants; by default, all. */
-  readonly countIn?: MatchCounter['countIn']
+  readonly countIn?: MatchCount
 }
 
 /** A partly read network and its next allocation. */

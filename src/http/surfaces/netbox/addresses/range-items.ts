@@ -8,13 +8,20 @@ import {
   type Command,
   formatAddress,
   type Network,
+  networkRange,
   RANGES_MAX,
   type Range,
 } from '../../../../ledger/index.js'
 import { isMarkedRange } from '../../../../lib/index.js'
-import { allocationAt, visitInSlices } from '../../../../service/index.js'
+import {
+  allocationAt,
+  GroupSummaries,
+  hasGroups,
+  sortInSlices,
+  visitInSlices,
+} from '../../../../service/index.js'
 import type { Context } from '../context.js'
-import { claimsIn, networksOf } from './address-walk.js'
+import { allocationsIn, claimsIn, networksOf } from './address-walk.js'
 import { maskOf, storedFieldsIn } from './claims.js'
 
 export type IpRange = Range | Allocation
@@ -33,13 +40,18 @@ export function rangeAround(vrfId: number, address: Address, { reads }: Context)
   return found?.kind === 'run' ? found : reads.plan.rangeAt(vrfId, address)
 }
 
-/** In any order; at least those that overlap one of the CIDRs. @param cidrs null for all */
+const networksWithRuns = new GroupSummaries<readonly Network[]>('usage', (group, { view }) =>
+  group.filter(({ id }) => view.reads.claimCount(id, 'run') > 0),
+)
+
+/** The candidates for a list: at least the ranges that overlap one of the CIDRs. @param cidrs null for all */
 export async function rangesIn(
   context: Context,
   vrfIds: readonly number[],
   cidrs: readonly Cidr[] | null,
-): Promise<readonly IpRange[]> {
+): Promise<Iterable<IpRange>> {
   const { call, reads } = context
+  if (cidrs === null && hasGroups(call.access)) return allRangesInOrder(context, new Set(vrfIds))
   function* walk(): Generator<IpRange | null> {
     yield* claimsIn(context, vrfIds, cidrs, 'run')
     for (const vrfId of vrfIds)
@@ -53,6 +65,37 @@ export async function rangesIn(
     if (range !== null) found.set(range.id, range)
   })
   return [...found.values()]
+}
+
+/** Visits only the networks that have a run. It returns an iterator, which tells the list that they are in order. */
+async function allRangesInOrder(
+  { call: { access }, reads }: Context,
+  vrfIds: ReadonlySet<number>,
+): Promise<Iterable<IpRange>> {
+  const networks = [...vrfIds].flatMap(id => reads.plan.outsideNetworks(id))
+  await networksWithRuns.visit(access, found => {
+    networks.push(...found.filter(({ vrfId }) => vrfIds.has(vrfId)))
+  })
+  function* walk(): Generator<IpRange> {
+    for (const network of networks)
+      if (reads.claimCount(network.id, 'run') > 0)
+        yield* allocationsIn(reads, network.id, 'run', networkRange(network))
+    yield* reads.plan.allRanges().filter(({ vrfId }) => vrfIds.has(vrfId))
+  }
+  // By id, because a run may be opened during the walk.
+  const found = new Map<number, IpRange>()
+  await visitInSlices(access, walk(), range => found.set(range.id, range))
+  return (await sortInSlices(access, [...found.values()], byAddress)).values()
+}
+
+/** The order of `claimSortKey`, and then of the ids. */
+function byAddress(a: IpRange, b: IpRange): number {
+  return (
+    a.vrfId - b.vrfId ||
+    a.family - b.family ||
+    Number(a.first > b.first) - Number(a.first < b.first) ||
+    a.id - b.id
+  )
 }
 
 export function isPopulated(range: IpRange): boolean {

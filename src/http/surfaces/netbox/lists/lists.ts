@@ -125,8 +125,11 @@ async function scanForPage(
   const compare = (left: Row, right: Row) => order.compare(left.position, right.position)
   // Keeps only this many rows: those that sort first.
   const lowest = new TopK(skip - dropped + count, compare)
+  const knownTotal =
+    isSorted && list.query.filters.size === 0 ? list.kind.count?.(list.context) : null
+  const needed = knownTotal == null ? candidates : upToLimit(candidates, lowest.kept, count)
   let total = 0
-  await visitInSlices(call.access, candidates, item => {
+  await visitInSlices(call.access, needed, item => {
     if (item === null || !list.matches(item)) return
     total += 1
     const isPageFull = isSorted && lowest.count >= count
@@ -135,7 +138,7 @@ async function scanForPage(
     if (after === null || order.compare(position, after) > 0) lowest.add({ item, position })
   })
   const rows = await sortInSlices(call.access, lowest.kept, compare)
-  return { items: rows.slice(skip - dropped).map(({ item }) => item), total }
+  return { items: rows.slice(skip - dropped).map(({ item }) => item), total: knownTotal ?? total }
 }
 
 function candidatesOf({ kind, query: { filters }, context }: List) {

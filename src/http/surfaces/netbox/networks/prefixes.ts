@@ -14,7 +14,7 @@ import {
   parseCidr,
 } from '../../../../ledger/index.js'
 import { isFailure, networkStatuses, statusOf, tagsAfter } from '../../../../lib/index.js'
-import { networksOverlapping } from '../../../../service/index.js'
+import { hasGroups, networksOverlapping } from '../../../../service/index.js'
 import { newCustomFields } from '../../../commands/address-facts.js'
 import { expectNetwork } from '../../../commands/submit.js'
 import { requestedLabels } from '../addresses/address-search.js'
@@ -111,6 +111,10 @@ export const prefixKind = defineKind({
   },
   defaultSortKey: network => cidrSortKey(network.vrfId, network),
   all: candidates,
+  count: ({ call, reads }) =>
+    hasGroups(call.access)
+      ? reads.vrfs().reduce((sum, { id }) => sum + reads.plan.networkCount(id), 0)
+      : null,
   common: network => ({
     display: formatCidr(network),
     description: network.description,

@@ -47,9 +47,8 @@ const listSubnets = defineRoute({
   query: schemas.ListQuery,
   answers: { 200: { description: 'A page of results.', schema: schemas.SubnetPage } },
   handle: async (call, { query }) => {
-    const found = await findSubnets(call, query)
     const { rows, ...paging } = await readPage(call, query, {
-      read: ({ skip, limit }) => ({ rows: found.slice(skip, skip + limit), total: found.length }),
+      read: await findSubnets(call, query),
       keyOf: ({ id }) => id,
     })
     const { reads } = call.view

@@ -1,12 +1,13 @@
-// The dashboard: totals, the fullest subnets and recent activity. Computed from memory, once per applied index.
+// The dashboard: totals, the fullest subnets and recent activity. Only the groups of networks whose usage has changed are
+// summarized again.
 
-import { DEFAULT_VRF_ID } from '../../../../ledger/index.js'
+import { DEFAULT_VRF_ID, type NetworkGroup } from '../../../../ledger/index.js'
 import {
+  type Access,
   type ChangePosition,
   type ChangeRow,
+  GroupSummaries,
   type Reads,
-  TimeSlicer,
-  type View,
 } from '../../../../service/index.js'
 import { jsonWriter } from '../../../answer/json-writer.js'
 import type { Call } from '../../../call.js'
@@ -18,53 +19,47 @@ const ACTIVITIES_MAX = 10
 /** Batch size and overall limit when scanning history for recent activity. */
 const CHANGES_PER_READ = 100
 const CHANGES_MAX = 1000
-/** After every this many subnets, check whether it is time to yield to other requests. */
-const SUBNETS_PER_CHECK = 64
 
 const writeDashboard = jsonWriter(Dashboard)
 
-type CacheEntry = { readonly revision: number; readonly text: Promise<string> }
-const cache = new WeakMap<View, CacheEntry>()
+type SubnetSummary = { readonly sums: SubnetTotals; readonly fullest: FullestSubnets }
 
-/** Returns JSON. Requests at the same applied index share one result. */
-export function dashboardJson(call: Call): Promise<string> {
-  const { view } = call
-  const revision = view.appliedIndex()
-  const cached = cache.get(view)
-  if (cached !== undefined && cached.revision === revision) return cached.text
-  const text = dashboardOf(call)
-  const entry = { revision, text }
-  cache.set(view, entry)
-  // Do not cache failures.
-  text.catch(() => {
-    if (cache.get(view) === entry) cache.delete(view)
+const groupSummaries = new GroupSummaries<SubnetSummary>('usage', summarizeGroup)
+
+export async function dashboardJson(call: Call): Promise<string> {
+  const sums = new SubnetTotals()
+  const fullest = firstEmptySubnets(call.view.reads)
+  await groupSummaries.visit(call.access, summary => {
+    sums.addAll(summary.sums)
+    for (const subnet of summary.fullest.subnets) fullest.offer(subnet)
   })
-  return text
-}
-
-async function dashboardOf({ app, view }: Call): Promise<string> {
-  const { reads } = view
-  const slicer = new TimeSlicer(app.clock, new AbortController().signal)
-  const { sums, fullest } = await summarizeSubnets(reads, slicer)
   return writeDashboard({
     summary: Summary.toObject(sums),
     subnet_utilization: fullest.subnets.map(SubnetUtilization.toObject),
-    recent_activities: recentActivities(reads),
+    recent_activities: recentActivities(call.view.reads),
   })
 }
 
-async function summarizeSubnets(reads: Reads, slicer: TimeSlicer) {
-  const [sums, fullest] = [new SubnetTotals(), new FullestSubnets(FULLEST_SUBNETS_MAX)]
+/** An empty subnet can be among the fullest only if it is one of the first in address order. */
+function firstEmptySubnets(reads: Reads): FullestSubnets {
+  const empty = new FullestSubnets(FULLEST_SUBNETS_MAX)
   let visited = 0
   for (const network of reads.networksInTreeOrder(DEFAULT_VRF_ID)) {
+    if (++visited > FULLEST_SUBNETS_MAX) break
     const usage = reads.figures(network.id)
-    if (usage !== null) {
-      sums.add(network, usage)
-      fullest.add(network, usage)
-    }
-    visited += 1
-    const pause = visited % SUBNETS_PER_CHECK === 0 ? slicer.pauseIfDue() : null
-    if (pause !== null) await pause
+    if (usage?.allocated === 0n) empty.add(network, usage)
+  }
+  return empty
+}
+
+function summarizeGroup(group: NetworkGroup, { view: { reads } }: Access): SubnetSummary {
+  const sums = new SubnetTotals()
+  const fullest = new FullestSubnets(FULLEST_SUBNETS_MAX)
+  for (const network of group) {
+    const usage = network.vrfId === DEFAULT_VRF_ID ? reads.figures(network.id) : null
+    if (usage === null) continue
+    sums.add(network, usage)
+    if (usage.allocated > 0n) fullest.add(network, usage)
   }
   return { sums, fullest }
 }

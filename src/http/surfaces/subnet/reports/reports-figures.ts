@@ -1,7 +1,7 @@
 // Subnet usage totals and rankings for reports. `NetworkCounts` are a network's address counts.
 
 import { DEFAULT_VRF_ID, isPointToPoint, type Network } from '../../../../ledger/index.js'
-import type { NetworkCounts } from '../../../../service/index.js'
+import { inTreeOrder, type NetworkCounts } from '../../../../service/index.js'
 import { percentHundredths } from '../../../answer/percent.js'
 import type { Call } from '../../../call.js'
 import { findSubnet } from '../networks/subnet-lookup.js'
@@ -22,6 +22,14 @@ export class SubnetTotals {
     this.reserved += figures.reserved
     this.available += figures.available
   }
+
+  addAll(other: SubnetTotals): void {
+    this.subnets += other.subnets
+    this.total += other.total
+    this.allocated += other.allocated
+    this.reserved += other.reserved
+    this.available += other.available
+  }
 }
 
 export type RankedSubnet = {
@@ -37,16 +45,16 @@ export class FullestSubnets {
   constructor(readonly limit: number) {}
 
   add(network: Network, figures: NetworkCounts): void {
+    if (this.#subnets.length === this.limit && figures.allocated === 0n) return
+    this.offer({ network, figures, percent: percentHundredths(figures.allocated, figures.total) })
+  }
+
+  /** Unlike with `add`, the result does not depend on the order of the calls. */
+  offer(subnet: RankedSubnet): void {
     const subnets = this.#subnets
-    const isAtLimit = subnets.length === this.limit
-    if (isAtLimit && figures.allocated === 0n) return
-    const subnet = {
-      network,
-      figures,
-      percent: percentHundredths(figures.allocated, figures.total),
-    }
+    const last = subnets[this.limit - 1]
+    if (last !== undefined && !ranksAbove(subnet, last)) return
     const index = subnets.findIndex(other => ranksAbove(subnet, other))
-    if (isAtLimit && index < 0) return
     subnets.splice(index < 0 ? subnets.length : index, 0, subnet)
     if (subnets.length > this.limit) subnets.pop()
   }
@@ -58,9 +66,9 @@ export class FullestSubnets {
 
 function ranksAbove(candidate: RankedSubnet, other: RankedSubnet): boolean {
   const otherIsLink = isPointToPoint(other.network)
-  return isPointToPoint(candidate.network) === otherIsLink
-    ? candidate.percent > other.percent
-    : otherIsLink
+  if (isPointToPoint(candidate.network) !== otherIsLink) return otherIsLink
+  if (candidate.percent !== other.percent) return candidate.percent > other.percent
+  return inTreeOrder(candidate.network, other.network) < 0
 }
 
 /** The given subnet, or all in the default VRF, skipping any deleted during iteration. @throws ApiError 404 */

@@ -1,0 +1,18 @@
+// Tells the groups of networks about the changes that the address space does not see itself.
+import type { AddressSpace } from '../../space/networks/address-space.js'
+import type { Change } from './change.js'
+
+export function outdateGroups(
+  space: AddressSpace,
+  change: Pick<Change, 'entity' | 'entityId' | 'after'>,
+): void {
+  const { entity, entityId, after } = change
+  if (entity === 'allocation') {
+    const node = space.node(Number(after?.network_id))
+    if (node !== null) space.groups.usageChanged(node)
+  } else if (entity === 'number') {
+    for (const node of space.vlans.linkedTo(entityId)) space.groups.descriptionChanged(node)
+  } else if (entity === 'vrf' || entity === 'tag' || entity === 'number-pool') {
+    space.groups.allDescriptionsChanged()
+  }
+}
