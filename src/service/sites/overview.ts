@@ -5,6 +5,7 @@ import {
   isAtLeast,
   isDhcpOn,
   type Level,
+  lastAddress,
   type Network,
   type NumberClaim,
   type NumberPool,
@@ -14,10 +15,11 @@ import {
   placeOfScope,
   type WantedLabel,
 } from '../../ledger/index.js'
-import { tagValue } from '../../lib/index.js'
+import { firstAtOrAfter, tagValue } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import type { Access } from '../access.js'
 import { allPages } from '../all-pages.js'
+import { inTreeOrder } from '../networks/tree-order.js'
 import { sortInSlices } from '../sort-in-slices.js'
 import { visitInSlices } from '../time-slicer.js'
 import { poolsOfSite } from './site-pools.js'
@@ -80,16 +82,7 @@ export async function readSiteOverview(access: Access, site: WantedLabel): Promi
     totals.add(network, access.view.reads)
   })
   const vlans = await readVlans(access, site, sorted)
-  return { totals, networks, vlans, teams: await readTeams(access, networks) }
-}
-
-function inTreeOrder(a: Network, b: Network): number {
-  return (
-    a.vrfId - b.vrfId ||
-    a.family - b.family ||
-    Number(a.first - b.first) ||
-    a.prefixLength - b.prefixLength
-  )
+  return { totals, networks, vlans, teams: await readTeams(access, sorted) }
 }
 
 /** The VLANs that the site's networks use, and those in its pools that belong to no other site. */
@@ -121,18 +114,15 @@ async function readVlans(
 /** Parsing the scope of every grant would cost more than the rest of the page. */
 const grantPlaces = new WeakMap<Grant, Place>()
 
-/** The teams with a grant that covers one of the networks, each with its highest level. */
-async function readTeams(access: Access, networks: readonly SiteNetwork[]): Promise<SiteTeam[]> {
+/** The teams with a grant that covers one of the networks, each with its highest level. @param networks in tree order */
+async function readTeams(access: Access, networks: readonly Network[]): Promise<SiteTeam[]> {
   const identities = access.view.reads.identities()
-  const places = networks.map(({ network }) => placeOfNetwork(network))
-  const roots = places.filter((_, at) => networks[at]?.depth === 0)
   const levels = new Map<string, Level>()
   await visitInSlices(access, visibleGrants(access), grant => {
     if (grant.teamId === null) return
     const granted = grantPlaces.get(grant) ?? placeOfScope(grant.scope)
     grantPlaces.set(grant, granted)
-    const overlaps = roots.some(root => placeCovers(granted, root) || placeCovers(root, granted))
-    if (!overlaps || !places.some(place => placeCovers(granted, place))) return
+    if (!coversAny(granted, networks)) return
     const team = identities.team(grant.teamId)
     if (team !== null && isAtLeast(grant.level, levels.get(team.name) ?? 'view'))
       levels.set(team.name, grant.level)
@@ -140,6 +130,21 @@ async function readTeams(access: Access, networks: readonly SiteNetwork[]): Prom
   return Array.from(levels, ([name, level]) => ({ name, level })).sort((a, b) =>
     a.name < b.name ? -1 : 1,
   )
+}
+
+/** Networks nest, so if the place covers any of them, it covers the first that does not sort before it. */
+function coversAny(place: Place, networks: readonly Network[]): boolean {
+  if (!('vrfId' in place)) return false
+  const { vrfId, span } = place
+  const isBefore = (network: Network): boolean => {
+    if (network.vrfId !== vrfId || span === undefined) return network.vrfId < vrfId
+    if (network.family !== span.family) return network.family < span.family
+    return network.first === span.first
+      ? lastAddress(network) > span.last
+      : network.first < span.first
+  }
+  const first = networks[firstAtOrAfter(networks, 0, network => (isBefore(network) ? -1 : 0))]
+  return first !== undefined && placeCovers(place, placeOfNetwork(first))
 }
 
 /** Only admins may read the grants of other users. */

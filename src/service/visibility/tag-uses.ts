@@ -1,17 +1,43 @@
-// Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations; the rest
-// costs a walk through the scope.
-import { numberKinds, type TagUsesView } from '../../ledger/index.js'
-import { valueAt } from '../../lib/index.js'
+// Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations, and an index
+// of the networks' tags. The rest costs a walk through the scope, which is made only when it is needed.
+import {
+  cidrContains,
+  type Network,
+  numberKinds,
+  type TaggableKind,
+  type TagUsesView,
+  taggableKinds,
+} from '../../ledger/index.js'
+import { lazy, valueAt } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
 import { allPages } from '../all-pages.js'
 import { inheritedValues } from '../sites/labels.js'
 import { occupantsOutside } from './plan.js'
 import { closed, type Visibility } from './visibility.js'
 
-type TaggableKind = NonNullable<Parameters<TagUsesView['count']>[1]>
+type ScopeCounts = {
+  readonly count: (tag: string, kind: TaggableKind) => number
+  readonly names: () => Iterable<string>
+}
 
 /** @param reads the scoped ones */
 export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView {
+  const walked = lazy(() => walkScope(visibility, reads))
+  const countOf = (tag: string, kind: TaggableKind): number => {
+    if (visibility.whole.tagUses().count(tag, kind) === 0) return 0
+    return kind === 'network' ? reads.plan.networksTagged(tag).length : walked().count(tag, kind)
+  }
+  return {
+    count: (tag, kind) => {
+      const kinds: readonly TaggableKind[] = kind === undefined ? taggableKinds : [kind]
+      return kinds.reduce((sum, each) => sum + countOf(tag, each), 0)
+    },
+    names: () => walked().names(),
+    inNetwork: closed(visibility),
+  }
+}
+
+function walkScope(visibility: Visibility, reads: Reads): ScopeCounts {
   const uses = new Map<string, Map<TaggableKind, number>>()
   const add = (kind: TaggableKind, tags: readonly string[] = []) => {
     for (const tag of tags) {
@@ -19,18 +45,23 @@ export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView
       uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + 1))
     }
   }
-  const networkIds = [...visibility.networkIds()]
+  const networkIds: number[] = []
   for (const vrf of reads.vrfs()) {
     add('vrf', vrf.details?.tags)
     const outside = reads.plan.outsideNetworks(vrf.id)
+    let root: Network | null = null
     for (const network of [...visibility.networks(vrf.id), ...outside]) {
       add('network', network.tags)
-      // A site or tenant from a hidden parent is listed, but the parent does not count as a use.
-      for (const label of inheritedValues(
-        { tags: network.tags, networkId: network.id },
-        visibility.whole,
-      ))
-        valueAt(uses, label.join('='), new Map())
+      if (!network.isOutside) networkIds.push(network.id)
+      if (root === null || !cidrContains(root, network)) {
+        root = network
+        // A site or tenant from a hidden parent is listed, but the parent does not count as a use.
+        for (const label of inheritedValues(
+          { tags: network.tags, networkId: network.id },
+          visibility.whole,
+        ))
+          valueAt(uses, label.join('='), new Map())
+      }
       for (const range of reads.plan.rangesOf(network.id)) add('range', range.tags)
     }
     for (const network of outside) {
@@ -56,10 +87,7 @@ export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView
   for (const tag of reads.catalogue().tags()) add('tag', tag.details?.tags)
   return {
     count: (tag, kind) =>
-      [...(uses.get(tag) ?? [])]
-        .filter(([used]) => kind === undefined || used === kind)
-        .reduce((sum, [, count]) => sum + count, 0) +
-      (kind === undefined || kind === 'allocation' ? inNetworks(tag) : 0),
+      (uses.get(tag)?.get(kind) ?? 0) + (kind === 'allocation' ? inNetworks(tag) : 0),
     *names() {
       const seen = new Set<string>()
       for (const counts of [uses, ...byNetwork])
@@ -68,6 +96,5 @@ export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView
           seen.add(tag)
         }
     },
-    inNetwork: closed(visibility),
   }
 }

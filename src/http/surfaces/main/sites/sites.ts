@@ -73,13 +73,32 @@ export function requireSite(call: Call, text: string): NamedSite {
   const { reads } = call.view
   const label = reads.plan.wantedLabel('site', text)
   const tag = `site=${label.value}`
-  if (reads.tagUses().count(tag) > 0) return siteOf(entryNamed(tag, { reads }), reads)
-  const entries = visibleEntries(call)
+  if (isInUse(tag, reads)) return siteOf(entryNamed(tag, { reads }), reads)
+  const isNamed = (one: CatalogueEntry): boolean =>
+    label.matches(valueOfEntry(one)) || one.slug === text
+  const named = [...entriesOf('site', call.access.service.nodeView, [label.value])]
+    .filter(isNamed)
+    .filter(one => !call.access.rights?.visible || isSeen(one, reads))
+  // Among several spellings, the order of hidden tags must not decide.
+  const entries = named.length > 1 ? visibleEntries(call) : named
   const entry =
     entries.find(one => label.matches(valueOfEntry(one))) ??
     entries.find(({ slug }) => slug === text)
   if (entry !== undefined) return siteOf(entry, reads)
   throw new ApiError(404, 'site-not-found', `Site ${quoted(text)} not found.`, { name: text })
+}
+
+/** Networks are asked first, because a confined caller's other objects have no index of their tags. */
+function isInUse(tag: string, reads: Reads): boolean {
+  return reads.tagUses().count(tag, 'network') > 0 || reads.tagUses().count(tag) > 0
+}
+
+/** Whether a visible network has or inherits exactly this site's tag, or another visible object has it. */
+function isSeen(entry: CatalogueEntry, reads: Reads): boolean {
+  const value = valueOfEntry(entry)
+  const matches = (other: string | null): boolean => other === value
+  const spelling = { key: 'site', value, forms: [labelForm(value)], matches } as const
+  return reads.plan.networksLabelled(spelling).length > 0 || isInUse(entry.tag, reads)
 }
 
 /** Spellings that a filter treats as one site, such as `Berlin` and `berlin`, share a row. */
