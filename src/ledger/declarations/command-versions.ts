@@ -218,3 +218,6 @@ export const ASSUMED_PROMISE_VERSION = 20
 
 /** From this version, a command that would add too many bytes to the audit log is refused, and a batch ends early. */
 export const SIZE_LIMIT_VERSION = 20
+
+/** From this version, a move also warns if it chooses an address to which only the host's own settings refer. */
+export const OWN_REFERENCE_VERSION = 20

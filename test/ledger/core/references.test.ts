@@ -113,6 +113,18 @@ t.test(
   },
 )
 
+t.test('a move warns once if it takes the address that its own host names', async t => {
+  const warning = { code: 'referenced-address-chosen', ip: FIRST, kind: 'host' }
+  const warningsOf = (references: readonly Command[], version = COMMAND_VERSION) => {
+    const world = prepared([range(SERVERS, FIRST, FIRST), ...references], new World(true, version))
+    const outcome = world.run(moveHost(1, { rangeId: 2 }))
+    return outcome.ok ? (outcome.warnings ?? []) : outcome.refusal
+  }
+  t.strictSame(warningsOf([byHost]), [{ ...warning, referrer: '10.0.0.9' }])
+  t.strictSame(warningsOf([byScope]), [{ ...warning, kind: 'scope', referrer: '10.0.0.0/24' }])
+  t.strictSame(warningsOf([byHost], 19), [])
+})
+
 t.test('the hosts of a region avoid it', async t => {
   const world = prepared([
     region('10.5.23.0/24'),

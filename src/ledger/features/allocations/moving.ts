@@ -12,6 +12,7 @@ import { claimPlace } from '../../core/claims/allocation-creation.js'
 import { leftDetails, movedDetails, withNaming } from '../../core/claims/allocation-details.js'
 import {
   addressNamedBy,
+  type ChosenAddresses,
   chooseAddresses,
   chooseNetwork,
 } from '../../core/claims/choose-addresses.js'
@@ -34,11 +35,16 @@ import { fqdnOf } from '../../core/dns/published.js'
 import { decidePublication } from '../../core/dns/published-names.js'
 import type { Allocation } from '../../core/entities.js'
 import { claimText } from '../../core/history/images.js'
+import { warnOfReferencedChoice } from '../../core/references/chosen-warning.js'
 import {
   type SettingWarning,
   warnOfReferencesLeft,
 } from '../../core/references/reference-warnings.js'
-import { MOVED_SITE_VERSION, REFERENCE_VERSION } from '../../declarations/command-versions.js'
+import {
+  MOVED_SITE_VERSION,
+  OWN_REFERENCE_VERSION,
+  REFERENCE_VERSION,
+} from '../../declarations/command-versions.js'
 import { COMMAND_ROWS_MAX } from '../../declarations/limits.js'
 import { labelValueOf } from '../../space/networks/labels.js'
 import { gatewayOf, type NetworkNode } from '../../space/networks/network-node.js'
@@ -86,6 +92,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
   if (isFailure(publication)) return publication
 
   warnOfMove(context, old, planned)
+  const place = warnOfChoice(context, node, chosen)
   const tags = decideTags(context, old, node, claimText(planned))
   const ttlMs = old.expiresMs === null ? null : correctedExpiryMs(context, old) - context.timeMs
   const next = { ...planned, id: context.rows.lastId('allocation') + 1 }
@@ -94,7 +101,7 @@ export function moveAllocation(context: CommandContext, command: Move): Decision
     { ...old, tags, details: movedDetails(old), ttlMs, former: old },
     publication,
   )
-  const allocation = claimPlace(context, node, chosen, held, facts)
+  const allocation = claimPlace(context, node, place, held, facts)
   // The host's own settings may name its old address, and they did not count while it was released.
   warnOfReferencesLeft(context, old, one => one.kind === 'host' && one.host.id === allocation.id)
   for (const id of mapped.ids) pointNatAt(context, id, allocation)
@@ -196,6 +203,21 @@ function decideTags(
     return [...new Set(old.tags.map(tag => (tag === `site=${site}` ? `site=${newSite}` : tag)))]
   context.warn({ code: 'host-keeps-site', ip, site })
   return old.tags
+}
+
+/**
+ * Warns before the host is released, because its own settings refer to nothing in the meantime.
+ * @returns the addresses, marked so that allocating them does not warn again
+ */
+function warnOfChoice(
+  context: CommandContext,
+  { network }: NetworkNode,
+  chosen: ChosenAddresses,
+): ChosenAddresses {
+  const { isReferenced, ...place } = chosen
+  if (!isReferenced || context.version < OWN_REFERENCE_VERSION) return chosen
+  warnOfReferencedChoice(context, network, chosen)
+  return place
 }
 
 function warnOfMove(context: CommandContext, old: Allocation, planned: Allocation): void {
