@@ -37,7 +37,9 @@ export class ImportJob {
 
   constructor({ pollMs: everyMs }: ImportJobOptions, dependencies: ImportJobDependencies) {
     this.#dependencies = dependencies
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#advanceAll())
+    this.#work = new LeaderWork({ name: 'imports', everyMs, warning }, dependencies, () =>
+      this.#advanceAll(),
+    )
   }
 
   close(): void {

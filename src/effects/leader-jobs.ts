@@ -144,7 +144,7 @@ export class LeaderJobs {
         return 0
       }
     }
-    this.#tasks.push(new RepeatingTask(this.#dependencies, { pauseMs, work, warning }))
+    this.#tasks.push(new RepeatingTask(this.#dependencies, { name, pauseMs, work, warning }))
   }
 
   async #expire(): Promise<Sleep> {

@@ -1,4 +1,5 @@
 // Shared loop for leader jobs. It scans in batches and yields to the event loop between them.
+import { activities } from '../lib/index.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from './repeating-task.js'
 
 export type LeaderWorkDependencies = RepeatingTaskDependencies & {
@@ -8,6 +9,8 @@ export type LeaderWorkDependencies = RepeatingTaskDependencies & {
 }
 
 type Options = {
+  /** Names the job if it stalls the process. */
+  readonly name: string
   /** The least time from the end of one round to the start of the next, ms. */
   readonly everyMs: number
   /** Logged when a round fails; the next one retries. */
@@ -20,12 +23,14 @@ const PAUSE_MS = 5
 
 export class LeaderWork {
   readonly #dependencies: LeaderWorkDependencies
+  readonly #activity: string
   readonly #rounds: RepeatingTask
 
   constructor(options: Options, dependencies: LeaderWorkDependencies, work: () => Promise<Sleep>) {
     this.#dependencies = dependencies
-    const { everyMs: pauseMs, warning } = options
-    this.#rounds = new RepeatingTask(dependencies, { pauseMs, warning, work })
+    const { name, everyMs: pauseMs, warning } = options
+    this.#activity = `job ${name}`
+    this.#rounds = new RepeatingTask(dependencies, { name, pauseMs, warning, work })
   }
 
   /** Work in progress stops at its next pause. */
@@ -53,6 +58,7 @@ export class LeaderWork {
     const submitBatch = async () => {
       submitted += batch.length
       if (batch.length > 0) await submit(batch)
+      activities.switchTo(this.#activity)
       batch = []
     }
     for (const item of items) {
@@ -66,7 +72,9 @@ export class LeaderWork {
     return submitted
   }
 
-  #pause(): Promise<void> {
-    return new Promise(resolve => void this.#dependencies.clock.after(PAUSE_MS, resolve))
+  async #pause(): Promise<void> {
+    activities.switchTo(null)
+    await new Promise<void>(resolve => void this.#dependencies.clock.after(PAUSE_MS, resolve))
+    activities.switchTo(this.#activity)
   }
 }

@@ -37,7 +37,11 @@ export class RepairJob {
     this.#options = options
     this.#dependencies = dependencies
     const everyMs = options.pollMs
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#repairAll())
+    this.#work = new LeaderWork(
+      { name: 'repair of allocations', everyMs, warning },
+      dependencies,
+      () => this.#repairAll(),
+    )
   }
 
   close(): void {

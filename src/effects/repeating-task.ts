@@ -1,6 +1,6 @@
 // Runs a task in rounds, and sleeps between them until there may be work. However often it is woken, a round starts no
 // sooner than a fixed pause after the last, so a busy node sets one timer a pause, not one a write.
-import type { Log } from '../lib/index.js'
+import { activities, type Log } from '../lib/index.js'
 import { runLoggingErrors } from './job-commands.js'
 
 export type RepeatingTaskDependencies = {
@@ -21,6 +21,8 @@ export type RepeatingTaskDependencies = {
 export type Sleep = number | void
 
 export type RepeatingTaskOptions = {
+  /** Names the job if it stalls the process. */
+  readonly name: string
   /** The least time from the end of one round to the start of the next. */
   readonly pauseMs: number
   /** If it fails, it is retried after the pause. */
@@ -82,7 +84,7 @@ export class RepeatingTask {
 
   async #runRound(): Promise<void> {
     const { clock, log, onWake } = this.#dependencies
-    const { pauseMs, work, warning } = this.#options
+    const { name, pauseMs, work, warning } = this.#options
     this.#asleepSinceMs = null
     this.#wasWoken = false
     // Stays 0 if the round fails.
@@ -90,7 +92,9 @@ export class RepeatingTask {
     const round = async () => {
       sleepMs = (await work()) ?? Number.POSITIVE_INFINITY
     }
+    activities.switchTo(`job ${name}`)
     await runLoggingErrors(round, log, warning)
+    activities.switchTo(null)
     const maySleep = onWake !== undefined && !this.#wasWoken && sleepMs > pauseMs
     if (maySleep) this.#asleepSinceMs = clock.monotonicMs()
     this.#runAfter(maySleep ? sleepMs : pauseMs)

@@ -1,6 +1,8 @@
 // Cancels silent discovered reservations and deletes old sightings, on the leader. Without sightings it has no timer.
+
 import type { GatewayView } from '../gateway/index.js'
 import { isSweepDue } from '../ledger/index.js'
+import { activities } from '../lib/index.js'
 import { runLoggingErrors, submitJobCommand } from './job-commands.js'
 import type { LeaderWorkDependencies } from './leader-work.js'
 
@@ -26,6 +28,7 @@ export class SightingJob {
     const { clock, isLeader, log } = this.dependencies
     if (this.#isClosed || this.#cancel !== null || !isLeader()) return
     this.#cancel = clock.after(SWEEP_EVERY_MS, async () => {
+      activities.switchTo('job sightings')
       await runLoggingErrors(() => this.#sweep(), log, warning)
       this.#cancel = null
       if (this.#isClosed) return

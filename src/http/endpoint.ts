@@ -1,6 +1,8 @@
 // Runs one route. It authenticates the caller, applies the rate limits, validates the query and the body, calls the
 // route's handler, and sends the response.
+
 import { type TSchema, Type } from '@sinclair/typebox'
+import { activities } from '../lib/index.js'
 import { authorize } from './access/authorize.js'
 import { ApiError } from './answer/api-error.js'
 import { sendFailure } from './answer/fail.js'
@@ -30,6 +32,8 @@ export class Endpoint {
   readonly metrics: RouteMetrics = new Map()
   /** The canonical path, as metrics and documentation name it. */
   readonly path: string
+  /** Names the route in the log message about a stall. */
+  readonly #activity: string
   readonly #parseQuery: QueryParser
   /** null if the route is not a write. */
   readonly #safety: SafetyParameters | null
@@ -49,6 +53,7 @@ export class Endpoint {
     shown: Shown | null,
   ) {
     this.path = route.paths[0]
+    this.#activity = `request ${route.method} ${this.path}`
     this.#cidrs = NetworkCidrs.of(route)
     // A route with a `reader` parses its own query and body. Otherwise they are validated against its schemas.
     const { reader } = route
@@ -71,6 +76,8 @@ export class Endpoint {
    */
   async run(call: Call): Promise<void> {
     call.endpoint = this
+    call.access.activity = this.#activity
+    activities.switchTo(this.#activity)
     try {
       // After a rule has thrown, the ledger reloads its in-memory state and must not be read. Waiting in `awaitRead`
       // would not be enough, because some code reads the ledger without it, for example to authenticate the caller.
@@ -102,6 +109,8 @@ export class Endpoint {
       send(call, warnings ? addWarnings(answer, warnings) : answer)
     } catch (error) {
       sendFailure(call, error)
+    } finally {
+      activities.switchTo(null)
     }
   }
 

@@ -1,7 +1,7 @@
 // Declarative route definitions: path, inputs and responses. They drive validation and the OpenAPI document.
 import type { Static, TObject, TProperties, TSchema } from '@sinclair/typebox'
 import type { Permission as LedgerPermission } from '../ledger/index.js'
-import type { UuidKind } from '../lib/index.js'
+import { activities, type UuidKind } from '../lib/index.js'
 import type { Call } from './call.js'
 import type { AnswerHeader, RequestHeader } from './header-table.js'
 import type { QueryParser } from './request/query.js'
@@ -194,6 +194,9 @@ export function answerOf(
   call: Call,
   input: Parameters<Route['handle']>[1],
 ): ReturnType<Route['handle']> {
-  if (route.reads !== true) return route.handle(call, input)
-  return call.awaitRead().then(() => route.handle(call, input))
+  const handle = (): ReturnType<Route['handle']> => {
+    activities.switchTo(call.access.activity)
+    return route.handle(call, input)
+  }
+  return route.reads === true ? call.awaitRead().then(handle) : handle()
 }

@@ -1,4 +1,5 @@
 // Small helpers shared by at least two modules.
+export { Activities, activities, type LongestActivity } from './activities.js'
 export { parseAsdot } from './asdot.js'
 export { AssertionError, assert, unreachable } from './assert.js'
 export { CapExceeded, CappedProcess, type Caps, PIECE_BYTES } from './capped-process.js'

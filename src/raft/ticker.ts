@@ -1,4 +1,5 @@
 // Converts elapsed time into ticks. The timer only determines when the clock is read.
+import { type Activities, type LongestActivity, activities as ofThisThread } from '../lib/index.js'
 import type { RaftMetrics } from './metrics.js'
 import type { Clock, Log } from './ports.js'
 
@@ -7,6 +8,8 @@ const DELAY_MIN_MS = 1
 /** A node is still loading its other parts when the ticks begin, so a short stall is usual then. */
 const STARTING_MS = 5_000
 const STARTING_STALL_MS_MAX = 1_000
+/** An activity that took a smaller share of a stall is not named. */
+const CAUSE_SHARE_MIN = 0.25
 
 /** A gap of more than `stallTicksMax` ticks between two clock readings counts as a stall of the process. */
 export type TickerOptions = { readonly tickMs: number; readonly stallTicksMax: number }
@@ -15,6 +18,8 @@ export type TickerDependencies = {
   readonly log: Log
   readonly metrics: RaftMetrics
   readonly onTicks: (count: number) => void
+  /** By default those of this thread. */
+  readonly activities?: Activities
 }
 
 export class Ticker {
@@ -49,8 +54,9 @@ export class Ticker {
     const nowMs = this.#dependencies.clock.monotonicMs()
     this.#dependencies.metrics.loopLagSeconds?.(Math.max(0, nowMs - this.#lastMs - tickMs) / 1000)
     const ticks = Math.floor((nowMs - this.#lastMs) / tickMs)
+    const longest = (this.#dependencies.activities ?? ofThisThread).takeLongest()
     if (ticks > stallTicksMax) {
-      this.#wakeFromStall(nowMs - this.#lastMs)
+      this.#wakeFromStall(nowMs - this.#lastMs, longest)
       this.#lastMs = nowMs
     } else if (ticks > 0) {
       this.#lastMs += ticks * tickMs
@@ -63,10 +69,15 @@ export class Ticker {
    * Heartbeats may have queued up during the stall, so messages are handled first. Only a few of the missed ticks are
    * delivered, so that a pause alone cannot trigger an election.
    */
-  #wakeFromStall(stallMs: number): void {
+  #wakeFromStall(stallMs: number, longest: LongestActivity | null): void {
     const { clock, log, metrics, onTicks } = this.#dependencies
     const isUsual = this.#lastMs - this.#startedMs < STARTING_MS && stallMs < STARTING_STALL_MS_MAX
-    log[isUsual ? 'info' : 'warn']({ stallMs: Math.round(stallMs) }, 'this process stalled')
+    const isCause = longest !== null && longest.ms >= CAUSE_SHARE_MIN * stallMs
+    const cause = isCause && { running: longest.name, runningMs: Math.round(longest.ms) }
+    log[isUsual ? 'info' : 'warn'](
+      { stallMs: Math.round(stallMs), ...cause },
+      'this process stalled',
+    )
     metrics.loopStallSeconds?.(stallMs / 1000)
     clock.soon(() => {
       if (this.#cancel !== null) onTicks(this.#options.stallTicksMax)

@@ -18,6 +18,7 @@ import {
   WARNINGS_MAX,
   type Warning,
 } from '../ledger/index.js'
+import { activities } from '../lib/index.js'
 import type { ChangePosition, Reads } from '../store/index.js'
 import { SearchIndexBusyError } from '../store/index.js'
 import { isSessionOver } from './access/stored-password.js'
@@ -67,6 +68,8 @@ export class Access {
   isScoped = false
   /** The warnings from this request's commands and dry runs; null if there are none. */
   warnings: Warning[] | null = null
+  /** Names the request if it stalls the process. Code that resumes after a wait switches back to it. */
+  activity: string | null = null
   /** Takes the gateway's place during a dry run, so that no command reaches the log. */
   rehearse: ((command: Command, context: SubmitContext) => Promise<Outcome>) | null = null
   /** Caches the filtered view until the caller's rights change or a snapshot replaces the store's `reads`. */
@@ -128,6 +131,7 @@ export class Access {
     if (this.caller !== null && level === 'none') await this.#awaitLeaderAfterStartup()
     const context = { level, freshnessMs, minRevision, timeoutMs }
     this.revision = await this.service.internal.gateway.read(context)
+    activities.switchTo(this.activity)
     this.requireStillAuthorized()
     return this.view
   }
@@ -174,6 +178,7 @@ export class Access {
     const [origin, principal] = [this.#origin(), this.#principal(permission)]
     const context = { origin, principal, idempotency, timeoutMs, version }
     const outcome = this.#record(await this.#propose(proposed, context))
+    activities.switchTo(this.activity)
     // If the cluster reached DERIVED_PERMISSION_VERSION while the command was in flight, `read` no longer stands for
     // `open`, so submit it again. The cluster passes that version only once, so this does not loop.
     const isDenied = !outcome.ok && outcome.refusal.code === 'not-permitted'

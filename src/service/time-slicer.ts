@@ -2,6 +2,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Network, Vrf } from '../ledger/index.js'
+import { activities } from '../lib/index.js'
 import type { NetworkReads } from '../store/index.js'
 import type { Access } from './access.js'
 import type { ServiceClock } from './ports.js'
@@ -27,7 +28,10 @@ export class TimeSlicer {
   }
 
   async #startNextSlice(): Promise<void> {
+    const activity = activities.current
+    activities.switchTo(null)
     await nextTurn()
+    activities.switchTo(activity)
     this.signal.throwIfAborted()
     this.#sliceStartMs = this.clock.monotonicMs()
   }

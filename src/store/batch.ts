@@ -2,7 +2,7 @@
 // each command and writes the rows.
 
 import type { Ledger, Outcome } from '../ledger/index.js'
-import { AssertionError, assert, unreachable } from '../lib/index.js'
+import { AssertionError, activities, assert, unreachable } from '../lib/index.js'
 import type { ApplyEntry } from '../raft/index.js'
 import { decodeRequest } from './codec/request-codec.js'
 import type { SqliteRows } from './rows.js'
@@ -30,6 +30,7 @@ export function applyEntries(
     switch (entry.kind) {
       case 'command': {
         const request = decodeRequest(entry.data)
+        activities.switchTo(`command ${request.command.type}`)
         const at = { revision: entry.index, timeMs: entry.timeMs }
         let outcome: Outcome
         savepoint.begin()
@@ -62,6 +63,7 @@ export function applyEntries(
     state.appliedTerm = entry.term
     state.appliedTimeMs = entry.timeMs
   }
+  activities.switchTo(null)
   return { applied, thrown: null, hasEndedImport }
 }
 

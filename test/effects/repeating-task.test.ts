@@ -1,6 +1,7 @@
 // A task sleeps until there may be work, and misses no wake-up.
 
 import { RepeatingTask, type Sleep } from '../../src/effects/repeating-task.js'
+import { activities } from '../../src/lib/index.js'
 import { SimClock } from '../support/sim-clock.js'
 import { t } from '../support/tap.js'
 
@@ -25,7 +26,12 @@ function start(work: (round: number) => Promise<Sleep> = async () => {}) {
         return () => listeners.delete(listener)
       },
     },
-    { pauseMs: 100, warning: 'failed', work: () => work(seen.rounds.push(clock.nowMs)) },
+    {
+      name: 'tidying',
+      pauseMs: 100,
+      warning: 'failed',
+      work: () => work(seen.rounds.push(clock.nowMs)),
+    },
   )
   const wakeAt = (...timesMs: number[]) => {
     for (const atMs of timesMs)
@@ -86,4 +92,11 @@ t.test('nothing wakes it once it is closed', async t => {
   wakeAt(700)
   await clock.run(60_000)
   t.strictSame(seen.rounds, [100])
+})
+
+t.test('a round runs under the name of its job', async t => {
+  const names: (string | null)[] = []
+  const { clock } = start(async () => void names.push(activities.current))
+  await clock.run(1_000)
+  t.strictSame(names, ['job tidying'])
 })

@@ -46,7 +46,11 @@ export class AccessJob {
     private readonly options: AccessJobOptions,
     private readonly dependencies: AccessJobDependencies,
   ) {
-    this.#work = new LeaderWork({ everyMs: EVERY_MS, warning }, dependencies, () => this.#review())
+    this.#work = new LeaderWork(
+      { name: 'access review', everyMs: EVERY_MS, warning },
+      dependencies,
+      () => this.#review(),
+    )
   }
 
   close(): void {

@@ -1,8 +1,10 @@
 // On the leader: creates and rotates token signing keys, creates the first admin, and deletes expired records. Unlike
 // other jobs it also runs while background effects are off after a restore, because someone must be able to sign in to
 // turn them on.
+
 import type { GatewayView } from '../../gateway/index.js'
 import type { Command, IdentityView, Outcome, SigningKey } from '../../ledger/index.js'
+import { activities } from '../../lib/index.js'
 import { runLoggingErrors, STEP_TIMEOUT_MS, submitJobCommand } from '../job-commands.js'
 import { type FirstAdminDependencies, FirstAdminMaker } from './first-admin-maker.js'
 
@@ -105,6 +107,7 @@ export class IdentityJob {
     const { raft, state, log } = this.#dependencies
     let isBootstrapping = false
     // Both may read the state, which throws once the disk has failed.
+    activities.switchTo('job identities')
     await runLoggingErrors(() => this.#runDueTasks(), log, warning)
     await runLoggingErrors(
       async () => {

@@ -77,7 +77,9 @@ export class AlertJob {
     this.#dependencies = dependencies
     const { pollMs: everyMs } = options
     const { effectsOff: _, ...regardless } = dependencies
-    this.#leaderWork = new LeaderWork({ everyMs, warning }, regardless, () => this.#reviewIfDue())
+    this.#leaderWork = new LeaderWork({ name: 'alerts', everyMs, warning }, regardless, () =>
+      this.#reviewIfDue(),
+    )
   }
 
   close(): void {

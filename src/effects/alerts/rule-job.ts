@@ -31,7 +31,11 @@ export class RuleJob {
 
   constructor({ everyMs }: RuleJobOptions, dependencies: RuleJobDependencies) {
     this.#dependencies = dependencies
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#review())
+    this.#work = new LeaderWork(
+      { name: 'notification rules', everyMs, warning },
+      dependencies,
+      () => this.#review(),
+    )
   }
 
   close(): void {

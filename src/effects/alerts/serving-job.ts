@@ -32,7 +32,9 @@ export class ServingJob {
     private readonly dependencies: ServingJobDependencies,
   ) {
     const { everyMs } = options
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#review())
+    this.#work = new LeaderWork({ name: 'serving alerts', everyMs, warning }, dependencies, () =>
+      this.#review(),
+    )
   }
 
   close(): void {

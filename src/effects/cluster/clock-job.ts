@@ -9,7 +9,7 @@ import {
   DOWNTIME_GRACE_MS,
   graceEndMs,
 } from '../../ledger/index.js'
-import { deferred, type Log, roughDuration } from '../../lib/index.js'
+import { activities, deferred, type Log, roughDuration } from '../../lib/index.js'
 import { runLoggingErrors, submitJobCommand } from '../job-commands.js'
 
 export type ClockJobOptions = {
@@ -132,6 +132,7 @@ export class ClockJob {
     this.#busy = true
     this.#cancel()
     const { clock, log } = this.#dependencies
+    activities.switchTo('job cluster time')
     await runLoggingErrors(() => this.#poll(), log, 'checking the cluster time failed; will retry')
     this.#busy = false
     // Resolve even after a failure: a wrong date is no reason to refuse all requests.

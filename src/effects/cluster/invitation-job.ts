@@ -24,5 +24,10 @@ export function startInvitationJob(dependencies: InvitationJobDependencies): Rep
     return 0
   }
   const warning = 'ending invitations failed; will retry'
-  return new RepeatingTask(dependencies, { pauseMs: PAUSE_MS, work, warning })
+  return new RepeatingTask(dependencies, {
+    name: 'invitations',
+    pauseMs: PAUSE_MS,
+    work,
+    warning,
+  })
 }

@@ -88,6 +88,7 @@ export class MemberJob {
     this.#options = options
     this.#dependencies = dependencies
     this.#rounds = new RepeatingTask(dependencies, {
+      name: 'membership',
       pauseMs: options.everyMs,
       work: () => this.#takeStep(),
       warning: 'a membership change failed; will retry',

@@ -69,6 +69,7 @@ export class PriorityJob {
       if (leaderId === this.#transfer?.target) this.#transfer = null
     })
     this.#rounds = new RepeatingTask(dependencies, {
+      name: 'preferred leader',
       pauseMs: CHECK_EVERY_MS,
       work: () => this.#runRound(),
       warning: 'the check for a preferred leader failed; will retry',

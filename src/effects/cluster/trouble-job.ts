@@ -57,7 +57,9 @@ export class TroubleJob {
   ) {
     const everyMs = Math.min(EVERY_MS_MAX, options.afterMs / ROUNDS_MIN)
     this.#everyMs = everyMs
-    this.#work = new LeaderWork({ everyMs, warning }, dependencies, () => this.#review())
+    this.#work = new LeaderWork({ name: 'cluster alerts', everyMs, warning }, dependencies, () =>
+      this.#review(),
+    )
   }
 
   close(): void {

@@ -80,6 +80,7 @@ export class MailJob {
     this.#backoff = new MailBackoff(dependencies.random)
     this.#gracePeriod = new LeaderGracePeriod(options.settleMs, dependencies)
     this.#rounds = new RepeatingTask(dependencies, {
+      name: 'alert mail',
       pauseMs: options.everyMs,
       work: () => this.#sendPending(),
       warning: 'sending alert mail failed; will retry',

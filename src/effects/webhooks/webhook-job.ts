@@ -139,6 +139,7 @@ export class WebhookJob {
       },
     )
     this.#rounds = new RepeatingTask(dependencies, {
+      name: 'webhooks',
       pauseMs: options.everyMs,
       work: () => this.#runRound(),
       warning: ROUND_FAILED_WARNING,
