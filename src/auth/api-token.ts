@@ -12,7 +12,7 @@ const CHECKSUM_CHARS = 6
 const HINT_CHARS = API_TOKEN_PREFIX.length + 4
 const BASE62_DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const TOKEN_PATTERN = new RegExp(
-  `^${API_TOKEN_PREFIX}([0-9A-Za-z]{${RANDOM_CHARS}})([0-9A-Za-z]{${CHECKSUM_CHARS}})$`,
+  `^${API_TOKEN_PREFIX}[0-9A-Za-z]{${RANDOM_CHARS + CHECKSUM_CHARS}}$`,
 )
 
 export type MadeApiToken = {
@@ -40,8 +40,12 @@ export function hashApiToken(text: string): string {
 
 /** Checks format and checksum only, not whether the token exists. */
 export function isApiTokenText(text: string): boolean {
-  const [, secret, checksum] = TOKEN_PATTERN.exec(text) ?? []
-  return secret !== undefined && checksumOf(secret) === checksum
+  if (!TOKEN_PATTERN.test(text)) return false
+  // Every request with a token comes here, and reading the checksum is cheaper than formatting one.
+  let checksum = 0
+  for (const digit of text.slice(-CHECKSUM_CHARS))
+    checksum = checksum * 62 + BASE62_DIGITS.indexOf(digit)
+  return checksum === crc32(text.slice(API_TOKEN_PREFIX.length, -CHECKSUM_CHARS))
 }
 
 /** CRC-32 (ISO-HDLC, as in zip) of the random part. */

@@ -1,7 +1,9 @@
-// Builds the Express router of one surface. Express tries routes one by one, so each resource has its own router,
-// mounted at its path prefix, and a request tries only the routes of the resource that it names.
+// Builds the Express routers of one surface. Express tries routes one by one, so each resource has its own router, and
+// a request tries only the routes of the resource that it names. The routers are looked up by path prefix instead of
+// being mounted on a parent router, which would try the prefixes one by one and rewrite the URL for each request.
 import type { ServerResponse } from 'node:http'
 import { type RequestHandler, Router } from 'express'
+import { valueAt } from '../lib/index.js'
 import type { RoutedRequest } from './call.js'
 import type { Endpoint } from './endpoint.js'
 
@@ -14,21 +16,19 @@ export type SurfaceRouter = (
 
 const ROUTER_OPTIONS = { caseSensitive: true }
 /** The first segment of a path, unless it contains a parameter or a wildcard. */
-const LITERAL_SEGMENT = /^\/[\w.-]+(?=\/|$)/
+const LITERAL_SEGMENT = /^\/[\w.-]+(?=[/?#]|$)/
 
 export function createRouter(
   surfacePrefixes: readonly string[],
   endpoints: readonly Pick<Endpoint, 'route' | 'run'>[],
 ): SurfaceRouter {
-  const root = Router(ROUTER_OPTIONS)
-  const resourceRouters = new Map<string, Router>()
+  /** Has the routes that belong to no resource, such as those whose first segment is a parameter. */
+  const fallback = Router(ROUTER_OPTIONS)
+  const resourceRouters = new Map<string | null, Router>()
 
   function routerFor(path: string): Router {
     const prefix = resourcePrefixOf(path, surfacePrefixes)
-    if (prefix === null) return root
-    const router = resourceRouters.get(prefix) ?? mountRouter(root, prefix)
-    resourceRouters.set(prefix, router)
-    return router
+    return prefix === null ? fallback : valueAt(resourceRouters, prefix, Router(ROUTER_OPTIONS))
   }
 
   for (const endpoint of endpoints) {
@@ -39,7 +39,15 @@ export function createRouter(
     }
     for (const path of paths) routerFor(path)[method.toLowerCase() as 'get'](path, handler)
   }
-  return root as unknown as SurfaceRouter
+  const runFallback = fallback as unknown as SurfaceRouter
+  return (request, response, done) => {
+    const router = resourceRouters.get(resourcePrefixOf(request.url ?? '', surfacePrefixes))
+    if (router === undefined) return runFallback(request, response, done)
+    const runResource = router as unknown as SurfaceRouter
+    runResource(request, response, error =>
+      error ? done(error) : runFallback(request, response, done),
+    )
+  }
 }
 
 /** The surface's prefix and the literal segment after it, such as `/api/v1/networks`; null if the path has none. */
@@ -48,21 +56,4 @@ function resourcePrefixOf(path: string, surfacePrefixes: readonly string[]): str
   if (surfacePrefix === undefined) return null
   const segment = LITERAL_SEGMENT.exec(path.slice(surfacePrefix.length))?.[0]
   return segment === undefined ? null : `${surfacePrefix}${segment}`
-}
-
-/**
- * Express strips the prefix from `request.url` for a mounted router. It is restored here, because routes declare
- * their full paths, and handlers use the URL for pagination links and idempotency keys.
- */
-function mountRouter(parent: Router, prefix: string): Router {
-  const router = Router(ROUTER_OPTIONS)
-  parent.use(prefix, (request, response, next) => {
-    const strippedUrl = request.url
-    request.url = request.originalUrl
-    router(request, response, (error?: unknown) => {
-      request.url = strippedUrl
-      next(error)
-    })
-  })
-  return router
 }

@@ -10,5 +10,6 @@ export function isLoopback(host: string): boolean {
   const bare = host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host
   const family = isIP(bare)
   if (family === 0) return bare.toLowerCase() === 'localhost'
-  return loopback.check(bare, family === 4 ? 'ipv4' : 'ipv6')
+  // Every request without a token comes here, and `check` creates a native object for each call.
+  return family === 4 ? bare.startsWith('127.') : loopback.check(bare, 'ipv6')
 }

@@ -1,7 +1,6 @@
 // Responses that carry the ETag of an entity.
-import { createHash } from 'node:crypto'
 import type { User } from '../../ledger/index.js'
-import { expectResult } from '../../service/index.js'
+import { expectResult, sha256 } from '../../service/index.js'
 import type { Call } from '../call.js'
 import type { CommandResult } from '../commands/submit.js'
 import { isNotModified } from '../request/request-headers.js'
@@ -44,7 +43,7 @@ export function answerWithEtag(
  */
 export function etagWith(revision: number, related: readonly unknown[]): string {
   if (!related.some(Boolean)) return String(revision)
-  const digest = createHash('sha256').update(JSON.stringify(related)).digest()
+  const digest = Buffer.from(sha256(JSON.stringify(related)), 'base64url')
   return `${revision}-${digest.readUInt32BE() + 1}`
 }
 

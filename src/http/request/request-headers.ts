@@ -86,11 +86,16 @@ export function canonicalJson(value: unknown, depth = 0): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
   if (depth > JSON_DEPTH_MAX)
     throw invalidValueError('body', '…', 'its objects are nested too deeply')
-  const textOf = (member: unknown) => canonicalJson(member, depth + 1)
-  if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`
-  const entries = Object.entries(value).filter(([, member]) => member !== undefined)
-  entries.sort(([left], [right]) => (left < right ? -1 : 1))
-  return `{${entries.map(([name, member]) => `${JSON.stringify(name)}:${textOf(member)}`).join(',')}}`
+  if (Array.isArray(value))
+    return `[${value.map(member => canonicalJson(member, depth + 1)).join(',')}]`
+  let members = ''
+  for (const name of Object.keys(value).sort()) {
+    const member: unknown = Reflect.get(value, name)
+    if (member === undefined) continue
+    const separator = members === '' ? '' : ','
+    members += `${separator}${JSON.stringify(name)}:${canonicalJson(member, depth + 1)}`
+  }
+  return `{${members}}`
 }
 
 /** A comma-separated list of quoted ETags, each optionally weak (`W/`). */

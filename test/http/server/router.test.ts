@@ -1,4 +1,4 @@
-// Tests that mounting routers by path prefix sends each request to the right route, using the real route tables.
+// Tests that choosing a router by path prefix sends each request to the right route, using the real route tables.
 import type { ServerResponse } from 'node:http'
 import { createRequire } from 'node:module'
 import type { RoutedRequest } from '../../../src/http/call.js'
