@@ -35,6 +35,7 @@ import type { Change } from './history/change.js'
 import { outdateGroups } from './history/outdated-groups.js'
 import type { HostChanges } from './hosts/host-changes.js'
 import type { ClusterIdentity, LedgerRows } from './ports.js'
+import type { ReadBudget } from './read-budget.js'
 import { indexRecord, indexZone, type ReferenceIndex } from './references/reference-index.js'
 import type { Taken } from './taken.js'
 import { WARNINGS_MAX, type Warning } from './warnings.js'
@@ -117,6 +118,8 @@ export class CommandContext {
   hostChanges: HostChanges | null = null
   /** Measures what the command records; null unless it can change many objects, and in an undo. */
   size: ChangeSize | null = null
+  /** How many rows the command has read for each purpose; null until the first. */
+  readBudget: ReadBudget | null = null
 
   constructor(
     readonly rows: LedgerRows,

@@ -21,9 +21,7 @@ export type Purpose =
   | 'hosts'
   | 'names'
   | 'references'
-type Budget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
-
-const budgets = new WeakMap<CommandContext, Budget>()
+export type ReadBudget = Record<Purpose, number> & { readonly answers: Map<string, unknown> }
 
 /** Before command version 13, reads are not added up. */
 export function readsSpent(context: CommandContext, purpose: Purpose): number {
@@ -31,7 +29,7 @@ export function readsSpent(context: CommandContext, purpose: Purpose): number {
 }
 
 export function spendReads(context: CommandContext, purpose: Purpose, rows: number): void {
-  budgetOf(context)[purpose] += rows
+  if (rows !== 0) budgetOf(context)[purpose] += rows
 }
 
 /** @returns whether the command is still within its budget */
@@ -51,25 +49,21 @@ export function oncePerCommand<Answer>(
   return answers.get(key) as Answer
 }
 
-function budgetOf(context: CommandContext): Budget {
-  let budget = budgets.get(context)
-  if (budget === undefined) {
-    budget = {
-      aliases: 0,
-      contents: 0,
-      creators: 0,
-      macs: 0,
-      history: 0,
-      images: 0,
-      leases: 0,
-      networks: 0,
-      pairs: 0,
-      hosts: 0,
-      names: 0,
-      references: 0,
-      answers: new Map(),
-    }
-    budgets.set(context, budget)
+function budgetOf(context: CommandContext): ReadBudget {
+  context.readBudget ??= {
+    aliases: 0,
+    contents: 0,
+    creators: 0,
+    macs: 0,
+    history: 0,
+    images: 0,
+    leases: 0,
+    networks: 0,
+    pairs: 0,
+    hosts: 0,
+    names: 0,
+    references: 0,
+    answers: new Map(),
   }
-  return budget
+  return context.readBudget
 }

@@ -10,8 +10,9 @@ import {
 import { tablelessCodecs } from '../records/stored-tables.js'
 import type { FieldReader } from './field-reader.js'
 
-export function encodeAllocation(row: Allocation): unknown[] {
-  return [
+/** @param fields the array to append to, which spares a caller with fields of its own a copy */
+export function encodeAllocation(row: Allocation, fields: unknown[] = []): unknown[] {
+  fields.push(
     row.id,
     row.networkId,
     row.vrfId,
@@ -29,8 +30,9 @@ export function encodeAllocation(row: Allocation): unknown[] {
     row.releasedMs,
     row.heldUntilMs,
     row.revision,
-    ...encodeAddedFields(row),
-  ]
+  )
+  for (const field of encodeAddedFields(row)) fields.push(field)
+  return fields
 }
 
 /** `tablelessCodecs` holds the codecs of records that have no table of their own. */

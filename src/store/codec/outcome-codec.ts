@@ -114,9 +114,9 @@ function plainFields(result: Result): unknown[] {
     case 'none':
       return [code]
     case 'allocation':
-      return [code, ...encodeAllocation(result.allocation)]
+      return encodeAllocation(result.allocation, [code])
     case 'bulk':
-      return [code, result.allocations.map(encodeAllocation)]
+      return [code, result.allocations.map(allocation => encodeAllocation(allocation))]
     case 'slice':
       // One batch of background work: the number of rows it handled, and whether another batch should follow.
       return [code, result.rows, result.more]

@@ -25,6 +25,7 @@ export class SqliteNameRows implements NameRows {
   readonly otherClaimsNamed: NameRows['otherClaimsNamed']
   readonly recordsTo: NameRows['recordsTo']
   readonly hasType: NameRows['hasType']
+  readonly hasCname: NameRows['hasCname']
   readonly briefsNamed: NameRows['briefsNamed']
   readonly #claims: ByKey<Allocation>
   readonly #records: ByKey<DnsRecord>
@@ -58,8 +59,8 @@ export class SqliteNameRows implements NameRows {
     const other = 'name_key = ? AND id != ?'
     const others = claims(`${other} UNION ALL ${live} ${other} LIMIT ${NAMESAKES_MAX}`)
     this.otherClaimsNamed = (keys, id) => {
-      const [key = '', otherKey = ''] = keys.toSorted()
-      return others(key, id, otherKey, id)
+      const [key = '', otherKey = ''] = keys
+      return key < otherKey ? others(key, id, otherKey, id) : others(otherKey, id, key, id)
     }
     const withData = reader.select<[number, string, number]>(
       'INDEXED BY dns_records_by_data WHERE type = ? AND data = ? ORDER BY id LIMIT ?',
@@ -67,6 +68,13 @@ export class SqliteNameRows implements NameRows {
     this.recordsTo = (type, data, limit) => withData.all(recordTypes.codeOf(type), data, limit)
     const ofType = reader.select<[number]>('INDEXED BY dns_records_by_data WHERE type = ? LIMIT 1')
     this.hasType = type => ofType.all(recordTypes.codeOf(type)).length > 0
+    // A CNAME is alone under its name.
+    const firstType = db
+      .prepare<[string], number>(
+        'SELECT type FROM dns_records INDEXED BY dns_records_by_name WHERE name_key = ? ORDER BY id LIMIT 1',
+      )
+      .pluck()
+    this.hasCname = name => firstType.get(keyOfName(name)) === recordTypes.codeOf('CNAME')
     // As one text, because the driver pays for each value that it hands over.
     const briefs = db
       .prepare<[string], string>(
@@ -95,12 +103,6 @@ export class SqliteNameRows implements NameRows {
 
   recordPage(zoneId: number, page: Parameters<NameRows['recordPage']>[1]): DnsRecord[] {
     return this.#page.all(zoneId, page.afterId, page.limit)
-  }
-
-  readonly hasCname = (name: string): boolean => {
-    // A CNAME is alone under its name.
-    const [first] = this.recordsNamed(keyOfName(name))
-    return first?.type === 'CNAME'
   }
 }
 

@@ -65,20 +65,17 @@ export function recordsOf(
   zones: ZoneView,
   hasCname: (name: string) => boolean,
 ): PublishedRecord[] {
-  const name = fullNameOf(allocation, zones)
-  if (name === null) return []
+  const fullName = fullNameOf(allocation, zones)
+  if (fullName === null) return []
+  const { name, zone } = fullName
   const { vrfId, family, first } = allocation
   const records: PublishedRecord[] = []
-  const zone = forwardZoneOf(allocation, zones, name)
   const ttl = zone === null ? undefined : servedTtlOf(allocation, zone)
-  if (zone !== null && !hasCname(name))
-    records.push({
-      zone,
-      name,
-      type: family === 4 ? 'A' : 'AAAA',
-      data: formatAddress(family, first),
-      ...(ttl !== undefined && { ttl }),
-    })
+  if (zone !== null && !hasCname(name)) {
+    const type = family === 4 ? 'A' : 'AAAA'
+    const data = formatAddress(family, first)
+    records.push(ttl === undefined ? { zone, name, type, data } : { zone, name, type, data, ttl })
+  }
   if (dnsOnlyOf(allocation) === 'address') return records
   const reverseName = reverseNameOf({ family, first, prefixLength: addressBits(family) })
   const reverse = zones.longestFor(reverseName)
@@ -95,7 +92,8 @@ export function overrulesPtr({ type }: { readonly type: string }): boolean {
 export function missingFrom(
   others: readonly PublishedRecord[],
   records: readonly PublishedRecord[],
-): PublishedRecord[] {
+): readonly PublishedRecord[] {
+  if (others.length === 0 || records.length === 0) return records
   return records.filter(
     ({ name, data, ttl }) =>
       !others.some(other => other.name === name && other.data === data && other.ttl === ttl),
@@ -104,8 +102,8 @@ export function missingFrom(
 
 /** The allocation's name in one of our forward zones; null if it has none there. */
 export function fqdnOf(allocation: Publisher, zones: ZoneView): string | null {
-  const name = fullNameOf(allocation, zones)
-  return name !== null && forwardZoneOf(allocation, zones, name) !== null ? name : null
+  const fullName = fullNameOf(allocation, zones)
+  return fullName?.zone ? fullName.name : null
 }
 
 /**
@@ -129,21 +127,26 @@ export function publishedKeyOf(allocation: Pick<Publisher, 'hostname' | 'details
   return isUnpublished(allocation) ? null : nameKeyOf(allocation.hostname)
 }
 
+/** `zone` is the forward zone that publishes the name for this address; null if there is none. */
+type FullName = { readonly name: string; readonly zone: Zone | null }
+
 /** Appends the zone to a single-label host name. A name with dots is already complete, even outside our zones. */
-function fullNameOf(allocation: Publisher, zones: ZoneView): string | null {
+function fullNameOf(allocation: Publisher, zones: ZoneView): FullName | null {
   const { hostname, kind, status } = allocation
   if (zones.isEmpty || hostname === null || kind !== 'address' || status !== 'allocated')
     return null
   const name = isUnpublished(allocation) ? null : dnsNameOf(hostname)
-  if (name === null || name.includes('.')) return name
-  const [zoneName] = zones.namesAround(allocation)
+  if (name === null) return null
+  const hasAddressRecord = dnsOnlyOf(allocation) !== 'ptr'
+  if (name.includes('.')) {
+    const zone = hasAddressRecord ? zones.longestFor(name) : null
+    const coversAddress = zone !== null && zones.namesAround(allocation).includes(zone.name)
+    return { name, zone: coversAddress ? zone : null }
+  }
+  const zoneName = zones.namesAround(allocation)[0]
+  if (zoneName === undefined) return null
   const full = `${name}.${zoneName}`
   // A single-label name must not expand to the apex of a child zone, as `lab` would with a zone `lab.example.com`.
   const isUsable = full.length <= DNS_NAME_LENGTH_MAX && zones.byName(full) === null
-  return zoneName !== undefined && isUsable ? full : null
-}
-
-function forwardZoneOf(allocation: Publisher, zones: ZoneView, name: string): Zone | null {
-  const zone = dnsOnlyOf(allocation) === 'ptr' ? null : zones.longestFor(name)
-  return zone !== null && zones.namesAround(allocation).includes(zone.name) ? zone : null
+  return isUsable ? { name: full, zone: hasAddressRecord ? zones.byName(zoneName) : null } : null
 }

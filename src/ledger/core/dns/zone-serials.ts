@@ -10,7 +10,7 @@ import type { Allocation } from '../entities.js'
 import { noteLostRecord } from './lost-names.js'
 import { dnsOnlyOf, dnsTtlOf } from './name-fields.js'
 import { warnIfOverruled } from './overruled-names.js'
-import { fqdnOf, isUnpublished, missingFrom, recordsOf } from './published.js'
+import { fqdnOf, isUnpublished, missingFrom, type PublishedRecord, recordsOf } from './published.js'
 
 export function saveZone({ rows, state }: CommandContext, zone: Zone): void {
   rows.zones.save(zone)
@@ -47,7 +47,10 @@ export function advanceSerials(
 ): void {
   const { zones } = context.state
   if (zones.isEmpty || (before !== null && publishesTheSame(context, before, after))) return
-  const { hasCname } = context.nameCache ?? context.rows.names
+  const { names } = context.rows
+  const hasCname = zones.hasType(names, 'CNAME')
+    ? (context.nameCache ?? names).hasCname
+    : () => false
   const oldRecords = before === null ? [] : recordsOf(before, zones, hasCname)
   const newRecords = recordsOf(after, zones, hasCname)
   // The missing address record may be due to a CNAME. Warning about it here avoids a second query for that CNAME.
@@ -57,10 +60,13 @@ export function advanceSerials(
     for (const record of addedRecords) warnIfOverruled(context, after, record)
   const removedRecords = missingFrom(newRecords, oldRecords)
   for (const record of removedRecords) noteLostRecord(context, record)
-  for (const { zone, name } of [...removedRecords, ...addedRecords]) {
-    advanceSerial(context, zone)
-    restartGlue(context, name)
-  }
+  for (const record of removedRecords) advanceSerialsFor(context, record)
+  for (const record of addedRecords) advanceSerialsFor(context, record)
+}
+
+function advanceSerialsFor(context: CommandContext, { zone, name }: PublishedRecord): void {
+  advanceSerial(context, zone)
+  restartGlue(context, name)
 }
 
 /** @param after publishes no address record, so if it nevertheless has a name in a zone, a CNAME must be hiding it */

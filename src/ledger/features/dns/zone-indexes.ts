@@ -30,9 +30,14 @@ export function storedCidr(text: string): Cidr {
  */
 type Level = { readonly hostBits: bigint; readonly byPrefix: Map<bigint, ZoneNetwork[]> }
 
+/** One number for a VRF and an address family, because a text key would be built and hashed for every allocation. */
+function spaceKeyOf(vrfId: number, family: VrfAddress['family']): number {
+  return 2 * vrfId + (family === 4 ? 0 : 1)
+}
+
 export class ZonesByNetwork {
   /** By VRF and address family, the longest prefix first. */
-  readonly #levels = new Map<string, Level[]>()
+  readonly #levels = new Map<number, Level[]>()
 
   constructor(zones: Iterable<Zone>) {
     for (const zone of zones) this.add(zone)
@@ -60,7 +65,7 @@ export class ZonesByNetwork {
   /** The CIDRs that contain the address, the most specific first. */
   around({ vrfId, family, first }: VrfAddress): ZoneNetwork[] {
     const found: ZoneNetwork[] = []
-    for (const level of this.#levels.get(`${vrfId} ${family}`) ?? []) {
+    for (const level of this.#levels.get(spaceKeyOf(vrfId, family)) ?? []) {
       const owner = level.byPrefix.get(first >> level.hostBits)?.[0]
       if (owner !== undefined) found.push(owner)
     }
@@ -69,7 +74,7 @@ export class ZonesByNetwork {
 
   #levelOf(vrfId: number, { family, prefixLength }: Cidr): Level {
     const bits = BigInt(hostBits(family, prefixLength))
-    const levels = valueAt(this.#levels, `${vrfId} ${family}`, [])
+    const levels = valueAt(this.#levels, spaceKeyOf(vrfId, family), [])
     const known = levels.find(level => level.hostBits === bits)
     if (known !== undefined) return known
     const level: Level = { hostBits: bits, byPrefix: new Map() }
