@@ -289,7 +289,7 @@ export class Gateway implements GatewayView {
     }
     command.sendCount += 1
     const result = this.#isVersionSupported(command.version)
-      ? raft.propose(command.bytes)
+      ? raft.propose(command.bytes, this.#options.nodeId)
       : 'too-new'
     if (result !== 'accepted') this.#onRefused(command.sequence, result)
   }
@@ -345,7 +345,7 @@ export class Gateway implements GatewayView {
       log.warn({ from, reason }, 'a forwarded command cannot be read here and is refused')
       return 'unreadable'
     }
-    return this.#isVersionSupported(version) ? raft.propose(bytes) : 'too-new'
+    return this.#isVersionSupported(version) ? raft.propose(bytes, from) : 'too-new'
   }
 
   /** Whether every member can apply this command version. A member halts at an entry that is too new for it. */

@@ -4,6 +4,7 @@
 
 import { assert } from '../lib/index.js'
 import { ApplyLoop } from './apply-loop.js'
+import { CommitNotice } from './commit-notice.js'
 import { nextCompactionIndex } from './compaction.js'
 import type {
   Index,
@@ -43,6 +44,7 @@ export class CoreLoop {
   readonly #core: RaftNode
   readonly #ticker: Ticker
   readonly #outbox: Outbox
+  readonly #commitNotice: CommitNotice
   readonly #diskWatch: DiskWatch
   readonly #logWriter: LogWriter
   readonly #applyLoop: ApplyLoop
@@ -82,6 +84,7 @@ export class CoreLoop {
     this.#ticker = new Ticker(options, { clock, log, metrics, onTicks })
     const wallMs = () => clock.wallMs()
     this.#outbox = new Outbox({ transport, wallMs, compactable: () => this.#replicatedToAll() })
+    this.#commitNotice = new CommitNotice({ core, clock, onDue: () => this.schedule() })
     const onError = (error: Error) => this.#fail(error)
     this.#diskWatch = new DiskWatch(options, { core, log, metrics, guard })
     this.#logWriter = new LogWriter({ logStore, clock, metrics, watch: this.#diskWatch, onError })
@@ -152,6 +155,7 @@ export class CoreLoop {
   end(): Promise<void> {
     this.#running = false
     this.#ticker.stop()
+    this.#commitNotice.cancel()
     this.#earlyElections.stop()
     this.#inbox = []
     this.#outbox.close()
@@ -251,6 +255,7 @@ export class CoreLoop {
     }
     this.#outbox.send()
     if (this.#core.hasReady(this.#wanted)) this.schedule()
+    if (this.#running) this.#commitNotice.update()
     this.#status = null
     this.#events.onTurnEnd()
   }

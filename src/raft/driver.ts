@@ -96,8 +96,10 @@ export interface Raft {
   /**
    * Appends the command on the leader. 'accepted' does not mean committed, since a new leader may overwrite it. The
    * caller watches for its command to be applied, and proposes it again if needed.
+   * @param awaitedBy the only node that waits for the command. The others may learn a little later that it is
+   * committed. If omitted, all nodes are told at once.
    */
-  propose(command: Uint8Array): 'accepted' | 'not-leader' | 'overloaded'
+  propose(command: Uint8Array, awaitedBy?: NodeId): 'accepted' | 'not-leader' | 'overloaded'
   /** Resolves when the change is applied here. @throws RaftError change-refused, no-leader, deadline */
   changeMembership(change: MembershipChange, deadlineMs: number): Promise<void>
   /**

@@ -190,11 +190,11 @@ export class RaftDriver implements Raft {
   }
 
   /** Calls the core synchronously so that the result is accurate. Proposals in one turn are still sent together. */
-  propose(command: Uint8Array): 'accepted' | 'not-leader' | 'overloaded' {
+  propose(command: Uint8Array, awaitedBy?: NodeId): 'accepted' | 'not-leader' | 'overloaded' {
     const { core } = this.#dependencies
     // Only a leader can give an entry its timestamp ("stamp").
     const result = this.#loop.attempt(() =>
-      this.#clock.canStamp ? core.propose([command], this.#clock.stampMs()) : null,
+      this.#clock.canStamp ? core.propose([command], this.#clock.stampMs(), awaitedBy) : null,
     )
     this.#loop.schedule()
     return result ?? 'not-leader'

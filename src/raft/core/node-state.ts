@@ -86,6 +86,10 @@ export class NodeState {
   uncommittedBytes = 0
   /** Leader: the state has changed in a way that may allow sending appends or starting a ReadIndex round. */
   replicationDue = false
+  /** Leader: the highest index that any node may be waiting for, such as that of a membership change. */
+  indexAwaitedByAll: Index = 0
+  /** Leader: a follower has not been sent the commit index, because no request there waits for it. */
+  isCommitHeldBack = false
 
   constructor(
     readonly options: RaftNodeOptions,

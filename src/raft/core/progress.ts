@@ -1,5 +1,6 @@
 // The leader's view of one follower's log, and the flow control for that follower. Modelled on etcd-io/raft's tracker.
 import { Inflights, type InflightsOptions } from './inflights.js'
+import type { PeerProgress } from './options.js'
 import type { Index, NodeId } from './types.js'
 
 /**
@@ -34,6 +35,8 @@ export class Progress {
   paused = false
   /** An append must be sent even if it carries no entries. */
   appendDue = false
+  /** The highest index that a request on the follower is known to wait for. */
+  awaitedIndex: Index = 0
   /** Last ReadIndex round it answered in this term. */
   round = 0
   /** How long the oldest entry that it lacks has waited for it; 0 if it has them all. */
@@ -160,6 +163,30 @@ export class Progress {
   /** Whether sending `commit` could advance the follower's commit index. */
   canAdvanceCommit(commit: Index): boolean {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1
+  }
+
+  /** Whether the follower has been sent a commit index that includes this index. */
+  wasToldCommitted(index: Index): boolean {
+    return this.#sentCommit >= index
+  }
+
+  /** A copy of the figures that the node's status shows. */
+  report(): PeerProgress {
+    const { nodeId, state, match, next, learner, recentlyActive: active } = this
+    const { messageCount: inflightMessages, bytes: inflightBytes } = this.inflights
+    const { waitTicks, writeTicks } = this
+    return {
+      nodeId,
+      state,
+      match,
+      next,
+      learner,
+      active,
+      inflightMessages,
+      inflightBytes,
+      waitTicks,
+      writeTicks,
+    }
   }
 
   #enter(state: ProgressState): void {

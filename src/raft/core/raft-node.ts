@@ -5,7 +5,6 @@ import { campaign, learnCommitted, ownVotePersisted, tickElection } from './elec
 import { ownLogPersisted, tickLeader } from './leader.js'
 import { NodeState } from './node-state.js'
 import type {
-  PeerProgress,
   ProposeChangeResult,
   ProposeResult,
   RaftNodeOptions,
@@ -22,7 +21,7 @@ import {
   setMembership,
 } from './reconfiguration.js'
 import { replicate } from './replication.js'
-import { appendEntries, noData } from './roles.js'
+import { appendEntries, noData, noteAwaited } from './roles.js'
 import { step, stepPartialMessage } from './step.js'
 import { transferTo } from './transfer.js'
 import type {
@@ -91,8 +90,13 @@ export class RaftNode {
    * Appends all of the commands to the leader's log, or none. Their timestamp is `timeMs`, or the last entry's if that
    * is later. During a leadership transfer the result is 'not-leader', although `leaderId` still names this node until
    * its successor is elected or the transfer is abandoned.
+   * @param awaitedBy the only node that waits for the commands; null if any node may
    */
-  propose(commands: readonly Uint8Array[], timeMs: number): ProposeResult {
+  propose(
+    commands: readonly Uint8Array[],
+    timeMs: number,
+    awaitedBy: NodeId | null = null,
+  ): ProposeResult {
     const node = this.#node
     if (!acceptsProposals(node)) return 'not-leader'
     let bytes = 0
@@ -100,8 +104,18 @@ export class RaftNode {
     // The limit is waived if nothing is uncommitted. Otherwise, a command larger than it could never be accepted.
     const overloaded = node.uncommittedBytes + bytes > node.options.uncommittedBytesMax
     if (overloaded && node.uncommittedBytes > 0) return 'overloaded'
-    appendEntries(node, 'command', commands, timeMs)
+    appendEntries(node, 'command', commands, timeMs, awaitedBy)
     return 'accepted'
+  }
+
+  /** Whether a follower has not been sent the commit index, because no request there waits for it. */
+  get isCommitHeldBack(): boolean {
+    return this.#node.isCommitHeldBack
+  }
+
+  /** Sends a commit index that was held back. The driver calls this if no append has carried it for a while. */
+  announceCommit(): void {
+    if (this.#node.isCommitHeldBack) noteAwaited(this.#node, this.#node.log.commit, null)
   }
 
   /** Appends an empty entry on the leader, only to record the current time in the log. */
@@ -321,7 +335,7 @@ export class RaftNode {
     const { nodeId, role, term, vote, leaderId, log, membership } = this.#node
     const missing = this.#node.lacksCommitted ? this.#node.knownCommitted : null
     const { commit, applied, lastIndex, firstIndex } = log
-    const progress = role === 'leader' ? this.#progress() : []
+    const progress = role === 'leader' ? this.#node.peers.list.map(peer => peer.report()) : []
     return {
       nodeId,
       role,
@@ -338,26 +352,6 @@ export class RaftNode {
       transferee: this.#node.transferee,
       progress,
     }
-  }
-
-  #progress(): PeerProgress[] {
-    return this.#node.peers.list.map(peer => {
-      const { nodeId, state, match, next, learner, recentlyActive: active } = peer
-      const { messageCount: inflightMessages, bytes: inflightBytes } = peer.inflights
-      const { waitTicks, writeTicks } = peer
-      return {
-        nodeId,
-        state,
-        match,
-        next,
-        learner,
-        active,
-        inflightMessages,
-        inflightBytes,
-        waitTicks,
-        writeTicks,
-      }
-    })
   }
 
   /** Generates appends and ReadIndex heartbeats for all changes since the last call, so that they are batched. */

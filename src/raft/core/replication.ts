@@ -10,17 +10,22 @@ const PROBE_BYTES_MAX = 2 * 1024
 
 /**
  * Sends each follower the entries that it lacks, as far as its flow control window allows. This runs once per turn of
- * the main loop rather than once per proposal, so that concurrent proposals share a message. A new commit index is sent
- * even if there are no entries to go with it.
+ * the main loop rather than once per proposal, so that concurrent proposals share a message.
+ *
+ * A new commit index gets a message of its own only if the follower waits for it. Otherwise it is held back for the
+ * next append, which saves a third of the messages when one client sends one write after another.
  */
 export function replicate(node: NodeState): void {
+  node.isCommitHeldBack = false
   for (const peer of node.peers.list) {
     if (peer.nodeId === node.nodeId) continue
     const { appendDue } = peer
-    const commitDue = peer.canAdvanceCommit(node.log.commit)
+    const isWaiting = !peer.wasToldCommitted(Math.max(peer.awaitedIndex, node.indexAwaitedByAll))
+    const commitDue = isWaiting && peer.canAdvanceCommit(node.log.commit)
     peer.appendDue = false
     let sent = sendAppend(node, peer, { appendDue, commitDue })
     while (sent) sent = sendAppend(node, peer, NOTHING_DUE)
+    if (!isWaiting && peer.canAdvanceCommit(node.log.commit)) node.isCommitHeldBack = true
   }
 }
 

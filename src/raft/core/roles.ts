@@ -2,7 +2,7 @@
 import { assert } from '../../lib/index.js'
 import { EntryAges } from './entry-ages.js'
 import type { NodeState } from './node-state.js'
-import type { EntryKind, NodeId, Term } from './types.js'
+import type { EntryKind, Index, NodeId, Term } from './types.js'
 
 export const noData = new Uint8Array(0)
 
@@ -76,18 +76,33 @@ function endElectionBackoff(node: NodeState): void {
   if (wasBackedOff) node.drawElectionTimeout()
 }
 
-/** Appends entries to the leader's log. Their timestamp is never earlier than that of the previous entry. */
+/**
+ * Appends entries to the leader's log. Their timestamp is never earlier than that of the previous entry.
+ * @param awaitedBy the only node that waits for the entries; null if any node may
+ */
 export function appendEntries(
   node: NodeState,
   kind: EntryKind,
   payloads: readonly Uint8Array[],
   timeMs: number,
+  awaitedBy: NodeId | null = null,
 ): void {
   const { log, term } = node
   const stampMs = Math.max(log.lastTimeMs, timeMs)
   const first = log.lastIndex + 1
   log.append(payloads.map((data, at) => ({ index: first + at, term, kind, timeMs: stampMs, data })))
   for (const data of payloads) node.uncommittedBytes += data.length
+  noteAwaited(node, log.lastIndex, awaitedBy)
+}
+
+/**
+ * Makes the leader tell a node without delay when the index is committed.
+ * @param nodeId null for all nodes
+ */
+export function noteAwaited(node: NodeState, index: Index, nodeId: NodeId | null): void {
+  const peer = nodeId === null ? undefined : node.peers.get(nodeId)
+  if (peer === undefined) node.indexAwaitedByAll = Math.max(node.indexAwaitedByAll, index)
+  else peer.awaitedIndex = Math.max(peer.awaitedIndex, index)
   node.replicationDue = true
 }
 
@@ -99,6 +114,8 @@ export function answerRead(
   const { from, context, index } = read
   if (from === node.nodeId) node.outbox.answerRead({ context, index })
   else {
+    // The follower can serve the read only once it knows that the index is committed, so that is sent along.
+    if (index > 0) noteAwaited(node, index, from)
     node.outbox.send({
       type: 'read-index-response',
       from: node.nodeId,
@@ -132,5 +149,7 @@ function leaveRole(node: NodeState, term: Term): void {
   node.transferee = 0
   node.pendingChangeIndex = 0
   node.uncommittedBytes = 0
+  node.indexAwaitedByAll = 0
+  node.isCommitHeldBack = false
   node.replicationDue = false
 }
