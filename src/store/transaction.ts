@@ -5,9 +5,14 @@ import type { Clock } from '../raft/index.js'
 import type { ConnectionGuard } from './connection-guard.js'
 import type { Database, Statement } from './open.js'
 
-/** A transaction commits after this long or this many entries, whichever comes first. */
-const OPEN_MS_MAX = 250
-const OPEN_ENTRIES_MAX = 1024
+/**
+ * A transaction commits when it reaches any of these limits. Host names arrive in random order, so each dirties a page
+ * of their index, and a longer transaction lets more of them share the cost of writing that page.
+ */
+const OPEN_MS_MAX = 1000
+const OPEN_ENTRIES_MAX = 2048
+/** The time spent applying entries. It keeps the commit of a few large entries from blocking the event loop for long. */
+const WORK_MS_MAX = 250
 
 export type TransactionDependencies = {
   readonly clock: Clock
@@ -23,6 +28,8 @@ export class Transaction {
   readonly #begin: Statement
   readonly #commit: Statement
   #entries = 0
+  #workMs = 0
+  #batchStartMs = 0
   #cancelTimer: () => void = () => {}
   /** While true every batch is committed at once. */
   isEager = false
@@ -34,16 +41,18 @@ export class Transaction {
     this.#commit = db.prepare('COMMIT')
   }
 
-  /** Makes sure that a transaction is open. */
+  /** Call before each batch of entries. Makes sure that a transaction is open. */
   open(): void {
-    const { guard } = this.#dependencies
+    const { guard, clock } = this.#dependencies
     guard.assertNotFailed()
+    this.#batchStartMs = clock.monotonicMs()
     if (guard.expectsTransaction) return
     this.#begin.run()
     guard.expectsTransaction = true
     this.#entries = 0
+    this.#workMs = 0
     if (this.isEager) return
-    this.#cancelTimer = this.#dependencies.clock.after(OPEN_MS_MAX, () => {
+    this.#cancelTimer = clock.after(OPEN_MS_MAX, () => {
       try {
         this.commit()
       } catch {
@@ -52,10 +61,12 @@ export class Transaction {
     })
   }
 
-  /** Counts the entries that were added, and commits when there are enough. */
+  /** Call after each batch. Commits if the transaction has grown large enough. */
   countEntries(entries: number): void {
     this.#entries += entries
-    if (this.isEager || this.#entries >= OPEN_ENTRIES_MAX) this.commit()
+    this.#workMs += this.#dependencies.clock.monotonicMs() - this.#batchStartMs
+    const isLarge = this.#entries >= OPEN_ENTRIES_MAX || this.#workMs >= WORK_MS_MAX
+    if (this.isEager || isLarge) this.commit()
   }
 
   /**

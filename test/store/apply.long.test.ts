@@ -194,8 +194,8 @@ t.test('an open transaction commits after a delay, or at once when it is large',
   t.equal(await indexOnDisk(), 2)
   store.apply([entries.command(createAllocation(1))])
   t.equal(await indexOnDisk(), 2)
-  store.apply(Array.from({ length: 1100 }, () => entries.command(createAllocation(1))))
-  t.equal(await indexOnDisk(), 1103)
+  store.apply(Array.from({ length: 2100 }, () => entries.command(createAllocation(1))))
+  t.equal(await indexOnDisk(), 2103)
 })
 
 t.test('entries at or below the applied index are skipped; a gap throws', async t => {

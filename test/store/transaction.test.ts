@@ -1,0 +1,38 @@
+// Tests when the write transaction, which several batches of entries share, is committed.
+import { ConnectionGuard } from '../../src/store/connection-guard.js'
+import { connect } from '../../src/store/open.js'
+import { Transaction } from '../../src/store/transaction.js'
+import { SimClock } from '../support/sim-clock.js'
+import { t } from '../support/tap.js'
+
+type Batch = { readonly entries: number; readonly workMs: number; readonly pauseMs: number }
+
+/** @returns how many equal batches the first transaction holds */
+async function batchesInTransaction({ entries, workMs, pauseMs }: Batch): Promise<number> {
+  const db = connect(':memory:')
+  const clock = new SimClock()
+  const guard = new ConnectionGuard(db, () => {})
+  const transaction = new Transaction(db, { clock: clock.node(), beforeCommit: () => {}, guard })
+  let count = 0
+  do {
+    transaction.open()
+    clock.nowMs += workMs
+    transaction.countEntries(entries)
+    count++
+    await clock.run(pauseMs)
+  } while (db.inTransaction)
+  db.close()
+  return count
+}
+
+t.test('a few light entries are committed after a second', async t => {
+  t.equal(await batchesInTransaction({ entries: 1, workMs: 1, pauseMs: 99 }), 10)
+})
+
+t.test('many light entries are committed sooner', async t => {
+  t.equal(await batchesInTransaction({ entries: 256, workMs: 1, pauseMs: 0 }), 8)
+})
+
+t.test('so are a few entries that take long to apply', async t => {
+  t.equal(await batchesInTransaction({ entries: 1, workMs: 100, pauseMs: 0 }), 3)
+})
