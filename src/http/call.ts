@@ -122,6 +122,13 @@ export type Upgrade = { readonly socket: Duplex; readonly head: Buffer }
 export class RoutedRequest extends IncomingMessage {
   call: Call | null = null
   params: Record<string, string> = {}
+  // Express's Router sets these too. If it added them, the request would change its hidden class with each one, and
+  // Node's stream code would have to handle all those classes.
+  baseUrl: string | undefined
+  originalUrl: string | undefined
+  next: unknown
+  route: unknown
+  _parsedUrl: unknown
   /** Arrival time, if the request was held while the node was starting. */
   heldSinceMs: number | null = null
 }

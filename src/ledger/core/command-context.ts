@@ -86,9 +86,9 @@ export class CommandContext {
   /** True in a transaction that undoes an earlier revision. */
   isUndo = false
   /** Cache of earlier entries: revision → allocation id → its last Change in that entry. */
-  private readonly changesByRevision = new Map<number, ReadonlyMap<number, Change>>()
+  private changesByRevision: Map<number, ReadonlyMap<number, Change>> | null = null
   /** Cache of `networkChangesOf`, by revision. */
-  private readonly networkChanges = new Map<number, readonly Change[]>()
+  private networkChanges: Map<number, readonly Change[]> | null = null
   /** The log entry's own timestamp: `timeMs` without the offset from clock corrections. It never decreases. */
   readonly stampMs: number
   /** null for the nodes' own commands, and for anonymous callers. */
@@ -207,7 +207,7 @@ export class CommandContext {
     const willRollBack = this.isAtomic && n >= TRANSACTION_ROWS_MAX
     if (!willRollBack) this.rows.addChange(regionId === null ? change : { regionId, ...change })
     this.changeCount += 1
-    if (entity === 'network') this.networkChanges.delete(revision)
+    if (entity === 'network') this.networkChanges?.delete(revision)
     else if (entity === 'record') indexRecord(this, change)
     else if (entity === 'zone') indexZone(this, change)
     else outdateGroups(this.state.space, change)
@@ -222,6 +222,7 @@ export class CommandContext {
 
   /** The allocation's latest Change; null if it was pruned. */
   lastChangeOf({ id, revision }: Allocation): Change | null {
+    this.changesByRevision ??= new Map()
     let changes = this.changesByRevision.get(revision)
     if (changes === undefined) {
       const allocationChanges = this.rows
@@ -235,6 +236,7 @@ export class CommandContext {
 
   /** The changes that one log entry made to networks, in order, except those that have been pruned from history. */
   networkChangesOf(revision: number): readonly Change[] {
+    this.networkChanges ??= new Map()
     const changes =
       this.networkChanges.get(revision) ??
       this.rows.changesOf(revision).filter(({ entity }) => entity === 'network')
@@ -279,8 +281,8 @@ export class CommandContext {
     if (this.#attempt(run)) return
     this.warnings = warningCount === 0 ? null : (this.warnings?.slice(0, warningCount) ?? null)
     this.endedClaims = endedClaims
-    this.changesByRevision.delete(this.revision)
-    this.networkChanges.delete(this.revision)
+    this.changesByRevision?.delete(this.revision)
+    this.networkChanges?.delete(this.revision)
   }
 
   /** @returns whether the writes were kept @throws the `TooManyBytesError` of `run`, after the rollback */

@@ -76,6 +76,9 @@ export class SessionRows {
     if (session?.start === start) {
       session.awaitedFrom = awaitedFrom
       session.changed = true
+      // Kept until the commit, outcomes that are no longer needed would survive several garbage collections.
+      const { outcomes } = session
+      while ((outcomes[0]?.[0] ?? awaitedFrom) < awaitedFrom) outcomes.shift()
     } else {
       const outcomes: NumberedOutcome[] = []
       this.#sessions.set(nodeId, { start, awaitedFrom, isNew: true, changed: true, outcomes })

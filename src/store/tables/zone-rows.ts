@@ -20,8 +20,10 @@ export class ZoneRows extends RecordTable<Zone> {
   readonly #setChanged: Statement<[changed: number, id: number]>
   /** Zone id → the `changed` that its row lacks. */
   readonly #waiting = new Map<number, number>()
-  /** What each edit of `#waiting` since the last flush replaced. */
-  readonly #replaced: [id: number, changed: number | undefined][] = []
+  /** The zone of each edit of `#waiting` since the last flush. */
+  readonly #editedIds: number[] = []
+  /** What those edits replaced. An array of pairs would give the garbage collector two objects for each allocation. */
+  readonly #replaced: (number | undefined)[] = []
 
   constructor(db: Database) {
     super(db, storedTables.zones)
@@ -49,7 +51,8 @@ export class ZoneRows extends RecordTable<Zone> {
 
   /** @param changed undefined if the row is up to date */
   setWaiting(id: number, changed: number | undefined): void {
-    this.#replaced.push([id, this.#waiting.get(id)])
+    this.#editedIds.push(id)
+    this.#replaced.push(this.#waiting.get(id))
     this.#put(id, changed)
   }
 
@@ -59,13 +62,14 @@ export class ZoneRows extends RecordTable<Zone> {
   }
 
   rollBackTo(mark: number): void {
-    for (const [id, changed] of this.#replaced.splice(mark).reverse()) this.#put(id, changed)
+    for (const id of this.#editedIds.splice(mark).reverse()) this.#put(id, this.#replaced.pop())
   }
 
   /** Call before each commit. */
   flush(): void {
     for (const [id, changed] of this.#waiting) this.#setChanged.run(changed, id)
     this.#waiting.clear()
+    this.#editedIds.length = 0
     this.#replaced.length = 0
   }
 

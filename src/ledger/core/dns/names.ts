@@ -47,7 +47,8 @@ export function parentNameOf(name: string): string {
 
 /** Also true for the zone's own name. */
 export function isInZone(name: string, zoneName: string): boolean {
-  return name === zoneName || name.endsWith(`.${zoneName}`)
+  if (!name.endsWith(zoneName)) return false
+  return name.length === zoneName.length || name[name.length - zoneName.length - 1] === '.'
 }
 
 export function isReverseName(name: string): boolean {
