@@ -16,7 +16,7 @@ import { changesOnlyNat } from './nat.js'
 import { iterateChangesOf, lastChangeOf } from './reads.js'
 
 /** A smaller revision is read whole, so that its refusal can name the exact reason. */
-const LARGE_CHANGES_MIN = 100
+const LARGE_CHANGES_MIN = 32
 
 export type ChangesToUndo = {
   readonly changes: readonly Change[]
