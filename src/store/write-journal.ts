@@ -68,7 +68,9 @@ export class WriteJournal implements UndoScope {
       const call: Call = statement[method].bind(statement)
       const watched: Call = (...values) => {
         const result = call(...values)
-        this.#writes?.push({ call, values })
+        // Further writes would never be replayed, because the next command starts a new savepoint.
+        if (this.#writes !== null && this.#writes.length < WRITES_MAX)
+          this.#writes.push({ call, values })
         return result
       }
       Object.assign(statement, { [method]: watched })

@@ -1,6 +1,9 @@
 // Tests that taking back a command leaves exactly what the commands before it wrote, however the log is cut.
+
 import type { Test } from 'tap'
 import type { ApplyEntry } from '../../src/raft/index.js'
+import { connect } from '../../src/store/open.js'
+import { WriteJournal } from '../../src/store/write-journal.js'
 import { goldenLogs, readGoldenLog } from '../support/golden-log.js'
 import { plantBug } from '../support/planted-bug.js'
 import { t } from '../support/tap.js'
@@ -60,4 +63,24 @@ t.test('so they do on disk, where a savepoint outlasts its batch', async t => {
   const { entries } = readGoldenLog(9)
   const onDisk = await replay(t, entries, 7, 2, temporaryDirectory(t))
   t.strictSame(onDisk, await replay(t, entries, 1, 2))
+})
+
+t.test('a command with more writes than are recorded is kept or undone whole', async t => {
+  const db = connect(':memory:')
+  t.teardown(() => db.close())
+  db.exec('CREATE TABLE items (command INTEGER); BEGIN')
+  const journal = new WriteJournal(db)
+  const insert = db.prepare('INSERT INTO items VALUES (?)')
+  const commands = [3, 500, 3, 500, 3]
+  for (const [command, writes] of commands.entries()) {
+    journal.begin()
+    for (let count = 0; count < writes; count++) insert.run(command)
+    if (command === 1 || command === 4) journal.undo()
+  }
+  const counts = db.prepare('SELECT command, count(*) FROM items GROUP BY command').raw().all()
+  t.strictSame(counts, [
+    [0, 3],
+    [2, 3],
+    [3, 500],
+  ])
 })

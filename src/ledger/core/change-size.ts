@@ -9,7 +9,7 @@ export class TooManyBytesError extends Error {
 }
 
 export class ChangeSize {
-  /** Of the images that have been recorded, as JSON in UTF-8. */
+  /** The size of the images that have been recorded. */
   bytes = 0
   bytesMax = Number.POSITIVE_INFINITY
 
@@ -25,6 +25,17 @@ export class ChangeSize {
   }
 }
 
-export function jsonBytes(value: object | null): number {
-  return value === null ? 0 : utf8Bytes(JSON.stringify(value))
+/**
+ * Estimates the size of the JSON in UTF-8, which is several times faster than serializing it. The result decides whether
+ * a command is refused, so changing it needs a new command version.
+ */
+export function jsonBytes(value: Image | Image[string]): number {
+  if (typeof value === 'string') return utf8Bytes(value) + '""'.length
+  if (typeof value !== 'object' || value === null) return 'null'.length
+  let bytes = '{}'.length
+  if (Array.isArray(value)) for (const item of value) bytes += jsonBytes(item) + ','.length
+  else
+    for (const name in value)
+      bytes += name.length + '"":,'.length + jsonBytes((value as Image)[name] ?? null)
+  return bytes
 }

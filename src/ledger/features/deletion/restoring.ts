@@ -1,4 +1,5 @@
 // Undoes the deletion of networks, all or nothing. Every object gets its id, details and timestamps back.
+
 import { isFailure } from '../../../lib/index.js'
 import type { GrantCheckContext, Touch } from '../../core/access/touch.js'
 import { type Moment, recordUndoneDeletion } from '../../core/catalogue/site-changes.js'
@@ -19,6 +20,7 @@ import { handleNewHostname } from '../../core/dns/answer-warnings.js'
 import { decidePublication } from '../../core/dns/published-names.js'
 import { type Allocation, Network, type NumberClaim, NumberPool } from '../../core/entities.js'
 import { numberImage } from '../../core/history/images.js'
+import type { ClaimStretch } from '../../core/ports.js'
 import { RESTORE_VERSION } from '../../declarations/command-versions.js'
 import { TRANSACTION_ROWS_MAX } from '../../declarations/limits.js'
 import { imageOf } from '../../declarations/record.js'
@@ -174,8 +176,10 @@ function restoreNetwork(
   context.record('network.created', 'network', id, null, withoutPool)
   if (pool !== null)
     context.record('pool.created', 'network', id, withoutPool, imageOf(Network, network))
-  const live = allocations.map((one): Allocation => ({ ...one, status: 'allocated' }))
-  const stretches = [...live, ...holds].map(claim => ({ ...claim, count: 1 }))
+  const stretches = [
+    ...allocations.map(one => stretchOf(one, 'allocated')),
+    ...holds.map(one => stretchOf(one, one.status)),
+  ]
   adopt(context, network, adoption, { stretches, reservations, ranges: [] })
   const node = context.space.node(id) as NetworkNode
   if (pool !== null) context.space.initStrategy(node, [])
@@ -187,6 +191,13 @@ function restoreNetwork(
     if (refused !== null) return refused
   }
   return untilRefused(context, staticsOf(contents), one => restoreHost(context, node, one, deleted))
+}
+
+function stretchOf(
+  { networkId, first, last, kind }: Allocation,
+  status: Allocation['status'],
+): ClaimStretch {
+  return { networkId, first, last, kind, status, count: 1 }
 }
 
 /**
