@@ -143,13 +143,10 @@ export class PlanView extends NextFreeView {
   /** Those of all VRFs that have or inherit the label, in no fixed order. */
   networksLabelled(label: WantedLabel): readonly Network[] {
     const { key, matches } = label
-    const { space, vrfs } = this.state()
     const found: Network[] = []
-    for (const { id } of vrfs.all())
-      for (const family of [4, 6] as const)
-        for (const term of labelTerms(label))
-          for (const owner of space.index.with(id, family, term))
-            if (matches(labelValueOf(owner, key))) addWithHeirs(found, owner, key)
+    for (const term of new Set(labelTerms(label)))
+      for (const owner of this.state().space.index.withLabel(term))
+        if (matches(labelValueOf(owner, key))) addWithHeirs(found, owner, key)
     return found
   }
 

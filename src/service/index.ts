@@ -314,3 +314,4 @@ export {
   visitInSlices,
 } from './time-slicer.js'
 export type { View } from './view.js'
+export { prepareTagUses } from './visibility/tag-uses.js'

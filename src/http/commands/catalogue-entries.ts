@@ -7,6 +7,9 @@ import { type EntryKey, entryKeyOf, slugOf } from '../../lib/index.js'
 import type { Reads } from '../../service/index.js'
 
 type Context = { readonly reads: Reads }
+type TagTest = (tag: string) => boolean
+
+const ANY_TAG: TagTest = () => true
 
 export type CatalogueEntry = {
   readonly id: number
@@ -67,8 +70,8 @@ export function repeatsDefinedName(
 
 export function entryWithId(id: number, key: EntryKey, context: Context): CatalogueEntry | null {
   if (id >= IMPLICIT_ID_BASE) {
-    for (const entry of implicitEntries(key, context)) if (entry.id === id) return entry
-    return null
+    const [entry = null] = implicitEntries(key, context, tag => idFrom(tag) === id)
+    return entry
   }
   const tag = context.reads.catalogue().tag(id)
   return tag !== null && entryKeyOf(tag.name) === key ? entryOf(tag) : null
@@ -77,35 +80,48 @@ export function entryWithId(id: number, key: EntryKey, context: Context): Catalo
 /**
  * Lists entries, capping the implicit ones because every object could have a tag of its own.
  * @param names implicit entries to include even beyond the cap
+ * @param isWanted selects entries by their tag, which is cheaper than filtering the result
  */
 export function* entriesOf(
   key: EntryKey,
   context: Context,
   names: readonly string[] = [],
+  isWanted: TagTest = ANY_TAG,
 ): Generator<CatalogueEntry> {
   const missing = new Set(names.map(name => (key === null ? name : `${key}=${name}`)))
   let remaining = IMPLICIT_ENTRIES_MAX
-  for (const entry of allEntriesOf(key, context)) {
+  for (const entry of allEntriesOf(key, context, isWanted)) {
     if (entry.revision === 0) remaining -= 1
     if (remaining < 0) break
     missing.delete(entry.tag)
     yield entry
   }
   for (const tag of missing)
-    if (entryKeyOf(tag) === key && context.reads.tagUses().count(tag) > 0) yield implicitEntry(tag)
+    if (entryKeyOf(tag) === key && isWanted(tag) && context.reads.tagUses().count(tag) > 0)
+      yield implicitEntry(tag)
 }
 
 /** Lists all entries. There may be very many, so the caller must yield to the event loop while iterating. */
-export function* allEntriesOf(key: EntryKey, context: Context): Generator<CatalogueEntry> {
+export function* allEntriesOf(
+  key: EntryKey,
+  context: Context,
+  isWanted: TagTest = ANY_TAG,
+): Generator<CatalogueEntry> {
   for (const tag of context.reads.catalogue().tags())
-    if (entryKeyOf(tag.name) === key) yield entryOf(tag)
-  yield* implicitEntries(key, context)
+    if (entryKeyOf(tag.name) === key && isWanted(tag.name)) yield entryOf(tag)
+  yield* implicitEntries(key, context, isWanted)
 }
 
-function* implicitEntries(key: EntryKey, { reads }: Context): Generator<CatalogueEntry> {
+function* implicitEntries(
+  key: EntryKey,
+  { reads }: Context,
+  isWanted: TagTest,
+): Generator<CatalogueEntry> {
   const catalogue = reads.catalogue()
-  for (const tag of reads.tagUses().names())
-    if (entryKeyOf(tag) === key && catalogue.tagNamed(tag) === null) yield implicitEntry(tag)
+  const isImplicit = (tag: string): boolean =>
+    entryKeyOf(tag) === key && catalogue.tagNamed(tag) === null
+  for (const tag of reads.tagUses().names(name => isImplicit(name) && isWanted(name)))
+    yield implicitEntry(tag)
 }
 
 function implicitEntry(tag: string): CatalogueEntry {

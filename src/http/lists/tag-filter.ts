@@ -30,7 +30,7 @@ function withoutEmptyValue(tag: string): string {
 
 /** @returns a test for having any requested tag; if none was requested, everything matches */
 export function tagMatcher(text: string | undefined): (tags: readonly string[]) => boolean {
-  const requested = requestedTags(text).map(tag => tag.normalize('NFC'))
+  const requested = [...new Set(requestedTags(text).map(tag => tag.normalize('NFC')))]
   const isRequested = (tag: string) =>
     requested.some(wanted => tag === wanted || tag.startsWith(`${wanted}=`))
   return tags => requested.length === 0 || tags.some(tag => isRequested(tag.normalize('NFC')))

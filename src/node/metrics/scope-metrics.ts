@@ -21,7 +21,7 @@ export function addScopeGauges(
   store: StoreView,
   service: Service,
 ): void {
-  // Finding the scopes takes a walk through all networks, which the gauges of one scrape share.
+  // The gauges of one scrape share the list of scopes.
   let found: { readonly index: number; readonly scopes: readonly Network[] } | null = null
   const scopes = (): readonly Network[] => {
     const index = store.appliedIndex()

@@ -53,7 +53,16 @@ export function searchTerms(pasted: string): SearchTerms {
   const text = foldCase(pasted).replace(SPACE_BEFORE_MASK, '/')
   const vlan = VLAN.exec(text)?.[1]
   const words = text.replace(VLAN, '').split(/\s+/).filter(Boolean)
-  return { words: words.map(searchWord), vlanId: vlan === undefined ? null : Number(vlan) }
+  return {
+    words: withoutRepetitions(words).map(searchWord),
+    vlanId: vlan === undefined ? null : Number(vlan),
+  }
+}
+
+/** Several words never become one, because a search for a single word has rules of its own. */
+function withoutRepetitions(words: readonly string[]): readonly string[] {
+  const distinct = [...new Set(words)]
+  return distinct.length > 1 ? distinct : words.slice(0, 2)
 }
 
 /** The one word of a search; null if it has more conditions, or none. */

@@ -1,100 +1,69 @@
-// Counts the tags on what a confined caller sees. The ledger keeps the counts of each network's allocations, and an index
-// of the networks' tags. The rest costs a walk through the scope, which is made only when it is needed.
+// The tags on what a confined caller sees. Questions about one tag use the ledger's counts and indexes where they can.
+// The others need a walk through the scope, which `prepareTagUses` makes in time slices.
 import {
-  cidrContains,
-  type Network,
-  numberKinds,
+  labelForm,
+  labelKeys,
   type TaggableKind,
   type TagUsesView,
   taggableKinds,
 } from '../../ledger/index.js'
-import { lazy, valueAt } from '../../lib/index.js'
+import { lazy, tagValue } from '../../lib/index.js'
 import type { Reads } from '../../store/index.js'
-import { allPages } from '../all-pages.js'
-import { inheritedValues } from '../sites/labels.js'
-import { occupantsOutside } from './plan.js'
+import type { Access } from '../access.js'
+import { visitInSlices } from '../time-slicer.js'
+import { ScopeTagCounts } from './scope-tag-counts.js'
 import { closed, type Visibility } from './visibility.js'
 
-type ScopeCounts = {
-  readonly count: (tag: string, kind: TaggableKind) => number
-  readonly names: () => Iterable<string>
+const prepared = new WeakMap<Visibility, ScopeTagCounts>()
+
+/** Call it in a read that lists tags. The rest of the request then sees these counts, even if the state changes. */
+export async function prepareTagUses(access: Access): Promise<void> {
+  const { visibility, view } = access
+  if (visibility === null || prepared.has(visibility)) return
+  const counts = new ScopeTagCounts(visibility, view.reads)
+  await visitInSlices(access, counts.walk(), () => undefined)
+  prepared.set(visibility, counts)
 }
 
 /** @param reads the scoped ones */
 export function scopedTagUses(visibility: Visibility, reads: Reads): TagUsesView {
-  const walked = lazy(() => walkScope(visibility, reads))
+  const wholeUses = visibility.whole.tagUses()
+  const walkedAtOnce = lazy(() => {
+    const counts = new ScopeTagCounts(visibility, reads)
+    for (const _ of counts.walk());
+    return counts
+  })
+  const walked = (): ScopeTagCounts => prepared.get(visibility) ?? walkedAtOnce()
   const countOf = (tag: string, kind: TaggableKind): number => {
-    if (visibility.whole.tagUses().count(tag, kind) === 0) return 0
-    return kind === 'network' ? reads.plan.networksTagged(tag).length : walked().count(tag, kind)
+    if (wholeUses.count(tag, kind) === 0) return 0
+    const usesIndex = kind === 'network' && !prepared.has(visibility)
+    return usesIndex ? reads.plan.networksTagged(tag).length : walked().count(tag, kind)
   }
+  const isListed = (tag: string): boolean =>
+    isLabelOfNetwork(tag, reads) || taggableKinds.some(kind => countOf(tag, kind) > 0)
   return {
     count: (tag, kind) => {
       const kinds: readonly TaggableKind[] = kind === undefined ? taggableKinds : [kind]
       return kinds.reduce((sum, each) => sum + countOf(tag, each), 0)
     },
-    names: () => walked().names(),
+    *names(isWanted = () => true) {
+      if (!prepared.has(visibility) && visibility.fewNetworks() === null) {
+        // With several names, the order of the hidden tags would show.
+        const [only, another] = wholeUses.names(isWanted)
+        if (another === undefined) return yield* only !== undefined && isListed(only) ? [only] : []
+      }
+      for (const tag of walked().names()) if (isWanted(tag)) yield tag
+    },
     inNetwork: closed(visibility),
   }
 }
 
-function walkScope(visibility: Visibility, reads: Reads): ScopeCounts {
-  const uses = new Map<string, Map<TaggableKind, number>>()
-  const add = (kind: TaggableKind, tags: readonly string[] = []) => {
-    for (const tag of tags) {
-      const counts = uses.get(tag) ?? new Map<TaggableKind, number>()
-      uses.set(tag, counts.set(kind, (counts.get(kind) ?? 0) + 1))
-    }
-  }
-  const networkIds: number[] = []
-  for (const vrf of reads.vrfs()) {
-    add('vrf', vrf.details?.tags)
-    const outside = reads.plan.outsideNetworks(vrf.id)
-    let root: Network | null = null
-    for (const network of [...visibility.networks(vrf.id), ...outside]) {
-      add('network', network.tags)
-      if (!network.isOutside) networkIds.push(network.id)
-      if (root === null || !cidrContains(root, network)) {
-        root = network
-        // A site or tenant from a hidden parent is listed, but the parent does not count as a use.
-        for (const label of inheritedValues(
-          { tags: network.tags, networkId: network.id },
-          visibility.whole,
-        ))
-          valueAt(uses, label.join('='), new Map())
-      }
-      for (const range of reads.plan.rangesOf(network.id)) add('range', range.tags)
-    }
-    for (const network of outside) {
-      if (visibility.showsNetwork(network)) networkIds.push(network.id)
-      else
-        for (const each of occupantsOutside(visibility, network))
-          if (each.kind === 'allocation') add('allocation', each.allocation.tags)
-    }
-  }
-  // Added up only for the tags that are asked for: each address may have a tag of its own.
-  const byNetwork = networkIds.flatMap(id => visibility.whole.tagUses().inNetwork(id) ?? [])
-  const sums = new Map<string, number>()
-  const inNetworks = (tag: string) => {
-    const sum = sums.get(tag) ?? byNetwork.reduce((n, counts) => n + (counts.get(tag) ?? 0), 0)
-    if (sum > 0) sums.set(tag, sum)
-    return sum
-  }
-  for (const pool of allPages(page => reads.numberPoolPage(numberKinds.names, page))) {
-    add('number-pool', pool.details?.tags)
-    for (const claim of allPages(page => reads.numberPage(pool.id, page)))
-      add('number', claim.details?.tags)
-  }
-  for (const tag of reads.catalogue().tags()) add('tag', tag.details?.tags)
-  return {
-    count: (tag, kind) =>
-      (uses.get(tag)?.get(kind) ?? 0) + (kind === 'allocation' ? inNetworks(tag) : 0),
-    *names() {
-      const seen = new Set<string>()
-      for (const counts of [uses, ...byNetwork])
-        for (const tag of counts.keys()) {
-          if (!seen.has(tag)) yield tag
-          seen.add(tag)
-        }
-    },
-  }
+/** Whether a visible network has or inherits a label with exactly this spelling. */
+function isLabelOfNetwork(tag: string, { plan }: Reads): boolean {
+  return labelKeys.some(key => {
+    const value = tagValue([tag], key)
+    if (value === null) return false
+    const matches = (other: string | null): boolean => other === value
+    return plan.networksLabelled({ key, value, forms: [labelForm(value)], matches }).length > 0
+  })
 }

@@ -4,7 +4,7 @@
 import type { Command, DetailChanges, Result, TagUsesView } from '../../../ledger/index.js'
 import type { EntryKey, StoredFieldDefaults } from '../../../lib/index.js'
 import { slugOf } from '../../../lib/index.js'
-import { expectResult } from '../../../service/index.js'
+import { expectResult, prepareTagUses } from '../../../service/index.js'
 import {
   type CatalogueEntry,
   entriesOf,
@@ -90,6 +90,7 @@ export function defineCatalogueKind(kind: CatalogueKindOptions): AnyKind {
       ...storedFieldFilters(storedFields),
       ...kind.filters,
     },
+    prepareRead: ({ call }) => prepareTagUses(call.access),
     find: (id, context) => entryWithId(id, key, context),
     defaultSortKey: ({ name, details }) => {
       const { weight } = storedFieldValues(details, storedFields)

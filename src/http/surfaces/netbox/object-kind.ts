@@ -55,6 +55,8 @@ export type ObjectKind<Item extends StoredObject, Fields extends FieldTable> = {
   /** A PUT that sets none of these fields clears them all. Other omitted fields keep their values. */
   readonly clearedByPut?: readonly (keyof Fields & string)[]
 
+  /** Awaited before a read of one object or a list, for work that `find`, `all` and `show` could not divide. */
+  readonly prepareRead?: (context: Context) => Promise<void>
   readonly find: (id: number, context: Context) => Item | null
   /** What lists are sorted by, before the id. */
   readonly defaultSortKey: (item: Item, context: Context) => string | number

@@ -153,6 +153,7 @@ export function objectRoutes(kind: AnyKind, example: object): readonly Route[] {
 async function retrieve(kind: AnyKind, call: Call, query: unknown): Promise<Answer> {
   await call.awaitRead()
   const context = contextOf(call)
+  await kind.prepareRead?.(context)
   const item = requireObject(kind, pathId(kind, call), context)
   const body = JSON.stringify(
     presentSelectedFields(kind, item, readFieldSelection(searchParamsOf(query)), context),

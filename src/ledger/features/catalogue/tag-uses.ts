@@ -22,7 +22,7 @@ export interface TagUsesView {
   /** Uses by one entity kind, or by all. Released allocations and numbers do not count. */
   count(tag: string, kind?: TaggableKind): number
   /** The distinct tags in use, unordered. There may be as many as there are entities. */
-  names(): Iterable<string>
+  names(isWanted?: (tag: string) => boolean): Iterable<string>
   /** How many of a network's live allocations have each tag; null if none has any. */
   inNetwork(networkId: number): ReadonlyMap<string, number> | null
 }
@@ -43,11 +43,11 @@ export class TagUses implements TagUsesView {
     return taggableKinds.reduce((sum, taggable) => sum + this.count(tag, taggable), 0)
   }
 
-  *names(): Generator<string> {
+  *names(isWanted: (tag: string) => boolean = () => true): Generator<string> {
     const maps = [...this.#counts.values()]
     for (const [index, counts] of maps.entries())
       for (const name of counts.keys())
-        if (!maps.slice(0, index).some(earlier => earlier.has(name))) yield name
+        if (isWanted(name) && !maps.slice(0, index).some(earlier => earlier.has(name))) yield name
   }
 
   inNetwork(networkId: number): ReadonlyMap<string, number> | null {

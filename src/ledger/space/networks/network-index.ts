@@ -1,5 +1,5 @@
 // Finds the networks of a VRF and family by tag, by VLAN number, and by any combination of tenant, site and role.
-import { tagValue } from '../../../lib/index.js'
+import { tagValue, valueAt } from '../../../lib/index.js'
 import type { Network } from '../../core/entities.js'
 import type { Family } from '../address/family.js'
 import { rootKey } from './network-forest.js'
@@ -24,6 +24,8 @@ export function labelTerms(...labels: readonly LabelForms[]): string[] {
 export class NetworkIndex {
   /** A term that only one network has gets no set, as every network may have a tag of its own. */
   readonly #trees = new Map<number, Map<string, NetworkNode | Set<NetworkNode>>>()
+  /** The networks of all VRFs that have a label of their own, by the label's term. */
+  readonly #labelled = new Map<string, Set<NetworkNode>>()
   /** Those that have a status tag. Every allocation asks. */
   readonly withStatus = new Set<NetworkNode>()
 
@@ -33,7 +35,14 @@ export class NetworkIndex {
     return found instanceof Set ? found : new Set(found && [found])
   }
 
+  /** In all VRFs, in no fixed order. @param term that of a single label */
+  withLabel(term: string): Iterable<NetworkNode> {
+    return this.#labelled.get(term) ?? []
+  }
+
   put(node: NetworkNode): void {
+    for (const term of ownLabelTerms(node.network))
+      valueAt(this.#labelled, term, new Set()).add(node)
     if (tagValue(node.network.tags, 'status') !== null) this.withStatus.add(node)
     const key = rootKey(node.network.vrfId, node.network.family)
     const byTerm = this.#trees.get(key) ?? new Map<string, NetworkNode | Set<NetworkNode>>()
@@ -46,6 +55,10 @@ export class NetworkIndex {
   }
 
   delete(node: NetworkNode): void {
+    for (const term of ownLabelTerms(node.network)) {
+      const nodes = this.#labelled.get(term)
+      if (nodes?.delete(node) && nodes.size === 0) this.#labelled.delete(term)
+    }
     this.withStatus.delete(node)
     const key = rootKey(node.network.vrfId, node.network.family)
     const byTerm = this.#trees.get(key)
@@ -58,13 +71,18 @@ export class NetworkIndex {
   }
 }
 
-function termsOf({ tags, subnet }: Network): string[] {
-  const terms: string[] = []
-  for (const key of labelKeys) {
+/** In the order of `labelKeys`. */
+function ownLabelTerms({ tags }: Network): string[] {
+  return labelKeys.flatMap(key => {
     const value = tagValue(tags, key)
-    const term = value === null ? null : labelTerm(key, labelForm(value))
-    if (term !== null) terms.push(term, ...terms.map(others => others + term))
-  }
+    return value === null ? [] : labelTerm(key, labelForm(value))
+  })
+}
+
+function termsOf(network: Network): string[] {
+  const { tags, subnet } = network
+  const terms: string[] = []
+  for (const term of ownLabelTerms(network)) terms.push(term, ...terms.map(others => others + term))
   for (const tag of tags) terms.push(...tagTerms(tag))
   if (subnet?.vlanId) terms.push(vlanTerm(subnet.vlanId))
   return terms

@@ -117,17 +117,13 @@ export const plainColumns = Object.keys(ListedAddress.properties).filter(
     !['custom_fields', 'dhcp', 'discovered', 'kept', ...labelKeys, 'inherited'].includes(name),
 )
 
-export function listedCsv(
-  rows: readonly ReturnType<typeof presentListed>[],
+export function listedCsvLine(
+  row: ReturnType<typeof presentListed>,
   columns: readonly string[],
 ): string {
-  return csvText(
-    rows.map(row => {
-      const cells = new Map<string, unknown>(Object.entries({ ...row, tags: row.tags.join(', ') }))
-      for (const [key, slug] of Object.entries(row.inherited ?? {})) cells.set(key, slug)
-      for (const [name, value] of Object.entries(row.custom_fields))
-        cells.set(CUSTOM_COLUMN + name, value)
-      return columns.map(column => escapeFormula(String(cells.get(column) ?? '')))
-    }),
-  )
+  const cells = new Map<string, unknown>(Object.entries({ ...row, tags: row.tags.join(', ') }))
+  for (const [key, slug] of Object.entries(row.inherited ?? {})) cells.set(key, slug)
+  for (const [name, value] of Object.entries(row.custom_fields))
+    cells.set(CUSTOM_COLUMN + name, value)
+  return csvText([columns.map(column => escapeFormula(String(cells.get(column) ?? '')))])
 }

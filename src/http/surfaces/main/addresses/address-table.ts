@@ -12,6 +12,7 @@ import {
   listingStates,
   listingWithLabels,
   searchTerms,
+  visitInSlices,
 } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
@@ -30,7 +31,7 @@ import { labelParameters, wantedLabelsOf } from '../sites/inherited-labels.js'
 import {
   CUSTOM_COLUMN,
   ListedAddress,
-  listedCsv,
+  listedCsvLine,
   plainColumns,
   presentListed,
 } from './address-table-rows.js'
@@ -152,8 +153,11 @@ const exportAddresses = defineRoute({
     async function* chunks(signal: AbortSignal): AsyncGenerator<string, void, void> {
       yield BYTE_ORDER_MARK + csvText([columns])
       for (let page = first; ; ) {
-        const rows = page.rows.map(row => presentListed(view.reads, row))
-        if (rows.length > 0) yield listedCsv(rows, columns)
+        const lines: string[] = []
+        await visitInSlices(call.access, page.rows, row => {
+          lines.push(listedCsvLine(presentListed(view.reads, row), columns))
+        })
+        if (lines.length > 0) yield lines.join('')
         if (page.next === null) return
         page = await pageAfter(page.next, signal)
       }

@@ -5,7 +5,7 @@ import { expectResult, networksOf, visitInSlices } from '../../../../service/ind
 import { idSchema, listOf } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
 import { type CommandResult, submit } from '../../../commands/submit.js'
-import { answerList, pageParameters } from '../../../lists/lists.js'
+import { answerList, inMemoryList, pageParameters } from '../../../lists/lists.js'
 import { PAGE_LIMIT_MAX } from '../../../options.js'
 import { formatId, notFound, parseId, requireId } from '../../../request/ids.js'
 import { ifMatchRevision } from '../../../request/request-headers.js'
@@ -88,6 +88,11 @@ const listRanges = defineRoute({
     const candidates = isNarrowed
       ? (await findRanges(call, vrfs, query)).sort((a, b) => a.id - b.id)
       : call.view.reads.plan.allRanges()
+    const render = ({ id }: Row): string | null => {
+      const { reads } = call.view
+      const range = reads.plan.range(id)
+      return range && Range.toJson(range, reads)
+    }
     return answerList(call, query, {
       page: ({ afterId, limit }) => {
         const rows: Row[] = []
@@ -97,17 +102,9 @@ const listRanges = defineRoute({
         }
         return rows
       },
-      scan: async function* () {
-        const ranges = candidates.filter(matches)
-        for (let start = 0; start < ranges.length; start += PAGE_LIMIT_MAX)
-          yield ranges.slice(start, start + PAGE_LIMIT_MAX)
-      },
+      scan: signal => inMemoryList(candidates.filter(matches), render).scan(signal),
       idOf: ({ id }) => id,
-      render: ({ id }) => {
-        const { reads } = call.view
-        const range = reads.plan.range(id)
-        return range && Range.toJson(range, reads)
-      },
+      render,
     })
   },
 })

@@ -72,7 +72,7 @@ async function selectNetworks(
     const one = scopes.find(isDhcpOn) ?? scopes[0]
     if (one) selected.push(one)
   }
-  for (const parent of new Set(networksWithIds(reads, query.worst_in))) {
+  for (const parent of networksWithIds(reads, query.worst_in)) {
     const inside = await fullestFirst(call, subtreesOf(reads, [parent]))
     const enabled = inside.filter(({ network }) => isDhcpOn(network))
     const worst = enabled.find(({ serving }) => serving.notServed !== null) ?? enabled[0]

@@ -9,10 +9,15 @@ import {
   tagsAfter,
   tagValue,
 } from '../../../../lib/index.js'
-import type { Reads } from '../../../../service/index.js'
+import { prepareTagUses, type Reads } from '../../../../service/index.js'
 import { invalidValueError } from '../../../answer/api-error.js'
 import { noExtraFields } from '../../../answer/schema-parts.js'
-import { entriesOf, namesOfTag, repeatsDefinedName } from '../../../commands/catalogue-entries.js'
+import {
+  entriesOf,
+  entryNamed,
+  namesOfTag,
+  repeatsDefinedName,
+} from '../../../commands/catalogue-entries.js'
 import { type LabelKey, type Labels, labelKeys } from '../../../commands/dropped-labels.js'
 import { defineRoute } from '../../../route.js'
 
@@ -62,12 +67,16 @@ export function storedValue(key: LabelKey, text: string, reads: Reads): string {
   if (key === 'status') return checkedStatus(text)
   const { value } = reads.plan.wantedLabel(key, text)
   if (reads.catalogue().tagNamed(`${key}=${value}`)?.details?.title) return value
-  const entries = Array.from(entriesOf(key, { reads }, [text]), ({ tag, slug }) => ({
+  const wantedSlug = labelSlugOf(text)
+  const mayBeMeant = (tag: string): boolean => {
+    const { name, slug } = namesOfTag(tag, { reads })
+    return [name, slug, entryNamed(tag, { reads }).slug].includes(text) || slug === wantedSlug
+  }
+  const entries = Array.from(entriesOf(key, { reads }, [text], mayBeMeant), ({ tag, slug }) => ({
     ...namesOfTag(tag, { reads }),
     tag,
     netboxSlug: slug,
   }))
-  const wantedSlug = labelSlugOf(text)
   const known =
     entries.find(({ slug }) => slug === text) ??
     entries.find(({ name, slug }) => name === text || slug === wantedSlug) ??
@@ -107,7 +116,8 @@ export const listLabels = defineRoute({
       ),
     },
   },
-  handle: call => {
+  handle: async call => {
+    await prepareTagUses(call.access)
     const { reads } = call.view
     const known = (key: Exclude<LabelKey, 'status'>) =>
       [...entriesOf(key, { reads })]

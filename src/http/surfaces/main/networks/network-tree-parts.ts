@@ -52,7 +52,7 @@ export const TreeParts = Type.Object({
 
 /** Leaves out networks that do not exist or that the caller may not see. */
 export function networksWithIds(reads: Reads, ids: string | undefined): Network[] {
-  return (ids?.split(',') ?? [])
+  return [...new Set(ids?.split(','))]
     .flatMap(id => reads.network(requireId('Network', id)) ?? [])
     .filter(network => !network.isOutside)
 }

@@ -3,6 +3,7 @@ import { labelForm } from '../../../../ledger/index.js'
 import { valueAt } from '../../../../lib/index.js'
 import {
   networksOf,
+  prepareTagUses,
   type Reads,
   readSiteOverview,
   SiteTotals,
@@ -74,13 +75,10 @@ export function requireSite(call: Call, text: string): NamedSite {
   const label = reads.plan.wantedLabel('site', text)
   const tag = `site=${label.value}`
   if (isInUse(tag, reads)) return siteOf(entryNamed(tag, { reads }), reads)
-  const isNamed = (one: CatalogueEntry): boolean =>
-    label.matches(valueOfEntry(one)) || one.slug === text
-  const named = [...entriesOf('site', call.access.service.nodeView, [label.value])]
-    .filter(isNamed)
-    .filter(one => !call.access.rights?.visible || isSeen(one, reads))
-  // Among several spellings, the order of hidden tags must not decide.
-  const entries = named.length > 1 ? visibleEntries(call) : named
+  const entries = visibleEntries(call, tag => {
+    const entry = entryNamed(tag, { reads })
+    return label.matches(valueOfEntry(entry)) || entry.slug === text
+  })
   const entry =
     entries.find(one => label.matches(valueOfEntry(one))) ??
     entries.find(({ slug }) => slug === text)
@@ -93,16 +91,9 @@ function isInUse(tag: string, reads: Reads): boolean {
   return reads.tagUses().count(tag, 'network') > 0 || reads.tagUses().count(tag) > 0
 }
 
-/** Whether a visible network has or inherits exactly this site's tag, or another visible object has it. */
-function isSeen(entry: CatalogueEntry, reads: Reads): boolean {
-  const value = valueOfEntry(entry)
-  const matches = (other: string | null): boolean => other === value
-  const spelling = { key: 'site', value, forms: [labelForm(value)], matches } as const
-  return reads.plan.networksLabelled(spelling).length > 0 || isInUse(entry.tag, reads)
-}
-
 /** Spellings that a filter treats as one site, such as `Berlin` and `berlin`, share a row. */
 async function readRows(call: Call): Promise<Row[]> {
+  await prepareTagUses(call.access)
   const { reads } = call.view
   const byForm = new Map<string, Row[]>()
   const rowsOf = (value: string): Row[] =>
@@ -122,10 +113,14 @@ async function readRows(call: Call): Promise<Row[]> {
 }
 
 /** For a caller who is limited by grants, a site exists only if something visible belongs to it. */
-function visibleEntries({ access, view: { reads } }: Call): CatalogueEntry[] {
-  const entries = [...entriesOf('site', { reads })]
+function visibleEntries(
+  { access, view: { reads } }: Call,
+  isWanted?: (tag: string) => boolean,
+): CatalogueEntry[] {
+  const entries = [...entriesOf('site', { reads }, [], isWanted)]
   if (!access.rights?.visible) return entries
-  const inUse = new Set(reads.tagUses().names())
+  const tags = new Set(entries.map(({ tag }) => tag))
+  const inUse = new Set(reads.tagUses().names(tag => tags.has(tag)))
   return entries.filter(({ tag }) => inUse.has(tag))
 }
 

@@ -14,6 +14,7 @@ import {
   beginningSpans,
   type FilterTerm,
   findCandidates,
+  prepareTagUses,
   readCandidates,
   type SearchWord,
   type TermGroups,
@@ -189,6 +190,7 @@ export async function requestedTags(
     const values = filters.get(field === 'id' ? `${name}_id` : name)
     if (values === undefined || values.includes('null')) continue
     const tagsByValue = new Map(values.map(value => [value.normalize('NFC'), [] as string[]]))
+    await prepareTagUses(context.call.access)
     await visitInSlices(context.call.access, allEntriesOf(key, context), entry => {
       tagsByValue.get(String(entry[field]).normalize('NFC'))?.push(entry.tag)
     })

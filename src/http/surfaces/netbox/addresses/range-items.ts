@@ -55,9 +55,11 @@ export async function rangesIn(
   function* walk(): Generator<IpRange | null> {
     yield* claimsIn(context, vrfIds, cidrs, 'run')
     for (const vrfId of vrfIds)
-      for (const cidr of cidrs ?? [null])
+      for (const cidr of cidrs ?? [null]) {
+        yield null
         for (const { id } of networksOf(reads, vrfId, cidr))
           yield* [null, ...reads.plan.rangesOf(id)]
+      }
   }
   // By id, because several CIDRs may find one range, and a run may be opened during the walk.
   const found = new Map<number, IpRange>()

@@ -35,6 +35,7 @@ export async function answerList(
   query: ListQuery,
   context: Context,
 ): Promise<Answer> {
+  await kind.prepareRead?.(context)
   const list = { kind, query, matches: matcherOf(kind, query, context), context }
   const { items, ...pagination } = await (query.start === null
     ? pageByOffset(list)

@@ -133,8 +133,9 @@ function lastValue(parameters: URLSearchParams, name: string): string | null {
   return parameters.getAll(name).at(-1)?.trim() || null
 }
 
+/** A repeated name adds nothing, so it is returned once. */
 function splitAtCommas(text: string | null): readonly string[] {
-  return (text ?? '').split(',').filter(name => name !== '')
+  return [...new Set((text ?? '').split(','))].filter(name => name !== '')
 }
 
 function wholeNumber(parameters: URLSearchParams, name: string): number | null {

@@ -96,10 +96,11 @@ export function targetNamesOf(
 function presentIn(referenceOf: (wanted: string) => object): Filter<{ readonly vrfId: number }> {
   return byPredicate((wanted, context) => {
     const vrf = vrfField.read(referenceOf(wanted), context)
-    const imported = new Set(targetNamesOf(vrf, 'import'))
-    const exporters = context.reads
-      .vrfs()
-      .filter(other => targetNamesOf(other, 'export').some(name => imported.has(name)))
+    const exporters = targetNamesOf(vrf, 'import').flatMap(name =>
+      context.reads.plan
+        .vrfsUsing('rt', name)
+        .filter(other => targetNamesOf(other, 'export').includes(name)),
+    )
     const ids = new Set([vrf, ...exporters].map(({ id }) => id))
     return ({ vrfId }) => ids.has(vrfId)
   })
