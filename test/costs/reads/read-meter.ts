@@ -9,7 +9,14 @@ type Method = (this: unknown, ...values: unknown[]) => unknown
 const UNFILTERED_TABLE = /\bFROM \w+(?=\s*(?:$|\)|ORDER BY|GROUP BY|LIMIT))/g
 const CALLBACK_METHODS = 'every filter find findIndex findLast flatMap forEach map reduce some sort'
 
+/** Reading a row takes about as long as this many steps of an iterator. */
+const STEPS_PER_ROW = 10
+const ITEMS_PER_SAMPLE = 20_000
+const STACK_PLACES = 8
+
 const counted: Reads = { rows: 0, items: 0 }
+/** Carries the call stack of a recent item. */
+let sampled: Error | null = null
 const queries: string[] = []
 /** By index in `queries`. */
 const rowsByQuery = new Map<number, number>()
@@ -24,6 +31,61 @@ export async function countReads<T>(
   const reads = { rows: counted.rows - rows, items: counted.items - items }
   const [heaviest] = [...rowsByQuery].sort((a, b) => b[1] - a[1])
   return { ...reads, result, sql: oneLine(queries[heaviest?.[0] ?? -1] ?? '') }
+}
+
+/** All rows and items so far, as one figure. */
+export function stepCount(): number {
+  return counted.items + STEPS_PER_ROW * counted.rows
+}
+
+export type Steps = {
+  readonly steps: number
+  /** The most steps between two turns of the event loop. */
+  readonly longestPiece: number
+  /** The product's innermost functions at some moment of that piece. */
+  readonly stack: string
+}
+
+export async function countSteps<T>(work: () => Promise<T>): Promise<Steps & { result: T }> {
+  const start = stepCount()
+  let pieceStart = start
+  let longest = { longestPiece: 0, stack: '' }
+  const endPiece = (): void => {
+    const steps = stepCount() - pieceStart
+    if (steps > longest.longestPiece) longest = { longestPiece: steps, stack: sampledFunctions() }
+    pieceStart = stepCount()
+  }
+  const onTurn = (): void => {
+    endPiece()
+    nextTurn = setImmediate(onTurn).unref()
+  }
+  let nextTurn = setImmediate(onTurn).unref()
+  const result = await work()
+  clearImmediate(nextTurn)
+  endPiece()
+  return { result, steps: stepCount() - start, ...longest }
+}
+
+function sampledFunctions(): string {
+  const places = sampled?.stack?.match(/(?<=\/src\/)[\w./-]+:\d+/g) ?? []
+  return places.slice(0, STACK_PLACES).join(' < ')
+}
+
+/** From now on, nothing is counted while the synchronous method runs. */
+export function ignoreWorkOf(holder: object, name: string): void {
+  wrap(
+    holder,
+    name,
+    original =>
+      function (...values) {
+        const before = { ...counted }
+        try {
+          return Reflect.apply(original, this, values)
+        } finally {
+          Object.assign(counted, before)
+        }
+      },
+  )
 }
 
 function countRow(query: number): 1 {
@@ -69,6 +131,7 @@ export function watchCollections(): void {
   const counting = (original: Method): Method =>
     function (...values) {
       counted.items += 1
+      if (counted.items % ITEMS_PER_SAMPLE === 0) sampled = new Error()
       return Reflect.apply(original, this, values)
     }
   const withCountingCallback = (original: Method): Method =>

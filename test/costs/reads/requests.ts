@@ -9,7 +9,7 @@ export type Request = { readonly variant: string; readonly url: string }
 
 /** Small enough that a page is full in both companies. */
 const PAGE_SIZE = '3'
-const PAGE_SIZE_NAMES = ['limit', 'size', 'page_size']
+export const PAGE_SIZE_NAMES = ['limit', 'size', 'page_size']
 /** Here `limit` starts a search, so it is measured as a filter. */
 const TREE_PATH = '/api/v1/networks/tree'
 const PAGED_ONLY_WITH_ALL = ['/ipam/shares', '/ipam/webhooks']
