@@ -166,6 +166,20 @@ t.test('a pool with heavy blocks is deleted once some are released', async t => 
   t.ok(world.run(deletePool('edge')).ok)
 })
 
+t.test("a pool's deletion is refused cleanly if its last change exceeds the limit", async t => {
+  const world = new World()
+  world.result(subnet('10.1.0.0/16', { customFields: LONGEST_FIELDS }))
+  world.pool(pool('edge', '10.1.0.0/16'))
+  for (const _ of ids) world.result(heavyHost(1, { place: { prefixLength: 28 } }))
+  // The network's change is as large as a block's, so at one of these sizes it is the change that exceeds the limit.
+  let releasedCount = 0
+  while (!world.run(deletePool('edge')).ok) {
+    deepStrictEqual(stateOf(world), stateOf(world, world.reopened()))
+    world.result(release(++releasedCount))
+  }
+  t.ok(releasedCount > 0)
+})
+
 t.test('an earlier version accepts the change, and its undo is never refused', async t => {
   const restoreAll = ids.map(id => ({ type: 'allocation.restore', id, ifRevision: null }) as const)
   const relabels = rename.relabels.map(one => ({ ...one, value: 'bonn' }))

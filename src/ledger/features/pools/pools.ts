@@ -151,7 +151,6 @@ function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Deci
   }
   const after = { ...network, pool: null, updatedMs: timeMs, revision }
   rows.networks.save(after)
-  space.removePool(node, after)
   context.record(
     'pool.deleted',
     'network',
@@ -159,6 +158,8 @@ function removePoolKeepNetwork(context: CommandContext, node: NetworkNode): Deci
     imageOf(Network, network),
     imageOf(Network, after),
   )
+  // This comes last because it cannot be rolled back, and recording a change can still exceed the limit in bytes.
+  space.removePool(node, after)
   return done()
 }
 
