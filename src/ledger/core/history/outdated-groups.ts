@@ -4,10 +4,11 @@ import type { Change } from './change.js'
 
 export function outdateGroups(
   space: AddressSpace,
-  change: Pick<Change, 'entity' | 'entityId' | 'after'>,
+  change: Pick<Change, 'entity' | 'entityId' | 'before' | 'after'>,
 ): void {
-  const { entity, entityId, after } = change
-  if (entity === 'allocation') {
+  const { entity, entityId, before, after } = change
+  // The address space sees a new allocation itself.
+  if (entity === 'allocation' && before !== null) {
     const node = space.node(Number(after?.network_id))
     if (node !== null) space.groups.usageChanged(node)
   } else if (entity === 'number') {

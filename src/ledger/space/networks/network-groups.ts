@@ -55,8 +55,9 @@ export class NetworkGroups {
     if (children.length > 0) this.allDescriptionsChanged()
   }
 
-  usageChanged(node: NetworkNode): void {
-    this.#current.usage.delete(groupIndexOf(node))
+  /** Every allocation calls this, so it calls nothing itself. */
+  usageChanged({ network }: NetworkNode): void {
+    this.#current.usage.delete(Math.floor(network.id / GROUP_IDS))
   }
 
   descriptionChanged(node: NetworkNode): void {
