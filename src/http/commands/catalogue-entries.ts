@@ -125,8 +125,20 @@ function* implicitEntries(
 }
 
 function implicitEntry(tag: string): CatalogueEntry {
-  const defaults = { revision: 0, description: null, color: null, details: null }
-  return { ...namesOf(tag, null), id: idFrom(tag), ...defaults, createdMs: 0, updatedMs: 0 }
+  const { name, slug } = namesOf(tag, null)
+  // Spreading would take several times as long, and a list makes an entry for every tag in use.
+  return {
+    id: idFrom(tag),
+    revision: 0,
+    tag,
+    name,
+    slug,
+    description: null,
+    color: null,
+    details: null,
+    createdMs: 0,
+    updatedMs: 0,
+  }
 }
 
 function namesOf(

@@ -29,6 +29,8 @@ const LINE_END = '\n'
 type GroupText = {
   /** One line for each network of the group. */
   readonly lines: string
+  /** Each word of the lines once. This is much shorter, so it rules the group out faster. */
+  readonly vocabulary: string
   readonly hasLongText: boolean
 }
 
@@ -79,8 +81,8 @@ async function findByText(access: Access, words: readonly string[]): Promise<Net
   const distinctWords = [...new Set(words)]
   const hasWords = (text: string): boolean => distinctWords.every(word => text.includes(word))
   const found: Network[] = []
-  await groupTexts.visit(access, ({ lines, hasLongText }, group) => {
-    if (!hasLongText && !hasWords(lines)) return
+  await groupTexts.visit(access, ({ lines, vocabulary, hasLongText }, group) => {
+    if (!hasLongText && !hasWords(vocabulary)) return
     for (const [at, line] of lines.split(LINE_END).entries())
       if (line === TOO_LONG || hasWords(line)) found.push(group[at] as Network)
   })
@@ -89,7 +91,8 @@ async function findByText(access: Access, words: readonly string[]): Promise<Net
 
 function textOfGroup(group: NetworkGroup, { view: { reads } }: Access): GroupText {
   const lines = group.map(network => textOf(network, reads))
-  return { lines: lines.join(LINE_END), hasLongText: lines.includes(TOO_LONG) }
+  const vocabulary = [...new Set(lines.flatMap(line => line.split(' ')))].join(' ')
+  return { lines: lines.join(LINE_END), vocabulary, hasLongText: lines.includes(TOO_LONG) }
 }
 
 function textOf(network: Network, reads: Reads): string {

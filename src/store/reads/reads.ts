@@ -152,7 +152,7 @@ export interface NetworkReads {
   /** The most specific network that contains the address. */
   networkAt(vrfId: number, address: Address): Network | null
   surroundings(vrfId: number, cidr: Cidr, insideMax: number): Surroundings
-  /** Counts the network's ancestors and descendants. From memory, in O(descendants). */
+  /** Counts the network's ancestors and descendants. From memory, in O(depth). */
   nesting(networkId: number): Nesting | null
   /** The VRF's networks by address, larger first. From memory; yield to the event loop during long iterations. */
   networksInTreeOrder(vrfId: number): Iterable<Network>

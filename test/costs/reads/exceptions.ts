@@ -81,8 +81,7 @@ const summaries: readonly Exception[] = [
       '/api/v1/networks/tree': 'nearly_full limit',
       '/api/subnets': 'sort=id order=desc vlan_id tags',
       '/api/ipam/prefixes/':
-        '* -id -offset -next-page -tenant -tenant_id -site -site_id -role_id -prefix -within -within_include -vlan_id',
-      '/api/ipam/prefixes/:id/': 'wide',
+        '* -id -plain -offset -brief -fields -omit -next-page -contains -tenant -tenant_id -site -site_id -role_id -prefix -within -within_include -vlan_id',
       '/api/ipam/ip-ranges/': '* -id -start_address -end_address -contains -parent',
     },
   },

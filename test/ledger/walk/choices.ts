@@ -3,6 +3,7 @@ import { deepStrictEqual } from 'node:assert'
 import {
   ANY_NETWORK,
   CHOICE_VERSION,
+  cidrContains,
   formatCidr,
   type Ledger,
   type Network,
@@ -53,6 +54,10 @@ export function checkNetworkIndex(ledger: Ledger): void {
   const idsOf = (networks: readonly Network[]) => networks.map(({ id }) => id).sort()
   for (const { id, name: vrf } of ledger.vrfs()) {
     const all = [...ledger.networksInTreeOrder(id)]
+    for (const outer of all) {
+      const inner = all.filter(other => other !== outer && cidrContains(outer, other))
+      deepStrictEqual(ledger.nesting(outer.id)?.below, inner.length, 'the count of inner networks')
+    }
     const conditions: Partial<NetworkFilter>[] = [
       ...[{ site: 'a' }, { tags: ['red', 'site'] }, { status: 'deprecated' }],
       ...all.flatMap(({ subnet }) => (subnet?.vlanId ? { vlanId: subnet.vlanId } : [])),

@@ -43,7 +43,11 @@ export class NetworkForest {
     const inside = siblings.splice(from, to - from, node)
     node.parent = parent
     node.children = inside
-    for (const child of inside) child.parent = node
+    for (const child of inside) {
+      child.parent = node
+      node.descendantCount += 1 + child.descendantCount
+    }
+    countInAncestors(node, 1)
     return inside
   }
 
@@ -58,6 +62,8 @@ export class NetworkForest {
       ...siblings.slice(index + 1),
     ])
     for (const child of children) child.parent = parent
+    countInAncestors(node, -1)
+    node.descendantCount = 0
     node.parent = null
     node.children = []
   }
@@ -70,6 +76,7 @@ export class NetworkForest {
     while (parent !== null && parent.range.last < node.range.first) parent = parent.parent
     node.parent = parent
     this.siblingsOf(node, parent).push(node)
+    countInAncestors(node, 1)
   }
 
   private siblingsOf(node: NetworkNode, parent: NetworkNode | null): NetworkNode[] {
@@ -93,6 +100,10 @@ export class NetworkForest {
     }
     return roots
   }
+}
+
+function countInAncestors({ parent }: NetworkNode, difference: 1 | -1): void {
+  for (let node = parent; node !== null; node = node.parent) node.descendantCount += difference
 }
 
 export function rootKey(vrfId: number, family: Family): number {

@@ -25,6 +25,8 @@ export type NetworkNode = {
   parent: NetworkNode | null
   /** Direct children, in address order. */
   children: NetworkNode[]
+  /** The networks inside it, at any depth. */
+  descendantCount: number
   /**
    * The range minus child networks, the gateway, reservations, and live or held claims.
    * Unless the network is a pool, the edges are excluded too.
@@ -69,6 +71,7 @@ export function makeNode(network: Network): NetworkNode {
     usableSize: rangeSize(usable),
     parent: null,
     children: [],
+    descendantCount: 0,
     space: new FreeSpace(range),
     ranges: null,
     choice: null,

@@ -20,16 +20,11 @@ export type RelatedNetworks = {
 /** A network's number of ancestors and descendants. */
 export type Nesting = { readonly above: number; readonly below: number }
 
-/** O(descendants). */
-export function nestingOf({ parent, children }: NetworkNode): Nesting {
-  let [above, below] = [0, 0]
+/** O(depth). */
+export function nestingOf({ parent, descendantCount }: NetworkNode): Nesting {
+  let above = 0
   for (let node = parent; node !== null; node = node.parent) above += 1
-  const pending = [children]
-  for (let level = pending.pop(); level !== undefined; level = pending.pop()) {
-    below += level.length
-    for (const node of level) if (node.children.length > 0) pending.push(node.children)
-  }
-  return { above, below }
+  return { above, below: descendantCount }
 }
 
 const FAMILIES: readonly Family[] = [4, 6]

@@ -40,6 +40,9 @@ export function rangeAround(vrfId: number, address: Address, { reads }: Context)
   return found?.kind === 'run' ? found : reads.plan.rangeAt(vrfId, address)
 }
 
+/** By the list of all ranges, which is replaced when one of them changes. */
+const sortedRanges = new WeakMap<readonly Range[], readonly Range[]>()
+
 const networksWithRuns = new GroupSummaries<readonly Network[]>('usage', (group, { view }) =>
   group.filter(({ id }) => view.reads.claimCount(id, 'run') > 0),
 )
@@ -78,16 +81,21 @@ async function allRangesInOrder(
   await networksWithRuns.visit(access, found => {
     networks.push(...found.filter(({ vrfId }) => vrfIds.has(vrfId)))
   })
-  function* walk(): Generator<IpRange> {
+  function* walk(): Generator<Allocation> {
     for (const network of networks)
       if (reads.claimCount(network.id, 'run') > 0)
         yield* allocationsIn(reads, network.id, 'run', networkRange(network))
-    yield* reads.plan.allRanges().filter(({ vrfId }) => vrfIds.has(vrfId))
   }
-  // By id, because a run may be opened during the walk.
-  const found = new Map<number, IpRange>()
-  await visitInSlices(access, walk(), range => found.set(range.id, range))
-  return (await sortInSlices(access, [...found.values()], byAddress)).values()
+  const runs: Allocation[] = []
+  await visitInSlices(access, walk(), run => runs.push(run))
+  const all = reads.plan.allRanges()
+  // A run may have been opened during the walk.
+  const closedRuns = runs.filter(({ id }) => reads.plan.range(id) === null)
+  const sorted = sortedRanges.get(all) ?? (await sortInSlices(access, all, byAddress))
+  sortedRanges.set(all, sorted)
+  const open = sorted.filter(({ vrfId }) => vrfIds.has(vrfId))
+  if (closedRuns.length === 0) return open.values()
+  return (await sortInSlices(access, [...open, ...closedRuns], byAddress)).values()
 }
 
 /** The order of `claimSortKey`, and then of the ids. */
