@@ -52,6 +52,7 @@ t.test('after a change, only the networks near the changed one are read again', 
     '/api/ipam/ip-addresses/?limit=1&status=active',
   ]) {
     await readsOf(path)
+    await make('vrfs', { name: `lab${path.length}` })
     await make('allocations', { network_id: 'net-3' })
     await admin('PATCH networks/net-3', { description: `${path.length} letters` })
     const count = await readsOf(path)

@@ -13,7 +13,11 @@ export function outdateGroups(
     if (node !== null) space.groups.usageChanged(node)
   } else if (entity === 'number') {
     for (const node of space.vlans.linkedTo(entityId)) space.groups.descriptionChanged(node)
-  } else if (entity === 'vrf' || entity === 'tag' || entity === 'number-pool') {
+  } else if (
+    entity === 'tag' ||
+    (before !== null && (entity === 'vrf' || entity === 'number-pool'))
+  ) {
+    // No network refers to a new VRF or pool yet, whereas a new tag may name a label that is in use.
     space.groups.allDescriptionsChanged()
   }
 }
