@@ -9,6 +9,8 @@ export const foundSeeds: { readonly [Kind in SoakKind]: readonly number[] } = {
     261951754,
     // A merge ends a kept address, which the judge of previews expected to be handed over.
     240033465,
+    // The dry run of a resize left out a client that the growing scope took over from a disabled one.
+    836889585,
   ],
   model: [],
   simulator: [],

@@ -7,7 +7,7 @@ import { claimText } from '../../../core/history/images.js'
 import { READS_MAX } from '../../../core/read-budget.js'
 import type { NetworkNode } from '../../../space/networks/network-node.js'
 import { claimsWithin } from '../claims-within.js'
-import type { Reshaping } from '../reshape-contents.js'
+import { areaOf, type Reshaping } from '../reshape-contents.js'
 import { claimsOf } from '../stretches.js'
 import { type Some, someOf } from './counted-sample.js'
 
@@ -19,19 +19,25 @@ export type AffectedClient = {
 
 export function affectedClients(
   context: CommandContext,
-  { sources, plans }: Reshaping,
+  reshaping: Reshaping,
 ): Some<AffectedClient> & { readonly isComplete: boolean } {
+  const { sources, plans } = reshaping
+  const area = areaOf(reshaping)
   const own = new Set(sources)
+  const hasScope = sources.some(({ network }) => network.dhcp !== undefined)
   const length = plans[0]?.target.prefixLength
   // A client has the mask of the scope that serves it. Where that was deleted, it was its own network's.
   const getsNewMask = (node: NetworkNode | null) => {
-    const masking = servingNode(node) ?? node
+    const serving = servingNode(node)
+    // A scope that grows takes over the clients of a disabled scope around it.
+    const isServedFromAbove = serving !== null && serving.network.prefixLength < area.prefixLength
+    if (isServedFromAbove) return hasScope
+    const masking = serving ?? node
     return masking !== null && own.has(masking) && masking.network.prefixLength !== length
   }
-  const scoped = sources.find(({ network }) => network.dhcp !== undefined)
   const isServedInside = (node: NetworkNode) =>
     node.liveClaims > 0 && !own.has(node) && getsNewMask(node)
-  const inner = scoped ? claimsWithin(context, scoped.network, READS_MAX, isServedInside) : []
+  const inner = hasScope ? claimsWithin(context, area, READS_MAX, isServedInside) : []
   const isAffected = ({ status, networkId }: Pick<Allocation, 'status' | 'networkId'>) =>
     status === 'allocated' && getsNewMask(context.space.node(networkId))
   const direct = claimsOf(
