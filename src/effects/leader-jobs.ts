@@ -41,6 +41,11 @@ export const leaderJobsDefaults = {
 } as const
 
 const warning = 'a background job on the leader failed; will retry later'
+/**
+ * The leader keeps adjusting the cluster time to the voters' clocks. A round that woke even a millisecond early would
+ * find nothing due, and the expiry would have to wait for a whole pause.
+ */
+const EXPIRY_MARGIN_MS = 10
 const DAY_MS = 86_400_000
 /** Retention periods of per-user data. For share links and tag jobs they start on expiry or completion. */
 const RETENTION_MS = {
@@ -153,7 +158,7 @@ export class LeaderJobs {
     if (isExpirySuspended?.() === true) return 0
     const dueInMs = (nextDueMs() ?? Number.POSITIVE_INFINITY) - entryTimeMs()
     if (dueInMs <= 0) await this.#runRowJob('expire')
-    return dueInMs
+    return dueInMs + EXPIRY_MARGIN_MS
   }
 
   /** Ignores `effectsOff`: a user deleted the pool, and its numbers would otherwise stay allocated. */
