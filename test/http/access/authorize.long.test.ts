@@ -281,7 +281,8 @@ t.test('every GET route that needs a token declares `reads` or `direct`', async 
 
 t.test('with `reads: true`, the handler is called only after the read', async t => {
   const order: string[] = []
-  const call = { awaitRead: async () => void order.push('read') } as unknown as Call
+  const awaitRead = async () => void order.push('read')
+  const call = { awaitRead, access: { activity: null } } as unknown as Call
   const handle = () => void order.push('handler')
   for (const reads of [true, 'in-handler'])
     await answerOf({ reads, handle } as unknown as Route, call, { query: {}, body: undefined })
