@@ -5,11 +5,15 @@ import type { Clock } from '../raft/index.js'
 import type { ConnectionGuard } from './connection-guard.js'
 import type { Database, Statement } from './open.js'
 
+/** On a quiet node, a transaction commits after this long, so that programs which read the file soon see its entries. */
+const INTERVAL_MS = 250
 /**
- * A transaction commits when it reaches any of these limits. Host names arrive in random order, so each dirties a page
- * of their index, and a longer transaction lets more of them share the cost of writing that page.
+ * A node is busy if it applies this many entries in an interval. Host names arrive in random order, so each dirties a
+ * page of their index, and a longer transaction lets more of them share the cost of writing that page.
  */
-const OPEN_MS_MAX = 1000
+const BUSY_ENTRIES_MIN = 32
+/** On a busy node, a transaction commits when it reaches any of the next three limits. */
+const INTERVALS_MAX = 4
 const OPEN_ENTRIES_MAX = 2048
 /** The time spent applying entries. It keeps the commit of a few large entries from blocking the event loop for long. */
 const WORK_MS_MAX = 250
@@ -51,8 +55,14 @@ export class Transaction {
     guard.expectsTransaction = true
     this.#entries = 0
     this.#workMs = 0
-    if (this.isEager) return
-    this.#cancelTimer = clock.after(OPEN_MS_MAX, () => {
+    if (!this.isEager) this.#scheduleCommit(INTERVALS_MAX)
+  }
+
+  #scheduleCommit(intervalsLeft: number): void {
+    const entriesBefore = this.#entries
+    this.#cancelTimer = this.#dependencies.clock.after(INTERVAL_MS, () => {
+      const isBusy = this.#entries - entriesBefore >= BUSY_ENTRIES_MIN
+      if (isBusy && intervalsLeft > 1) return this.#scheduleCommit(intervalsLeft - 1)
       try {
         this.commit()
       } catch {

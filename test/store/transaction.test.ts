@@ -25,11 +25,12 @@ async function batchesInTransaction({ entries, workMs, pauseMs }: Batch): Promis
   return count
 }
 
-t.test('a few light entries are committed after a second', async t => {
-  t.equal(await batchesInTransaction({ entries: 1, workMs: 1, pauseMs: 99 }), 10)
+t.test('a quiet node commits after 250 ms, and a busy one after a second', async t => {
+  t.equal(await batchesInTransaction({ entries: 1, workMs: 1, pauseMs: 49 }), 5)
+  t.equal(await batchesInTransaction({ entries: 10, workMs: 1, pauseMs: 49 }), 20)
 })
 
-t.test('many light entries are committed sooner', async t => {
+t.test('very many entries are committed sooner', async t => {
   t.equal(await batchesInTransaction({ entries: 256, workMs: 1, pauseMs: 0 }), 8)
 })
 
