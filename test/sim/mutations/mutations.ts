@@ -39,7 +39,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'give-a-transfer-no-time-for-the-vote',
-    foundAt: 20,
+    foundAt: 43,
     foundIn: 'maintenance',
     module: 'src/raft/core/transfer',
     edits: [{ find: 'responseTicks + VOTE_WRITES * writeTicks', replace: '0' }],
@@ -128,7 +128,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'never-back-off-elections',
-    foundAt: 9,
+    foundAt: 42,
     foundIn: 'liveness',
     module: 'src/raft/core/node-state',
     // Either of the two is enough for an election on the slowest disks of this scenario.
@@ -139,7 +139,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'step-down-at-the-first-silence',
-    foundAt: 20,
+    foundAt: 31,
     foundIn: 'liveness',
     module: 'src/raft/core/leader',
     edits: [{ find: 'node.failedQuorumChecks < node.options.responseTimeouts', replace: 'false' }],
@@ -246,7 +246,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'bring-a-snapshot-from-before-the-member',
-    foundAt: 93,
+    foundAt: 103,
     module: 'src/raft/snapshots/snapshot-traffic',
     edits: [
       {
@@ -257,7 +257,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'promote-a-learner-that-is-behind',
-    foundAt: 2,
+    foundAt: 4,
     module: 'src/effects/cluster/member-job',
     edits: [
       {
@@ -268,7 +268,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'use-a-member-id-again',
-    foundAt: 24,
+    foundAt: 30,
     module: 'src/ledger/features/cluster/members',
     edits: [
       {
@@ -279,7 +279,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'keep-the-address-of-an-expired-reservation',
-    foundAt: 2,
+    foundAt: 3,
     module: 'src/ledger/core/claims/reservation-life',
     edits: [
       {
@@ -291,7 +291,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'free-a-gateway-with-the-claim-on-it',
-    foundAt: 5,
+    foundAt: 8,
     module: 'src/ledger/space/networks/address-space',
     edits: [
       {
@@ -309,7 +309,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'convert-and-keep-the-reservation',
-    foundAt: 2,
+    foundAt: 30,
     module: 'src/ledger/core/claims/reservation-life',
     edits: [
       {
@@ -334,7 +334,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'see-an-event-before-its-attempt-has-ended',
-    foundAt: 2,
+    foundAt: 5,
     module: 'src/effects/webhooks/webhook-queue',
     edits: [
       {
@@ -385,7 +385,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'forget-what-others-have-told',
-    foundAt: 1,
+    foundAt: 5,
     foundIn: 'put-back',
     module: 'src/raft/disk-rollback/history-watch',
     edits: [
@@ -421,7 +421,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'lease-without-a-margin',
-    foundAt: 20,
+    foundAt: 48,
     foundIn: 'dhcp',
     module: 'src/ledger/core/dhcp/scope',
     edits: [{ find: 'leaseSeconds * MARGIN.msPerSecond', replace: 'leaseSeconds * 1000 - 10000' }],
@@ -441,7 +441,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'trust-the-node-about-who-asks',
-    foundAt: 8,
+    foundAt: 12,
     module: 'src/ledger/ledger',
     edits: [
       {
