@@ -10,6 +10,8 @@ export const COMMIT_NOTICE_MS = 5
 export type CommitNoticeDependencies = {
   readonly core: Pick<RaftNode, 'isCommitHeldBack' | 'announceCommit'>
   readonly clock: Clock
+  /** Runs work unless the node has stopped; a throw is fatal. */
+  readonly guard: (work: () => void) => void
   /** Called when the core has a notice to send. */
   readonly onDue: () => void
 }
@@ -24,14 +26,14 @@ export class CommitNotice {
 
   /** Call this after each turn of the main loop. A running timer is not restarted, so the delay has a fixed limit. */
   update(): void {
-    const { core, clock, onDue } = this.#dependencies
+    const { core, clock, guard, onDue } = this.#dependencies
     if (!core.isCommitHeldBack) {
       this.cancel()
       return
     }
     this.#cancelTimer ??= clock.after(COMMIT_NOTICE_MS, () => {
       this.#cancelTimer = null
-      core.announceCommit()
+      guard(() => core.announceCommit())
       onDue()
     })
   }

@@ -84,7 +84,7 @@ export class CoreLoop {
     this.#ticker = new Ticker(options, { clock, log, metrics, onTicks })
     const wallMs = () => clock.wallMs()
     this.#outbox = new Outbox({ transport, wallMs, compactable: () => this.#replicatedToAll() })
-    this.#commitNotice = new CommitNotice({ core, clock, onDue: () => this.schedule() })
+    this.#commitNotice = new CommitNotice({ core, clock, guard, onDue: () => this.schedule() })
     const onError = (error: Error) => this.#fail(error)
     this.#diskWatch = new DiskWatch(options, { core, log, metrics, guard })
     this.#logWriter = new LogWriter({ logStore, clock, metrics, watch: this.#diskWatch, onError })
