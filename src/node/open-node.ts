@@ -30,10 +30,10 @@ import {
   createWorkloads,
   firstAdminPasswordReader,
 } from './identity.js'
-import { createTestDeliveries } from './jobs/delivery-transports.js'
 import { startJobs } from './jobs/jobs.js'
 import { startHealthJobs } from './jobs/start-health-jobs.js'
 import { startPriorityJob } from './jobs/start-member-jobs.js'
+import { createTestDeliveries } from './jobs/test-deliveries.js'
 import { ruleFailureCounter } from './metrics/node-metrics.js'
 import { addScopeGauges } from './metrics/scope-metrics.js'
 import type { NodeEnvironment, NodeResources, RunningMember } from './node-resources.js'

@@ -15,6 +15,8 @@ export type OidcOptions = {
   readonly groupsClaim: string
   /** For each request to the provider. */
   readonly timeoutMs: number
+  /** Sends the requests to the provider. The default is the global `fetch`. */
+  readonly fetch?: OpenId.CustomFetch
 }
 
 /** What ties the provider's answer to the browser that asked. */
@@ -141,8 +143,12 @@ export class OidcProvider {
   }
 
   #discover(): Promise<OpenId.ServerMetadata> {
-    const { issuer, clientId, timeoutMs } = this.#options
-    const settings = { execute: this.#allowances(), timeout: timeoutMs / 1000 }
+    const { issuer, clientId, timeoutMs, fetch } = this.#options
+    const settings = {
+      execute: this.#allowances(),
+      timeout: timeoutMs / 1000,
+      ...(fetch && { [this.#library.customFetch]: fetch }),
+    }
     // Anybody can begin a sign-in, so those that coincide share one request.
     this.#discovering ??= this.#library
       .discovery(new URL(issuer), clientId, undefined, undefined, settings)
@@ -158,9 +164,10 @@ export class OidcProvider {
     authentication: OpenId.ClientAuth,
   ): OpenId.Configuration {
     const library = this.#library
-    const { clientId, timeoutMs } = this.#options
+    const { clientId, timeoutMs, fetch } = this.#options
     const configuration = new library.Configuration(server, clientId, undefined, authentication)
     configuration.timeout = timeoutMs / 1000
+    if (fetch) configuration[library.customFetch] = fetch
     for (const apply of [...this.#allowances(), library.enableNonRepudiationChecks])
       apply(configuration)
     return configuration

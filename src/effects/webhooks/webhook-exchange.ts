@@ -24,22 +24,25 @@ export type OutgoingRequest = {
   readonly lookup: LookupFunction
 }
 
+/** The parts of a response that matter to the sender. `retryAfter` is the header's text, if there is one. */
+export type ResponseHead = { readonly statusCode: number; readonly retryAfter?: string }
+
 /**
  * Retries on another connection if the receiver has just closed a keep-alive connection.
- * @returns the status, once the response is complete or has reached the size limit
+ * @returns once the response is complete or has reached the size limit
  * @throws request errors, or the abort reason of `signal`
  */
 export async function sendHttpRequest(
   client: ProtocolClient,
   outgoing: OutgoingRequest,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<ResponseHead> {
   const { url, headers, lookup, body } = outgoing
   for (;;) {
     signal.throwIfAborted()
     const request = client.request(url, { method: 'POST', agent: client.agent, headers, lookup })
     try {
-      return await sendAndReadStatus(request, body, signal)
+      return await sendAndReadHead(request, body, signal)
     } catch (error) {
       if (!request.reusedSocket || (error as { code?: string }).code !== 'ECONNRESET') throw error
     } finally {
@@ -50,30 +53,32 @@ export async function sendHttpRequest(
 }
 
 /** Settles on whichever event fires first. */
-function sendAndReadStatus(
+function sendAndReadHead(
   request: ClientRequest,
   body: Buffer,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<ResponseHead> {
   return new Promise((resolve, reject) => {
-    let status: number | null = null
+    let head: ResponseHead | null = null
     request.on('error', reject)
     // An unwanted upgrade. Without a listener the connection would close and the request never settle.
     request.on('upgrade', ({ statusCode = 0 }: IncomingMessage, socket: Socket) => {
       socket.destroy()
-      resolve(statusCode)
+      resolve({ statusCode })
     })
     request.on('response', response => {
       const { statusCode = 0 } = response
-      status = statusCode
+      const retryAfter = response.headers['retry-after']
+      const received = retryAfter === undefined ? { statusCode } : { statusCode, retryAfter }
+      head = received
       if (statusCode < STATUS_MIN)
         reject(new NoAnswerError(`the answer has no status of HTTP: ${statusCode}`))
       response.on('error', () => reject(new NoAnswerError(TRUNCATED_MESSAGE)))
-      response.on('end', () => resolve(statusCode))
+      response.on('end', () => resolve(received))
       response.resume()
     })
     limitResponseBytes(request, () =>
-      status === null ? reject(new NoAnswerError(TOO_LONG_MESSAGE)) : resolve(status),
+      head === null ? reject(new NoAnswerError(TOO_LONG_MESSAGE)) : resolve(head),
     )
     signal.addEventListener('abort', () => reject(signal.reason), { once: true })
     request.end(body)

@@ -17,7 +17,12 @@ export type WebhookPost = {
   readonly body: Buffer
 }
 /** `statusCode` is null without a complete response. `error` is a short reason, or null on success. */
-export type WebhookAnswer = { readonly statusCode: number | null; readonly error: string | null }
+export type WebhookAnswer = {
+  readonly statusCode: number | null
+  readonly error: string | null
+  /** The text of the response's `Retry-After` header, if it has one. */
+  readonly retryAfter?: string
+}
 
 export interface WebhookTransport {
   /** Reports failures in its result. Rejects only if `signal` is aborted. */
@@ -51,10 +56,10 @@ export function openWebhookTransport(options: WebhookTransportOptions): WebhookT
         const url = checkedUrl(text, policy)
         const client = await clientFor(url.protocol)
         const request: OutgoingRequest = { url, headers, body, lookup: lookupWith(policy) }
-        const statusCode = await withDeadline(signal, timeoutMs, deadline =>
+        const head = await withDeadline(signal, timeoutMs, deadline =>
           sendHttpRequest(client, request, deadline),
         )
-        return { statusCode, error: describeAnswer(statusCode) }
+        return { ...head, error: describeAnswer(head.statusCode) }
       } catch (error) {
         signal.throwIfAborted()
         return { statusCode: null, error: describeError(error) }

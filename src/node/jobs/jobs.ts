@@ -33,11 +33,12 @@ import { watchForReset } from '../admin-reset.js'
 import { addWebhookGauge, mailMetrics, webhookMetrics } from '../metrics/node-metrics.js'
 import type { NodeResources, RunningMember } from '../node-resources.js'
 import { webhookPolicy } from '../options.js'
-import { mailerFactory, webhookTransportFactory } from './delivery-transports.js'
+import { mailerFactory } from './mailer-factory.js'
 import { startAccessJob } from './start-access-job.js'
 import { startIdentityJob } from './start-identity-job.js'
 import { startMemberJobs } from './start-member-jobs.js'
 import { startSightingJob } from './start-sighting-job.js'
+import { webhookTransportFactory } from './webhook-transport-factory.js'
 
 /**
  * @param opened what the node opened at startup. Its `closing` collects the cleanup steps to run on shutdown.
