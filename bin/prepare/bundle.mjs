@@ -46,8 +46,9 @@ const splitOffParts = {
 }
 
 const X509_LIBRARIES = ['@peculiar/x509', 'reflect-metadata']
+const MAIL_LIBRARIES = ['nodemailer/lib/mail-composer', 'nodemailer/lib/smtp-connection']
 /** Libraries that a node uses late or never. Each is a part, as even code that never runs takes memory. */
-const LIBRARIES_APART = [...X509_LIBRARIES, 'express', 'ldapts', 'nodemailer', 'openid-client']
+const LIBRARIES_APART = [...X509_LIBRARIES, 'express', 'ldapts', ...MAIL_LIBRARIES, 'openid-client']
 const librariesApart = {
   name: 'libraries-apart',
   setup(build) {

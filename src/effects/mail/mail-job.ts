@@ -1,25 +1,26 @@
-// Sends alert mails on the leader, oldest first and one at a time, retrying until the server accepts each. The delivery
-// is then recorded in the Raft log. If the leader dies in between, the next leader resends the mail with the same
-// Message-ID.
+// Sends alert mails on the leader, oldest first, retrying until the server accepts each. A mail that is slow or fails is
+// overtaken by the others. Each delivery is recorded in the Raft log. If the leader dies before that, the next leader
+// resends the mail with the same Message-ID.
 
 import type { GatewayView } from '../../gateway/index.js'
 import type { Alert, Settings } from '../../ledger/index.js'
-import type { Log } from '../../lib/index.js'
+import { deferred, type Log } from '../../lib/index.js'
 import { jobSubmitContext } from '../job-commands.js'
 import { LeaderGracePeriod } from '../leader-grace-period.js'
 import { RepeatingTask, type RepeatingTaskDependencies, type Sleep } from '../repeating-task.js'
 import { MailBackoff } from './mail-backoff.js'
-import { classifyMailFailure, type MailFailure } from './mail-failure.js'
+import { classifyMailFailure, type MailFailure, type MailFailureKind } from './mail-failure.js'
 import { type MailRoute, routeLogFields, routeOf } from './mail-route.js'
 import { composeMail, type Mail, type MailLocale } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
+import { MailsInFlight } from './mails-in-flight.js'
 
 export type MailJobOptions = {
   /** The least time between two checks for mail, ms. */
   readonly everyMs: number
   /** How long a new leader waits for its predecessor to record what it has just sent, ms. */
   readonly settleMs: number
-  /** How long a stopping node waits for the current mail, ms. */
+  /** How long a stopping node waits for the mails in flight, ms. */
   readonly stopMs: number
   readonly locale: MailLocale
 }
@@ -59,6 +60,13 @@ type SentMail = { readonly id: number; readonly number: number }
 const UNUSABLE_PASSWORD =
   'the mail password was encrypted with a different cluster secret; mail waits until smtp_password is set again'
 
+const failureWarnings: Readonly<Record<MailFailureKind, string>> = {
+  server: 'cannot send mail through the mail server; will retry',
+  refused: 'the mail server rejected a message; will retry periodically',
+  deferred: 'the mail server did not take a message; will retry',
+  unconfirmed: 'the mail server did not confirm a message; will retry, so it may arrive twice',
+}
+
 export class MailJob {
   readonly #options: MailJobOptions
   readonly #dependencies: MailJobDependencies
@@ -66,11 +74,11 @@ export class MailJob {
   readonly #rounds: RepeatingTask
   readonly #backoff: MailBackoff
   readonly #gracePeriod: LeaderGracePeriod
-  readonly #abort = new AbortController()
-  /** The open connection. `key` identifies the settings that it was opened with. */
+  readonly #inFlight: MailsInFlight
+  /** `key` identifies the settings that the mailer was opened with. */
   #mailer: { readonly key: string; readonly mailer: Mailer } | null = null
-  /** Accepted by the server but not yet recorded. No other mail is sent until it is. */
-  #unrecorded: SentMail | null = null
+  /** Accepted by the server but not yet recorded. No other mail is started until they are. */
+  readonly #unrecorded: SentMail[] = []
   /** The server problem that was last logged; empty while the server accepts mail. */
   #lastLogged = ''
 
@@ -79,6 +87,7 @@ export class MailJob {
     this.#dependencies = dependencies
     this.#backoff = new MailBackoff(dependencies.random)
     this.#gracePeriod = new LeaderGracePeriod(options.settleMs, dependencies)
+    this.#inFlight = new MailsInFlight(options.everyMs, dependencies)
     this.#rounds = new RepeatingTask(dependencies, {
       name: 'alert mail',
       pauseMs: options.everyMs,
@@ -87,30 +96,42 @@ export class MailJob {
     })
   }
 
-  /** Stops sending, and waits up to `stopMs` for the current mail to be sent and recorded. */
+  /** Stops sending, waits up to `stopMs` for the mails in flight to be sent and recorded, and then aborts them. */
   async close(): Promise<void> {
     const currentRound = this.#rounds.close()
-    const { clock } = this.#dependencies
-    const cancel = clock.after(this.#options.stopMs, () => this.#abort.abort())
-    await Promise.race([currentRound, aborted(this.#abort.signal)])
+    const timeUp = deferred<void>()
+    const cancel = this.#dependencies.clock.after(this.#options.stopMs, timeUp.resolve)
+    await Promise.race([currentRound, timeUp.promise])
     cancel()
+    this.#inFlight.abortAll()
     this.#mailer?.mailer.close()
   }
 
   async #sendPending(): Promise<Sleep> {
-    await this.#recordSentMail()
-    if (!(await this.#gracePeriod.hasElapsed())) return this.#gracePeriod.remainingMs
-    for (let next = this.#nextMail(); next !== null; next = this.#nextMail()) {
-      await this.#send(next.alert, next.route)
-      await this.#recordSentMail()
+    await this.#recordSentMails()
+    const isLeading = await this.#gracePeriod.hasElapsed()
+    for (this.#startNextMail(); this.#isBusy; this.#startNextMail()) {
+      if (this.#unrecorded.length === 0) await this.#inFlight.waitForChange()
+      await this.#recordSentMails()
     }
+    if (!isLeading) return this.#gracePeriod.remainingMs
     // Mail that is still waiting after an attempt is in backoff.
     if (this.#mailer !== null && this.#dependencies.alertsToMail(1).length > 0) return 0
   }
 
+  get #isBusy(): boolean {
+    return this.#inFlight.count > 0 || this.#unrecorded.length > 0
+  }
+
+  #startNextMail(): void {
+    const next = this.#nextMail()
+    if (next === null) return
+    this.#inFlight.start(next.alert, signal => this.#send(next.alert, next.route, signal))
+  }
+
   /** The alert to mail now, with the server and recipient (its "route"); null when there is none. */
   #nextMail(): { readonly alert: Alert; readonly route: MailRoute } | null {
-    const { effectsOff, settings, openPassword, alertsToMail, clock, log } = this.#dependencies
+    const { effectsOff, settings, openPassword, log } = this.#dependencies
     if (this.#rounds.isClosed || effectsOff() || this.#gracePeriod.term === null) return null
     const route = routeOf(settings(), openPassword)
     if (route === 'unusable-password') {
@@ -120,36 +141,50 @@ export class MailJob {
     }
     this.#resetIfChanged(route)
     if (route === null) return null
-    // Mails that the server refused may still be in backoff, so fetch one more than there are of those.
-    const waiting = alertsToMail(this.#backoff.refusedCount + 1)
-    const alert = this.#backoff.choose(waiting, clock.monotonicMs())
+    const alert = this.#chooseAlert()
     return alert === null ? null : { alert, route }
   }
 
-  /** Resets the connection and the backoff if the settings have changed. */
+  #chooseAlert(): Alert | null {
+    if (this.#unrecorded.length > 0 || !this.#inFlight.hasRoom) return null
+    const { alertsToMail, clock } = this.#dependencies
+    // Fetch one more mail than may be in backoff or in flight.
+    const queued = alertsToMail(this.#backoff.failedCount + this.#inFlight.count + 1)
+    const waiting = queued.filter(alert => !this.#inFlight.has(alert))
+    const nowMs = clock.monotonicMs()
+    const newAlert = this.#backoff.chooseNew(waiting, nowMs)
+    if (newAlert !== null || !this.#inFlight.hasRoomForRetry) return newAlert
+    return this.#backoff.chooseRetry(waiting, nowMs)
+  }
+
+  /** If the settings have changed, stops waiting for the old server and resets the backoff. */
   #resetIfChanged(route: MailRoute | null): void {
     if (this.#mailer === null || this.#mailer.key === route?.key) return
+    this.#inFlight.abortAll()
     this.#mailer.mailer.close()
     this.#mailer = null
     this.#backoff.reset()
     this.#lastLogged = ''
   }
 
-  async #send(alert: Alert, route: MailRoute): Promise<void> {
+  async #send(alert: Alert, route: MailRoute, signal: AbortSignal): Promise<void> {
     const { metrics, openMailer } = this.#dependencies
-    this.#mailer ??= { key: route.key, mailer: openMailer(route.server) }
-    const { mailer } = this.#mailer
+    const isOvertaking = this.#inFlight.count > 1
     try {
-      await mailer.send(this.#compose(alert, route), this.#abort.signal)
+      this.#mailer ??= { key: route.key, mailer: openMailer(route.server) }
+      await this.#mailer.mailer.send(this.#compose(alert, route), signal)
     } catch (error) {
-      if (this.#abort.signal.aborted) return
-      metrics.failed()
-      this.#onFailure(alert, route, classifyMailFailure(error))
+      if (signal.aborted) return
+      const failure = classifyMailFailure(error)
+      // A server that limits the connections of each client has not failed: the mail just waits for its turn.
+      const isTurnedAway = failure.kind === 'server' && isOvertaking && this.#inFlight.count > 1
+      if (isTurnedAway) this.#inFlight.limitConnections()
+      else this.#onFailure(alert, route, failure)
       return
     }
     metrics.sent()
     // `alert.mails` counts the mails due for this alert, and `alert.mailed` those recorded as sent.
-    this.#unrecorded = { id: alert.id, number: alert.mails }
+    this.#unrecorded.push({ id: alert.id, number: alert.mails })
     this.#backoff.accepted(alert)
     this.#logOnce('', () =>
       this.#dependencies.log.info(routeLogFields(route), 'the mail server is accepting mail again'),
@@ -171,21 +206,18 @@ export class MailJob {
   }
 
   #onFailure(alert: Alert, route: MailRoute, failure: MailFailure): void {
-    const { clock, log } = this.#dependencies
+    const { clock, log, metrics } = this.#dependencies
     const { kind, ...details } = failure
-    if (kind === 'refused') {
-      const isNew = this.#backoff.refused(alert, clock.monotonicMs())
-      const fields = { ...routeLogFields(route), alert: alert.id, ...details }
-      if (isNew) log.warn(fields, 'the mail server rejected a message; will retry periodically')
+    const fields = { ...routeLogFields(route), ...details }
+    metrics.failed()
+    if (kind === 'server') {
+      this.#backoff.serverFailed(clock.monotonicMs())
+      const problem = `${details.code} ${details.responseCode}`
+      this.#logOnce(problem, () => log.warn(fields, failureWarnings.server))
       return
     }
-    this.#backoff.serverFailed(clock.monotonicMs())
-    this.#logOnce(`${details.code} ${details.responseCode}`, () =>
-      log.warn(
-        { ...routeLogFields(route), ...details },
-        'cannot send mail through the mail server; will retry',
-      ),
-    )
+    const isNew = this.#backoff.mailFailed(alert, kind, clock.monotonicMs())
+    if (isNew) log.warn({ alert: alert.id, ...fields }, failureWarnings[kind])
   }
 
   /** Logs only if `problem` differs from the last one logged. An empty string means that there is no problem. */
@@ -196,22 +228,18 @@ export class MailJob {
   }
 
   /**
-   * Records an accepted mail. Any node may do this, so it works after losing leadership.
+   * Records the accepted mails. Any node may do this, so it works after losing leadership.
    * @throws GatewayError
    */
-  async #recordSentMail(): Promise<void> {
+  async #recordSentMails(): Promise<void> {
     const { gateway, alert } = this.#dependencies
-    if (this.#unrecorded === null) return
-    const { id, number } = this.#unrecorded
-    const stored = alert(id)
-    if (stored !== null && stored.mailed < number)
-      await gateway.submit({ type: 'alert.mailed', id, number }, jobSubmitContext)
-    // The outcome is ignored: the command is refused only if the alert was deleted.
-    this.#unrecorded = null
+    for (let sent = this.#unrecorded[0]; sent !== undefined; sent = this.#unrecorded[0]) {
+      const { id, number } = sent
+      const stored = alert(id)
+      // The outcome is ignored: the command is refused only if the alert was deleted.
+      if (stored !== null && stored.mailed < number)
+        await gateway.submit({ type: 'alert.mailed', id, number }, jobSubmitContext)
+      this.#unrecorded.shift()
+    }
   }
-}
-
-async function aborted(signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return
-  await new Promise(resolve => signal.addEventListener('abort', resolve, { once: true }))
 }

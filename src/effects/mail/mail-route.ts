@@ -1,6 +1,6 @@
 // Derives the server and recipient of alert mails from the cluster's settings.
 import type { Settings } from '../../ledger/index.js'
-import type { MailSettings } from './mail-text.js'
+import { type MailSettings, senderOf } from './mail-text.js'
 import type { MailServer } from './mail-transport.js'
 
 export type MailRoute = {
@@ -9,6 +9,8 @@ export type MailRoute = {
   readonly server: MailServer
   readonly settings: MailSettings
 }
+
+const MAIL_ADDRESS = /^[^\s@<>\\]+@[^\s@<>]+\.[^\s@<>]+$/
 
 /**
  * @param decryptPassword returns null if the password was encrypted with another cluster secret
@@ -23,10 +25,14 @@ export function routeOf(
   if (host === null || alertEmail === null) return null
   const password = encrypted === null ? null : decryptPassword(encrypted)
   if (encrypted !== null && password === null) return 'unusable-password'
+  const mailSettings = { smtpFrom, alertEmail }
+  // Only the default sender is ever replaced, never one that the admin chose.
+  const maySendAsUser =
+    smtpFrom === null && user !== null && MAIL_ADDRESS.test(user) && user !== senderOf(mailSettings)
   return {
     key: JSON.stringify([host, port, user, smtpPasswordRevision, smtpFrom, alertEmail]),
-    server: { host, port, user, password },
-    settings: { smtpFrom, alertEmail },
+    server: { host, port, user, password, ...(maySendAsUser ? { fallbackSender: user } : {}) },
+    settings: mailSettings,
   }
 }
 

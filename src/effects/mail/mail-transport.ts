@@ -1,106 +1,198 @@
-// Sends mail with nodemailer, which is loaded for the first mail, as many clusters never send one.
-import type { SendMailOptions, Transporter } from 'nodemailer'
+// Sends mail through one server: reuses connections, applies the password policy and chooses the sender.
+import { classifyMailFailure, MailError, type MailFailure } from './mail-failure.js'
 import type { Mail } from './mail-text.js'
+import { type MailTimeouts, type SmtpServer, SmtpSession } from './smtp-session.js'
 
-export type MailServer = {
-  readonly host: string
-  readonly port: number
-  /** null: no login. */
-  readonly user: string | null
-  readonly password: string | null
+export type MailServer = SmtpServer & {
+  /** The address to send from if the server refuses a mail's own sender. */
+  readonly fallbackSender?: string
 }
 
 export interface Mailer {
   /**
-   * Resolves when the server has accepted the mail.
-   * @throws nodemailer's errors; `failureOf` in mail-failure.ts classifies them
+   * Resolves when the server has accepted the mail, and rejects at once when `signal` is aborted. Mails that are sent
+   * at the same time use separate connections.
+   * @param timeouts default: those that RFC 5321 recommends
+   * @throws MailError
    */
-  send(mail: Mail, signal: AbortSignal): Promise<void>
+  send(mail: Mail, signal: AbortSignal, timeouts?: MailTimeouts): Promise<void>
+  /** Closes the connections that are not in use, and the others when their mails end. */
   close(): void
 }
 
-/** The port for implicit TLS (RFC 8314). Other ports use STARTTLS if the server offers it. */
-const IMPLICIT_TLS_PORT = 465
-/** Applies separately to the DNS lookup, connecting, the greeting and socket inactivity. */
-const TIMEOUT_MS = 10_000
-/** Overall limit, for servers that answer a little at a time. */
-const MAIL_TIMEOUT_MS = 30_000
-/** Alerts come in bursts, so the connection is kept open, but for less than a server's idle timeout. */
-const IDLE_MS = 5_000
-
-export type PasswordPolicy = {
+export type MailerOptions = {
   /** Never send the password without TLS. */
   readonly needsTls: boolean
-  /** Called after the password was sent without TLS. */
+  /** Called the first time that the password was sent without TLS. */
   readonly onPlaintextLogin: () => void
+  /** Called when the server has accepted the fallback sender after it refused the mail's own. */
+  readonly onFallbackSender?: (refusal: MailFailure) => void
+  /** This node's names for the greeting, in order of preference. The sender's domain is the last resort. */
+  readonly hostNames?: readonly string[]
 }
 
-/** Connects when the first mail is sent, and keeps the connection between mails. */
-export function openMailer(
-  server: MailServer,
-  { needsTls, onPlaintextLogin }: PasswordPolicy,
-): Mailer {
-  // With a login, insist on STARTTLS at first. If that fails, retry without insisting, unless `needsTls` forbids it.
-  let requireTls = server.user !== null && server.port !== IMPLICIT_TLS_PORT
-  let transport: Promise<Transporter> | null = null
-  const close = () => void transport?.then(transporter => transporter.close())
-  const sendOnce = async (mail: Mail, signal: AbortSignal): Promise<void> => {
-    transport ??= openTransport(server, requireTls)
-    const transporter = await transport
-    await withDeadline(signal, deadline =>
-      transporter.sendMail(toNodemailerMessage(mail, deadline)),
+const MINUTE_MS = 60_000
+/**
+ * RFC 5321, 4.5.3.2 asks for at least 5 minutes for the greeting, 2 to 5 for each command, and 10 for the confirmation.
+ * A client that gives up sooner sends duplicates. The total exceeds the sum of these times.
+ */
+const RFC_TIMEOUTS: MailTimeouts = {
+  connectMs: 30_000,
+  greetingMs: 5 * MINUTE_MS,
+  replyMs: 10 * MINUTE_MS,
+  totalMs: 60 * MINUTE_MS,
+}
+/** Alerts come in bursts, so a connection is kept open, but for less than a server's idle timeout. */
+const IDLE_MS = 5_000
+/** The enhanced status codes with which a server defers a sender whose address or domain it cannot verify. */
+const SENDER_DEFERRED = /\b4\.1\.[78]\b/
+
+/** What all steps of one mail share. `signal` is also aborted when the total time is up. */
+type Attempt = { readonly signal: AbortSignal; readonly timeouts: MailTimeouts }
+
+/** Connects when the first mail is sent. */
+export function openMailer(server: MailServer, options: MailerOptions): Mailer {
+  return new SmtpMailer(server, options)
+}
+
+class SmtpMailer implements Mailer {
+  readonly #server: MailServer
+  readonly #options: MailerOptions
+  #idle: { readonly session: SmtpSession; readonly timer: NodeJS.Timeout } | null = null
+  #isClosed = false
+  #hasLoggedInWithoutTls = false
+  /** The sender that last worked is tried first, so that not every mail is refused once. */
+  #prefersFallbackSender = false
+
+  constructor(server: MailServer, options: MailerOptions) {
+    this.#server = server
+    this.#options = options
+  }
+
+  send(mail: Mail, signal: AbortSignal, timeouts: MailTimeouts = RFC_TIMEOUTS): Promise<void> {
+    return withDeadline(signal, timeouts.totalMs, deadline =>
+      this.#sendFromEitherSender(mail, { signal: deadline, timeouts }),
     )
   }
-  return {
-    async send(mail, signal) {
-      try {
-        await sendOnce(mail, signal)
-      } catch (error) {
-        if (!requireTls || signal.aborted || !isTlsFailure(error)) throw error
-        if (needsTls) throw Object.assign(new Error(TLS_REQUIRED_MESSAGE), { code: 'ETLS' })
-        close()
-        transport = null
-        requireTls = false
-        await sendOnce(mail, signal)
-        onPlaintextLogin()
+
+  close(): void {
+    this.#isClosed = true
+    this.#takeIdle()?.quit()
+  }
+
+  async #sendFromEitherSender(mail: Mail, attempt: Attempt): Promise<void> {
+    const { fallbackSender } = this.#server
+    if (fallbackSender === undefined) return this.#sendOnce(mail, attempt)
+    const startsWithFallback = this.#prefersFallbackSender
+    const [first, second] = startsWithFallback
+      ? [fallbackSender, mail.from]
+      : [mail.from, fallbackSender]
+    const sendFrom = (from: string): Promise<MailFailure | null> =>
+      this.#sendOnce({ ...mail, from }, attempt).then(() => null, classifyMailFailure)
+    const refusal = await sendFrom(first)
+    if (refusal === null) return
+    if (!mayConcernSender(refusal)) throw new MailError(refusal)
+    const failure = await sendFrom(second)
+    if (failure?.reason === refusal.reason) throw new MailError(failure)
+    if (failure !== null) {
+      const reason = `from ${first}, ${refusal.reason}; from ${second}, ${failure.reason}`
+      // A sender that was only deferred may work soon, whatever the server said about the other.
+      const isDeferred = refusal.kind === 'deferred' && failure.kind === 'refused'
+      throw new MailError({ ...(isDeferred ? refusal : failure), reason })
+    }
+    this.#prefersFallbackSender = !startsWithFallback
+    if (!startsWithFallback) this.#options.onFallbackSender?.(refusal)
+  }
+
+  async #sendOnce(mail: Mail, attempt: Attempt): Promise<void> {
+    const session = (await this.#reuseIdle(attempt)) ?? (await this.#connect(mail, attempt))
+    try {
+      await session.send(mail, attempt.signal)
+    } catch (error) {
+      const hasReplied = classifyMailFailure(error).responseCode !== null
+      if (hasReplied && !attempt.signal.aborted) this.#keepIdle(session)
+      else session.destroy()
+      throw error
+    }
+    this.#keepIdle(session)
+  }
+
+  /** With a login, insists on TLS at first. If that fails, tries again without insisting, unless `needsTls` forbids it. */
+  async #connect(mail: Mail, attempt: Attempt): Promise<SmtpSession> {
+    const requireTls = this.#server.user !== null && !this.#hasLoggedInWithoutTls
+    try {
+      return await this.#openSession(mail, attempt, requireTls)
+    } catch (error) {
+      const failure = classifyMailFailure(error)
+      if (!requireTls || failure.code !== 'ETLS') throw error
+      if (!this.#options.needsTls) return this.#openSession(mail, attempt, false)
+      if (failure.responseCode === null) throw error
+      const reason = `${failure.reason}, and alerts.smtp_tls forbids sending the password unencrypted`
+      throw new MailError({ ...failure, reason })
+    }
+  }
+
+  async #openSession(
+    { from }: Mail,
+    { signal, timeouts }: Attempt,
+    requireTls: boolean,
+  ): Promise<SmtpSession> {
+    const senderDomain = from.slice(from.lastIndexOf('@') + 1)
+    const hostNames = [...(this.#options.hostNames ?? []), senderDomain]
+    const session = new SmtpSession(this.#server, { timeouts, requireTls, hostNames })
+    try {
+      await session.open(signal)
+      const hasLoggedIn = await session.logIn(signal)
+      if (hasLoggedIn && !session.isEncrypted && !this.#hasLoggedInWithoutTls) {
+        this.#hasLoggedInWithoutTls = true
+        this.#options.onPlaintextLogin()
       }
-    },
-    close,
+      return session
+    } catch (error) {
+      session.destroy()
+      throw error
+    }
+  }
+
+  async #reuseIdle({ signal }: Attempt): Promise<SmtpSession | null> {
+    const session = this.#takeIdle()
+    if (session === null || (await session.reset(signal))) return session
+    session.destroy()
+    return null
+  }
+
+  #keepIdle(session: SmtpSession): void {
+    if (this.#isClosed || this.#idle !== null) session.quit()
+    else this.#idle = { session, timer: setTimeout(() => this.#takeIdle()?.quit(), IDLE_MS) }
+  }
+
+  #takeIdle(): SmtpSession | null {
+    const idle = this.#idle
+    this.#idle = null
+    clearTimeout(idle?.timer)
+    return idle?.session ?? null
   }
 }
 
-const TLS_REQUIRED_MESSAGE =
-  'it offers no TLS, and alerts.smtp_tls forbids sending the password unencrypted'
-
-/** Whether the server was reached but TLS could not be negotiated. */
-function isTlsFailure(error: unknown): boolean {
-  const { code, syscall } = (error ?? {}) as { readonly code?: string; readonly syscall?: string }
-  return code === 'ETLS' || (code === 'ESOCKET' && syscall === undefined)
-}
-
-function toNodemailerMessage(
-  { dateMs, from, to, ...otherFields }: Mail,
-  signal: AbortSignal,
-): SendMailOptions {
-  return {
-    ...otherFields,
-    // Objects, so that an address is not parsed as a list.
-    from: { name: '', address: from },
-    to: { name: '', address: to },
-    date: new Date(dateMs),
-    signal,
-  }
+/**
+ * Any permanent refusal may be about the sender: Postfix reports one in reply to the recipient, Microsoft 365 after the
+ * content, and the wording varies.
+ */
+function mayConcernSender({ kind, reason }: MailFailure): boolean {
+  return kind === 'refused' || (kind === 'deferred' && SENDER_DEFERRED.test(reason))
 }
 
 /** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
 async function withDeadline(
   signal: AbortSignal,
-  send: (deadline: AbortSignal) => Promise<unknown>,
+  totalMs: number,
+  send: (deadline: AbortSignal) => Promise<void>,
 ): Promise<void> {
   const deadline = new AbortController()
-  const abort = (): void => deadline.abort(signal.reason)
-  const timeoutError = new Error(`the mail did not go out within ${MAIL_TIMEOUT_MS} ms`)
-  const timer = setTimeout(() => deadline.abort(timeoutError), MAIL_TIMEOUT_MS)
+  const abortWith = (code: string, message: string): void =>
+    deadline.abort(Object.assign(new Error(message), { code }))
+  const abort = (): void => abortWith('EABORTED', 'the attempt was cancelled')
+  const timer = setTimeout(abortWith, totalMs, 'ETIMEDOUT', `gave up after ${totalMs / 1000} s`)
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)
   try {
@@ -109,32 +201,4 @@ async function withDeadline(
     clearTimeout(timer)
     signal.removeEventListener('abort', abort)
   }
-}
-
-/** @param requireTLS if true, neither credentials nor mail are sent without TLS */
-async function openTransport(
-  { host, port, user, password }: MailServer,
-  requireTLS: boolean,
-): Promise<Transporter> {
-  const { createTransport } = await import('nodemailer')
-  const secure = port === IMPLICIT_TLS_PORT
-  return createTransport({
-    host,
-    port,
-    secure,
-    requireTLS,
-    pool: true,
-    maxConnections: 1,
-    idleTimeout: IDLE_MS,
-    // The caller does its own retries, since it knows which mails were already delivered.
-    maxRequeues: 0,
-    ...(user === null ? {} : { auth: { user, pass: password ?? '' } }),
-    // Without a password, opportunistic TLS with any certificate still stops passive eavesdropping (RFC 7435). With a
-    // password, the server's certificate must be verified.
-    tls: { rejectUnauthorized: secure || user !== null },
-    connectionTimeout: TIMEOUT_MS,
-    greetingTimeout: TIMEOUT_MS,
-    dnsTimeout: TIMEOUT_MS,
-    socketTimeout: TIMEOUT_MS,
-  })
 }

@@ -5,6 +5,7 @@ import { classifyMailFailure } from './mail-failure.js'
 import { routeOf } from './mail-route.js'
 import { senderOf } from './mail-text.js'
 import type { Mailer, MailServer } from './mail-transport.js'
+import type { MailTimeouts } from './smtp-session.js'
 
 export type TestMailDependencies = {
   /** Decrypts the stored password, and returns null if it was encrypted with another cluster secret. */
@@ -17,6 +18,13 @@ export type TestMailDependencies = {
 
 const MAIL_NOT_CONFIGURED = 'smtp_host and alert_email are not set'
 const PASSWORD_LOST = 'smtp_password was encrypted with another cluster secret: set it again'
+/** Much shorter than for alerts, because somebody is waiting for the result. */
+const TEST_TIMEOUTS: MailTimeouts = {
+  connectMs: 10_000,
+  greetingMs: 10_000,
+  replyMs: 10_000,
+  totalMs: 30_000,
+}
 
 /** @returns a short failure reason, or null if the server accepted the mail */
 export async function sendTestMail(
@@ -39,11 +47,12 @@ export async function sendTestMail(
       text: `Alerts of ipam ${softwareVersion} arrive here.\n`,
       headers: { 'Auto-Submitted': 'auto-generated' },
     }
-    await mailer.send(mail, signal)
+    await mailer.send(mail, signal, TEST_TIMEOUTS)
     return null
   } catch (error) {
     signal.throwIfAborted()
-    return classifyMailFailure(error).reason
+    const { code, reason } = classifyMailFailure(error)
+    return code === 'ETIMEDOUT' ? `${reason} (alert mails wait longer than this test)` : reason
   } finally {
     mailer.close()
   }

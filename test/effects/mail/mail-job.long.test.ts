@@ -1,5 +1,5 @@
 // The mail job, on virtual time: the leader retries each alert's mail until the server accepts it, then records that in
-// the Raft log. A mail that is permanently rejected does not block the others.
+// the Raft log. A mail that fails or hangs does not block the others.
 import type { Test } from 'tap'
 import {
   type Mail,
@@ -7,6 +7,7 @@ import {
   type MailServer as MailTarget,
   mailJobDefaults,
 } from '../../../src/effects/index.js'
+import { MailError, type MailFailureKind } from '../../../src/effects/mail/mail-failure.js'
 import { GatewayError } from '../../../src/gateway/index.js'
 import { settle } from '../../support/sim-clock.js'
 import { openGateway, type StoreGateway } from '../../support/store-gateway.js'
@@ -17,10 +18,16 @@ const MINUTE_MS = 60 * SECOND_MS
 /** Long enough for a new leader to finish its initial wait and start sending. */
 const SETTLED_MS = mailJobDefaults.settleMs + 2 * mailJobDefaults.everyMs
 
-/** nodemailer's errors. */
-const down = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ESOCKET' })
-const greylisted = Object.assign(new Error('later'), { code: 'EENVELOPE', responseCode: 451 })
-const refused = Object.assign(new Error('never'), { code: 'EMESSAGE', responseCode: 554 })
+function mailError(kind: MailFailureKind, code: string, responseCode: number | null): MailError {
+  return new MailError({ kind, code, responseCode, reason: 'a reason' })
+}
+
+const down = mailError('server', 'ESOCKET', null)
+const busy = mailError('server', 'EPROTOCOL', 421)
+const greylisted = mailError('deferred', 'EENVELOPE', 451)
+const refused = mailError('refused', 'EMESSAGE', 554)
+const unconfirmed = mailError('unconfirmed', 'ETIMEDOUT', null)
+const hang = (): Promise<never> => new Promise(() => {})
 
 class MailWorld extends AlertingWorld {
   /** The term in which this node leads; null while it is a follower. */
@@ -33,6 +40,8 @@ class MailWorld extends AlertingWorld {
   answer: (id: number) => Promise<Error | null> | Error | null = () => null
   readonly counts = { sent: 0, failed: 0 }
   closedMailers = 0
+  /** How many mails the server is working on. */
+  connections = 0
   readonly job: MailJob
 
   constructor(t: Test, gateway: StoreGateway, everyMs: number = mailJobDefaults.everyMs) {
@@ -55,7 +64,7 @@ class MailWorld extends AlertingWorld {
         openMailer: target => {
           this.targets.push(target)
           return {
-            send: mail => this.#receive(mail),
+            send: (mail, signal) => this.#receive(mail, signal),
             close: () => void this.closedMailers++,
           }
         },
@@ -70,7 +79,7 @@ class MailWorld extends AlertingWorld {
         },
       },
     )
-    t.teardown(() => this.job.close())
+    t.teardown(() => Promise.all([this.job.close(), this.clock.run(mailJobDefaults.stopMs)]))
   }
 
   /** Raises `count` alerts by creating that many /24 networks with 210 addresses allocated. */
@@ -93,9 +102,25 @@ class MailWorld extends AlertingWorld {
       .map(({ id }) => id)
   }
 
-  async #receive(mail: Mail): Promise<void> {
+  /** An answer that takes `delayMs` of virtual time. */
+  after(delayMs: number, error: Error | null = null): Promise<Error | null> {
+    return new Promise(resolve => this.clock.at(delayMs, () => resolve(error)))
+  }
+
+  /** The time between consecutive attempts to send this alert's mail. */
+  gapsOf(alertId: number): readonly number[] {
+    const times = this.tried.filter(({ id }) => id === alertId).map(({ atMs }) => atMs)
+    return times.slice(1).map((atMs, at) => atMs - (times[at] ?? 0))
+  }
+
+  async #receive(mail: Mail, signal: AbortSignal): Promise<void> {
     this.tried.push({ id: alertIdOf(mail), atMs: this.clock.nowMs })
-    const error = await this.answer(alertIdOf(mail))
+    const aborted = new Promise<Error>(resolve => {
+      signal.addEventListener('abort', () => resolve(new Error('aborted')))
+    })
+    this.connections += 1
+    const error = await Promise.race([this.answer(alertIdOf(mail)), aborted])
+    this.connections -= 1
     if (error !== null) throw error
     this.sent.push(mail)
   }
@@ -205,7 +230,7 @@ t.test('a failing server is retried with backoff, and logged once', async t => {
     world.tried.every(({ id }) => id === 1),
     'the oldest first',
   )
-  const gaps = world.tried.slice(1).map(({ atMs }, at) => atMs - (world.tried[at]?.atMs ?? 0))
+  const gaps = world.gapsOf(1)
   t.strictSame(
     gaps.slice(0, 10),
     [1, 2, 4, 8, 16, 32, 64, 128, 256, 300].map(s => s * SECOND_MS),
@@ -217,7 +242,7 @@ t.test('a failing server is retried with backoff, and logged once', async t => {
   t.match(world.logged, [
     { level: 'warn', message: /cannot send mail/, fields: { code: 'ESOCKET', host: '127.0.0.1' } },
   ])
-  world.answer = () => greylisted
+  world.answer = () => busy
   await world.run(5 * MINUTE_MS)
   t.equal(world.logged.length, 2, 'a different error is logged again')
   world.answer = () => null
@@ -266,8 +291,7 @@ t.test('a permanently rejected mail does not block the others', async t => {
   world.raise(1)
   await world.run(SECOND_MS)
   t.strictSame(world.sentAlertIds, [1, 3, 4, 5])
-  const tries = world.tried.filter(({ id }) => id === 2)
-  const gaps = tries.slice(1).map(({ atMs }, at) => atMs - (tries[at]?.atMs ?? 0))
+  const gaps = world.gapsOf(2)
   t.strictSame(
     gaps,
     [1, 2, 4, 8, 16, 32, 64].map(minutes => minutes * MINUTE_MS),
@@ -357,12 +381,101 @@ t.test('a stopping node lets the mail in flight finish, and records it', async t
 t.test('a stopping node waits no longer than stopMs for the mail in flight', async t => {
   const world = new MailWorld(t, await openGateway(t))
   world.raise(1)
-  world.answer = () => new Promise(() => {})
+  world.answer = hang
   await world.run(SETTLED_MS)
   const closing = world.job.close()
   await world.run(mailJobDefaults.stopMs)
   await closing
+  await settle()
   t.strictSame(world.recorded, [])
+  t.equal(world.connections, 0, 'and then aborts it')
+})
+
+t.test('a slow server gets each mail once, over a bounded number of connections', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(12)
+  const connections: number[] = []
+  world.answer = () => {
+    connections.push(world.connections)
+    return world.after(9 * MINUTE_MS)
+  }
+  await world.run(30 * MINUTE_MS)
+  t.equal(world.recorded.length, 12)
+  t.equal(world.tried.length, 12)
+  t.equal(Math.max(...connections), 5)
+})
+
+t.test('mails on which the server hangs do not hold up the others', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(3)
+  world.answer = id => (id === 1 ? world.after(10 * MINUTE_MS, unconfirmed) : null)
+  await world.run(SETTLED_MS + 5 * SECOND_MS)
+  t.strictSame(world.recorded, [2, 3])
+  await world.run(2 * HOUR_MS)
+  t.strictSame(
+    world.gapsOf(1).map(gap => Math.floor(gap / MINUTE_MS)),
+    [20, 30, 50],
+    'an unconfirmed mail is repeated ever more rarely',
+  )
+  t.match(world.logged, [{ message: /may arrive twice/, fields: { alert: 1 } }])
+  t.equal(world.logged.length, 1)
+})
+
+t.test('retries that hang leave connections for a new mail', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(6)
+  world.answer = () => greylisted
+  await world.run(SETTLED_MS)
+  world.answer = id => (id <= 6 ? hang() : null)
+  await world.run(2 * MINUTE_MS)
+  world.raise(1)
+  await world.run(2 * SECOND_MS)
+  t.strictSame(world.recorded, [7])
+})
+
+t.test('a mail that is deferred for hours does not delay a new one', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(2)
+  world.answer = id => (id === 1 ? greylisted : null)
+  await world.run(SETTLED_MS)
+  t.strictSame(world.recorded, [2])
+  await world.run(3 * HOUR_MS)
+  t.equal(world.gapsOf(1).at(-1), 5 * MINUTE_MS)
+  world.raise(1)
+  await world.run(2 * SECOND_MS)
+  t.strictSame(world.recorded, [2, 3])
+})
+
+t.test('a slow server that allows one connection gets the mails in turn', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(5)
+  world.answer = () => (world.connections > 1 ? busy : world.after(20 * SECOND_MS))
+  await world.run(SETTLED_MS + 100 * SECOND_MS)
+  t.strictSame(world.sentAlertIds, [1, 2, 3, 4, 5])
+  t.equal(world.tried.length, 7, 'a second connection is tried once a minute')
+  t.strictSame([world.counts.failed, world.logged], [0, []])
+})
+
+t.test('a deposed leader aborts its mails in flight', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(2)
+  world.answer = hang
+  await world.run(MINUTE_MS)
+  t.equal(world.connections, 2)
+  world.term = null
+  await world.run(mailJobDefaults.everyMs)
+  t.strictSame([world.connections, world.counts.failed, world.logged], [0, 0, []])
+})
+
+t.test('corrected settings take effect while the old server hangs', async t => {
+  const world = new MailWorld(t, await openGateway(t))
+  world.raise(1)
+  world.answer = hang
+  await world.run(MINUTE_MS)
+  world.answer = () => null
+  world.setAlertEmail('noc@example.com', 587)
+  await world.run(2 * SECOND_MS)
+  t.strictSame(world.recorded, [1])
 })
 
 t.test('the mail of an alert that is deleted during sending is not recorded', async t => {

@@ -131,7 +131,7 @@ t.test('the mailer logs in, and a failed login does not leak the password', asyn
   await mailerTo(t, server.port, 'ipam', 'correct horse')()
   t.match(server.acceptedMails, [{ user: 'ipam' }])
   const refused = await failure(mailerTo(t, server.port, 'ipam')())
-  t.match(refused, { kind: 'server', code: 'EAUTH', responseCode: 535 })
+  t.match(refused, { kind: 'server', code: 'EAUTH', responseCode: 535, reason: /the password/ })
   t.notMatch(JSON.stringify(refused), /horse/)
 })
 
@@ -148,7 +148,11 @@ t.test('without TLS the password is sent with a warning, unless TLS is required'
   const tlsRequiredFailure = await failure(
     mailerWith(true).send(composeMail(alert, context), neverAborted),
   )
-  t.match(tlsRequiredFailure, { kind: 'server', code: 'ETLS', reason: /alerts\.smtp_tls/ })
+  t.match(tlsRequiredFailure, {
+    kind: 'server',
+    code: 'ETLS',
+    reason: /offers no TLS \(5\d\d .*alerts\.smtp_tls/,
+  })
   t.strictSame([server.acceptedMails.length, warnings], [0, 0])
   const mailer = mailerWith(false)
   for (let n = 0; n < 2; n++) await mailer.send(composeMail(alert, context), neverAborted)
@@ -159,17 +163,17 @@ t.test('without TLS the password is sent with a warning, unless TLS is required'
 t.test('no password is sent to a server with an untrusted certificate', async t => {
   const server = await start(t, { ...WITH_TLS, onAuth })
   const refused = await failure(mailerTo(t, server.port, 'ipam', 'correct horse')())
-  t.match(refused, { kind: 'server', responseCode: null })
+  t.match(refused, { kind: 'server', responseCode: null, reason: /certificate/ })
   t.strictSame(server.acceptedMails, [])
 })
 
-t.test('the reply code decides between a rejected mail and a server failure', async t => {
+t.test('the reply code decides between a rejected and a deferred mail', async t => {
   const server = await start(t)
   const send = mailerTo(t, server.port)
   const answers = [
     [554, 'refused'],
-    [451, 'server'],
-    [421, 'server'],
+    [451, 'deferred'],
+    [421, 'deferred'],
   ] as const
   for (const [code, kind] of answers) {
     server.judge = () => ({ code, text: `no, ${code}` })
@@ -183,21 +187,14 @@ t.test('the reply code decides between a rejected mail and a server failure', as
   t.equal(server.acceptedMails.length, 1)
 })
 
-t.test('an unreachable or silent server counts as a server failure', async t => {
+t.test('an unreachable server counts as a server failure', async t => {
   const [port = 0] = await freePorts(1)
   t.match(await failure(mailerTo(t, port)()), { kind: 'server', reason: /ECONNREFUSED/ })
-  const server = await start(t)
-  server.judge = () => new Promise(resolve => setTimeout(() => resolve(null), 300))
-  const abort = new AbortController()
-  setTimeout(() => abort.abort(), 100)
-  const began = Date.now()
-  t.match(await failure(mailerTo(t, server.port)(undefined, abort.signal)), { kind: 'server' })
-  t.ok(Date.now() - began < 250, 'an abort does not wait for the server')
 })
 
 t.test('any thrown value can be classified, and long reasons are truncated', t => {
   for (const error of [null, undefined, 'no', new Error('x'.repeat(1000))])
-    t.match(classifyMailFailure(error), { kind: 'server', code: 'EUNKNOWN', responseCode: null })
+    t.match(classifyMailFailure(error), { kind: 'deferred', code: 'EUNKNOWN', responseCode: null })
   t.equal(classifyMailFailure(new Error('x'.repeat(1000))).reason.length, 200)
   t.end()
 })
