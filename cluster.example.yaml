@@ -155,6 +155,9 @@ http:
   connections_max: 20000
   # Maximum number of open watch streams. Further streams are refused with 503.
   watchers_max: 1000
+  # How long an idle HTTP connection stays open. Set it longer than your load balancer keeps its idle connections to the
+  # nodes.
+  keep_alive: 75s
   # How long a stopping node continues to serve requests while /readyz returns 503. Set it longer than your load
   # balancer needs to detect the failing health check. Default: 500ms; 0ms for a single node.
   # drain: 500ms
@@ -261,6 +264,9 @@ webhooks:
   # deny: ["10.9.0.0/16"]
   # Addresses and CIDRs that webhooks may reach despite the built-in blocklist.
   # allow: ["169.254.10.0/24"]
+  # Send a webhook to outbound.proxy even if the node cannot resolve its host name. Only the proxy can then restrict the
+  # addresses that such a webhook reaches.
+  allow_unresolved: false
   # Timeout of one delivery attempt, including the DNS lookup.
   timeout: 10s
   # Delay before the second delivery attempt. The delay before the last attempt is twice as long.
@@ -284,6 +290,15 @@ idempotency:
   # Maximum number of stored Idempotency-Key responses. The oldest responses are deleted, even within their retention
   # period.
   keys_max: 1000000
+
+# outbound:
+#   # URL of the HTTP proxy for OpenID Connect, the keys of workload issuers and webhooks, such as
+#   # http://proxy.example.com:3128. It may contain a user name and password. Traffic between nodes never uses the
+#   # proxy. Default: direct connections.
+#   proxy: http://proxy.example.com:3128
+#   # Destinations that are reached without the proxy: domains with their subdomains, addresses and CIDRs. A domain or
+#   # address may have a port.
+#   no_proxy: ["internal.example.com", "10.0.0.0/8"]
 
 # tls:
 #   # Certificate file (PEM) of the cluster's CA, from which a node issues and renews its own certificate. The node

@@ -2,6 +2,7 @@
 import { stringify } from 'yaml'
 import type { OptionValues } from './load.js'
 import { type OptionSpec, optionTable } from './option-table.js'
+import { formatProxyUrl } from './proxy-url.js'
 import {
   formatDuration,
   formatHostPort,
@@ -10,7 +11,7 @@ import {
   type NodeSpec,
 } from './values.js'
 
-/** The effective configuration as loadable YAML. Secret files appear by path only, never by content. */
+/** The effective configuration as loadable YAML. Secret files appear by path only, and a proxy's credentials are hidden. */
 export function formatEffectiveConfig(values: OptionValues): string {
   const document: Record<string, unknown> = {}
   for (const spec of optionTable as readonly OptionSpec[]) {
@@ -30,6 +31,8 @@ export function printable(spec: OptionSpec, value: unknown): unknown {
       return formatSize(value as number)
     case 'addresses':
       return (value as readonly HostPort[]).map(formatHostPort)
+    case 'proxy':
+      return formatProxyUrl(value as string)
     case 'nodes':
       return (value as readonly NodeSpec[]).map(node => ({
         node_id: node.nodeId,

@@ -23,6 +23,7 @@ export {
 } from './load.js'
 export type { OptionKey, OptionSpec } from './option-table.js'
 export { environmentName, optionTable } from './option-table.js'
+export type { OutboundConfig } from './outbound-options.js'
 export { ownCertificateFault } from './own-certificate-fault.js'
 export { certifiedHostOf, type MemberAddresses, ownHosts, publicHosts } from './own-hosts.js'
 export { optionsRefusedBy, type RefusedOption } from './refused-options.js'

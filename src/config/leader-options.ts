@@ -63,6 +63,13 @@ export const leaderOptions = [
     help: 'Addresses and CIDRs that webhooks may reach despite the built-in blocklist',
   },
   {
+    key: 'webhooks.allow_unresolved',
+    type: 'flag',
+    default: false,
+    unknownTo: '1.5.0',
+    help: 'Send a webhook to outbound.proxy even if the node cannot resolve its host name. Only the proxy can then restrict the addresses that such a webhook reaches',
+  },
+  {
     key: 'webhooks.timeout',
     type: 'duration',
     default: '10s',

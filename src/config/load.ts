@@ -5,8 +5,10 @@ import { type DhcpConfig, dhcpOf } from './dhcp-options.js'
 import { type DnsConfig, dnsOf } from './dns-options.js'
 import { emptyValueWarnings } from './empty-values.js'
 import { environmentName, type OptionKey, type OptionSpec, optionTable } from './option-table.js'
+import { type OutboundConfig, outboundOf } from './outbound-options.js'
 import { parseOption } from './parse-option.js'
 import { type Providers, providersOf } from './provider-options.js'
+import { hideProxyCredentials } from './proxy-url.js'
 import { readSecret, type SecretFiles, secretFilesOf } from './secret-file.js'
 import { type SharedOptions, sharedOptionsOf } from './shared-options.js'
 import { authorityOf, clientCaOf, httpTlsOf, peerTlsOf } from './tls-options.js'
@@ -48,6 +50,7 @@ export type Config = {
   readonly workloads: readonly WorkloadOptions[]
   readonly dns: DnsConfig
   readonly dhcp: DhcpConfig
+  readonly outbound: OutboundConfig
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error'
   readonly heartbeatMs: number
   readonly electionMs: number
@@ -62,6 +65,7 @@ export type Config = {
   readonly bodyBytesMax: number
   readonly connectionsMax: number
   readonly watchersMax: number
+  readonly keepAliveMs: number
   readonly drainMs: number
   readonly corsOrigins: readonly string[]
   /** Host names that clients use to reach the nodes. */
@@ -98,6 +102,7 @@ export type Config = {
     /** `deny` and `allow` both hold addresses and CIDRs. */
     readonly deny: readonly string[]
     readonly allow: readonly string[]
+    readonly allowsUnresolved: boolean
     readonly timeoutMs: number
     readonly retryMs: number
     readonly concurrency: number
@@ -148,7 +153,7 @@ export const DEFAULT_PORT = 8080
 
 /** @throws ConfigError with one full sentence. */
 export function loadConfig(sources: ConfigSources): LoadedConfig {
-  const file = readConfigFile(sources.file)
+  const file = readFile(sources)
   const read = readValues(sources, file, optionTable) as OptionValues
   const { recordedNode } = sources
   const listed = (read.nodes ?? []) as readonly NodeSpec[]
@@ -162,15 +167,25 @@ export function loadConfig(sources: ConfigSources): LoadedConfig {
 /** The directory that a node would use. Its other options need not be complete. @throws ConfigError */
 export function loadDataDirectory(sources: ConfigSources): string {
   const specs = optionTable.filter(({ key }) => key === 'data_dir')
-  return readValues(sources, readConfigFile(sources.file), specs).data_dir as string
+  return readValues(sources, readFile(sources), specs).data_dir as string
 }
 
 /** The options that are set, without defaults. They need not be complete. @throws ConfigError */
 export function loadGivenOptions(sources: ConfigSources): Partial<OptionValues> {
-  const file = readConfigFile(sources.file)
+  const file = readFile(sources)
   const specs = optionTable.filter(({ key }) => isGiven(key, sources, file))
   const values = Object.entries(readValues(sources, file, specs))
   return Object.fromEntries(values.filter(([, value]) => value !== null))
+}
+
+function readFile({ file }: ConfigSources): ConfigFile {
+  try {
+    return readConfigFile(file)
+  } catch (error) {
+    throw error instanceof ConfigError
+      ? new ConfigError(hideProxyCredentials(error.message))
+      : error
+  }
 }
 
 function isGiven(key: string, { flags, environment }: ConfigSources, file: ConfigFile): boolean {
@@ -268,6 +283,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     workloads: workloadsOf(values),
     dns: dnsOf(values),
     dhcp: dhcpOf(values),
+    outbound: outboundOf(values, environment),
     logLevel: values['log.level'] as Config['logLevel'],
     heartbeatMs,
     electionMs,
@@ -281,6 +297,7 @@ function buildConfig(values: OptionValues, environment: ConfigSources['environme
     bodyBytesMax: values['http.body_bytes_max'] as number,
     connectionsMax: values['http.connections_max'] as number,
     watchersMax: values['http.watchers_max'] as number,
+    keepAliveMs: values['http.keep_alive'] as number,
     drainMs: (values['http.drain'] as number | null) ?? (peerListen.length > 0 ? DRAIN_MS : 0),
     corsOrigins: (values['http.cors_origins'] as readonly string[] | null) ?? [],
     allowedHostNames: hostNamesOf(values['http.hosts'] as readonly string[] | null, nodes, listen),
@@ -324,6 +341,7 @@ function webhookOptions(values: OptionValues): Config['webhooks'] {
   return {
     deny: (values['webhooks.deny'] as readonly string[] | null) ?? [],
     allow: (values['webhooks.allow'] as readonly string[] | null) ?? [],
+    allowsUnresolved: values['webhooks.allow_unresolved'] as boolean,
     timeoutMs: values['webhooks.timeout'] as number,
     retryMs: values['webhooks.retry_wait'] as number,
     concurrency: values['webhooks.concurrency'] as number,

@@ -3,6 +3,7 @@
 import { dhcpOptions } from './dhcp-options.js'
 import { dnsOptions } from './dns-options.js'
 import { leaderOptions } from './leader-options.js'
+import { outboundOptions } from './outbound-options.js'
 import { raftOptions } from './raft-options.js'
 import { signInOptions } from './sign-in-options.js'
 
@@ -19,10 +20,12 @@ export type OptionType =
   | 'texts'
   | 'nodes'
   | 'objects'
+  | 'proxy'
+  | 'destinations'
 
 export type OptionSpec = {
   readonly key: string
-  /** `addresses`, `origins`, `ranges` (CIDRs), `names` (host names), `texts`, `nodes` and `objects` (mappings) are lists. */
+  /** `addresses`, `origins`, `ranges` (CIDRs), `names` (host names), `destinations`, `texts`, `nodes` and `objects` (mappings) are lists. */
   readonly type: OptionType
   /** In the syntax of the configuration file; null if there is no default. */
   readonly default: string | number | boolean | null
@@ -139,6 +142,15 @@ export const optionTable = [
     default: 1000,
     min: 0,
     help: 'Maximum number of open watch streams. Further streams are refused with 503',
+  },
+  {
+    key: 'http.keep_alive',
+    type: 'duration',
+    default: '75s',
+    min: 1000,
+    max: 86_400_000,
+    unknownTo: '1.5.0',
+    help: 'How long an idle HTTP connection stays open. Set it longer than your load balancer keeps its idle connections to the nodes',
   },
   {
     key: 'http.drain',
@@ -303,6 +315,7 @@ export const optionTable = [
     help: 'Upgrade hold, which allows a rollback to the previous release. While any node has this setting, the new features of this release stay disabled',
   },
   ...leaderOptions,
+  ...outboundOptions,
   {
     key: 'tls.ca_cert',
     type: 'text',

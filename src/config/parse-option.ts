@@ -1,6 +1,8 @@
 // Reads the value of one option according to its type.
 import { parse, parseDocument } from 'yaml'
+import { parseExemption } from './no-proxy.js'
 import type { OptionSpec } from './option-table.js'
+import { hideProxyCredentials, parseProxyUrl } from './proxy-url.js'
 import {
   ConfigError,
   formatDuration,
@@ -56,6 +58,10 @@ export function parseOption(spec: OptionSpec, value: unknown, source: string): u
       return toList(value).map(
         text => parseRange(text) ?? refuse('addresses or CIDRs such as 10.0.0.5 or 10.0.0.0/24'),
       )
+    case 'proxy':
+      return parseProxyUrl(value, source)
+    case 'destinations':
+      return parseDestinations(value, source)
     case 'texts':
       return toList(value)
         .map(text => text.trim())
@@ -73,6 +79,16 @@ export function parseOption(spec: OptionSpec, value: unknown, source: string): u
       return text
     }
   }
+}
+
+/** Other programs also accept spaces between the entries of NO_PROXY, and people copy its value. */
+function parseDestinations(value: unknown, source: string): string[] {
+  const entries = toList(value).flatMap(text => text.match(/[^\s,]+/g) ?? [])
+  const invalid = entries.find(entry => parseExemption(entry) === null)
+  if (invalid === undefined) return entries
+  throw new ConfigError(
+    `${source} must be domains, addresses or CIDRs such as example.com, example.com:8443 or 10.0.0.0/8, not ${JSON.stringify(hideProxyCredentials(invalid))}`,
+  )
 }
 
 /** A variable holds a list of mappings as YAML text. */

@@ -34,6 +34,7 @@ const ONLY_IF_SET: readonly OptionKey[] = [
   'http.hosts',
   'http.tls.client_ca',
   'http.trusted_proxies',
+  'webhooks.allow_unresolved',
 ]
 
 /** Files appear by path only: the newcomer needs its own copies. */

@@ -4,6 +4,7 @@ import {
   type FirstAdminPassword,
   firstAdminPassword,
   KeyRing,
+  type KeysSource,
   LdapDirectory,
   nativeArgon2,
   OidcProvider,
@@ -20,6 +21,8 @@ import { systemClock } from '../raft/index.js'
 import type { IdentityTools } from '../service/index.js'
 import { fetchKeys } from './fetch-keys.js'
 import type { NodeEnvironment } from './node-resources.js'
+import { Outbound } from './outbound/outbound.js'
+import { providerFetch } from './outbound/provider-fetch.js'
 import type { NodeSecrets } from './secrets/node-secrets.js'
 import { readOrCreateOwnSecret, readOwnSecret } from './secrets/own-secret.js'
 
@@ -28,8 +31,9 @@ export async function createIdentityTools(
   {
     secret,
     dataDirectory,
+    outbound,
     providers: { oidc, ldap, rules },
-  }: Pick<Config, 'secret' | 'dataDirectory' | 'providers'>,
+  }: Pick<Config, 'secret' | 'dataDirectory' | 'outbound' | 'providers'>,
   secrets: NodeSecrets | null = null,
 ): Promise<IdentityTools> {
   const random = systemRandom
@@ -48,8 +52,9 @@ export async function createIdentityTools(
   const sealer = new Sealer(secret ?? localSecret, random, isOlder ? [localSecret] : [])
   secrets?.follow(({ main, also }) => sealer.use(main, also))
   const keys = new KeyRing(sealer, random)
+  const fetch = providerFetch(new Outbound(outbound))
   const providers = {
-    oidc: oidc && (await OidcProvider.open(oidc)),
+    oidc: oidc && (await OidcProvider.open({ ...oidc, fetch })),
     ldap: ldap && (await LdapDirectory.open(ldap)),
     rules,
   }
@@ -57,8 +62,15 @@ export async function createIdentityTools(
 }
 
 /** Nothing is fetched before the first token comes, so an issuer that is down cannot delay the start. */
-export function createWorkloads({ workloads }: Config, log: Log): Pick<IdentityTools, 'workloads'> {
-  const dependencies = { fetchKeys, log, monotonicMs: () => systemClock.monotonicMs() }
+export function createWorkloads(
+  { workloads, outbound }: Config,
+  log: Log,
+): Pick<IdentityTools, 'workloads'> {
+  const dependencies = {
+    fetchKeys: (source: KeysSource) => fetchKeys(source, new Outbound(outbound)),
+    log,
+    monotonicMs: () => systemClock.monotonicMs(),
+  }
   return workloads.length === 0 ? {} : { workloads: new Workloads(workloads, dependencies) }
 }
 

@@ -97,6 +97,7 @@ export function httpOptions(config: Config): HttpOptions {
     readAhead: { ...defaultHttpOptions.readAhead, directory: config.dataDirectory },
     bodyBytesMax: config.bodyBytesMax,
     connectionsMax: config.connectionsMax,
+    keepAliveMs: config.keepAliveMs,
   }
 }
 

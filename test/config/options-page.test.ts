@@ -33,6 +33,7 @@ const sections: { readonly [title: string]: readonly string[] } = {
   DNS: ['dns'],
   DHCP: ['dhcp'],
   Webhooks: ['webhooks'],
+  'Outbound proxy': ['outbound'],
   'Raft and storage': ['raft', 'store', 'state'],
 }
 
@@ -67,7 +68,7 @@ function meaningOf(option: OptionSpec): string {
 /** Help texts are plain. This marks URLs, paths, flags, keys and `*` as code. */
 function withCodeMarks(text: string): string {
   const code =
-    /\b[a-z]+:\/\/\S*[\w/]|(?<![\w/])\/[\w/]+|--\w+|\b[a-z.]+_[a-z_]*\*?|\b[A-Z]+_\w+|\b(?:auth|http)\.[a-z.]*[a-z]|\*/g
+    /\b[a-z]+:\/\/\S*[\w/]|(?<![\w/])\/[\w/]+|--\w+|\b[a-z.]+_[a-z_]*\*?|\b[A-Z]+_\w+|\b(?:auth|http|outbound)\.[a-z.]*[a-z]|\*/g
   return text.replace(code, found => found.replace(/^(.*?)(\.?)$/, '`$1`$2'))
 }
 

@@ -38,11 +38,11 @@ export function describeAnswer(statusCode: number): string | null {
   return `answered with status ${statusCode}${isRedirect ? '; redirects are not followed' : ''}`
 }
 
-export function describeError(error: unknown): string {
+export function describeError(error: unknown, advice: string | null = null): string {
   const { code = '', message = String(error) } = error as { code?: string; message?: string }
   // Node leaves the message empty when connecting to several addresses failed.
   const text = textByCode[code] ?? (message === '' ? code : message)
-  return sanitize(text)
+  return sanitize(advice === null ? text : `${text} (${advice})`)
 }
 
 /** The text may come from the receiver (its certificate, say), and only well-formed Unicode can be stored. */

@@ -1,15 +1,15 @@
 // Sends one POST to a validated address, with a single deadline from DNS lookup to the end of the response. Redirects
 // are not followed, since nobody registered their target.
-import dns from 'node:dns'
-import { isIP, type LookupFunction } from 'node:net'
-import {
-  DeadlineError,
-  describeAnswer,
-  describeError,
-  RefusedTargetError,
-} from './delivery-errors.js'
+import type { Agent } from 'node:http'
+import { DeadlineError, describeAnswer, describeError } from './delivery-errors.js'
+import { checkedUrl, checkProxiedName, lookupWith } from './target-check.js'
 import type { TargetPolicy } from './target-policy.js'
-import { type OutgoingRequest, type ProtocolClient, sendHttpRequest } from './webhook-exchange.js'
+import {
+  type OutgoingRequest,
+  type ProtocolClient,
+  type ResponseHead,
+  sendHttpRequest,
+} from './webhook-exchange.js'
 
 export type WebhookPost = {
   readonly url: string
@@ -30,10 +30,27 @@ export interface WebhookTransport {
   close(): void
 }
 
+/** The node's rules for the outbound proxy. */
+export interface WebhookOutbound {
+  isProxied(url: URL): boolean
+  /** Rejects if the answer is the proxy's and not the receiver's. */
+  throughProxy(
+    url: URL,
+    signal: AbortSignal,
+    exchange: (agent: Agent) => Promise<ResponseHead>,
+  ): Promise<ResponseHead>
+  /** What to add to the text of this error, if anything. */
+  adviceFor(error: unknown): string | null
+}
+
 export type WebhookTransportOptions = {
   /** Covers DNS lookup, connecting, TLS, headers and body together. */
   readonly timeoutMs: number
   readonly policy: TargetPolicy
+  /** Without it, every connection is direct. */
+  readonly outbound?: WebhookOutbound
+  /** Whether a name that does not resolve here may go to the proxy. */
+  readonly allowsUnresolved?: boolean
 }
 
 /** Events come in bursts, so connections are kept alive, but for less than most servers' idle timeout. */
@@ -44,25 +61,35 @@ const IDLE_SOCKETS_MAX = 4
 /** Loads and opens nothing before the first post. */
 export function openWebhookTransport(options: WebhookTransportOptions): WebhookTransport {
   const clients = new Map<string, Promise<ProtocolClient>>()
-  const { timeoutMs, policy } = options
+  const { timeoutMs, policy, outbound, allowsUnresolved = false } = options
   const clientFor = (protocol: string): Promise<ProtocolClient> => {
     const client = clients.get(protocol) ?? openClient(protocol)
     clients.set(protocol, client)
     return client
   }
+  const send = async (request: OutgoingRequest, deadline: AbortSignal): Promise<ResponseHead> => {
+    const { url } = request
+    const client = await clientFor(url.protocol)
+    if (!outbound?.isProxied(url)) return sendHttpRequest(client, request, deadline)
+    // A resolver that never answers for public names must leave time for the proxy.
+    const lookupMs = allowsUnresolved ? timeoutMs / 2 : timeoutMs
+    await withDeadline(deadline, lookupMs, patience =>
+      checkProxiedName(url, { policy, allowsUnresolved }, patience),
+    )
+    return outbound.throughProxy(url, deadline, agent =>
+      sendHttpRequest({ ...client, agent }, request, deadline),
+    )
+  }
   return {
     async post({ url: text, headers, body }, signal) {
       try {
         const url = checkedUrl(text, policy)
-        const client = await clientFor(url.protocol)
         const request: OutgoingRequest = { url, headers, body, lookup: lookupWith(policy) }
-        const head = await withDeadline(signal, timeoutMs, deadline =>
-          sendHttpRequest(client, request, deadline),
-        )
+        const head = await withDeadline(signal, timeoutMs, deadline => send(request, deadline))
         return { ...head, error: describeAnswer(head.statusCode) }
       } catch (error) {
         signal.throwIfAborted()
-        return { statusCode: null, error: describeError(error) }
+        return { statusCode: null, error: describeError(error, outbound?.adviceFor(error)) }
       }
     },
     close() {
@@ -76,44 +103,6 @@ async function openClient(protocol: string): Promise<ProtocolClient> {
     protocol === 'https:' ? await import('node:https') : await import('node:http')
   const agent = new Agent({ keepAlive: true, maxFreeSockets: IDLE_SOCKETS_MAX, timeout: IDLE_MS })
   return { agent, request }
-}
-
-/** @throws RefusedTargetError */
-function checkedUrl(text: string, policy: TargetPolicy): URL {
-  if (!URL.canParse(text)) throw new RefusedTargetError('the URL cannot be read')
-  const url = new URL(text)
-  if (url.protocol !== 'http:' && url.protocol !== 'https:')
-    throw new RefusedTargetError('only http and https URLs are sent to')
-  // IP literals bypass the DNS lookup, so they are checked here.
-  const host = url.hostname.replace(/^\[|\]$/g, '')
-  if (isIP(host) !== 0 && !policy.allows(host)) throw refusedTargetError(host, [host])
-  return url
-}
-
-/** A DNS lookup that returns only the addresses that the policy allows. */
-function lookupWith(policy: TargetPolicy): LookupFunction {
-  return (hostname, options, done) => {
-    dns.lookup(hostname, { ...options, all: true }, (error, found) => {
-      if (error !== null) return done(error, [])
-      const allowed = found.filter(({ address }) => policy.allows(address))
-      const [first] = allowed
-      if (first === undefined)
-        return done(
-          refusedTargetError(
-            hostname,
-            found.map(({ address }) => address),
-          ),
-          [],
-        )
-      return options.all === true ? done(null, allowed) : done(null, first.address, first.family)
-    })
-  }
-}
-
-function refusedTargetError(host: string, addresses: readonly string[]): RefusedTargetError {
-  const [address = 'no address'] = addresses
-  const target = address === host ? host : `${host} (${address})`
-  return new RefusedTargetError(`webhooks are not sent to ${target}`)
 }
 
 /** Avoids `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 may garbage-collect the timeout signal. */
