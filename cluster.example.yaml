@@ -65,7 +65,8 @@ auth:
   #   # Identity provider groups whose users receive the user role, which can read everything.
   #   user: [helpdesk]
 
-  # Role of people whose groups match no role and no team: member, user or manager. Default: they cannot sign in.
+  # Role of people whose groups match no role and no team: member, user or manager. It admits everybody whom the
+  # identity provider knows. Default: they cannot sign in.
   # default_role: member
 
   # How long a sign-in waits for the identity provider or the directory.
@@ -91,6 +92,11 @@ auth:
   #   # Claim that lists the user's groups, read from the ID token or otherwise from userinfo. Use dots to select a
   #   # nested claim.
   #   groups_claim: groups
+  #   # Claim by which a user is recognised, such as oid for Entra ID. People must not be able to choose its value.
+  #   subject_claim: sub
+  #   # Claims that a person must have to sign in, with their exact values, such as {hd: example.com}. In the
+  #   # environment variable, put the mapping in square brackets.
+  #   required_claims: {hd: example.com}
   # ldap:
   #   # URL of the LDAP directory: ldaps://HOST, or ldap://HOST for StartTLS.
   #   url: ldaps://ldap.example.com
@@ -104,6 +110,9 @@ auth:
   #   user_base: ou=people,dc=example,dc=com
   #   # LDAP filter that finds a user. {username} stands for the name entered at sign-in.
   #   user_filter: (uid={username})
+  #   # Names of the Active Directory domain, which people may add to their user name, as in CORP\anna or
+  #   # anna@corp.example.
+  #   domains: [CORP, corp.example]
   #   # Attribute that supplies the name of a new user.
   #   username_attribute: uid
   #   # Base DN for group searches. A group is identified by its cn. Default: no groups are read.

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { parse, parseDocument, visit } from 'yaml'
 import { closestWord } from './closest-word.js'
 import { decodeTextFile } from './file-text.js'
-import { optionTable } from './option-table.js'
+import { type OptionKey, optionTable } from './option-table.js'
 import { ConfigError } from './values.js'
 
 export type ConfigFile = {
@@ -14,6 +14,8 @@ export type ConfigFile = {
 }
 
 const NO_OPTIONS: ConfigFile = { values: {}, emptyKeys: [] }
+/** The options whose value is one mapping, which must not be taken for a section. It is read as a list of one. */
+const MAPPING_KEYS: readonly string[] = ['auth.oidc.required_claims'] satisfies OptionKey[]
 
 /** @param path null if there is no file @throws ConfigError */
 export function readConfigFile(path: string | null): ConfigFile {
@@ -62,6 +64,7 @@ function emptyKeysOf(text: string): string[] {
 function flatten(tree: object, prefix = ''): [key: string, value: unknown][] {
   return Object.entries(tree).flatMap(([name, value]): [string, unknown][] => {
     const isSection = typeof value === 'object' && value !== null && !Array.isArray(value)
+    if (isSection && MAPPING_KEYS.includes(prefix + name)) return [[prefix + name, [value]]]
     return isSection ? flatten(value, `${prefix}${name}.`) : [[prefix + name, value]]
   })
 }

@@ -1,8 +1,9 @@
 // Checks the options of the identity providers and reads their secrets, so that mistakes show before anybody signs in.
 import { readCaFile } from './certificates.js'
+import { type Claims, claimsOf, exactValueOf } from './claim-values.js'
 import type { ConfigSources, OptionValues } from './load.js'
 import { type OptionKey, optionTable } from './option-table.js'
-import { readText } from './secret-file.js'
+import { ProviderSecret } from './provider-secret.js'
 import { ConfigError, isLoopbackHost } from './values.js'
 
 type Environment = ConfigSources['environment']
@@ -60,8 +61,25 @@ function oidcOf(values: OptionValues, environment: Environment) {
     scopes,
     usernameClaim: required('auth.oidc.username_claim'),
     groupsClaim: required('auth.oidc.groups_claim'),
+    subjectClaim: required('auth.oidc.subject_claim'),
+    requiredClaims: requiredClaimsOf(values),
     timeoutMs: values['auth.provider_timeout'] as number,
   }
+}
+
+function requiredClaimsOf(values: OptionValues): Claims<readonly string[]> {
+  const key = 'auth.oidc.required_claims'
+  const mappings = values[key] as readonly unknown[] | null
+  if (mappings === null) return {}
+  const example = '{hd: example.com} or {hd: [example.com, example.org]}'
+  // Several mappings could mean either that all must fit or that one is enough.
+  if (mappings.length !== 1) throw new ConfigError(`${key} must be one mapping, such as ${example}`)
+  return claimsOf(mappings[0], key, { example, readValue: alternativesOf })
+}
+
+function alternativesOf(value: unknown): string[] | null {
+  const texts = [value].flat().map(exactValueOf)
+  return texts.length > 0 && texts.every(text => text !== null) ? texts : null
 }
 
 function ldapOf(values: OptionValues, environment: Environment) {
@@ -98,11 +116,21 @@ function ldapOf(values: OptionValues, environment: Environment) {
         },
     userBase: required('auth.ldap.user_base'),
     userFilter: filter('auth.ldap.user_filter', '{username}'),
+    domains: domainsOf(values),
     usernameAttribute: required('auth.ldap.username_attribute'),
     groupBase: values['auth.ldap.group_base'] as string | null,
     groupFilter: filter('auth.ldap.group_filter', '{dn}'),
     timeoutMs: values['auth.provider_timeout'] as number,
   }
+}
+
+function domainsOf(values: OptionValues): readonly string[] {
+  const domains = (values['auth.ldap.domains'] ?? []) as readonly string[]
+  const wrong = domains.find(domain => /[@\\=]/.test(domain))
+  if (wrong === undefined) return domains
+  throw new ConfigError(
+    `auth.ldap.domains must list names such as CORP or corp.example, not ${JSON.stringify(wrong)}`,
+  )
 }
 
 /** @returns the URL as it was written @throws ConfigError unless it is https, or http on this machine */
@@ -119,18 +147,16 @@ function requiredText(values: OptionValues, key: OptionKey, purpose: string): st
   return text
 }
 
-/** A secret is no option itself, since `--check` prints options. The variable wins over the file. */
 function secretOf(
   values: OptionValues,
-  key: OptionKey,
+  option: OptionKey,
   environment: Environment,
   variable: string,
-): string {
-  const path = values[key] as string | null
-  const secret =
-    environment[variable] || (path === null ? '' : readText(path, key).replace(/\r?\n$/, ''))
-  if (secret !== '') return secret
-  throw new ConfigError(
-    path === null ? `${key} or ${variable} is needed` : `${key} ${path} is empty`,
-  )
+): ProviderSecret {
+  return new ProviderSecret({
+    option,
+    path: values[option] as string | null,
+    variable,
+    environment,
+  })
 }

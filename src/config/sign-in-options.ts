@@ -89,7 +89,7 @@ export const signInOptions = [
     default: null,
     unset: 'they cannot sign in',
     oneOf: ['member', 'user', 'manager'],
-    help: 'Role of people whose groups match no role and no team: member, user or manager',
+    help: 'Role of people whose groups match no role and no team: member, user or manager. It admits everybody whom the identity provider knows',
   },
   {
     key: 'auth.provider_timeout',
@@ -157,6 +157,20 @@ export const signInOptions = [
     help: "Claim that lists the user's groups, read from the ID token or otherwise from userinfo. Use dots to select a nested claim",
   },
   {
+    key: 'auth.oidc.subject_claim',
+    type: 'text',
+    default: 'sub',
+    unknownTo: '1.5.0',
+    help: 'Claim by which a user is recognised, such as oid for Entra ID. People must not be able to choose its value',
+  },
+  {
+    key: 'auth.oidc.required_claims',
+    type: 'objects',
+    default: null,
+    unknownTo: '1.5.0',
+    help: 'Claims that a person must have to sign in, with their exact values, such as {hd: example.com}. In the environment variable, put the mapping in square brackets',
+  },
+  {
     key: 'auth.ldap.url',
     type: 'text',
     default: null,
@@ -193,6 +207,13 @@ export const signInOptions = [
     type: 'text',
     default: '(uid={username})',
     help: 'LDAP filter that finds a user. {username} stands for the name entered at sign-in',
+  },
+  {
+    key: 'auth.ldap.domains',
+    type: 'texts',
+    default: null,
+    unknownTo: '1.5.0',
+    help: 'Names of the Active Directory domain, which people may add to their user name, as in CORP\\anna or anna@corp.example',
   },
   {
     key: 'auth.ldap.username_attribute',

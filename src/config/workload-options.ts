@@ -1,10 +1,9 @@
 // Validates `auth.workloads`: whose tokens are trusted, and which service account each gets.
 import { readCaFile } from './certificates.js'
+import { type Claims, claimsOf, exactValueOf } from './claim-values.js'
 import type { OptionValues } from './load.js'
 import { readProviderUrl } from './provider-options.js'
 import { ConfigError } from './values.js'
-
-type Claims = { readonly [name: string]: string | Claims }
 
 export type WorkloadOptions = {
   readonly issuer: string
@@ -12,7 +11,7 @@ export type WorkloadOptions = {
   /** Certificates in PEM; null: the system's. */
   readonly ca: string | null
   readonly audience: string
-  readonly claims: Claims
+  readonly claims: Claims<string>
   readonly serviceAccount: string
 }
 
@@ -41,7 +40,10 @@ function workloadOf(entry: Record<string, unknown>, name: string): WorkloadOptio
     if (typeof value === 'string' && value !== '') return value
     throw new ConfigError(`${name}.${key} is needed, as text`)
   }
-  const claims = claimsOf(entry.claims, `${name}.claims`)
+  const claims = claimsOf(entry.claims, `${name}.claims`, {
+    example: '{sub: "system:serviceaccount:a:b"}',
+    readValue: exactValueOf,
+  })
   // These say nothing about who asked for the token: any job at a public issuer can get them.
   if (Object.keys(claims).every(claim => claim === 'iss' || claim === 'aud'))
     throw new ConfigError(`${name}.claims must name the workload, as sub does`)
@@ -53,18 +55,4 @@ function workloadOf(entry: Record<string, unknown>, name: string): WorkloadOptio
     claims,
     serviceAccount: text('service_account'),
   }
-}
-
-/** An empty mapping is refused at any depth, as every token would fit it. */
-function claimsOf(value: unknown, name: string): Claims {
-  const isMapping = typeof value === 'object' && value !== null && !Array.isArray(value)
-  const entries = isMapping ? Object.entries(value) : []
-  if (entries.length === 0)
-    throw new ConfigError(`${name} needs exact values, such as {sub: "system:serviceaccount:a:b"}`)
-  return Object.fromEntries(
-    entries.map(([claim, inner]) => {
-      const isExact = ['string', 'boolean'].includes(typeof inner) || Number.isSafeInteger(inner)
-      return [claim, isExact ? String(inner) : claimsOf(inner, `${name}.${claim}`)]
-    }),
-  )
 }

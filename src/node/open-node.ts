@@ -42,6 +42,7 @@ import { httpOptions, serviceOptions } from './options.js'
 import { startMember, versionViewOf } from './running-member.js'
 import { NodeSecrets } from './secrets/node-secrets.js'
 import { deleteCopyOfSecret } from './secrets/own-secret.js'
+import { followProviderSecrets } from './secrets/provider-secrets.js'
 import { followSecretFiles } from './secrets/secret-reloader.js'
 import type { Sideline } from './split-brain/split-brain-guard.js'
 import { guardWrites, serveNothing, startGuard } from './split-brain/start-guard.js'
@@ -128,6 +129,9 @@ export async function openNode(
     const servers = await openServers(config, { log, registry }, closing)
     const failed = failure.promise
     onReload({ nodeEnvironment, closing }, () => certificates.reload())
+    const providerSecrets = followProviderSecrets(config.providers, { clock: systemClock, log })
+    closing.add('secrets of identity providers', providerSecrets.close)
+    onReload({ nodeEnvironment, closing }, providerSecrets.reload)
     const stopFollowing = followSecretFiles(secrets, config.secretFiles, {
       clock: systemClock,
       log,

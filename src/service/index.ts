@@ -60,6 +60,7 @@ export {
 export {
   beginOidcSignIn,
   finishOidcSignIn,
+  identityToLink,
   OIDC_FLOW_SECONDS,
   oidcLabel,
   openOidcFlow,

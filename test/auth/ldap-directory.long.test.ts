@@ -3,8 +3,9 @@
 import { LdapDirectory } from '../../src/auth/index.js'
 import { type LdapOptions, subjectOf } from '../../src/auth/providers/ldap-directory.js'
 import { loadConfig } from '../../src/config/index.js'
+import { isFailure } from '../../src/lib/index.js'
 import { newAuthority } from '../support/certificates.js'
-import { noSlapd, passwordOf, startSlapd } from '../support/slapd.js'
+import { noSlapd, passwordOf, personDn, startSlapd } from '../support/slapd.js'
 import { t } from '../support/tap.js'
 import { temporaryDirectory } from '../system/cluster-of-three.js'
 
@@ -30,7 +31,8 @@ t.test('a directory', { skip: noSlapd }, async t => {
   ) => {
     const directory = await open(changes)
     const entry = await directory.find(name)
-    return entry && directory.verify(entry, password)
+    const verified = entry && (await directory.verify(entry, password))
+    return isFailure(verified) ? null : verified
   }
 
   for (const url of [slapd.environment.IPAM_AUTH_LDAP_URL, slapd.startTlsUrl]) {
@@ -57,10 +59,21 @@ t.test('a directory', { skip: noSlapd }, async t => {
   for (const name of ['', '*', 'len*', 'lena)(uid=*', '*)(uid=lena', '\\6cena', "$'", 'lena\0'])
     t.equal(await signIn({}, name, passwordOf('lena')), null, `the name ${JSON.stringify(name)}`)
 
+  slapd.modify(`dn: ${personDn('mark')}\nchangetype: modify\nadd: mail\nmail: nora@corp.example\n`)
+  const withDomain = await open({
+    userFilter: '(|(uid={username})(mail={username}))',
+    domains: ['corp.example'],
+  })
+  t.equal((await withDomain.find('lena@CORP.example'))?.username, 'lena')
+  t.equal((await withDomain.find('nora@corp.example'))?.username, 'mark', 'the name as typed wins')
+
   const mistakes: [Partial<LdapOptions>, RegExp][] = [
     [{ userFilter: '(|(uid={username})(uid=mark))' }, /^both uid=\w+,.* match$/],
     [{ userBase: 'ou=nobody,dc=example,dc=com' }, /NoSuchObject/],
-    [{ searcher: { dn: 'cn=ipam,dc=example,dc=com', password: 'old' } }, /password of cn=ipam/],
+    [
+      { searcher: { dn: 'cn=ipam,dc=example,dc=com', password: { value: 'old' } } },
+      /password of cn=ipam/,
+    ],
   ]
   for (const [changes, message] of mistakes)
     await t.rejects(signIn(changes, 'lena'), { code: 'provider-refused', message })

@@ -14,8 +14,18 @@ function open(
   clientAuth: 'auto' | typeof BASIC | typeof POST,
   clientSecret = CLIENT.client_secret,
 ) {
-  const claims = { usernameClaim: 'preferred_username', groupsClaim: 'groups' }
-  const client = { clientId: CLIENT.client_id, clientSecret, clientAuth, scopes: 'openid profile' }
+  const claims = {
+    usernameClaim: 'preferred_username',
+    groupsClaim: 'groups',
+    subjectClaim: 'sub',
+    requiredClaims: {},
+  }
+  const client = {
+    clientId: CLIENT.client_id,
+    clientSecret: { value: clientSecret },
+    clientAuth,
+    scopes: 'openid profile',
+  }
   return OidcProvider.open({
     ...claims,
     ...client,

@@ -62,7 +62,10 @@ export class TestProvider {
       clients: [{ ...CLIENT, redirect_uris: [`${this.publicUrl}/api/v1/session/oidc/callback`] }],
       jwks: { keys: [{ ...key.export({ format: 'jwk' }), kid: randomUUID() }] },
       cookies: { keys: ['for tests only'] },
-      claims: { email: ['email'], profile: ['preferred_username', 'groups', 'hasgroups'] },
+      claims: {
+        email: ['email'],
+        profile: ['preferred_username', 'groups', 'hasgroups', 'oid', 'hd'],
+      },
       conformIdTokenClaims,
       pkce: { required: () => true },
       // Its own pages load fonts from the internet.

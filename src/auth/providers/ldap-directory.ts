@@ -2,17 +2,19 @@
 import { connect, isIP, type Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import type * as Ldap from 'ldapts'
-import { orAborted } from '../../lib/index.js'
-import { messagesOf, type Person, ProviderError } from './person.js'
+import { type Failure, orAborted } from '../../lib/index.js'
+import { messagesOf, type Person, ProviderError, type Secret } from './person.js'
 
 export type LdapOptions = {
   readonly url: string
   /** PEM; null = the CAs that Node trusts. */
   readonly ca: string | null
   /** The account that searches; null = anonymous. */
-  readonly searcher: { readonly dn: string; readonly password: string } | null
+  readonly searcher: { readonly dn: string; readonly password: Secret } | null
   readonly userBase: string
   readonly userFilter: string
+  /** The names that people may add to theirs, as in `CORP\anna` and `anna@corp.example`. */
+  readonly domains: readonly string[]
   readonly usernameAttribute: string
   /** null = no groups are read. */
   readonly groupBase: string | null
@@ -23,11 +25,24 @@ export type LdapOptions = {
 
 export type DirectoryEntry = Omit<Person, 'groups'> & { readonly dn: string }
 
+/** The password is right or was not checked, but the state of the account forbids a sign-in. */
+export type AccountRefusal = Failure & { readonly dn: string; readonly detail: string }
+
 /** Not the URL, since an entry keeps its id when the directory gets another address. */
 const LDAP_ISSUER = 'ldap'
 const CONNECTIONS_MAX = 64
 /** How many groups' parents one search asks for. */
 const DNS_PER_SEARCH = 50
+/** Active Directory refuses every bind with the same result, and adds one of these Windows error codes to its message. */
+const ACCOUNT_STATES: { readonly [code: string]: string } = {
+  '530': 'the account may not sign in at this time',
+  '531': 'the account may not sign in from this computer',
+  '532': 'the password has expired',
+  '533': 'the account is disabled',
+  '701': 'the account has expired',
+  '773': 'the password must be changed',
+  '775': 'the account is locked',
+}
 
 export class LdapDirectory {
   readonly #options: LdapOptions
@@ -46,30 +61,40 @@ export class LdapDirectory {
 
   /** @returns null if nobody has that name @throws ProviderError, also if several have it */
   find(username: string): Promise<DirectoryEntry | null> {
-    const { userBase, userFilter, usernameAttribute } = this.#options
+    const { userBase, userFilter, usernameAttribute, domains } = this.#options
     return this.#connected(async client => {
       await this.#bindSearcher(client)
-      const { searchEntries } = await client.search(userBase, {
-        filter: this.#filled(userFilter, '{username}', username),
-        attributes: [usernameAttribute, 'mail', 'entryUUID', 'objectGUID'],
-        explicitBufferAttributes: ['objectGUID'],
-        sizeLimit: 2,
-      })
-      const [entry, other] = searchEntries
+      const search = async (name: string): Promise<Ldap.Entry[]> => {
+        const { searchEntries } = await client.search(userBase, {
+          filter: this.#filled(userFilter, '{username}', name),
+          attributes: [usernameAttribute, 'mail', 'entryUUID', 'objectGUID'],
+          explicitBufferAttributes: ['objectGUID'],
+          sizeLimit: 2,
+        })
+        return searchEntries
+      }
+      // As in Windows, a user principal name wins over another person's account name in that domain.
+      const asTyped = await search(username)
+      const accountName = withoutDomain(username, domains)
+      const isSettled = asTyped.length > 0 || accountName === username
+      const [entry, other] = isSettled ? asTyped : await search(accountName)
       if (entry === undefined) return null
       if (other !== undefined)
         throw new ProviderError('provider-refused', `both ${entry.dn} and ${other.dn} match`)
       return {
         dn: entry.dn,
         identity: { issuer: LDAP_ISSUER, subject: subjectOf(entry) },
-        username: valuesOf(entry, usernameAttribute)[0]?.toString() ?? username,
+        username: valuesOf(entry, usernameAttribute)[0]?.toString() ?? accountName,
         email: valuesOf(entry, 'mail')[0]?.toString() ?? null,
       }
     })
   }
 
   /** @returns null if the password is wrong @throws ProviderError */
-  async verify({ dn, ...person }: DirectoryEntry, password: string): Promise<Person | null> {
+  async verify(
+    { dn, ...person }: DirectoryEntry,
+    password: string,
+  ): Promise<Person | AccountRefusal | null> {
     // A server takes an empty password for an anonymous bind, and reports success (RFC 4513, 5.1.2).
     // Some read it only up to a zero byte.
     if (password === '' || password.includes('\0')) return null
@@ -77,8 +102,9 @@ export class LdapDirectory {
       try {
         await client.bind(dn, password)
       } catch (error) {
-        if (error instanceof this.#library.InvalidCredentialsError) return null
-        throw error
+        if (!(error instanceof this.#library.InvalidCredentialsError)) throw error
+        const detail = accountStateOf(error)
+        return detail === null ? null : { ok: false, dn, detail }
       }
       await this.#bindSearcher(client)
       return { ...person, groups: await this.#groupsOf(client, dn) }
@@ -112,9 +138,11 @@ export class LdapDirectory {
   async #bindSearcher(client: Ldap.Client): Promise<void> {
     const { searcher } = this.#options
     if (searcher === null) return
-    await client.bind(searcher.dn, searcher.password).catch(error => {
+    await client.bind(searcher.dn, searcher.password.value).catch(error => {
       if (!(error instanceof this.#library.InvalidCredentialsError)) throw error
-      throw new ProviderError('provider-refused', `the password of ${searcher.dn} is not accepted`)
+      const state = accountStateOf(error)
+      const message = `the password of ${searcher.dn} is not accepted`
+      throw new ProviderError('provider-refused', state === null ? message : `${message}: ${state}`)
     })
   }
 
@@ -158,6 +186,20 @@ export class LdapDirectory {
       socket?.destroy()
     }
   }
+}
+
+/** Another domain stays in the name, because its `anna` is somebody else. */
+function withoutDomain(username: string, domains: readonly string[]): string {
+  const parts =
+    /^(?<domain>[^\\]+)\\(?<name>.+)$/.exec(username) ??
+    /^(?<name>.+)@(?<domain>[^@]+)$/.exec(username)
+  const { name = username, domain } = parts?.groups ?? {}
+  return domains.some(each => each.toLowerCase() === domain?.toLowerCase()) ? name : username
+}
+
+function accountStateOf({ message }: Error): string | null {
+  const [, code = ''] = /\bdata ([0-9a-f]+),/.exec(message) ?? []
+  return ACCOUNT_STATES[code] ?? null
 }
 
 /** `entryUUID` (RFC 4530), or Active Directory's `objectGUID` as its own tools write it. */

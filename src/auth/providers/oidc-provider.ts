@@ -1,18 +1,31 @@
 // An OpenID Connect provider: the authorization code flow with PKCE (OpenID Connect Core 3.1, RFC 7636).
 import type * as OpenId from 'openid-client'
-import { messagesOf, type Person, ProviderError } from './person.js'
+import {
+  type Claims,
+  claimAt,
+  findUnmetClaim,
+  identityOf,
+  isEmailUnverified,
+  issuerForClaim,
+  otherIdentitiesOf,
+  type RequiredClaims,
+  textsOf,
+} from './claims.js'
+import { type Identity, messagesOf, type Person, ProviderError, type Secret } from './person.js'
 
 type SecretMethod = 'client_secret_post' | 'client_secret_basic'
 
 export type OidcOptions = {
   readonly issuer: string
   readonly clientId: string
-  readonly clientSecret: string
+  readonly clientSecret: Secret
   readonly clientAuth: SecretMethod | 'auto'
   readonly label: string
   readonly scopes: string
   readonly usernameClaim: string
   readonly groupsClaim: string
+  readonly subjectClaim: string
+  readonly requiredClaims: RequiredClaims
   /** For each request to the provider. */
   readonly timeoutMs: number
   /** Sends the requests to the provider. The default is the global `fetch`. */
@@ -25,8 +38,6 @@ export type OidcChecks = {
   readonly nonce: string
   readonly verifier: string
 }
-
-type Claims = { readonly [name: string]: unknown }
 
 /**
  * Keeps no metadata between sign-ins. They are rare, and so new keys and endpoints are in force at once, and a provider that
@@ -78,12 +89,13 @@ export class OidcProvider {
 
   /** @param answer the callback's URL with the provider's query @throws ProviderError */
   async finish(answer: URL, checks: OidcChecks): Promise<Person> {
-    const { groupsClaim, usernameClaim } = this.#options
+    const { groupsClaim, usernameClaim, subjectClaim, requiredClaims } = this.#options
     try {
       const { configuration, tokens } = await this.#redeem(answer, checks)
       const idToken = tokens.claims() as OpenId.IDToken
       refuseGroupsPointer(idToken, groupsClaim)
-      const isComplete = [groupsClaim, usernameClaim].every(name => claimAt(idToken, name) != null)
+      const needed = [groupsClaim, usernameClaim, subjectClaim, ...Object.keys(requiredClaims)]
+      const isComplete = needed.every(name => claimAt(idToken, name) != null)
       const userInfo =
         isComplete || configuration.serverMetadata().userinfo_endpoint === undefined
           ? {}
@@ -92,14 +104,23 @@ export class OidcProvider {
       refuseGroupsPointer(claims, groupsClaim)
       const [email = null] = textsOf(claims.email)
       return {
-        identity: { issuer: idToken.iss, subject: idToken.sub },
+        identity: identityOf(claims, subjectClaim),
+        otherIdentities: otherIdentitiesOf(claims, subjectClaim),
         username: textsOf(claimAt(claims, usernameClaim))[0] ?? email ?? idToken.sub,
-        email: claims.email_verified === false ? null : email,
+        email: isEmailUnverified(claims) ? null : email,
         groups: textsOf(claimAt(claims, groupsClaim)),
+        objection: findUnmetClaim(claims, requiredClaims),
       }
     } catch (error) {
       throw providerError(error)
     }
+  }
+
+  /** An admin who links a user to this provider gives the value of the subject claim. @returns the identity to store */
+  identityToLink({ issuer, subject }: Identity): Identity {
+    const isOurs =
+      URL.canParse(issuer) && new URL(issuer).href === new URL(this.#options.issuer).href
+    return { issuer: isOurs ? issuerForClaim(issuer, this.#options.subjectClaim) : issuer, subject }
   }
 
   /**
@@ -113,7 +134,7 @@ export class OidcProvider {
     for (const method of this.#methodsFor(server)) {
       const send =
         method === 'client_secret_post' ? library.ClientSecretPost : library.ClientSecretBasic
-      const configuration = this.#configuration(server, send(this.#options.clientSecret))
+      const configuration = this.#configuration(server, send(this.#options.clientSecret.value))
       try {
         const tokens = await library.authorizationCodeGrant(configuration, answer, {
           expectedState: checks.state,
@@ -196,19 +217,6 @@ function refuseGroupsPointer(claims: Claims, groupsClaim: string): void {
       'groups-left-out',
       `subject ${claims.sub} has a pointer instead of the claim ${groupsClaim}`,
     )
-}
-
-/** A name with dots is a claim of its own, such as a URL, or else a path, such as `realm_access.roles`. */
-function claimAt(claims: Claims, name: string): unknown {
-  return (
-    claims[name] ??
-    name.split('.').reduce<unknown>((inner, part) => (inner as Claims | null)?.[part], claims)
-  )
-}
-
-/** Some providers send a list of one as its only item. */
-function textsOf(claim: unknown): string[] {
-  return [claim].flat().filter((item): item is string => typeof item === 'string' && item !== '')
 }
 
 function providerError(error: unknown): ProviderError {

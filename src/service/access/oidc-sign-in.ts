@@ -1,6 +1,6 @@
 // Sign-in through OpenID Connect. No node remembers one that is under way: the browser carries it, sealed.
 import type { IssuedToken, OidcChecks } from '../../auth/index.js'
-import { isSealed } from '../../ledger/index.js'
+import { isSealed, type ProviderIdentity } from '../../ledger/index.js'
 import type { Access } from '../access.js'
 import { ServiceRefused } from '../refusals.js'
 import type { Service } from '../service.js'
@@ -16,6 +16,11 @@ export type OidcFlow = OidcChecks & { readonly returnUrl: string; readonly expir
 /** @returns the name of the provider; null if there is none */
 export function oidcLabel(service: Service): string | null {
   return service.internal.identity.providers?.oidc?.label ?? null
+}
+
+/** @returns the identity under which a sign-in finds the user whom an admin links to this issuer and subject */
+export function identityToLink(service: Service, given: ProviderIdentity): ProviderIdentity {
+  return service.internal.identity.providers?.oidc?.identityToLink(given) ?? given
 }
 
 /** @returns the provider's page, and the sealed flow @throws ServiceRefused */

@@ -1,7 +1,7 @@
 // The users who sign in with no password of ours: service accounts, and those linked to an identity provider.
 import { Type } from '@sinclair/typebox'
 import { type ProviderIdentity, roles } from '../../../../ledger/index.js'
-import { expectResult } from '../../../../service/index.js'
+import { expectResult, identityToLink } from '../../../../service/index.js'
 import { userWriteAnswer } from '../../../answer/etag-answers.js'
 import { enumSchemaOf, noExtraFields } from '../../../answer/schema-parts.js'
 import type { Call } from '../../../call.js'
@@ -65,7 +65,8 @@ const unlinkUser = defineRoute({
 })
 
 function link(call: Call, sent: ProviderIdentity | null) {
-  const identity = sent && { issuer: sent.issuer, subject: sent.subject }
+  const identity =
+    sent && identityToLink(call.app.service, { issuer: sent.issuer, subject: sent.subject })
   const plan = () =>
     ({ type: 'user.link', id: requireUser(call, call.param('name')).id, identity }) as const
   return submitOrReplay(call, plan, sent)
