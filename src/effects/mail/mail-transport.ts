@@ -191,7 +191,7 @@ async function withDeadline(
   const deadline = new AbortController()
   const abortWith = (code: string, message: string): void =>
     deadline.abort(Object.assign(new Error(message), { code }))
-  const abort = (): void => abortWith('EABORTED', 'the attempt was cancelled')
+  const abort = (): void => abortWith('EABORTED', 'stopped waiting')
   const timer = setTimeout(abortWith, totalMs, 'ETIMEDOUT', `gave up after ${totalMs / 1000} s`)
   if (signal.aborted) abort()
   signal.addEventListener('abort', abort)

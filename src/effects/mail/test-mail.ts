@@ -26,7 +26,10 @@ const TEST_TIMEOUTS: MailTimeouts = {
   totalMs: 30_000,
 }
 
-/** @returns a short failure reason, or null if the server accepted the mail */
+/**
+ * @param signal aborted when the request's time is up. That is reported as a failure of the step under way.
+ * @returns a short failure reason, or null if the server accepted the mail
+ */
 export async function sendTestMail(
   dependencies: TestMailDependencies,
   signal: AbortSignal,
@@ -50,9 +53,9 @@ export async function sendTestMail(
     await mailer.send(mail, signal, TEST_TIMEOUTS)
     return null
   } catch (error) {
-    signal.throwIfAborted()
     const { code, reason } = classifyMailFailure(error)
-    return code === 'ETIMEDOUT' ? `${reason} (alert mails wait longer than this test)` : reason
+    const isOutOfTime = code === 'ETIMEDOUT' || signal.aborted
+    return isOutOfTime ? `${reason} (alert mails wait longer than this test)` : reason
   } finally {
     mailer.close()
   }

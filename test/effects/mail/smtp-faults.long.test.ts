@@ -18,6 +18,7 @@ import {
 } from '../../../src/effects/mail/mail-failure.js'
 import { routeOf } from '../../../src/effects/mail/mail-route.js'
 import type { MailerOptions } from '../../../src/effects/mail/mail-transport.js'
+import { sendTestMail } from '../../../src/effects/mail/test-mail.js'
 import type { Settings } from '../../../src/ledger/index.js'
 import { deferred } from '../../../src/lib/index.js'
 import { newAuthority } from '../../support/certificates.js'
@@ -37,6 +38,18 @@ const mail: Mail = {
   subject: 'A subject',
   text: 'A text\n',
   headers: {},
+}
+const settings: Settings = {
+  smtpHost: '127.0.0.1',
+  smtpPort: 587,
+  smtpUser: null,
+  smtpPassword: null,
+  smtpPasswordRevision: null,
+  smtpFrom: null,
+  alertEmail: 'noc@example.com',
+  backupRetentionDays: 30,
+  updatedMs: 0,
+  revision: 1,
 }
 
 /** Replies by command, where `.` is the end of the content. A function takes over the socket instead of replying. */
@@ -145,6 +158,19 @@ t.test('each timeout ends the wait and is named', async t => {
     const failure = await failureOf(mailerFor(t, { port }), { timeouts })
     t.match(failure, { kind: 'server', code: 'ETIMEDOUT', reason: /0\.05 s/ }, limit)
   }
+})
+
+t.test('a test mail whose request runs out of time says how far it got', async t => {
+  const request = new AbortController()
+  const { port } = await scriptedServer(t, { '.': () => request.abort() })
+  const dependencies = {
+    settings: () => ({ ...settings, smtpPort: port }),
+    openPassword: () => null,
+    openMailer: (target: MailTarget) => mailerFor(t, target),
+    timeMs: () => 0,
+    uuid: () => 'a-uuid',
+  }
+  t.match(await sendTestMail(dependencies, request.signal), /may still arrive.*wait longer/)
 })
 
 t.test('a mail that hangs does not keep the mailer from sending another', async t => {
@@ -261,19 +287,7 @@ t.test('a mail that was deferred or may have arrived is not tried with another s
 
 t.test('only the default sender has a replacement, and only if smtp_user is an address', t => {
   const fallbackOf = (smtpUser: string | null, smtpFrom: string | null): string | undefined => {
-    const settings: Settings = {
-      smtpHost: 'mail.example.com',
-      smtpPort: 587,
-      smtpUser,
-      smtpPassword: null,
-      smtpPasswordRevision: null,
-      smtpFrom,
-      alertEmail: 'noc@example.com',
-      backupRetentionDays: 30,
-      updatedMs: 0,
-      revision: 1,
-    }
-    const route = routeOf(settings, () => null)
+    const route = routeOf({ ...settings, smtpUser, smtpFrom }, () => null)
     if (route === null || route === 'unusable-password') throw new Error('no route')
     return route.server.fallbackSender
   }
