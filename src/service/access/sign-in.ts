@@ -93,12 +93,30 @@ export async function signIn(
   const attempt = { username, user: account, password }
   const { providers } = access.service.internal.identity
   // A user with a locally stored password is never tried against LDAP, so the directory never sees local passwords.
-  const user =
+  const signingIn =
     providers?.ldap != null && !usesStoredPassword(access, account)
-      ? await signInAtDirectory(access, providers.ldap, providers.rules, attempt)
-      : await signInWithStoredPassword(access, attempt)
-  if (user === null) throw new ServiceRefused({ code: 'invalid-credentials' })
-  return { user, token: await issueToken(access, user) }
+      ? signInAtDirectory(access, providers.ldap, providers.rules, attempt)
+      : signInWithStoredPassword(access, attempt)
+  try {
+    const user = await signingIn
+    if (user === null) throw new ServiceRefused({ code: 'invalid-credentials' })
+    return { user, token: await issueToken(access, user) }
+  } catch (error) {
+    if (error instanceof ServiceRefused) logRefusal(access, account, error)
+    throw error
+  }
+}
+
+/**
+ * History has no entry for an unknown name or for an attempt beyond the limits, so the process log gets every refusal.
+ * An unknown name is left out, because it may be a password in the wrong field.
+ */
+function logRefusal(access: Access, account: User | null, { refusal }: ServiceRefused): void {
+  // The refusals of a provider are logged where they arise.
+  if (refusal.code !== 'invalid-credentials' && refusal.code !== 'too-many-attempts') return
+  const username = account?.username ?? null
+  const line = { client: access.client.address, reason: refusal.code, username }
+  access.service.internal.log.warn(line, 'sign-in refused')
 }
 
 /** Catches up, so that a recent password change or lockout is seen. @throws ServiceRefused no-users-yet */
